@@ -50,9 +50,9 @@ const firstNeeded = [
     'src/features/session/(KeyChange|sync-media)',
     'src/lib/(api/backoff|api/canonical)',
     'src/lib/media/join-options',
-    'src/lib/ui/(Chip|Digits|RecordingChip|Sheet|digits)',
+    'src/lib/ui/(Chip|Digits|RecordingChip|Sheet|digits|sheets)',
     'src/texts/vi/(room|stages|vote)\\.ts',
-    icons('check|circle-off|hand|log-out|mic|minus|triangle-alert|users-round|x'),
+    icons('check|circle-off|mic|minus|triangle-alert|users-round|x'),
   ),
 ];
 

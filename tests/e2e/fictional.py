@@ -1,13 +1,14 @@
 """Serves the built pages against the mock API (`npm run mock`), without a server."""
 
+import json
 import os
 import re
 import subprocess
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager, contextmanager
 from typing import Any
 
-from playwright.async_api import Browser, Page, Route, ViewportSize, expect
+from playwright.async_api import Browser, Page, Route, ViewportSize, WebSocketRoute, expect
 
 from tests.e2e.screens import DRAWN, PATIENCE, STILL
 from tests.support.stack import ROOT
@@ -72,3 +73,28 @@ async def with_roles(page: Page, *roles: dict[str, Any]) -> None:
         await route.fulfill(json=await (await route.fetch()).json() | {"roles": roles})
 
     await page.route("**/api/me", answer)
+
+
+class Session:
+    """Intercepts the page's live WebSocket, so a test can switch between mock scenes."""
+
+    def __init__(self, page: Page) -> None:
+        self.page = page
+        self.socket: WebSocketRoute | None = None
+
+    async def enter(self, scene: str) -> None:
+        def connect(socket: WebSocketRoute) -> None:
+            self.socket = socket
+            socket.connect_to_server()
+
+        await self.page.route_web_socket(re.compile("/live"), connect)
+        await self.page.goto(f"/phien/{scene}/phong")
+        await settled(self.page)
+
+    async def move_to(
+        self, scene: str, change: Callable[[dict[str, Any]], None] = lambda _: None
+    ) -> None:
+        view = await (await self.page.request.get(f"/api/sessions/{scene}/view")).json()
+        change(view)
+        assert self.socket is not None
+        self.socket.send(json.dumps({"kind": "snapshot", "view": view, "headers": []}))

@@ -27,7 +27,7 @@ SCREENS = {
     "thiet-bi": ("/phien/dang-vien-hop/phong", "Thêm", "Thiết bị, nền"),
     "thao-luan-tiep": ("/phien/dang-vien-thao-luan-tiep/phong",),
     "ve-nha": ("/phien/dang-vien-ve-nha/phong",),
-    "bi-lo": ("/phien/dang-vien-vua-noi-lai/phong", "Đọc phần bị lỡ"),
+    "bi-lo": ("/phien/dang-vien-vua-noi-lai/phong", "Xem đủ lời nhắc", "Đọc phần bị lỡ"),
     "bieu-quyet": ("/phien/dang-vien-bieu-quyet/phong",),
     "bien-nhan": ("/phien/dang-vien-da-bieu-quyet/phong", "Xem phiếu"),
     "phieu-kin-gach-ten": ("/phien/phieu-kin-gach-ten/phong",),

@@ -179,7 +179,7 @@ async def test_landscape_phone_shows_speaker_and_controls() -> None:
             await page.set_viewport_size({"width": 740, "height": 360})
             await page.goto("/phien/dang-vien-hop/phong")
             await settled(page)
-            for name in ("Thôi xin phát biểu", "Danh sách"):
+            for name in ("Thôi xin", "Thêm"):
                 button = page.get_by_role("button", name=re.compile(f"^{name}")).last
                 await expect(button).to_be_in_viewport(ratio=1)
             await expect(page.get_by_text("Đang phát biểu")).to_be_in_viewport(ratio=1)
@@ -191,6 +191,7 @@ async def test_back_button_closes_dialog_then_asks_before_leaving_meeting() -> N
             await page.set_viewport_size(PHONE)
             room = "/phien/dang-vien-hop/phong"
             await page.goto(room)
+            await opened(page, "Thêm", sheet=True)
             await opened(page, re.compile("^Danh sách"), sheet=True)
             await page.go_back()
             await expect(page.locator("dialog[open]")).to_have_count(0)
@@ -390,6 +391,7 @@ async def test_room_labels_official_members_present_apart_from_total_present() -
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.goto("/phien/dang-vien-hop/phong")
+            await page.set_viewport_size(DESK)
             await expect(page.get_by_text("Chính thức có mặt 12")).to_be_visible()
             people = page.get_by_role("button", name=re.compile("^Danh sách"))
             count = re.search(r"(\d+) có mặt", await people.inner_text())

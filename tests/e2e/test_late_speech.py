@@ -96,13 +96,12 @@ class Turn:
     async def send(self) -> None:
         """Uploads the buffered speech, pressing again if more audio was lost meanwhile."""
         sent = self.sen.page.get_by_text(SENT)
-        while not await sent.is_visible():
+        while await self.sen.button(SEND).is_visible() or not await sent.count():
             await self.sen.press(SEND)
             self.presses += 1
             await expect(self.sen.button(SEND)).to_be_hidden()
             await asyncio.sleep(DOUBLE_TAP)
-            await sent.or_(self.sen.button(SEND)).wait_for(timeout=3 * PATIENCE)
-        await self.sen.press("Đã rõ")
+            await sent.or_(self.sen.button(SEND)).wait_for(state="attached", timeout=3 * PATIENCE)
 
 
 @pytest.fixture
@@ -191,7 +190,7 @@ async def test_speech_buffered_in_outage_can_be_uploaded_after_session_ends(
     turn: Turn, stack: Stack, tmp_path: Path
 ) -> None:
     sen = turn.sen
-    await sen.press(re.compile("^Tài liệu"))
+    await sen.press_control("Tài liệu")
     await turn.speak(3, turn.spoken)
     with turn.outage():
         async with turn.noting(turn.spoken, turn.late):
@@ -200,6 +199,7 @@ async def test_speech_buffered_in_outage_can_be_uploaded_after_session_ends(
             await sen.press("Đóng")
             await sen.sees(CUT_OFF)
             await sen.sees("Mất mạng, chưa ai nghe được")
+            await expect(sen.button("Tắt tiếng, ngừng lưu")).to_be_in_viewport()
             await asyncio.sleep(1)
         await expect(sen.button(MICROPHONE)).to_contain_text("đang nối")
         await sen.press("Tôi nói xong")
@@ -227,7 +227,7 @@ async def test_speech_buffered_in_outage_can_be_uploaded_after_session_ends(
 
 async def listens_with_a_closed_microphone(turn: Turn) -> None:
     sen = turn.sen
-    await sen.press("Nghe lại")
+    await sen.press_in_notice("Nghe lại")
     await expect(sen.button(MICROPHONE)).to_contain_text("tạm dừng")
     await turn.speak(3, turn.private)
     await sen.picture("183-listening")
@@ -257,7 +257,7 @@ async def mutes_and_discards_while_the_chair_moves_on(turn: Turn, console: Scree
     await sen.button(SEND).wait_for()
     await sen.look("184-offer")
     await sen.page.reload()
-    await sen.press("Xóa")
+    await sen.press_in_notice("Xóa")
     await asyncio.sleep(DOUBLE_TAP)
     await sen.press("Xóa hẳn")
     await sen.sees("Lời nói sau lúc đó không được ghi.")

@@ -105,7 +105,7 @@ async def test_tabs_and_room_button_fit_small_phone_with_large_text(page: Page):
     assert len(set(await places(page).evaluate_all("all => all.map(a => a.offsetTop)"))) == 1
     await page.goto("/phien/dang-vien-xem-tai-lieu/phong")
     await settled(page)
-    await expect(page.locator(".foot").get_by_role("button").last).to_be_in_viewport(ratio=1)
+    await expect(page.get_by_role("button", name="Thôi xin")).to_be_in_viewport(ratio=1)
 
 
 async def test_link_to_confirm_session_remains_after_reminder_is_dismissed(page: Page) -> None:

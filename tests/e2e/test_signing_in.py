@@ -76,7 +76,7 @@ async def test_summons_link_reaches_room_within_three_presses(tmp_path: Path) ->
 
         async def presses_to_the_room() -> int:
             await page.get_by_role("button", name="Tôi đã sẵn sàng").click()
-            await page.get_by_role("button", name="Rời họp").wait_for()
+            await page.get_by_role("group", name="Điều khiển").wait_for()
             return int(await page.evaluate("window.presses"))
 
         await page.goto(link)

@@ -91,7 +91,7 @@ async def test_single_sign_on_works_and_password_still_works_when_provider_is_do
             with live_session.recorder(services):
                 async with people["p01"].live(), people["p03"].live():
                     await sign_on(page, f"{origin}/phien/{live_session.SESSION}/phong")
-                    await page.get_by_role("button", name="Rời họp").wait_for()
+                    await page.get_by_role("group", name="Điều khiển").wait_for()
                     await people["p01"].give("open")
                     await people["p01"].give("name-secretary", person="p03")
                     await people["p01"].give("start-roll-call")

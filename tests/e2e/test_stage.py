@@ -1,14 +1,11 @@
 """Browser tests of the room's main video area: layout, view switch and shortcuts."""
 
-import json
-import re
-from collections.abc import AsyncIterator, Callable, Iterator
-from typing import Any
+from collections.abc import AsyncIterator, Iterator
 
 import pytest
-from playwright.async_api import Page, WebSocketRoute, expect
+from playwright.async_api import Page, expect
 
-from tests.e2e.fictional import PHONE, fictional_answers, settled, visitor
+from tests.e2e.fictional import PHONE, Session, fictional_answers, settled, visitor
 from tests.e2e.screens import DESKTOP, chromium
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300)]
@@ -62,36 +59,11 @@ async def page(url: str) -> AsyncIterator[Page]:
         yield opened
 
 
-class Session:
-    """Intercepts the page's live WebSocket, so a test can switch between mock scenes."""
-
-    def __init__(self, page: Page) -> None:
-        self.page = page
-        self.socket: WebSocketRoute | None = None
-
-    async def enter(self, scene: str) -> None:
-        def connect(socket: WebSocketRoute) -> None:
-            self.socket = socket
-            socket.connect_to_server()
-
-        await self.page.route_web_socket(re.compile("/live"), connect)
-        await self.page.goto(f"/phien/{scene}/phong")
-        await settled(self.page)
-
-    async def move_to(
-        self, scene: str, change: Callable[[dict[str, Any]], None] = lambda _: None
-    ) -> None:
-        view = await (await self.page.request.get(f"/api/sessions/{scene}/view")).json()
-        change(view)
-        assert self.socket is not None
-        self.socket.send(json.dumps({"kind": "snapshot", "view": view, "headers": []}))
-
-
 async def test_speaker_video_keeps_two_fifths_of_phone_screen(page: Page) -> None:
     await page.goto("/phien/dang-vien-thao-luan-tiep/phong")
     await settled(page)
-    await expect(page.get_by_text("ghi hình đang dừng")).to_be_in_viewport(ratio=1)
-    for name in ("Việc mới", "Nội dung", "Thôi xin phát biểu"):
+    await expect(page.get_by_role("alert")).to_be_in_viewport(ratio=1)
+    for name in ("Việc mới", "Nội dung", "Thôi xin"):
         await expect(page.get_by_role("button", name=name)).to_be_in_viewport(ratio=1)
     share = await page.evaluate(SPEAKER)
     print(f"the speaker has {share:.1%} of the screen")

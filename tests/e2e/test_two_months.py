@@ -231,7 +231,7 @@ async def januarys_session(months: Months, link: str) -> None:
     async with months.counted(SEN, "from the link to the room", most=3):
         await signs_in_again(sen, link)
         await sen.press("Tôi đã sẵn sàng")
-        await sen.button("Rời họp").wait_for()
+        await sen.page.get_by_role("group", name="Điều khiển").wait_for()
     await signs_in_again(chair)
     await chair.go_to("Công việc")
     await chair.sees(PROGRESS)

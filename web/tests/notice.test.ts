@@ -1,14 +1,21 @@
 import { expect, test } from 'vitest';
 import type { SessionView } from '../src/lib/api/types';
-import { notice, type Notice } from '../src/features/meeting/room/notice';
+import { chooseNotices } from '$features/session/notices';
+import { roomNotices, type Notice } from '../src/features/meeting/room/notice';
 
 const said = (view: object, media: Notice) =>
-  notice(
-    { alarm: null, link: 'open' } as Parameters<typeof notice>[0],
-    { stage: 'items', recorder: { state: 'recording' }, ...view } as SessionView,
-    media,
-    '',
-  )?.title;
+  chooseNotices(
+    roomNotices(
+      { alarm: null, link: 'open' } as Parameters<typeof roomNotices>[0],
+      {
+        stage: 'items',
+        recorder: { state: 'recording' },
+        quorum: { present: 12, needed_now: 11 },
+        ...view,
+      } as SessionView,
+      media,
+    ),
+  )[0]?.title;
 
 test('who hears nothing because the engine is down is told that, before the recording', () => {
   const silence: Notice = { title: 'silence', text: '', icon: 'warn' };
@@ -17,9 +24,15 @@ test('who hears nothing because the engine is down is told that, before the reco
   expect(said({ recorder, media_down: false }, silence)).toMatch(/ghi/);
 });
 
-test('paused pictures hide no other word, and move no button of a vote', () => {
+test('paused pictures hide no other word', () => {
   const paused: Notice = { title: 'paused', text: '', icon: '', minor: true };
   expect(said({}, paused)).toBe('paused');
   expect(said({ stage: 'recess' }, paused)).not.toBe('paused');
-  expect(said({ motion: { state: 'open' } }, paused)).toBeUndefined();
+});
+
+test('a lost quorum precedes a weak connection, but is no news during the roll call', () => {
+  const weak: Notice = { title: 'weak', text: '', icon: 'weak' };
+  const quorum = { present: 9, needed_now: 11 };
+  expect(said({ quorum }, weak)).toMatch('Thiếu 2');
+  expect(said({ quorum, stage: 'roll_call' }, weak)).toBe('weak');
 });

@@ -173,8 +173,9 @@ const room = (more: Partial<SessionView>) =>
 const open = { id: 'm1', state: 'open', my_choice: null };
 
 test('at each moment there is one main act', () => {
-  expect(moment(room({})).kind).toBe('speak');
-  expect(moment(room({ queue: ['p09', 'p04'] }))).toEqual({ kind: 'queued', place: 2 });
+  expect(moment(room({})).kind).toBe('follow');
+  const handUp = room({ stage: 'minutes', queue: ['p04'] });
+  expect(moment(handUp)).toEqual({ kind: 'wait', text: 'waitMinutes' });
   expect(moment(room({ floor: { person: 'p04' } } as never)).kind).toBe('floor');
   expect(moment(room({ motion: open } as never)).kind).toBe('vote');
   expect(moment(room({ motion: { ...open, my_choice: 'approve' } } as never)).kind).toBe('voted');

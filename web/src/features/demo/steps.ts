@@ -126,7 +126,7 @@ export function memberStep(view: SessionView): Step {
       if (me && view.queue.includes(me)) return step(5, 'queued');
       if (view.contributions?.some(({ person }) => person === me))
         return floor ? step(5, 'speaking') : step(6, 'minutes');
-      return step(5, 'hand', ROOM_BUTTON);
+      return step(5, 'hand', '.room [data-control="hand"]');
     default:
       return step(0, 'loading');
   }

@@ -107,7 +107,14 @@
     });
 </script>
 
-<Sheet label={motion.text} firm={casting.busy} closer={false} {above} onclose={() => voter.close()}>
+<Sheet
+  bare
+  label={motion.text}
+  firm={casting.busy}
+  closer={false}
+  {above}
+  onclose={() => voter.close()}
+>
   <div class="slip" bind:this={top}>
     <SlipHead {live} {motion} />
     <h1 tabindex="-1">{reviewing ? t('reviewTitle') : motion.text}</h1>

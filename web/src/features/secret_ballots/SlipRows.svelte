@@ -26,7 +26,7 @@
         onclick={() => onpress(row, 0)}
       >
         <span class="name">{label}</span>
-        <span class="verb" data-longest={t('unstrike')}>{t(struck ? 'unstrike' : 'strike')}</span>
+        <span class="state" data-longest={t('struck')}>{t(struck ? 'struck' : 'votes')}</span>
       </button>
     {:else}
       <div role="radiogroup" aria-label={label}>
@@ -103,7 +103,7 @@
     justify-content: space-between;
     gap: 0 12px;
   }
-  .verb {
+  .state {
     margin-left: auto;
     font-size: 1rem;
     font-weight: 400;
@@ -111,7 +111,7 @@
     color: var(--ink-2);
   }
   /* As wide as its longer word, so that a name wraps the same way struck or not. */
-  .verb::after {
+  .state::after {
     content: attr(data-longest);
     display: block;
     height: 0;

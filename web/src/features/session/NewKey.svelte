@@ -9,6 +9,7 @@
   import { day } from '$lib/i18n/format';
   import { keyChange } from '$texts/vi/key-change';
   import { fingerprint } from '$lib/ui/fingerprint';
+  import PostNotice from './PostNotice.svelte';
   import { confirmKeyChange, type PendingKeyChange } from './protocol/key-acceptance';
   import type { LiveSession } from './protocol/live.svelte';
 
@@ -31,7 +32,7 @@
 </script>
 
 {#if later}
-  <Banner kind="quiet" title={change.word ? t('changed') : moved}>{t('later')}</Banner>
+  <PostNotice priority="info" title={change.word ? t('changed') : moved} text={t('later')} />
 {:else}{#await read then fingerprint}
     <Banner
       title={change.word ? t('title', { date: day(change.word.time), by: change.word.by }) : moved}

@@ -60,7 +60,7 @@
     box-shadow: var(--shadow-float);
   }
   .wide {
-    width: min(920px, calc(100vw - 32px));
+    width: min(920px, calc(100vw - 32px - 2 * env(safe-area-inset-left, 0px)));
   }
   .tall {
     height: 100vh;

@@ -1,10 +1,11 @@
-<!-- A bottom sheet over the room. It leaves 72 px of stage in view; while a vote is due its
-     sheet stays. -->
+<!-- A bottom sheet over the room. The header, urgent notices and the row of controls stay in
+     reach around it. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { tick, type Snippet } from 'svelte';
   import X from '@lucide/svelte/icons/x';
   import { texts } from '$lib/i18n';
   import { ui } from '$texts/vi/ui';
+  import { sheets } from './sheets.svelte';
 
   interface Props {
     label: string;
@@ -23,6 +24,8 @@
     filled?: boolean;
     /** Draw the label as the sheet's heading. */
     title?: boolean;
+    /** Without notices and controls, for the secret slip. */
+    bare?: boolean;
   }
   let {
     label,
@@ -35,17 +38,23 @@
     apart = false,
     filled = false,
     title = false,
+    bare = false,
   }: Props = $props();
   const t = texts(ui);
+  const id = $props.id();
+  const framed = $derived(!bare && sheets.open[0] === id);
 
   function show(dialog: HTMLDialogElement) {
     const before = document.activeElement;
     dialog.showModal();
     // The sheet as a whole: a ring around its first part would look like a choice.
     dialog.focus();
+    sheets.add(id);
     return () => {
       dialog.close();
-      if (before instanceof HTMLElement && before.isConnected) before.focus();
+      sheets.remove(id);
+      // The page's own row of controls is hidden until the next update.
+      void tick().then(() => before instanceof HTMLElement && before.focus());
     };
   }
 </script>
@@ -61,6 +70,7 @@
 >
   <div class="above on-stage">{@render above?.()}</div>
   <div class={['sheet', { apart: apart || filled, filled }]}>
+    {#if framed}{@render sheets.notices?.()}{/if}
     {#if title || (closer && !firm && onclose)}
       <div class="head">
         {#if title}<h2>{label}</h2>{:else}<span></span>{/if}
@@ -74,6 +84,9 @@
     <div class="body" tabindex="0" role="region" aria-label={label}>{@render children()}</div>
     {#if foot}<div class="foot">{@render foot()}</div>{/if}
   </div>
+  <div class="below">
+    {#if framed}{@render sheets.controls?.(true)}{/if}
+  </div>
 </dialog>
 
 <style>
@@ -84,14 +97,15 @@
     height: 100dvh;
     max-height: none;
     margin: 0;
-    padding: 0;
+    padding: 0 0 var(--safe-bottom);
+    padding-inline: var(--safe-sides);
     border: 0;
-    background: transparent;
+    background: var(--stage);
     color: var(--ink);
   }
   dialog[open] {
-    display: flex;
-    flex-direction: column;
+    display: grid;
+    grid-template: 'above' auto 'sheet' minmax(0, 1fr) 'below' auto / 100%;
   }
   dialog:focus-visible {
     outline: none;
@@ -99,23 +113,23 @@
   dialog::backdrop {
     background: var(--stage);
   }
+  .below {
+    grid-area: below;
+  }
   .above {
-    flex: none;
-    height: 72px;
-    background: var(--stage);
+    display: grid;
+    min-height: 48px;
     color: var(--on-stage);
   }
   /* The hidden inputs of choices are placed in it: beyond it they would let the dialog scroll. */
   .sheet {
     position: relative;
-    flex: 1;
-    min-height: 0;
+    grid-area: sheet;
     overflow-y: auto;
     display: flex;
     flex-direction: column;
     background: var(--paper);
-    border-radius: var(--r-sheet) var(--r-sheet) 0 0;
-    box-shadow: var(--shadow-sheet);
+    border-radius: var(--r-card);
     animation: rise var(--rise) ease-out;
   }
   @keyframes rise {
@@ -156,7 +170,7 @@
     padding: 8px var(--side) 16px;
   }
   .body:first-child {
-    padding-top: 20px;
+    padding-top: 12px;
     border-radius: inherit;
   }
   .filled .body {
@@ -167,7 +181,7 @@
     outline-offset: -3px;
   }
   .foot {
-    padding: 8px var(--side) calc(16px + var(--safe-bottom));
+    padding: 8px var(--side) 10px;
   }
   /* On a short or enlarged screen the foot would leave no room to read: all scrolls together. */
   @media (max-height: 42em) {
@@ -179,7 +193,12 @@
       margin-top: auto;
     }
   }
-  @media (min-width: 800px) {
+  @media (max-height: 30em) and (min-width: 35em) {
+    dialog[open] {
+      grid-template: 'above below' auto 'sheet sheet' minmax(0, 1fr) / 45% 55%;
+    }
+  }
+  @media (min-width: 800px) and (min-height: 30.1em) {
     dialog {
       width: 520px;
       margin: 0 0 0 auto;

@@ -7,7 +7,17 @@ class Sheets {
   /** Set by the page's notice slot. */
   notices = $state.raw<Snippet>();
   /** Set by the page's stage. */
-  controls = $state.raw<Snippet>();
+  controls = $state.raw<Snippet<[inSheet: boolean]>>();
+  /** A plain copy of `open`: during a teardown, state still reads as it was before the update. */
+  #ids: string[] = [];
+
+  add(id: string) {
+    this.open = this.#ids = [id, ...this.#ids];
+  }
+
+  remove(id: string) {
+    this.open = this.#ids = this.#ids.filter((other) => other !== id);
+  }
 }
 
 export const sheets = new Sheets();

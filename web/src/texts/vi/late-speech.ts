@@ -3,6 +3,9 @@ import { texts } from '$lib/i18n';
 
 export const t = texts({
   keeping: 'Máy lưu tạm lời nói để gửi bù',
+  keepingNow: 'Máy đang lưu tạm lời đồng chí nói',
+  keepingWhy: 'Có mạng lại, đồng chí chọn gửi vào bản ghi hoặc xóa.',
+  stopKeeping: 'Tắt tiếng, ngừng lưu',
   cutOff: 'Mất mạng, chi bộ không nghe thấy đồng chí.',
   cutOffKept: 'Máy vẫn giữ lời đồng chí nói để gửi sau.',
   cutOffNotKept: 'Xin chờ có mạng rồi nói tiếp.',

@@ -7,6 +7,9 @@ export const roomNotice = {
   recordingStoppedTitle: 'Việc ghi âm, ghi hình đang dừng.',
   recordingStoppedWhy:
     'Khi ghi âm, ghi hình trở lại, chi bộ mới biểu quyết và công bố kết quả tiếp được.',
+  quorumTitle: 'Thiếu {count} đồng chí để đủ tỷ lệ.',
+  quorumWhy: 'Cần {needed} đảng viên chính thức có mặt.',
+  dismiss: 'Đã rõ',
   recessTitle: 'Đang nghỉ giải lao.',
   recessWhy: 'Trong lúc nghỉ không thảo luận và không biểu quyết.',
   voided: 'Đã hủy lần biểu quyết: {reason}',

@@ -1,19 +1,12 @@
 /** The member's room. */
 export const room = {
   leave: 'Rời họp',
-  item: 'Mục {number}/{all}.',
+  item: 'Mục {number}/{all}',
   present: 'Chính thức có mặt',
   need: 'cần',
-  enough: 'Đủ tỷ lệ',
-  missing: 'Thiếu {count}',
-
-  stillListening: 'Vẫn nghe tiếng phòng họp',
+  notConnected: 'Chưa nối với phòng họp',
   notListening: 'Chưa nghe được phòng họp',
 
-  speak: 'Xin phát biểu',
-  withdraw: 'Thôi xin phát biểu',
-  asked: 'Đã ghi nhận: đồng chí là người thứ {place} chờ phát biểu',
-  asking: 'Đang gửi: xin phát biểu',
   yourFloor: 'Mời đồng chí phát biểu',
   cutOff: 'Mất mạng, chưa ai nghe được',
   finishing: 'Đang báo đã nói xong',

@@ -20,7 +20,6 @@ export const slip = {
   'how.agree': 'Chọn đồng ý hoặc không đồng ý cho từng đồng chí.',
   'how.classes': 'Chọn một mức hoàn thành nhiệm vụ cho từng đồng chí.',
   strike: 'Gạch',
-  unstrike: 'Bỏ gạch',
   approve: 'Tán thành',
   disapprove: 'Không tán thành',
   abstain: 'Không có ý kiến',

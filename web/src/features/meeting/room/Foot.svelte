@@ -2,7 +2,6 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Clock from '@lucide/svelte/icons/clock';
-  import Hand from '@lucide/svelte/icons/hand';
   import Mic from '@lucide/svelte/icons/mic';
   import Button from '$lib/ui/Button.svelte';
   import Digits from '$lib/ui/Digits.svelte';
@@ -54,7 +53,7 @@
     button?: string;
     /** One red button at a time: what the member does now. */
     primary?: boolean;
-    icon?: 'check' | 'hand' | 'mic';
+    icon?: 'check' | 'mic';
     waiting?: boolean;
     press?: () => void;
   }
@@ -106,26 +105,6 @@
               }
             : { button: t('finishSpeaking'), press: () => ongive('leave-floor') }),
         };
-      case 'queued':
-        return {
-          status: t('asked', { place: now.place }),
-          tone: 'ok',
-          button: t('withdraw'),
-          icon: 'hand',
-          press: () => ongive('withdraw-floor'),
-        };
-      case 'speak': {
-        const sent = held('ask-floor');
-        return {
-          status: sent ? t('asking') : '',
-          tone: 'wait',
-          button: t('speak'),
-          primary: true,
-          icon: 'hand',
-          waiting: sent,
-          press: () => ongive('ask-floor'),
-        };
-      }
       case 'wait': {
         const read = view.minutes_draft && view.stage === 'minutes';
         return {
@@ -151,8 +130,7 @@
   });
 </script>
 
-<div class="foot">
-  {#if shown.status}
+{#if shown.status}<div class="foot">
     <p class={['status', shown.tone]} role="status">
       {#if shown.tone === 'ok'}<Check size={24} />{:else if shown.tone}<Clock size={22} />{/if}
       <span class="words">{shown.status}</span>
@@ -167,34 +145,34 @@
         </span>
       {/if}
     </p>
-  {/if}
-  <div class="acts">
-    {#if shown.button}
-      <Button
-        kind={shown.primary && !otherFirst ? 'primary' : 'second'}
-        wide
-        busy={busy || shown.waiting}
-        onclick={shown.press}
-      >
-        {#snippet icon()}
-          {#if shown.icon === 'check'}<Check size={26} />
-          {:else if shown.icon === 'hand'}<Hand size={26} />
-          {:else if shown.icon}<Mic size={26} />{/if}
-        {/snippet}
-        {shown.button}
-      </Button>
-    {/if}
-    {#if now.kind === 'check-in' && view.mode === 'hybrid' && !here}
-      <Button kind="quiet" small wide onclick={oncode}>{t('inRoomCode')}</Button>
-    {/if}
-  </div>
-</div>
+    <div class="acts">
+      {#if shown.button}
+        <Button
+          kind={shown.primary && !otherFirst ? 'primary' : 'second'}
+          wide
+          busy={busy || shown.waiting}
+          onclick={shown.press}
+        >
+          {#snippet icon()}
+            {#if shown.icon === 'check'}<Check size={26} />
+            {:else if shown.icon}<Mic size={26} />{/if}
+          {/snippet}
+          {shown.button}
+        </Button>
+      {/if}
+      {#if now.kind === 'check-in' && view.mode === 'hybrid' && !here}
+        <Button kind="quiet" small wide onclick={oncode}>{t('inRoomCode')}</Button>
+      {/if}
+    </div>
+  </div>{/if}
 
 <style>
   .foot {
     display: flex;
     flex-direction: column;
     gap: 6px;
+    padding: 8px 14px;
+    background: var(--paper);
   }
   .acts {
     display: flex;
@@ -230,13 +208,11 @@
     margin-left: auto;
     color: var(--ink);
   }
-  @media (min-width: 68.75em) and (min-height: 30.1em) {
+  @media (min-width: 35em) {
     .foot {
       flex-direction: row;
       align-items: center;
       gap: 24px;
-      min-height: 72px;
-      padding: 0 10px;
     }
     .words {
       flex: auto;

@@ -1,22 +1,27 @@
-<!-- Prompts in the room: the way to a console for who is named to one or may take the chair,
-     and the change of place for who enters or leaves the meeting room. -->
+<!-- Prompts below the stage: secret votes, the way to a console for who is named to one or may
+     take the chair, and the change of place for who enters or leaves the meeting room. -->
 <script lang="ts">
-  import Guests from '../guest/Guests.svelte';
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import Button from '$lib/ui/Button.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
-  import type { MediaParticipant } from '$lib/media/room.svelte';
+  import type { MediaRoom } from '$lib/media/room.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';
   import PresencePrompt from '../console/PresencePrompt.svelte';
-  import Banner from '$lib/ui/Banner.svelte';
+  import PostNotice from '$features/session/PostNotice.svelte';
+  import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import { guest } from '$texts/vi/guest';
   import { t as course } from '$texts/vi/course';
   import { isSecret } from '$features/session/types';
 
   interface Props {
     view: SessionView;
-    seats: MediaParticipant[];
+    live: LiveSession;
+    media: MediaRoom | null;
+    above: Snippet;
+    onfactor: (then: () => void) => void;
     /** This device came in as one that sits in the meeting room. */
     here: boolean;
     ongive: (name: string) => void;
@@ -24,7 +29,8 @@
     oncode: () => void;
     onvote: () => void;
   }
-  let { view, seats, here, ongive, oncheckin, oncode, onvote }: Props = $props();
+  let { view, live, media, above, onfactor, here, ongive, oncheckin, oncode, onvote }: Props =
+    $props();
   const s = texts(roomSheets);
   const me = $derived(view.people.find((person) => person.id === view.me));
   /** The office that this member holds or may take, whose work is done at another page. */
@@ -49,14 +55,30 @@
   });
 </script>
 
-<Guests {view} />
 {#if isSecret(view)}
-  <Banner title={course('secret.title')}>{course('secret.help')}</Banner>
+  <PostNotice priority="session" title={course('secret.title')} text={course('secret.help')} />
 {:else if view.work.step !== 'discussion'}
-  <!-- Its explanation gives way to whoever speaks. -->
-  <Banner kind="quiet" title="{course(`step.${view.work.step}`)}.">
-    {view.floor ? '' : course(`step.${view.work.step}.help`)}
-  </Banner>
+  <PostNotice
+    priority="info"
+    title="{course(`step.${view.work.step}`)}."
+    text={course(`step.${view.work.step}.help`)}
+  />
+{/if}
+{#each view.guests ?? [] as { id, name, committee, admitted } (id)}
+  {#if admitted}<PostNotice priority="info" title={texts(guest)('in', { name, committee })} />{/if}
+{/each}
+<Lazy
+  of={() => import('$features/recordings/transcription/ReadAlong.svelte')}
+  given={{ live, above }}
+/>
+{#if view.motions.some((one) => one.paper)}
+  <Lazy of={() => import('./PaperNotice.svelte')} given={{ live, view, above }} />
+{/if}
+{#if view.motions.some((one) => one.box)}
+  <Lazy
+    of={() => import('$features/secret_ballots/Secret.svelte')}
+    given={{ live, media, above, onfactor }}
+  />
 {/if}
 {#if moved}
   <div>
@@ -66,9 +88,13 @@
   </div>
 {/if}
 {#if view.chair_asked_until && office === 'chair'}
-  <PresencePrompt until={view.chair_asked_until} {seats} onanswer={() => ongive('answer')} />
+  <PresencePrompt
+    until={view.chair_asked_until}
+    seats={media?.seats ?? []}
+    onanswer={() => ongive('answer')}
+  />
 {:else if view.chair_asked_until && office !== 'take'}
-  <div role="status"><p>{s('askedChair', { time: clock(view.chair_asked_until) })}</p></div>
+  <PostNotice priority="session" title={s('askedChair', { time: clock(view.chair_asked_until) })} />
 {/if}
 {#if office}
   <div role="status">
@@ -95,7 +121,8 @@
     display: flex;
     flex-direction: column;
     gap: 8px;
-    padding: 10px 16px;
+    padding: 8px 14px;
+    background: var(--paper);
   }
   p {
     font-weight: 600;

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { Action } from '$lib/state/action.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
-  import { untrack, type Component } from 'svelte';
+  import { untrack, type Component, type Snippet } from 'svelte';
   import { loadWithRetry } from '$lib/browser/lazy-load';
   import Header from '$lib/ui/Header.svelte';
-  import RecordingChip from '$lib/ui/RecordingChip.svelte';
+  import { sheets } from '$lib/ui/sheets.svelte';
   import { ApiError, errorMessage } from '$lib/api/client';
   import type { Document, Motion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -50,6 +50,8 @@
   let sheet = $state<
     '' | 'people' | 'documents' | 'chat' | 'result' | 'minutes' | 'leave' | 'code'
   >(scanned ? 'code' : '');
+  /** The end of the header line, which the stage draws. */
+  let corner = $state.raw<Snippet<[inSheet: boolean]>>();
   let reading = $state.raw<Document | null>(null);
   // A command can wait long in the outbox, and must not keep the member from giving another.
   const action = new Action({
@@ -66,6 +68,7 @@
   /** Whoever reads the ballots by name goes on reading when the chair goes on. */
   let read = $state.raw<Motion | null>(null);
   const motionKey = $derived(view?.motion ? `${view.motion.id}/${view.motion.attempt}` : '');
+  const lost = $derived(live.link === 'lost');
   const ended = $derived(now?.kind === 'over');
 
   $effect(() => {
@@ -161,7 +164,7 @@
     voting = '';
   }
 
-  const sheets: Record<string, () => Promise<{ default: Component<any> }>> = {
+  const loaders: Record<string, () => Promise<{ default: Component<any> }>> = {
     people: () => import('./PeopleSheet.svelte'),
     documents: () => import('./DocumentsSheet.svelte'),
     chat: () => import('./ChatSheet.svelte'),
@@ -191,19 +194,13 @@
   });
 </script>
 
-{#snippet hearing()}
-  <span>{here ? '' : t(media?.hears ? 'stillListening' : 'notListening')}</span>
-{/snippet}
-
 {#snippet above()}
-  <div class="above">
-    {#if view && view.mode !== 'in_room'}<RecordingChip state={view.recorder.state} plain />{/if}
-    <Lazy
-      of={() => import('./SpeakerStrip.svelte')}
-      given={{ view, media, hearing }}
-      children={hearing}
-    />
-  </div>
+  {#if view}
+    <RoomHead {view} {lost} untitled warning={here || media?.hears ? '' : t('notListening')}>
+      {@render corner?.(true)}
+    </RoomHead>
+    <Lazy of={() => import('./SpeakerStrip.svelte')} given={{ view: view! }} />
+  {/if}
 {/snippet}
 
 {#if live.refused || media?.state === 'removed'}
@@ -215,54 +212,48 @@
   <Lazy of={() => import('./Ended.svelte')} given={{ view, live }} />
 {:else if view && now}
   <main class="room">
-    <div class="head"><RoomHead {view} onleave={() => (sheet = 'leave')} /></div>
-    <div class="notices">
-      <KeyChange {live} />
+    <RoomHead {view} {lost}>{@render corner?.(false)}</RoomHead>
+    <div class="work">
       <Lazy
         of={() => import('./RoomBanner.svelte')}
         given={{
           live,
           view,
-          above,
+          action,
           media: media && wrong && wrong(media, view.media_down),
-          trouble: action.error,
-          room: media,
-          onfactor,
+          cutOff: media?.cutOff,
         }}
       />
-      {#if view.chair_away_since && (view.opened_at || view.leaderless)}
+      <div class="stage">
         <Lazy
-          of={() => import('./ChairAway.svelte')}
-          given={{ since: view.chair_away_since, leaderless: view.leaderless }}
+          of={() => import('./RoomStage.svelte')}
+          given={{
+            live,
+            media,
+            here,
+            above,
+            ongive: give,
+            onopen: (name: typeof sheet) => (sheet = name),
+            oncorner: (snippet: typeof corner) => (corner = snippet),
+          }}
         />
-      {/if}
+      </div>
+      <KeyChange {live} />
       <Lazy
         of={() => import('./RolePrompts.svelte')}
         given={{
+          live,
           view,
-          seats: media?.seats ?? [],
+          media,
           here,
+          above,
+          onfactor,
           ongive: give,
           oncheckin: present,
           oncode: () => (sheet = 'code'),
           onvote: openVote,
         }}
       />
-    </div>
-    <div class="stage">
-      <Lazy
-        of={() => import('./RoomStage.svelte')}
-        given={{
-          live,
-          media,
-          here,
-          above,
-          ongive: give,
-          onopen: (name: typeof sheet) => (sheet = name),
-        }}
-      />
-    </div>
-    <div class="foot">
       <Foot
         {live}
         {view}
@@ -278,6 +269,7 @@
         ongive={give}
       />
     </div>
+    <div class="controls">{@render sheets.controls?.(false)}</div>
   </main>
 
   {#if action.awaitingStepUp}
@@ -306,7 +298,7 @@
     {/key}
   {/if}
   {#if sheet}
-    <Lazy of={sheets[sheet]!} given={sheetProps} />
+    <Lazy of={loaders[sheet]!} given={sheetProps} />
   {/if}
 {:else}
   <main class="page">
@@ -316,68 +308,47 @@
 {/if}
 
 <style>
+  /* It never outgrows the screen, so the controls stay in sight. */
   .room {
     flex: 1;
+    display: grid;
+    grid-template: 'head' auto 'work' minmax(0, 1fr) 'controls' auto / 100%;
+    padding-bottom: var(--safe-bottom);
+    contain: size;
+    /* Fills the strips beside a notch. */
+    box-shadow:
+      -80px 0 var(--stage),
+      80px 0 var(--stage);
+    background: var(--stage);
+  }
+  .work {
+    position: relative;
+    grid-area: work;
     display: flex;
     flex-direction: column;
-    min-height: 0;
+    overflow-y: auto;
+    border-radius: var(--r-card);
   }
-  .notices :global(.banner) {
+  .work > :global(.banner) {
     gap: 8px;
     padding: 6px 14px;
-    font-size: 1rem;
+    font-size: min(1rem, 21px);
     line-height: 1.3;
   }
   .stage {
     flex: 1;
     display: flex;
   }
-  .stage:empty {
-    min-height: 260px;
-    background: var(--stage);
-  }
-  .foot {
-    padding: 8px 14px calc(8px + var(--safe-bottom));
-    background: var(--surface);
-  }
-  /* A long notice pushes the pictures out of sight, not what there is to press. With the largest
-     letters there is no room for both. */
-  @media (min-height: 27em) {
-    .foot {
-      position: sticky;
-      bottom: 0;
-      z-index: 1;
-    }
-  }
-  .above {
-    display: flex;
+  .controls {
+    grid-area: controls;
+    display: grid;
     align-items: center;
-    gap: 12px;
-    height: 72px;
-    padding: 8px 6px 8px 16px;
-    /* The strip is as high as it is, however large the letters. */
-    font-size: min(1rem, 19px);
-    line-height: 1.2;
-    color: var(--on-stage-2);
+    min-height: 64px;
   }
-  span {
-    flex: 1;
-  }
-  /* A phone on its side: the picture beside what there is to read and to press. */
+  /* A phone on its side has header and controls on one line. */
   @media (max-height: 30em) and (min-width: 35em) {
     .room {
-      display: grid;
-      grid-template:
-        'stage head' auto
-        'stage notices' auto
-        'stage foot' 1fr
-        / minmax(0, 1fr) 19.5rem;
-    }
-    .stage {
-      grid-area: stage;
-    }
-    .foot {
-      align-self: end;
+      grid-template: 'head controls' auto 'work work' minmax(0, 1fr) / 45% 55%;
     }
   }
 </style>

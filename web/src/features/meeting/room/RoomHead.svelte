@@ -1,133 +1,117 @@
-<!-- The room's header: recording, agenda item, present and needed. -->
+<!-- The room's one header line: recording, agenda item and quorum. -->
 <script lang="ts">
-  import Check from '@lucide/svelte/icons/check';
-  import LogOut from '@lucide/svelte/icons/log-out';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import Users from '@lucide/svelte/icons/users-round';
+  import type { Snippet } from 'svelte';
   import RecordingChip from '$lib/ui/RecordingChip.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { room } from '$texts/vi/room';
   import { stages } from '$texts/vi/stages';
 
+  interface Props {
+    view: SessionView;
+    /** Without a connection, recording and quorum are not known. */
+    lost: boolean;
+    /** Above a sheet, which has its own heading. */
+    untitled?: boolean;
+    /** Takes the place of the item. */
+    warning?: string;
+    /** At the end of the line. */
+    children?: Snippet;
+  }
+  let { view, lost, untitled, warning, children }: Props = $props();
   const say = texts(stages);
-  let { view, onleave }: { view: SessionView; onleave: () => void } = $props();
   const t = texts(room);
   const current = $derived(view.items.find((one) => one.item.id === view.current_item));
-  const quorum = $derived(view.quorum);
+  const { present, base, needed_now } = $derived(view.quorum);
   const counted = $derived(!['draft', 'convened', 'waiting', 'open'].includes(view.stage));
+  const stage = $derived(view.minutes_agreed && view.stage === 'minutes' ? 'agreed' : view.stage);
 </script>
 
-<header>
-  <div class="top">
-    {#if view.mode !== 'in_room'}<RecordingChip state={view.recorder.state} />{/if}
-    <button onclick={onleave}><LogOut size={22} />{t('leave')}</button>
-  </div>
-  <h1>
-    {#if current}
+<div class="line on-stage">
+  {#if lost}{t('notConnected')}
+  {:else if view.mode !== 'in_room'}<RecordingChip state={view.recorder.state} plain />{/if}
+  <div class="item">
+    {#if warning && !lost}<small>{warning}</small>
+    {:else if current}
       <span class="number"
         >{t('item', { number: current.item.number, all: view.items.length })}</span
       >
-      {current.item.title}
-    {:else}
-      <span class="number"
-        >{say(view.minutes_agreed && view.stage === 'minutes' ? 'agreed' : view.stage)}.</span
-      >
-      {view.title}
     {/if}
-  </h1>
-  {#if counted}
-    <p>
-      <Users size={22} />
-      <span>{t('present')} <b>{quorum.present}</b>, {t('need')} <b>{quorum.needed_now}</b></span>
-      {#if quorum.present >= quorum.needed_now}
-        <span class="ok"><Check size={22} />{t('enough')}</span>
-      {:else}
-        <span class="warn">
-          <TriangleAlert size={22} />{t('missing', { count: quorum.needed_now - quorum.present })}
-        </span>
-      {/if}
+    {#if !untitled}
+      <h1 class="long">{current?.item.title ?? `${say(stage)}. ${view.title}`}</h1>
+    {/if}
+  </div>
+  {#if counted && !lost}
+    <p class={{ short: present < needed_now }}>
+      {#if present < needed_now}<TriangleAlert size={20} />{:else}<Users size={20} />{/if}
+      <span
+        ><span class="long">{t('present')}</span> <b>{present}/{base}</b><span class="long"
+          >, {t('need')} {needed_now}</span
+        ></span
+      >
     </p>
   {/if}
-</header>
+  {@render children?.()}
+</div>
 
 <style>
-  header {
-    display: flex;
-    flex-direction: column;
-    padding: 0 14px 6px;
-  }
-  .top {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 12px;
-  }
-  button {
-    display: inline-flex;
-    align-items: center;
-    gap: 10px;
-    min-height: 48px;
-    margin: 0 -8px 0 auto;
-    padding: 4px 8px;
-    border: 0;
-    background: none;
-    font-weight: 500;
-    font-size: 1.0625rem;
-  }
-  @media (max-width: 379px), (max-height: 30em) {
-    .top {
-      column-gap: 4px;
-    }
-    button {
-      padding: 4px;
-    }
-    button :global(svg),
-    p :global(svg) {
-      display: none;
-    }
-  }
-  h1 {
-    font-size: 1.0625rem;
-    font-weight: 600;
-    letter-spacing: 0;
-    line-height: 1.3;
-  }
-  .number {
-    font-weight: 400;
-    color: var(--ink-3);
-  }
+  .line,
+  .item,
   p {
     display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 8px;
-    font-size: 1rem;
-  }
-  .ok,
-  .warn {
-    display: inline-flex;
     align-items: center;
     gap: 8px;
-    font-weight: 600;
-    color: var(--ok);
   }
-  .warn {
-    color: var(--warn);
+  .line {
+    container-type: inline-size;
+    min-height: 48px;
+    padding: 0 8px 0 12px;
+    color: var(--on-stage);
+    font-size: min(1rem, 21px);
+    line-height: 1.1;
   }
-  @media (min-width: 68.75em) and (min-height: 30.1em) {
-    header {
-      flex-direction: row;
-      align-items: center;
-      gap: 24px;
-      padding: 8px 24px;
+  .line > :global(.chip) {
+    font-size: inherit;
+    line-height: inherit;
+  }
+  .item {
+    flex: 1;
+    justify-content: center;
+  }
+  h1 {
+    font-size: 1.15em;
+  }
+  small {
+    font-size: 14px;
+  }
+  .number,
+  p {
+    white-space: nowrap;
+  }
+  p {
+    gap: 4px;
+    color: var(--ok-on-stage);
+  }
+  .short {
+    color: var(--warn-on-stage);
+  }
+  @container (max-width: 56rem) {
+    .item {
+      justify-content: flex-end;
     }
-    h1 {
-      flex: 1;
-      font-size: 1.1875rem;
+    .long {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
     }
-    .top {
-      order: 1;
+  }
+  @container (max-width: 19rem) {
+    .number {
+      display: none;
     }
   }
 </style>

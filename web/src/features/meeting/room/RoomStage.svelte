@@ -1,21 +1,25 @@
 <!-- The stage of the member's room, and the ways to documents, people, chat and tasks: in a rail
-     on a laptop, among the stage's controls on a phone. -->
+     on a laptop, in the controls' menu on a phone. -->
 <script lang="ts">
   import Captions from '@lucide/svelte/icons/captions';
   import ClipboardList from '@lucide/svelte/icons/clipboard-list';
   import Files from '@lucide/svelte/icons/files';
   import Flag from '@lucide/svelte/icons/flag';
-  import Hand from '@lucide/svelte/icons/hand';
   import List from '@lucide/svelte/icons/list';
   import ListChecks from '@lucide/svelte/icons/list-checks';
   import ListOrdered from '@lucide/svelte/icons/list-ordered';
+  import LogOut from '@lucide/svelte/icons/log-out';
   import MessageSquare from '@lucide/svelte/icons/message-square-text';
-  import type { Snippet } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { texts } from '$lib/i18n';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
+  import { sheets } from '$lib/ui/sheets.svelte';
+  import PostNotice from '$features/session/PostNotice.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Dialog from '$lib/ui/Dialog.svelte';
   import { room } from '$texts/vi/room';
   import { roomStage } from '$texts/vi/room-stage';
   import { captions } from '$texts/vi/captions';
@@ -27,6 +31,9 @@
   import { outcomeOf } from '../stage/outcome';
   import Stage from '../stage/Stage.svelte';
   import { availability } from '$features/recordings/transcription/availability.svelte';
+  import Keeping from '$features/recordings/late-speech/Keeping.svelte';
+  import Thumbnail from '../stage/Thumbnail.svelte';
+  import { handControl } from './hand';
   import { moment } from './moment';
 
   interface Props {
@@ -36,12 +43,16 @@
     here: boolean;
     above: Snippet;
     ongive: (command: string) => void;
-    onopen: (sheet: 'documents' | 'chat' | 'people' | 'result') => void;
+    onopen: (sheet: 'documents' | 'chat' | 'people' | 'result' | 'leave') => void;
+    /** Given what the header line shows at its end. */
+    oncorner: (corner: Snippet<[inSheet: boolean]>) => void;
   }
-  let { live, media, here, above, ongive, onopen }: Props = $props();
+  let { live, media, here, above, ongive, onopen, oncorner }: Props = $props();
   const t = texts(roomStage);
+  const r = texts(room);
   const c = texts(captions);
   const wide = new MediaQuery('(min-width: 68.75em) and (min-height: 34em)');
+  const phone = new MediaQuery('(max-width: 40em), (max-height: 30em)');
   const view = $derived(live.view!);
   let open = $state<'' | 'agenda' | 'work' | 'reserve'>('');
   const onclose = () => (open = '');
@@ -111,14 +122,31 @@
   ]);
   const enlarge = $derived(fullScreenControl());
   const controls = $derived(offered.filter((one) => !!one));
-  /** The footer has the button; this is its key. */
-  const hand = $derived.by((): Control[] => {
-    const { kind } = moment(view);
-    if (kind !== 'speak' && kind !== 'queued') return [];
-    const press = () => ongive(kind === 'speak' ? 'ask-floor' : 'withdraw-floor');
-    const label = texts(room)(kind === 'speak' ? 'speak' : 'withdraw');
-    return [{ id: 'hand', label, icon: Hand, letter: 'Y', press }];
-  });
+  const leave = {
+    id: 'leave',
+    label: r('leave'),
+    icon: LogOut,
+    rare: true,
+    press: () => onopen('leave'),
+  };
+
+  const myTurn = $derived(!!view.me && view.floor?.person === view.me);
+  /** The hand was pressed during the member's own turn. */
+  let finishing = $derived((void myTurn, false));
+  const hand = $derived(
+    handControl(view, {
+      pending: (command) => !!live.outbox.has(command),
+      give: ongive,
+      onturn: () => (finishing = true),
+    }),
+  );
+  const finish = { label: r('finishSpeaking'), press: () => ongive('leave-floor') };
+  const setMicrophone = (on: boolean) => void media?.publisher.setMicrophone(on);
+  const unmute = { label: r('turnOnMicrophone'), press: () => setMicrophone(true) };
+  let keeping = $state(false);
+
+  let stage = $state<ReturnType<typeof Stage>>();
+  onMount(() => void oncorner(corner));
 </script>
 
 {#snippet inHall()}<Lazy of={() => import('./Here.svelte')} given={{ view }} />{/snippet}
@@ -127,16 +155,56 @@
     <button class="task" onclick={openWork}><ClipboardList size={20} />{t('newTask')}</button>
   </div>
 {/snippet}
+{#snippet keepingSpeech()}<Keeping onmute={() => setMicrophone(false)} />{/snippet}
+{#snippet corner(inSheet: boolean)}
+  {@const side = stage?.otherSide()}
+  {#if inSheet}
+    {#if media?.hears}<Thumbnail {view} seats={media.seats} />{/if}
+  {:else if !phone.current}
+    <button class="corner leave" onclick={leave.press}><LogOut size={22} />{leave.label}</button>
+  {:else if side}
+    <button class="corner" aria-label={side.label} onclick={side.press}>
+      {#if side.id === 'faces'}<Thumbnail {view} seats={media?.seats ?? []} />{:else}<side.icon
+          size={26}
+        />{/if}
+    </button>
+  {/if}
+{/snippet}
 
 <Stage
+  bind:this={stage}
   {live}
   {media}
   faceless={here}
   content={here && !contentOf(view) ? inHall : undefined}
   controls={wide.current ? [] : controls}
-  shortcuts={hand}
+  {hand}
+  {leave}
+  detached
+  compact={phone.current}
+  cover={keeping && media?.cutOff ? keepingSpeech : undefined}
   note={myTasks > tasksSeen ? task : undefined}
 />
+{#if media}
+  <Lazy
+    of={() => import('$features/recordings/late-speech/OwnSpeech.svelte')}
+    given={{ live, media: media!, onkeeping: (now: boolean) => (keeping = now) }}
+  />
+{/if}
+<!-- Otherwise the footer says so. -->
+{#if myTurn && (sheets.open.length || moment(view).kind !== 'floor')}
+  <PostNotice
+    priority="session"
+    title={r('yourFloor')}
+    actions={[media?.state === 'on' && !media.publisher.wanted.microphone ? unmute : finish]}
+  />
+{/if}
+{#if finishing}
+  <Dialog title={r('yourFloor')} onclose={() => (finishing = false)}>
+    <Button onclick={() => ((finishing = false), finish.press())}>{finish.label}</Button>
+    <Button kind="quiet" onclick={() => (finishing = false)}>{t('close')}</Button>
+  </Dialog>
+{/if}
 <p class="sr" role="status">
   {#if announced}{outcomeOf(announced, view.people).words}: {announced.text}{/if}
 </p>
@@ -165,6 +233,7 @@
     padding: 12px 4px;
     overflow-y: auto;
     contain: size;
+    background: var(--paper);
   }
   nav > :global(button) {
     flex: none;
@@ -172,6 +241,22 @@
   nav > div {
     display: grid;
     margin-top: auto;
+  }
+  .corner {
+    flex: none;
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 8px;
+    min-width: 52px;
+    min-height: 48px;
+    padding: 0;
+    border: 0;
+    background: none;
+    outline-offset: -3px;
+  }
+  .leave {
+    padding: 0 12px;
   }
   .task {
     display: flex;

@@ -7,8 +7,7 @@ export type Moment =
   | { kind: 'voted'; motion: Motion }
   | { kind: 'result'; motion: Motion }
   | { kind: 'floor' }
-  | { kind: 'queued'; place: number }
-  | { kind: 'speak' }
+  | { kind: 'follow' }
   | { kind: 'wait'; text: Wait }
   | { kind: 'lead' }
   | { kind: 'over' };
@@ -44,9 +43,7 @@ export function moment(view: SessionView): Moment {
   }
   if (motion?.state === 'closed') return { kind: 'result', motion };
   if (me && view.floor?.person === me) return { kind: 'floor' };
-  const place = me ? view.queue.indexOf(me) : -1;
-  if (place >= 0) return { kind: 'queued', place: place + 1 };
-  if (may('ask-floor') && view.current_item) return { kind: 'speak' };
+  if (stage === 'items' && view.current_item) return { kind: 'follow' };
   // Whoever presides waits for nobody: the way to the console stands above.
   return me && me === view.chair ? { kind: 'lead' } : { kind: 'wait', text: waiting(view) };
 }

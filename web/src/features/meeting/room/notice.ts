@@ -1,9 +1,13 @@
-/** Chooses the room's one banner: the most important problem. */
+/** The notices that follow from the session's state, for the member's room. */
 import type { SessionView } from '$lib/api/types';
 import { texts } from '$lib/i18n';
 import type { LiveSession } from '$features/session/protocol/live.svelte';
+import type { MaybeNotice } from '$features/session/notices';
+import { clock } from '$lib/i18n/format';
+import { roomSheets } from '$texts/vi/room-sheets';
 import { roomNotice } from '$texts/vi/room-notice';
 
+/** A problem with picture or sound. */
 export interface Notice {
   title: string;
   text: string;
@@ -19,41 +23,52 @@ export interface Notice {
 }
 
 const t = texts(roomNotice);
+const s = texts(roomSheets);
 
-const warn = (title: string, text = '', more: Partial<Notice> = {}): Notice => ({
-  title,
-  text,
-  icon: 'warn',
-  ...more,
-});
-const quiet = (title: string, text = '', more: Partial<Notice> = {}): Notice => ({
-  title,
-  text,
-  icon: '',
-  quiet: true,
-  ...more,
-});
+/** `down`: without the engine the recording stops too, which does not say why nobody is heard. */
+export function fromMedia(media: Notice, down: boolean): MaybeNotice {
+  const { title, text, act: label, press } = media;
+  const cutOff = down || media.urgent || media.icon === 'offline' || press;
+  const priority = media.minor ? 'info' : cutOff ? 'connection' : 'weak';
+  return { priority, title, text, actions: label && press ? [{ label, press }] : [] };
+}
 
-export function notice(
+export function roomNotices(
   live: Pick<LiveSession, 'alarm' | 'link'>,
   view: SessionView,
-  /** What is wrong with picture and sound, if anything. */
   media: Notice | null,
-  trouble: string,
-): Notice | null {
-  const { motion, recorder } = view;
-  if (live.alarm) return warn(live.alarm.title, live.alarm.why, { urgent: true });
-  if (trouble) return warn(trouble, '', { urgent: true });
-  if (live.link === 'lost') {
-    return warn(t('lostTitle'), t('lostWhy'), { urgent: true, icon: 'offline' });
-  }
-  if (view.trouble) return warn(t('troubleTitle'), view.trouble, { urgent: true });
-  // Without the engine the recording stops too, which does not say why nobody is heard.
-  if (recorder.state === 'stopped' && !(media && view.media_down)) {
-    return warn(t('recordingStoppedTitle'), t('recordingStoppedWhy'));
-  }
-  if (media && !media.minor) return media;
-  if (view.stage === 'recess') return quiet(t('recessTitle'), t('recessWhy'));
-  if (motion?.state === 'void') return quiet(t('voided', { reason: motion.void_reason }));
-  return motion?.state === 'open' ? null : media;
+  /** The member speaks unheard, which has a notice of its own. */
+  cutOff = false,
+): MaybeNotice[] {
+  const { motion, recorder, quorum, leaderless, chair_away_since: away } = view;
+  const deciding = ['agenda', 'items', 'concluding', 'minutes'].includes(view.stage);
+  const missing = deciding ? quorum.needed_now - quorum.present : 0;
+  const offline = cutOff || live.link === 'lost';
+  return [
+    live.alarm && { priority: 'connection', title: live.alarm.title, text: live.alarm.why },
+    offline && !cutOff && { priority: 'connection', title: t('lostTitle'), text: t('lostWhy') },
+    view.trouble && { priority: 'session', title: t('troubleTitle'), text: view.trouble },
+    away &&
+      (view.opened_at || leaderless) && {
+        priority: 'session',
+        title: s(leaderless ? 'leaderless' : 'chairAway', { time: clock(away) }),
+        text: leaderless || s('chairAwayWhy'),
+      },
+    recorder.state === 'stopped' && {
+      priority: 'session',
+      title: t('recordingStoppedTitle'),
+      text: t('recordingStoppedWhy'),
+    },
+    missing > 0 && {
+      priority: 'session',
+      title: t('quorumTitle', { count: missing }),
+      text: t('quorumWhy', { needed: quorum.needed_now }),
+    },
+    view.stage === 'recess' && { priority: 'info', title: t('recessTitle'), text: t('recessWhy') },
+    motion?.state === 'void' && {
+      priority: 'info',
+      title: t('voided', { reason: motion.void_reason }),
+    },
+    media && !(offline && media.icon === 'offline') && fromMedia(media, view.media_down),
+  ];
 }

@@ -12,7 +12,8 @@
 
 <button
   type="button"
-  class={{ stacked }}
+  class={{ stacked, warn: control.warn }}
+  data-control={control.id}
   aria-pressed={control.pressed}
   aria-keyshortcuts={control.letter && `Alt+${control.letter}`}
   onclick={() => control.press()}
@@ -43,6 +44,10 @@
     font-size: 0.9375rem;
     letter-spacing: -0.01em;
     text-align: center;
+  }
+  .warn {
+    --ink-2: var(--warn-on-stage);
+    color: var(--warn-on-stage);
   }
   span {
     color: var(--ink-2);

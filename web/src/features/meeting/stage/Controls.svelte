@@ -16,14 +16,18 @@
     sides: readonly Control[];
     /** In rem, so that larger letters leave fewer places. */
     width: number;
+    /** Three controls and the menu, each in a fixed place. */
+    compact?: boolean;
+    /** A sheet is open, and has the row. */
+    covered?: boolean;
   }
-  let { controls, sides, width }: Props = $props();
+  let { controls, sides, width, compact = false, covered = false }: Props = $props();
   const t = texts(roomStage);
   const SWITCH_REM = 16.5;
   let open = $state(false);
 
   const narrow = $derived(width < 40);
-  const stacked = $derived(width < 54);
+  const stacked = $derived(compact || width < 54);
   const free = $derived(width - (sides.length && !narrow ? SWITCH_REM : 0));
   /** Beside the menu's own button. Labels in the row of a laptop are longer than on a phone. */
   const places = $derived(
@@ -31,10 +35,10 @@
   );
   /** A narrow row has only the side that is not shown, as its last control. */
   const other = $derived(narrow ? sides.find((one) => !one.pressed) : undefined);
-  const { row, menu } = $derived(arrange(controls, places - (other ? 1 : 0)));
+  const { row, menu } = $derived(arrange(controls, compact ? 3 : places - (other ? 1 : 0)));
 </script>
 
-<div class={['row', { stacked }]} role="group" aria-label={t('controls')}>
+<div class={['row', { stacked, compact, covered }]} role="group" aria-label={t('controls')}>
   {#each row as control (control.id)}<ControlButton {control} {stacked} />{/each}
   {#if other}<ControlButton control={{ ...other, pressed: undefined }} stacked />{/if}
   {#if menu.length}
@@ -59,7 +63,7 @@
   <Dialog title={t('more')} onclose={() => (open = false)}>
     <ControlList controls={menu} onpress={() => (open = false)} />
     <GuideLink to="su-co#khong-co-tieng-hoac-hinh" />
-    {#snippet foot()}<Button onclick={() => (open = false)}>{t('close')}</Button>{/snippet}
+    <div class="close"><Button small wide onclick={() => (open = false)}>{t('close')}</Button></div>
   </Dialog>
 {/if}
 
@@ -89,6 +93,34 @@
   }
   .row :global(.stacked span) {
     white-space: nowrap;
+  }
+  /* The menu can be longer than a phone's screen. */
+  .close {
+    position: sticky;
+    bottom: 0;
+    padding: 6px 0;
+    background: var(--paper);
+  }
+  .row:not(.stacked) > :global([data-control='hand']) {
+    min-width: 10.25rem;
+  }
+  .covered {
+    visibility: hidden;
+  }
+  .compact {
+    display: grid;
+    grid-template-columns: 26fr 29fr 26fr 19fr;
+    padding: 2px;
+  }
+  .compact :global(.stacked) {
+    padding: 2px 0;
+    font-size: min(0.9375rem, 21px, 5.4vw);
+  }
+  .row > :global([data-control='hand'][aria-pressed='true']) {
+    --ink: var(--stage);
+    --ink-2: var(--stage);
+    background: var(--on-stage);
+    color: var(--stage);
   }
   .switch {
     flex: none;

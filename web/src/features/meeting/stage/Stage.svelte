@@ -9,12 +9,13 @@
   import Settings from '@lucide/svelte/icons/settings-2';
   import Users from '@lucide/svelte/icons/users-round';
   import VolumeX from '@lucide/svelte/icons/volume-x';
-  import type { Snippet } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
   import { texts } from '$lib/i18n';
   import BlurFailure from '$lib/media/blur/BlurFailure.svelte';
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import { sheets } from '$lib/ui/sheets.svelte';
   import { dataMode } from '$texts/vi/data-mode';
   import { roomStage } from '$texts/vi/room-stage';
   import { stageNotice } from '../room/media-notice';
@@ -43,8 +44,16 @@
     subject?: string;
     /** The page's own controls, after microphone and camera. */
     controls?: readonly Control[];
-    /** Controls that the page shows elsewhere: only their shortcuts are taken. */
-    shortcuts?: readonly Control[];
+    /** Between microphone and camera. */
+    hand?: Control;
+    /** The last entry of a compact row's menu. */
+    leave?: Control;
+    /** The page draws the row of controls itself, from `sheets.controls`. */
+    detached?: boolean;
+    /** For a phone: no faces beside content, and a row of three controls and the menu. */
+    compact?: boolean;
+    /** Takes the place of the faces. */
+    cover?: Snippet;
     /** A short notice that must not take space from the speaker. */
     note?: Snippet;
     /** This device has no media: its member sits in the meeting room. */
@@ -59,7 +68,11 @@
     content,
     subject = '',
     controls: own = [],
-    shortcuts = [],
+    hand,
+    leave,
+    detached = false,
+    compact = false,
+    cover,
     note,
     faceless = false,
     warns = false,
@@ -136,8 +149,11 @@
   );
   /** A phone's row has no width for long names. */
   const narrow = $derived(space.width < 30);
+  const [microphone, camera] = $derived(faceless ? [] : captureControls(media));
   const offered: (Control | false | undefined)[] = $derived([
-    ...(faceless ? [] : captureControls(media)),
+    microphone,
+    hand,
+    camera,
     ...own,
     onmuteall &&
       view.may.includes('mute-all') && {
@@ -192,11 +208,44 @@
     },
   ]);
   const controls = $derived(offered.filter((one) => !!one));
+  /** Switches to the faces or to the content, whichever is not shown. */
+  export const otherSide = () => sides.find((side) => !side.pressed);
+
+  /** A sheet covers the stage, so its row leaves out what changes the stage. */
+  function compactControls(inSheet: boolean): Control[] {
+    const side = !inSheet && otherSide();
+    const kept = controls.filter(({ id }) => !inSheet || id !== 'gallery');
+    const all = [
+      ...kept.slice(0, 3),
+      side && { ...side, pressed: undefined, rare: true },
+      ...kept.slice(3),
+      leave,
+    ];
+    return all.filter((control) => !!control);
+  }
+
+  onMount(() => {
+    sheets.controls = row;
+    return () => (sheets.controls = undefined);
+  });
 </script>
+
+{#snippet row(inSheet: boolean)}
+  {@const short = compact || inSheet}
+  {#if controls.some((one) => !one.rare)}
+    <Controls
+      controls={short ? compactControls(inSheet) : controls}
+      sides={short ? [] : sides}
+      compact={short}
+      covered={!inSheet && sheets.open.length > 0}
+      width={space.width + 0.75}
+    />
+  {/if}
+{/snippet}
 
 <svelte:window bind:innerHeight={screen} />
 
-<section class={['stage', { roomy: space.width >= 48 }]} aria-label={t('title')}>
+<section class={['stage', { roomy: space.width >= 48, compact }]} aria-label={t('title')}>
   {#if note && !noteOnPicture}{@render note()}{/if}
   <div class="space" bind:clientWidth={width} bind:clientHeight={height}>
     <div
@@ -210,7 +259,8 @@
           {#if content}{@render content()}{:else}<Content {live} />{/if}
         </div>
       {/if}
-      {#if !faceless && width}
+      {#if cover && !front}{@render cover()}
+      {:else if !faceless && width && !(compact && front)}
         <div class={['faces', 'on-stage', { beside: front }]}>
           {#if front}
             <Strip
@@ -262,13 +312,9 @@
     </div>
   {/if}
   {#if floating === 'refused'}<p class="wrong" role="alert">{t('floatingRefused')}</p>{/if}
-  {#if controls.some((one) => !one.rare)}<Controls
-      {controls}
-      {sides}
-      width={space.width + 0.75}
-    />{/if}
+  {#if !detached}{@render row(false)}{/if}
 </section>
-<Shortcuts controls={[...controls, ...sides, ...shortcuts]} bind:open={helping} />
+<Shortcuts controls={[...controls, ...sides]} bind:open={helping} />
 {#if media}<BlurFailure oncamera={() => void media.publisher.setCamera(true)} />{/if}
 {#if floating === 'open'}
   <Floating
@@ -302,6 +348,15 @@
     --gap: 8px;
     gap: 6px;
     padding: 12px 12px 6px;
+  }
+  .compact {
+    padding: 0;
+  }
+  .compact .space {
+    min-height: 120px;
+  }
+  .compact .content {
+    border-radius: 0;
   }
   /* What is shown fits the space and never enlarges it. */
   .space {

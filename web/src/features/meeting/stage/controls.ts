@@ -9,6 +9,8 @@ export interface Control {
   state?: string;
   icon: Component<{ size?: number }>;
   pressed?: boolean;
+  /** Switched on, but not getting through. */
+  warn?: boolean;
   /** The letter that does the same together with Alt. */
   letter?: string;
   /** What the menu's button says while this control is in the menu. */

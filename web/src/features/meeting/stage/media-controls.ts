@@ -39,6 +39,7 @@ function captureControl(media: MediaRoom | null, source: Source): Control {
     state: t(blurring ? 'blurring' : STATUS_TEXTS[status]),
     icon: open ? on : off,
     pressed: wanted,
+    warn: wanted && status !== 'on',
     letter,
     press: () => void media?.publisher.press(source, !wanted),
   };

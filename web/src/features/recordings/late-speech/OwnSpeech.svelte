@@ -13,6 +13,8 @@
   interface Props {
     live: LiveSession;
     media: MediaRoom;
+    /** Told whether the device keeps the member's speech now. */
+    onkeeping?: (keeping: boolean) => void;
   }
   let props: Props = $props();
   // Both stay the same for this component's life, and are still needed while it is destroyed.
@@ -23,6 +25,7 @@
   const listening = $derived(media.store.state.replaying);
   const listen = (on: boolean) => media.store.set('replaying', on);
 
+  $effect(() => void props.onkeeping?.(speaker.keeping));
   $effect(() => {
     kept.inRoom = true;
     return () => (kept.inRoom = false);

@@ -17,12 +17,13 @@
 <style>
   div {
     --leading: 1.25;
-    flex: 1;
+    position: relative;
     min-width: 0;
-    margin-left: 12px;
+    min-height: 50px;
+    padding: 0 6px 2px 128px;
     font-size: 19px;
   }
-  /* Over and under the sign of the recording. */
+  /* To the left of the lines. */
   b,
   span {
     position: absolute;
@@ -41,6 +42,6 @@
     text-overflow: ellipsis;
   }
   span {
-    top: 48px;
+    top: 24px;
   }
 </style>

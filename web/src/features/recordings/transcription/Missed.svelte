@@ -5,7 +5,7 @@
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { Resource } from '$lib/state/resource.svelte';
-  import Button from '$lib/ui/Button.svelte';
+  import PostNotice from '$features/session/PostNotice.svelte';
   import { captions } from '$texts/vi/captions';
   import ReadBack from './ReadBack.svelte';
 
@@ -57,20 +57,13 @@
 </script>
 
 {#if unread.length}
-  <section aria-label={t('missedTitle')}>
-    <Button small onclick={() => (reading = true)}>{t('missed')}</Button>
-    <Button small kind="quiet" onclick={close}>{t('close')}</Button>
-  </section>
+  <PostNotice
+    priority="answer"
+    title={t('missedTitle')}
+    actions={[
+      { label: t('missed'), press: () => (reading = true) },
+      { label: t('close'), press: close },
+    ]}
+  />
 {/if}
 {#if reading}<ReadBack label={t('missedTitle')} lines={unread} {above} onclose={close} />{/if}
-
-<style>
-  section {
-    display: flex;
-    flex: none;
-    flex-wrap: wrap;
-    gap: 8px;
-    padding: 8px 16px;
-    background: var(--sunken);
-  }
-</style>

@@ -266,7 +266,7 @@
   .vote {
     display: flex;
     flex-direction: column;
-    gap: 10px;
+    gap: 6px;
   }
   .line {
     display: flex;
@@ -276,16 +276,17 @@
     gap: 8px;
   }
   h1 {
+    font-size: 1.3125rem;
     white-space: pre-line;
     overflow-wrap: anywhere;
   }
   .small {
-    font-size: 1.25rem;
+    font-size: 1.125rem;
   }
   .about {
     margin-top: 8px;
     font-size: 1rem;
-    line-height: 1.42;
+    line-height: 1.3;
     color: var(--ink-2);
   }
   li {
@@ -322,20 +323,20 @@
   .options {
     display: flex;
     flex-direction: column;
-    gap: 8px;
-    margin: 4px 0 14px;
+    gap: 6px;
+    margin-bottom: 10px;
   }
   .option {
     display: flex;
     align-items: center;
     gap: 14px;
-    min-height: 64px;
-    padding: 8px 18px;
+    min-height: 52px;
+    padding: 4px 14px;
     /* Same width in every state, so that nothing moves under a finger. */
     border: 2px solid var(--ink);
     border-radius: var(--r-control);
     background: var(--surface);
-    font-size: 1.3125rem;
+    font-size: 1.1875rem;
     font-weight: 600;
     text-align: left;
     transition: background-color var(--fade);
@@ -371,7 +372,7 @@
   .reading ul {
     position: relative;
     min-height: 2rem;
-    margin-top: calc(-2rem - 10px);
+    margin-top: calc(-2rem - 6px);
     background: var(--paper);
   }
   /* A choice below the edge would be chosen less: all three, or none. */
