@@ -24,6 +24,8 @@ def content_security_policy(config: Config) -> str:
     media = urlsplit(config.livekit_url)
     secure = media.scheme == "wss"
     hosts = f"{media.scheme}://{media.netloc} {'https' if secure else 'http'}://{media.netloc}"
+    # Early Safari 15 does not count the page's own WebSocket as 'self'.
+    own_socket = config.public_url.replace("http", "ws", 1)
     return "; ".join(
         (
             "default-src 'self'",
@@ -33,7 +35,7 @@ def content_security_policy(config: Config) -> str:
             "img-src 'self' blob: data:",
             "media-src 'self' blob:",
             "font-src 'self'",
-            f"connect-src 'self' {hosts}",
+            f"connect-src 'self' {hosts} {own_socket}",
             "worker-src 'self' blob:",
             "frame-src 'self' blob:",
             "object-src 'none'",

@@ -63,6 +63,7 @@ async def test_content_security_policy_allows_only_own_scripts(browser: Browser)
     policy = (await browser("GET", "/")).headers["content-security-policy"]
     assert "script-src 'self';" in policy
     assert "connect-src 'self' ws://localhost:7880 http://localhost:7880" in policy
+    assert " ws://localhost:8000;" in policy
     assert "frame-ancestors 'self'" in policy
 
 
