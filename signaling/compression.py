@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -12,6 +13,7 @@ from websockets.extensions.permessage_deflate import (
     ServerPerMessageDeflateFactory,
 )
 from websockets.frames import Frame
+from websockets.http11 import Request
 from websockets.server import ServerProtocol
 from websockets.typing import ExtensionParameter
 
@@ -19,6 +21,9 @@ from signaling.shared.connection_limits import SocketProtocol
 
 MIN_COMPRESSED = 600  # bytes of a message; most are smaller, and all of them fit into one packet
 WINDOW_BITS = 12  # repetition in a description is never farther than 4 kB away
+# Safari 15.0 to 15.3, and every browser on those versions of iOS, drop a connection that is
+# compressed without context takeover.
+_BROKEN_DEFLATE = re.compile(r" OS 15_[0-3][_ ]| Version/15\.[0-3][. ]")
 
 
 class LargeOnlyDeflate(PerMessageDeflate):
@@ -64,3 +69,8 @@ class CompressingProtocol(SocketProtocol):
             max_size=self.config.ws_max_size,
             logger=logging.getLogger("uvicorn.error"),
         )
+
+    def handle_connect(self, event: Request) -> None:
+        if any(map(_BROKEN_DEFLATE.search, event.headers.get_all("User-Agent"))):
+            self.conn.available_extensions = []
+        super().handle_connect(event)

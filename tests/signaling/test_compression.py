@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
+import asyncio
+from typing import Any
+
 import pytest
+from uvicorn.server import ServerState
+from websockets.asyncio.client import connect
 from websockets.client import ClientProtocol
 from websockets.exceptions import PayloadTooBig
 from websockets.extensions.permessage_deflate import ClientPerMessageDeflateFactory
@@ -11,7 +16,8 @@ from websockets.protocol import Protocol
 from websockets.server import ServerProtocol
 from websockets.uri import parse_uri
 
-from signaling.compression import MIN_COMPRESSED, Compression
+from signaling.compression import MIN_COMPRESSED, CompressingProtocol, Compression
+from signaling.config import MediaConfig
 from signaling.single_process import MAX_FRAME, uvicorn_config
 from tests.support.media_engine import KEY, SECRET
 
@@ -77,10 +83,6 @@ def test_message_decompressing_beyond_size_limit_is_refused() -> None:
 
 
 def test_engine_enables_websocket_compression(monkeypatch: pytest.MonkeyPatch) -> None:
-    from uvicorn.server import ServerState
-
-    from signaling.config import MediaConfig
-
     config = uvicorn_config(lambda: None, MediaConfig(api_key=KEY, api_secret=SECRET))
     config.load()
     assert config.ws_protocol_class is not None
@@ -89,3 +91,27 @@ def test_engine_enables_websocket_compression(monkeypatch: pytest.MonkeyPatch) -
     )
     (extension,) = protocol.conn.available_extensions  # type: ignore[attr-defined]
     assert isinstance(extension, Compression)
+
+
+@pytest.mark.parametrize(
+    ("agent", "compressed"),
+    [
+        ("(iPhone; CPU iPhone OS 15_3_1 like Mac OS X) CriOS/98.0 Safari/604.1", False),
+        ("(Macintosh; Intel Mac OS X 10_15_7) Version/15.0 Safari/605.1.15", False),
+        ("(iPhone; CPU iPhone OS 15_4 like Mac OS X) Version/15.4 Safari/604.1", True),
+        ("(Macintosh; Intel Mac OS X 10_15_3) Chrome/120.0 Safari/537.36", True),
+    ],
+)
+async def test_only_early_safari_15_is_declined_compression(agent: str, compressed: bool) -> None:
+    async def accept(_scope: Any, receive: Any, send: Any) -> None:
+        await receive()
+        await send({"type": "websocket.accept"})
+        await receive()
+
+    config = uvicorn_config(accept, MediaConfig(api_key=KEY, api_secret=SECRET))
+    server = await asyncio.get_running_loop().create_server(
+        lambda: CompressingProtocol(config, ServerState(), {}), "127.0.0.1", 0
+    )
+    url = f"ws://127.0.0.1:{server.sockets[0].getsockname()[1]}"
+    async with server, connect(url, user_agent_header=agent, proxy=None) as client:
+        assert bool(client.protocol.extensions) is compressed
