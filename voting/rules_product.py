@@ -68,6 +68,13 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
         "chứng thư do tổ chức chứng thực cấp.",
     ),
     _choice(
+        "factor.passkey_alone",
+        False,
+        "Có được đăng nhập chỉ bằng cách mở khóa máy đã ghi (vân tay, khuôn mặt, mã khóa máy), "
+        "không cần mật khẩu không? Chưa thấy quy định; mặc định thận trọng là không, vì người nhà "
+        "mở được máy thì cũng vào được.",
+    ),
+    _choice(
         "signature.remind_hours", 12, "Văn bản chưa ký thì cứ bấy nhiêu giờ lại nhắc người ký."
     ),
     _choice(

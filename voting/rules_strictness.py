@@ -36,7 +36,7 @@ _LESS = (
     "classes.added_downwards",
     *("desk.fall_percent", "desk.left_percent"),
     "eligibility.student_break_months",
-    *("factor.fresh_minutes", "factor.step_up_minutes"),
+    *("factor.fresh_minutes", "factor.passkey_alone", "factor.step_up_minutes"),
     "hybrid.paper_contents",
     "online.secret_ballot_allowed",
     "opening.early_minutes",

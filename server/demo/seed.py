@@ -62,6 +62,7 @@ RULING = {
     "online.secret_ballot_allowed": "true",
     "online.barred_contents": "congress,discipline,personnel",
     "online.paper_only": "",
+    "factor.passkey_alone": "true",
 }
 TITLE = "Bầu đại biểu dự hội nghị đảng bộ xã"
 ELECTION: dict[str, Any] = {
@@ -297,7 +298,7 @@ def _give_account(conn: Connection, keys: Keyring, person: FictionalPerson, hash
 
 
 async def enter_ruling(administrator: Account, issuer: str) -> None:
-    """Enters the ruling that allows online secret ballots; both installations need it."""
+    """Enters the ruling that allows online secret ballots and passkeys without a password."""
     today = datetime.now(VIETNAM).date()
     since = (today - timedelta(days=1)).isoformat()
     await administrator.post(

@@ -100,6 +100,7 @@ def _principal(
         stepped_up_at=row.stepped_up_at,
         sso_issuer=row.sso_issuer,
         provider_factor=row.provider_factor,
+        passkey_alone=row.passkey_alone,
     )
 
 

@@ -29,6 +29,7 @@ class Principal:
     sso_issuer: str = ""  # the OpenID provider that stood in for the password
     provider_factor: bool = False  # the factor of `factor_at` was given there
     peer_kind: str = ""  # cell, committee (the one above), lower_committee
+    passkey_alone: bool = False  # signed in with a passkey, without the password
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,7 @@
 """Browser tests of signing in with a passkey and from Zalo's in-app browser."""
 
 import asyncio
+import json
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -9,13 +10,17 @@ import pytest
 from playwright.async_api import expect
 
 from server.accounts.identity.passwords import hash_blocking
+from server.app import build_services
 from server.config import Config
-from server.store.accounts import accounts, people
+from server.store.accounts import accounts, people, rulings
+from server.store.bodies.tree import own_body
 from server.store.database import Connection, Database
+from server.store.meeting import events
 from server.store.schema import upgrade
-from tests.e2e.screens import PATIENCE, chromium
+from server.store.tables.bodies import RulingRow
+from tests.e2e.screens import PATIENCE, chromium, picture, without_media
 from tests.e2e.signing_in import NAME, PASSWORD, PHONE, UNLOCK, add_lock, give_password
-from tests.support.live_session import SESSION, application, settle
+from tests.support.live_session import SESSION, application, persons, recorder, settle
 from tests.support.settings import settings
 from tests.support.stack import ROOT
 
@@ -53,6 +58,54 @@ async def test_passkey_replaces_sign_in_code(origin: str) -> None:
             await expect(title).to_have_text(heading, timeout=PATIENCE)
             await page.get_by_role("button", name=UNLOCK).click()
             await page.wait_for_url(f"{origin}/")
+
+
+def allow_passkey_alone(conn: Connection) -> None:
+    now = datetime.now(UTC)
+    row = RulingRow(
+        id="alone", body_id=own_body(conn), key="factor.passkey_alone", value=True, binding=False,
+        issuer="Đảng ủy xã Thử", number="12-QĐ/ĐU", date=now.date(), effective_from=now.date(),
+        account_id="account1", created_at=now,
+    )  # fmt: skip
+    rulings.create_ruling(conn, row)
+
+
+async def test_passkey_alone_signs_in_and_the_roll_call_records_it(tmp_path: Path) -> None:
+    config = Config.load(settings(tmp_path, CHIBO_WEB_DIST=str(ROOT / "web/dist")))
+    tokens, services = await settle(config), build_services(config)
+    await services.database.write(accounts.set_password, "account4", hash_blocking(PASSWORD))
+    async with (
+        application(config) as address,
+        persons(services, tokens, address) as members,
+        chromium() as browser,
+    ):
+        await services.database.write(allow_passkey_alone)
+        origin = f"http://localhost:{address.rsplit(':', 1)[1]}"
+        page = await browser.new_page(viewport={"width": 360, "height": 740})
+        page.set_default_timeout(PATIENCE)
+        await without_media(page.context, SESSION)
+        await add_lock(page)
+        await give_password(page, origin, "0900000004")
+        await page.get_by_role("button", name=UNLOCK).click()
+        await page.get_by_role("link", name="Vào họp").wait_for()
+        await page.context.clear_cookies()
+
+        await page.goto(f"{origin}/phien/{SESSION}/phong")
+        unlock = page.get_by_role("button", name="Vào bằng vân tay")
+        await expect(unlock).to_be_in_viewport()
+        await picture(page, "passkey-alone")
+        await unlock.click()
+        await page.get_by_role("group", name="Điều khiển").wait_for()
+        with recorder(services):
+            async with members["p01"].live(), members["p03"].live():
+                await members["p01"].give("open")
+                await members["p01"].give("name-secretary", person="p03")
+                await members["p01"].give("start-roll-call")
+                await page.get_by_role("button", name="Có mặt", exact=True).click()
+                await page.get_by_text("Đã ghi nhận: đồng chí có mặt").wait_for()
+        logged = await services.database.read(events.entries_after, SESSION, 0)
+    alone = [entry.type for entry in logged if json.loads(entry.body)["data"].get("passkey_alone")]
+    assert alone == ["device-certified", "checked-in"]
 
 
 async def test_summons_link_reaches_room_within_three_presses(tmp_path: Path) -> None:

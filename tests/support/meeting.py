@@ -137,6 +137,7 @@ class Meeting:
         self.recorder_on = not first.one_room
         self.factor_at: datetime | None = None
         self.sso: log_events.SingleSignOn | None = None
+        self.passkey_alone = False
         self.code_good = first.one_room
         self.switched_on: frozenset[tuple[str, str]] = frozenset()
         self.changed: tuple[str, ...] = ()
@@ -237,6 +238,7 @@ class Meeting:
             excuses=excuses,
             unanswered=self.unanswered.intersection(excuses),
             sso=self.sso,
+            passkey_alone=self.passkey_alone,
         )
 
     def wait(self, seconds: float) -> "Meeting":

@@ -39,7 +39,8 @@ class Phone:
 
     def unlock(self, options: dict[str, Any]) -> dict[str, Any]:
         """Signs a challenge with the passkey, like `navigator.credentials.get`."""
-        assert bytes_to_base64url(self.id) in [key["id"] for key in options["allowCredentials"]]
+        allowed = [key["id"] for key in options["allowCredentials"]]
+        assert not allowed or bytes_to_base64url(self.id) in allowed
         data = self._data(options["rpId"], 0)
         client_data = self._client("webauthn.get", options["challenge"])
         signed = self.key.sign(data + hashlib.sha256(client_data).digest(), ec.ECDSA(SHA256()))

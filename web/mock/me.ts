@@ -19,6 +19,7 @@ export const installation: Installation = {
   helper_name: 'Đinh Thị Vân',
   helper_phone: '0900000199',
   sso_label: null,
+  passkey_alone: false,
   demo: false,
   compact_audio: true,
   web_bundle: 'a'.repeat(64),

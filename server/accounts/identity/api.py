@@ -24,7 +24,7 @@ from server.base.qr_codes import qr_svg
 from server.base.user_text import one_line
 from server.http.call import Call
 from server.http.client_addresses import client_address
-from server.store.accounts import accounts, people, sign_ins
+from server.store.accounts import accounts, people, rulings, sign_ins
 from server.store.database import Connection
 
 LONGEST_LABEL = 60
@@ -36,7 +36,8 @@ async def installation(call: Call) -> models.Installation:
     is_id = session_id.isascii() and session_id.isalnum()
     arguments = call.actor.today, call.principal.cell_id, session_id if is_id else ""
     witness = await call.services.database.read(countersigner_of, *arguments)
-    return describe_installation(call.services, witness)
+    alone = await call.services.database.read(rulings.is_allowed_anywhere, sign_in.PASSKEY_ALONE)
+    return describe_installation(call.services, witness, alone)
 
 
 async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, models.FactorStep]:

@@ -108,7 +108,9 @@ def _key_of(conn: Connection, committee: PeerRow) -> models.SigningKey:
     )
 
 
-def describe_installation(services: Services, committee: Countersigner) -> models.Installation:
+def describe_installation(
+    services: Services, committee: Countersigner, passkey_alone: bool
+) -> models.Installation:
     config, keys = services.config, services.keys
     signing_key = models.SigningKey(
         key_id=keys.seal.key_id,
@@ -125,6 +127,7 @@ def describe_installation(services: Services, committee: Countersigner) -> model
         helper_phone=config.helper_phone,
         demo=config.demo,
         sso_label=config.sso.label if config.sso else None,
+        passkey_alone=passkey_alone,
         compact_audio=config.own_engine,
         web_bundle=services.web_bundle,
         seal=signing_key,

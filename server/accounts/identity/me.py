@@ -12,14 +12,14 @@ from server.accounts.identity.installation import (
     countersigner_of,
     describe_installation,
 )
-from server.accounts.identity.sign_in import factor_choices
+from server.accounts.identity.sign_in import PASSKEY_ALONE, factor_choices
 from server.base.errors import NotSignedIn
 from server.base.model import Model
 from server.base.times import vietnam_day
 from server.http.authenticate import cookie_name, csrf_token, factor_lifetime, step_up_lifetime
 from server.http.call import Call
 from server.http.services import Services
-from server.store.accounts import accounts
+from server.store.accounts import accounts, rulings
 from server.store.accounts.sign_ins import LONGEST
 from server.store.bodies import administration
 from server.store.bodies.tree import tree_on
@@ -39,6 +39,7 @@ class AccountFacts:
     factors: list[models.FactorChoice]
     staff_roles: list[models.RoleHeld]
     has_bodies: bool
+    passkey_alone: bool
 
 
 def load_account_facts(conn: Connection, principal: Principal, now: datetime) -> AccountFacts:
@@ -60,6 +61,7 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
         factor_choices(conn, principal.account_id or ""),
         staff_roles,
         bool(staff_roles) and administration.has_bodies(conn),
+        rulings.is_allowed_anywhere(conn, PASSKEY_ALONE),
     )
 
 
@@ -101,7 +103,7 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
         stepped_up_until=stepped_up + facts.step_up_lasts if stepped_up else None,
         factors=facts.factors,
         csrf=csrf_token(services.keys, principal.sign_in_id or ""),
-        installation=describe_installation(services, facts.witness),
+        installation=describe_installation(services, facts.witness, facts.passkey_alone),
     )
 
 

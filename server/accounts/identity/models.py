@@ -58,6 +58,7 @@ class Installation(Model):
     helper_phone: str
     demo: bool
     sso_label: str | None = None  # what people call the OpenID provider, if there is one
+    passkey_alone: bool = False  # some body here lets a passkey sign in without the password
     compact_audio: bool = False  # true with our media engine, whose data saver uses less
     web_bundle: str  # SHA-256 of the web bundle served
     seal: SigningKey  # signs heads and acknowledgements

@@ -74,7 +74,7 @@ async def register_passkey(call: Call[models.PasskeyAnswer]) -> Annotated[Respon
 
 
 def _store_passkey(conn: Connection, factor: dict[str, Any], passkey: dict[str, Any]) -> None:
-    if factors.passkey_known(conn, passkey["credential_id"]):
+    if factors.passkey_owner(conn, passkey["credential_id"]):
         raise Conflict("passkey_known")
     if len(factors.passkeys(conn, factor["account_id"])) >= MAX_PASSKEYS:
         raise Conflict("passkeys_many", most=MAX_PASSKEYS)
@@ -121,12 +121,12 @@ async def _check(call: Call[models.PasskeyAnswer]) -> None:
     counter = passkey_checks.check_assertion(assertion, challenge, origin, row.host, row.public_key)
     if counter is None:
         raise refused("passkey_wrong")
-    if not await database.write(_advance_counter, row, counter, call.now):
+    if not await database.write(advance_counter, row, counter, call.now):
         raise refused("passkey_copied")
     await database.write(throttling.record_success, tries, call.now)
 
 
-def _advance_counter(conn: Connection, row: AccountPasskey, counter: int, now: datetime) -> bool:
+def advance_counter(conn: Connection, row: AccountPasskey, counter: int, now: datetime) -> bool:
     """Advances the passkey's counter. If it seems cloned, warns the owner and returns False."""
     if factors.advance_passkey_counter(conn, row.id, counter):
         return True

@@ -1,6 +1,6 @@
 """Routes for sign-in, second factors and account recovery."""
 
-from server.accounts.identity import api, passkeys, recovery, single_sign_on
+from server.accounts.identity import api, passkey_alone, passkeys, recovery, single_sign_on
 from server.http.routing import Route, StepUp, Who
 
 ROUTES = [
@@ -11,6 +11,8 @@ ROUTES = [
     Route("POST", "/api/sign-in/totp/confirm", Who.PASSWORD_GIVEN, api.confirm_totp),
     Route("POST", "/api/sign-in/passkey/question", Who.PASSWORD_GIVEN, passkeys.authentication_options),
     Route("POST", "/api/sign-in/passkey", Who.PASSWORD_GIVEN, passkeys.sign_in),
+    Route("POST", "/api/sign-in/passkey-alone/question", Who.ANYONE, passkey_alone.authentication_options),
+    Route("POST", "/api/sign-in/passkey-alone", Who.ANYONE, passkey_alone.enter),
     Route("POST", "/api/sign-in/new-passkey/question", Who.PASSWORD_GIVEN, passkeys.registration_options),
     Route("POST", "/api/sign-in/new-passkey", Who.PASSWORD_GIVEN, passkeys.register_passkey),
     Route("POST", "/api/sign-in/sso", Who.ANYONE, single_sign_on.begin_sign_in),

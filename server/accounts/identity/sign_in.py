@@ -1,7 +1,7 @@
 """The steps of signing in, each one database transaction."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 
 from server.accounts.identity import codes
@@ -15,6 +15,7 @@ from server.store.federation import restore_waits
 from server.store.tables.accounts import FactorRow
 
 PENDING_SIGN_IN_LASTS = timedelta(minutes=10)  # to give the second factor after the password
+PASSKEY_ALONE = "factor.passkey_alone"  # the rule
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,6 +25,7 @@ class NewSignIn:
     token_hash: str
     device: str
     sso_issuer: str = ""
+    passkey_alone: bool = False
 
 
 def begin(conn: Connection, new: NewSignIn, replaces: str | None, now: datetime) -> None:
@@ -31,14 +33,7 @@ def begin(conn: Connection, new: NewSignIn, replaces: str | None, now: datetime)
     restore_waits.require_sign_in_allowed(conn, now)
     if replaces:
         sign_ins.supersede(conn, replaces, new.account_id, now)
-    values = {
-        "id": new.id,
-        "account_id": new.account_id,
-        "token_hash": new.token_hash,
-        "device": new.device,
-        "sso_issuer": new.sso_issuer,
-    }
-    sign_ins.create(conn, values, now, PENDING_SIGN_IN_LASTS)
+    sign_ins.create(conn, asdict(new), now, PENDING_SIGN_IN_LASTS)
 
 
 def next_step(conn: Connection, account_id: str, name: str) -> FactorStep:

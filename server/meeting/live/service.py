@@ -33,7 +33,7 @@ from server.session.law.commands import LAWS, decide_once
 from server.session.law.convened import require_convenable
 from server.session.law.devices import require_below_key_limit, require_not_revoked, revocations
 from server.session.law.leaderless import leaderless_timeout_events
-from server.session.law.opening import logged_sso, require_factor
+from server.session.law.opening import require_factor, with_sign_in
 from server.session.law.recording import checkpoint_events, statement_events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
@@ -223,6 +223,7 @@ class SessionService:
             facts,
             factor_at=caller.factor_at,
             sso=_single_sign_on(caller),
+            passkey_alone=caller.passkey_alone,
             code_good=good,
             switched_on=self.media.unmuted_sources(known.session),
         )
@@ -259,7 +260,11 @@ class SessionService:
             key = PublicKey.from_text(body.spki)
         except VotingError:
             raise Unlawful("device_key_unusable") from None
-        facts = ExternalFacts(factor_at=caller.factor_at, sso=_single_sign_on(caller))
+        facts = ExternalFacts(
+            factor_at=caller.factor_at,
+            sso=_single_sign_on(caller),
+            passkey_alone=caller.passkey_alone,
+        )
 
         def decided(state: State, time: datetime) -> Events:
             member = state.members[person]
@@ -276,11 +281,8 @@ class SessionService:
             factor_at = None if caller.factor_at is None else to_text(caller.factor_at)
             spki = to_base64url(key.spki)
             by: Literal["factor", "vouch"] = "vouch" if vouched else "factor"
-            return [
-                events.DeviceCertified(
-                    person, key.key_id, spki, body.label, by, factor_at, logged_sso(case)
-                )
-            ]
+            event = events.DeviceCertified(person, key.key_id, spki, body.label, by, factor_at)
+            return [with_sign_in(case, event)]
 
         done = await self.log.append(session_id, person, None, now, decided)
         certificate = done.state.members[person].certificate(key.key_id)

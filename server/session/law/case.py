@@ -67,6 +67,7 @@ class ExternalFacts:
     without_part: frozenset[tuple[str, str]] = frozenset()  # (box, board member), as devices say
     sso: SingleSignOn | None = None  # how this device signed in, if not with the password
     unanswered: frozenset[str] = frozenset()  # whose absence request no leader has answered
+    passkey_alone: bool = False  # this device signed in with a passkey and no password
 
 
 @dataclass(frozen=True, slots=True)

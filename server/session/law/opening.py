@@ -1,5 +1,6 @@
 """Session commands for the opening, the roll call, check-in and leaving."""
 
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from server.base.texts import say
@@ -120,8 +121,9 @@ def check_in(case: CommandContext) -> Events:
         return []
     require_factor(case, member)
     _check_statement(case, member, body.statement, body.signature)
-    statement, sso = body.statement.model_dump(), logged_sso(case)
-    return [events.CheckedIn(case.actor, "remote", "device", statement, body.signature, sso=sso)]
+    statement = body.statement.model_dump()
+    event = events.CheckedIn(case.actor, "remote", "device", statement, body.signature)
+    return [with_sign_in(case, event)]
 
 
 def _goes_remote(member: Member, statement: CheckInStatement) -> bool:
@@ -170,6 +172,15 @@ def logged_sso(case: CommandContext) -> events.SingleSignOn | None:
     return case.facts.sso if case.state.convened.under_law(2) else None
 
 
+def with_sign_in(
+    case: CommandContext, event: events.CheckedIn | events.DeviceCertified
+) -> events.Event:
+    """Adds how the device signed in. Raises Unlawful if the session's law cannot record that."""
+    if case.facts.passkey_alone and not case.state.convened.under_law(3):
+        raise Unlawful("password_needed")
+    return replace(event, sso=logged_sso(case), passkey_alone=case.facts.passkey_alone)
+
+
 def ready_with_room(case: CommandContext) -> None:
     if not case.state.convened.has_room:
         raise Unlawful("no_meeting_room")
@@ -183,7 +194,7 @@ def check_in_by_code(case: CommandContext) -> Events:
     if not case.facts.code_good:
         raise Unlawful("room_code_wrong")
     require_factor(case, member)
-    return [events.CheckedIn(case.actor, "in_room", "code", sso=logged_sso(case))]
+    return [with_sign_in(case, events.CheckedIn(case.actor, "in_room", "code"))]
 
 
 def mark_in_room(case: CommandContext) -> Events:

@@ -204,8 +204,10 @@ def _facts(now: datetime, events: Sequence[Event]) -> ExternalFacts:
         if isinstance(mark, log_events.MarkedAbsent) and mark.reason
     }
     recorder = RecorderFacts(now, "recording", (), _ROOM_FOR_ANYTHING)
-    sso = events[-1].sso if isinstance(events[-1], log_events.CheckedIn) else None
-    return ExternalFacts(factor_at=now, code_good=True, recorder=recorder, excuses=excuses, sso=sso)
+    facts = ExternalFacts(factor_at=now, code_good=True, recorder=recorder, excuses=excuses)
+    if isinstance(last := events[-1], log_events.CheckedIn):
+        return replace(facts, sso=last.sso, passkey_alone=last.passkey_alone)
+    return facts
 
 
 def _comparable(event: Event) -> Event:

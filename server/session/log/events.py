@@ -74,6 +74,8 @@ def to_data(event: Event) -> dict[str, Any]:
         del data["box"]  # the same
     if isinstance(event, CheckedIn | DeviceCertified) and event.sso is None:
         del data["sso"]  # the same
+    if isinstance(event, CheckedIn | DeviceCertified) and not event.passkey_alone:
+        del data["passkey_alone"]  # the same
     return data
 
 

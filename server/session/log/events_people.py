@@ -40,7 +40,8 @@ class DeviceCertified:
     label: str
     by: Literal["factor", "vouch"]
     factor_at: str | None
-    sso: SingleSignOn | None = None  # None: signed in with the password
+    sso: SingleSignOn | None = None
+    passkey_alone: bool = False  # with neither, the device signed in with the password
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +62,7 @@ class CheckedIn:
     """A member was checked in by the actor; `statement` and `signature` only if a device signed.
 
     `all_along`: they sat in the meeting room when the roll marked them absent by mistake.
-    `sso`: only when they checked in themselves, and had not signed in with the password.
+    `sso`, `passkey_alone`: how they signed in, if they checked in themselves without a password.
     """
 
     TYPE: ClassVar[str] = "checked-in"
@@ -72,6 +73,7 @@ class CheckedIn:
     signature: str | None = None
     all_along: bool = False
     sso: SingleSignOn | None = None
+    passkey_alone: bool = False
 
 
 @dataclass(frozen=True, slots=True)

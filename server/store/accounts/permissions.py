@@ -28,7 +28,7 @@ MAY_SIGN = _STAYS | and_(
 # Prebuilt: they run for every ballot, and building them costs more than running them.
 _SIGN_INS = (
     select(*sign_in_table.c["id", "account_id", "last_seen_at", "factor_at", "stepped_up_at"])
-    .add_columns(*sign_in_table.c["sso_issuer", "provider_factor", "token_hash"])
+    .add_columns(*sign_in_table.c["sso_issuer", "provider_factor", "passkey_alone", "token_hash"])
     .join(account, account.c.id == sign_in_table.c.account_id)
     .where(
         sign_in_table.c.token_hash.in_(KEYS),
@@ -90,6 +90,7 @@ class ActiveSignIn:
     stepped_up_at: dt.datetime | None
     sso_issuer: str
     provider_factor: bool
+    passkey_alone: bool
 
 
 def sign_ins_by_token(

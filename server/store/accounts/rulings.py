@@ -22,6 +22,7 @@ from server.store.tables.bodies import (
     Binding,
     ReceivedRulingRow,
     RulingRow,
+    received_ruling,
     ruling,
     ruling_withdrawal,
 )
@@ -145,6 +146,13 @@ def resolve_levels(levels: Sequence[Level], day: date) -> Resolution:
 def standing_rulings(conn: Connection, body_id: str | None = None) -> Sequence[RulingRow]:
     """Returns a Party body's unwithdrawn rulings, oldest first. None is the top body."""
     return fetch_all(conn, RulingRow, _OF_BODY, {"body": body_id or own_body(conn)})
+
+
+def is_allowed_anywhere(conn: Connection, key: str) -> bool:
+    """Returns whether any body's unwithdrawn ruling, own or received, sets this rule to true."""
+    own = _STANDING.with_only_columns(ruling.c.value).where(ruling.c.key == key).order_by(None)
+    upper = select(received_ruling.c.value).filter_by(key=key, withdrawn=None)
+    return any(conn.scalars(own.union_all(upper)).all())
 
 
 def standing_ids(conn: Connection) -> list[str]:

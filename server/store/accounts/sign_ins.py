@@ -17,9 +17,14 @@ LONGEST = timedelta(days=7)
 def create(
     conn: Connection, values: dict[str, Any], now: datetime, lasts: timedelta = IDLE
 ) -> None:
-    """Inserts a sign-in from id, token_hash, account_id, device and optionally sso_issuer."""
+    """Inserts a sign-in from id, token_hash, account_id, device and optionally how it began."""
     more = {"created_at": now, "last_seen_at": now, "expires_at": now + lasts}
     conn.execute(insert(sign_in).values(**values, **more))
+
+
+def exists(conn: Connection, sign_in_id: str) -> bool:
+    """Returns whether the sign-in was ever created, even if it has ended."""
+    return conn.scalar(select(sign_in.c.id).filter_by(id=sign_in_id)) is not None
 
 
 def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) -> None:

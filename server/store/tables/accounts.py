@@ -94,6 +94,7 @@ class SignInRow:
     challenge_until: dt.datetime | None
     sso_issuer: str  # the OpenID provider that stood in for the password
     provider_factor: Flag  # that provider also checked the second factor
+    passkey_alone: Flag  # a passkey stood in for phone number and password
 
 
 sign_in = table("sign_in", SignInRow)

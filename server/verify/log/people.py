@@ -258,3 +258,21 @@ def report_single_sign_on(log: Sequence[VerifiedEntry], findings: Findings) -> N
                 "đăng nhập ở máy chủ của chi bộ.",
                 "witnesses",
             )
+
+
+def report_passkey_alone(log: Sequence[VerifiedEntry], findings: Findings) -> None:
+    """Reports who checked in after signing in with a passkey and no password."""
+    people: dict[str, None] = {}
+    for line in log:
+        data = line.data or {}
+        if line.type != "checked-in" or "passkey_alone" not in data:
+            continue
+        allowed = (log[0].data or {}).get("law", 2) >= 3 and data["how"] in ("device", "code")
+        if allowed and data["passkey_alone"] is True and "sso" not in data:
+            people[str(data["person"])] = None
+        else:
+            findings.broken(f"Điểm danh ở dòng {line.seq} ghi cách đăng nhập không hợp lệ.")
+    if people:
+        names = names_of(log)
+        listed = ", ".join(names.get(person, person) for person in people)
+        findings.ok(f"Nhật ký ghi đã đăng nhập bằng mở khóa máy, không nhập mật khẩu: {listed}.")

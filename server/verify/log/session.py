@@ -12,7 +12,7 @@ from server.verify.log import tasks
 from server.verify.log.amendments import AMENDED, amendment_note
 from server.verify.log.course import ProcedureChecker
 from server.verify.log.drafts import DRAFT_ENTRY_TYPES
-from server.verify.log.people import AttendanceChecker, report_single_sign_on
+from server.verify.log.people import AttendanceChecker, report_passkey_alone, report_single_sign_on
 from server.verify.log.rules import note_decision_mismatches, note_rule_differences
 from server.verify.log.tasks import VIETNAM as VIETNAM
 from server.verify.log.votes import VoteChecker
@@ -290,6 +290,7 @@ class SessionChecker:
             )
         self._verdict(findings, roll.faults, _signed(roll.certificates, roll.signed_check_ins))
         report_single_sign_on(self.log, findings)
+        report_passkey_alone(self.log, findings)
         self._verdict(findings, count.faults, _recounted(count.ballots, count.announced))
         fine = f"Số có mặt, biên bản và trình tự khớp với tính lại từ nhật ký{self._guests()}."
         self._verdict(findings, self.faults, fine)

@@ -1,4 +1,4 @@
-"""The roll call records single sign-on, and the officer is told of it."""
+"""The roll call records single sign-on or a passkey alone, and the officer is told."""
 
 import json
 from dataclasses import replace
@@ -63,4 +63,30 @@ def test_sso_field_fails_verification_under_law_version_1() -> None:
         return True
 
     assert faults(m.entries) == []
+    assert any("cách đăng nhập" in fault for fault in faults(forged(m.entries, change)))
+
+
+def test_check_in_after_passkey_alone_is_logged_and_reported_by_verifier() -> None:
+    m = called(meeting(), p01=None)
+    m.passkey_alone = True
+    m.check_in("p02")
+    assert [data.get("passkey_alone") for data in check_ins(m)] == [None, True]
+    assert [finding.level for finding in replay_findings(lines(m.entries))] == ["ok"]
+    findings = Findings()
+    read_session(read_log(lines(m.entries).splitlines(), findings), findings)
+    assert findings.intact
+    (told,) = (found.sentence for found in findings.found if "mở khóa máy" in found.sentence)
+    assert told.endswith(f": {m.state.name('p02')}.")
+
+
+def test_law_version_2_neither_accepts_nor_verifies_passkey_alone() -> None:
+    m = called(Meeting(replace(convened(), law=2)), p02=None)
+    m.passkey_alone = True
+    assert m.refused("p03", "check-in", **m.check_in_of("p03")).code == "password_needed"
+
+    def change(entry: Entry, data: dict[str, Any]) -> bool:
+        if entry.type == "checked-in":
+            data["passkey_alone"] = True
+        return True
+
     assert any("cách đăng nhập" in fault for fault in faults(forged(m.entries, change)))

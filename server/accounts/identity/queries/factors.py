@@ -131,10 +131,10 @@ def passkeys(conn: Connection, account_id: str) -> Sequence[AccountPasskey]:
     return fetch_all(conn, AccountPasskey, query)
 
 
-def passkey_known(conn: Connection, credential_id: str) -> bool:
-    """Returns whether this credential was ever registered, by any account."""
-    query = select(passkey.c.factor_id).where(passkey.c.credential_id == credential_id)
-    return conn.execute(query).first() is not None
+def passkey_owner(conn: Connection, credential_id: str) -> str | None:
+    """Returns the account that registered this credential, even if it was revoked since."""
+    query = select(factor.c.account_id).join(passkey, factor.c.id == passkey.c.factor_id)
+    return conn.scalar(query.where(passkey.c.credential_id == credential_id))
 
 
 def create_passkey(conn: Connection, values: dict[str, Any]) -> None:

@@ -3,15 +3,18 @@
 import asyncio
 from typing import Any
 
+import pytest
 from webauthn.helpers import bytes_to_base64url
 
 from server.accounts.identity.queries import factors
 from server.store.accounts import people
+from server.store.tables.accounts import account
 from tests.support.phone import Phone, options_of
 from tests.support.site import PASSWORD, Browser
 from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village
 
 MAKE, UNLOCK = "/api/sign-in/new-passkey", "/api/sign-in/passkey"
+ALONE = "/api/sign-in/passkey-alone"
 
 
 async def half_way(village: Village, phone: str) -> tuple[Browser, dict[str, Any]]:
@@ -196,3 +199,74 @@ async def test_passkey_is_refused_on_other_origin(village: Village) -> None:
     other = {"Origin": "http://127.0.0.1:8000", "Host": "127.0.0.1:8000"}
     answer = await browser("POST", f"{UNLOCK}/question", headers=other)
     assert answer.json()["code"] == "passkey_elsewhere"
+
+
+async def allow_alone(village: Village, value: str = "true") -> None:
+    day = f"{village.clock():%Y-%m-%d}"
+    ruling = {"settings": [{"key": "factor.passkey_alone", "value": value}], "effective_from": day}
+    document = {"issuer": "Đảng ủy xã Thử", "number": "12-QĐ/ĐU", "date": day}
+    village.clock.forward(minutes=1)
+    administrator = await village.signed_in(ADMINISTRATOR)
+    await administrator.ok("POST", "/api/admin/rulings", ruling | document)
+
+
+async def answer_alone(browser: Browser, phone: Phone) -> dict[str, Any]:
+    question = await browser.ok("POST", f"{ALONE}/question")
+    return {"credential": phone.unlock(options_of(question)), "challenge": question["challenge"]}
+
+
+async def refusal_alone(village: Village, answer: dict[str, Any]) -> str:
+    browser = village.browser()
+    code: str = (await browser("POST", ALONE, answer)).json()["code"]
+    assert (await browser("GET", "/api/me")).status_code == 401
+    return code
+
+
+async def test_passkey_signs_in_alone_only_while_a_ruling_allows_it(village: Village) -> None:
+    phone, browser = Phone(), village.browser()
+    await record(await village.signed_in(SECRETARY), phone)
+    assert not (await browser.ok("GET", "/api/installation"))["passkey_alone"]
+    answer = await answer_alone(browser, phone)
+    assert await refusal_alone(village, answer) == "passkey_needs_password"
+
+    await allow_alone(village)
+    assert (await browser.ok("GET", "/api/installation"))["passkey_alone"]
+    await browser.ok("POST", ALONE, await answer_alone(browser, phone))
+    assert (await browser.ok("GET", "/api/me"))["name"] == "Lò Văn Chung"
+
+    await allow_alone(village, "false")
+    answer = await answer_alone(browser, phone)
+    assert await refusal_alone(village, answer) == "passkey_needs_password"
+
+
+async def test_passkey_alone_needs_a_verified_user_and_a_fresh_challenge(village: Village) -> None:
+    phone, browser = Phone(), village.browser()
+    phone.counts = False  # like a synced passkey, whose counter would not reveal a repetition
+    await record(await village.signed_in(SECRETARY), phone)
+    await allow_alone(village)
+    used, late = await answer_alone(browser, phone), await answer_alone(browser, phone)
+    await browser.ok("POST", ALONE, used)
+    assert await refusal_alone(village, used) == "passkey_late"
+    assert await refusal_alone(village, used | {"challenge": late["challenge"]}) == "passkey_wrong"
+    assert await refusal_alone(village, used | {"challenge": "a.99999999999.đ"}) == "passkey_late"
+    village.clock.forward(minutes=6)
+    assert await refusal_alone(village, late) == "passkey_late"
+    assert await refusal_alone(village, await answer_alone(browser, Phone())) == "passkey_wrong"
+    phone.unlocked = False
+    assert await refusal_alone(village, await answer_alone(browser, phone)) == "passkey_wrong"
+
+
+@pytest.mark.parametrize("change", [{"disabled": True}, {"password_hash": None}, None])
+async def test_passkey_alone_is_refused_once_access_is_withdrawn(
+    village: Village, change: dict[str, Any] | None
+) -> None:
+    phone, database = Phone(), village.services.database
+    account_id = (await record(await village.signed_in(SECRETARY), phone))["account_id"]
+    await allow_alone(village)
+    if change:
+        update = account.update().filter_by(id=account_id).values(**change)
+        await database.write(lambda conn: conn.execute(update))
+    else:
+        await database.write(factors.revoke, account_id, village.clock())
+    answer = await answer_alone(village.browser(), phone)
+    assert await refusal_alone(village, answer) == "passkey_wrong"

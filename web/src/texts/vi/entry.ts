@@ -3,10 +3,12 @@ export const entry = {
   unlockTitle: 'Mở khóa để đăng nhập',
   unlockLead: 'Bấm nút dưới đây, rồi mở khóa máy như đồng chí vẫn làm hằng ngày.',
   unlock: 'Mở khóa bằng vân tay, khuôn mặt hoặc mã khóa máy',
+  unlockAlone: 'Vào bằng vân tay, khuôn mặt hoặc mã khóa máy',
+  orPassword: 'Lần đầu dùng máy này?',
   notUnlocked: 'Máy chưa mở khóa. Mời đồng chí bấm lại, hoặc dùng cách khác bên dưới.',
   recordTitle: 'Lần sau chỉ cần mở khóa máy',
   recordLead:
-    'Làm một lần trên máy này. Từ lần sau, nhập mật khẩu xong, đồng chí chỉ cần mở khóa máy như hằng ngày. Vân tay và khuôn mặt không gửi đi đâu.',
+    'Làm một lần trên máy này. Từ lần sau, đồng chí mở khóa máy như hằng ngày, không phải nhập mã. Vân tay và khuôn mặt không gửi đi đâu.',
   recorded: 'Máy này đã được ghi rồi.',
   later: 'Để sau',
   late: 'Đã quá 10 phút từ lúc nhập mật khẩu. Mời đồng chí nhập lại.',

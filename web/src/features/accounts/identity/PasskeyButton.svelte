@@ -2,7 +2,7 @@
 <script lang="ts">
   import LockOpen from '@lucide/svelte/icons/lock-open';
   import { Action } from '$lib/state/action.svelte';
-  import { post, ApiError } from '$lib/api/client';
+  import { get, post, ApiError } from '$lib/api/client';
   import type { Me, PasskeyQuestion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { createCredential, getCredential } from '$lib/browser/passkey';
@@ -12,22 +12,25 @@
   interface Props {
     /** Record this device, instead of using what was recorded. */
     record?: boolean;
+    /** Sign in without phone number and password. */
+    alone?: boolean;
     /** Where the answer goes. */
     path?: '/api/sign-in/passkey' | '/api/me/passkey';
     onenter: (me: Me) => void;
   }
-  let { record = false, path = '/api/sign-in/passkey', onenter }: Props = $props();
+  let { record = false, alone = false, path = '/api/sign-in/passkey', onenter }: Props = $props();
   const e = texts(entry);
   const NEW = '/api/sign-in/new-passkey';
+  const ALONE = '/api/sign-in/passkey-alone';
   const STALE_MS = 4 * 60_000; // the server waits five minutes for an answer
   const action = new Action({ describe });
   let asked = 0;
   // Asked ahead: Safari opens the lock only at once after a press.
   let question = ask();
 
-  function ask(): Promise<PasskeyQuestion> {
+  function ask(): Promise<PasskeyQuestion & { challenge?: string }> {
     asked = Date.now();
-    const asking = post(`${record ? NEW : '/api/sign-in/passkey'}/question`);
+    const asking = post(`${record ? NEW : alone ? ALONE : '/api/sign-in/passkey'}/question`);
     asking.catch((error: unknown) => (action.error = describe(error)));
     return asking;
   }
@@ -42,15 +45,18 @@
     const entered = await action.run(async () => {
       if (Date.now() - asked > STALE_MS) question = ask();
       const credential = await (record ? createCredential : getCredential)(await question);
-      onenter(await post(record ? NEW : path, { credential }));
+      const { challenge } = await question;
+      if (!challenge) return onenter(await post(record ? NEW : path, { credential }));
+      await post(ALONE, { credential, challenge });
+      onenter(await get('/api/me'));
     });
     if (!entered) question = ask();
   }
 </script>
 
-<Button kind="primary" wide busy={action.busy} onclick={press}>
+<Button kind={alone ? undefined : 'primary'} wide busy={action.busy} onclick={press}>
   {#snippet icon()}<LockOpen size={28} />{/snippet}
-  {e('unlock')}
+  {e(alone ? 'unlockAlone' : 'unlock')}
 </Button>
 {#if action.error}<p role="alert">{action.error}</p>{/if}
 

@@ -5,13 +5,14 @@
   import Field from '$lib/ui/Field.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import { post } from '$lib/api/client';
-  import type { FactorStep } from '$lib/api/types';
+  import type { FactorStep, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { phone as grouped } from '$lib/i18n/phone';
   import { self } from '$lib/state/me.svelte';
   import { signIn } from '$texts/vi/sign-in';
 
-  let { onstep }: { onstep: (step: FactorStep) => void } = $props();
+  let { onstep, onenter }: { onstep: (step: FactorStep) => void; onenter: (me: Me) => void } =
+    $props();
   const t = texts(signIn);
   let phone = $state('');
   let password = $state('');
@@ -38,6 +39,9 @@
 
 <div class="head">
   <h1>{t('title')}</h1>
+  {#if self.installation?.passkey_alone}
+    <Lazy of={() => import('./PasskeyAlone.svelte')} given={{ onenter }} />
+  {/if}
   <p class="second">{t('lead')}</p>
 </div>
 <form onsubmit={submit} novalidate>

@@ -51,7 +51,7 @@
     given={{ step, entering, onback: () => keep(null), onenter: enter }}
   />
   {#if !step && !entering}
-    <PasswordStep onstep={keep} />
+    <PasswordStep onstep={keep} onenter={enter} />
   {:else if step && !step.enrol}
     <CodeStep {step} onback={() => keep(null)} onenter={typed} />
   {/if}

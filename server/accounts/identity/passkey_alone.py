@@ -1,0 +1,118 @@
+"""Sign-in with a passkey alone, where every Party body of the account allows it.
+
+The challenge carries its expiry and a MAC, so asking for one stores nothing. It also determines the
+id of the sign-in that it creates, so it can be used only once.
+"""
+
+import hmac
+import re
+from datetime import date
+from typing import Annotated
+
+from pydantic import Field
+from starlette.responses import Response
+
+from server.accounts.identity import models, sign_in, throttling
+from server.accounts.identity.me import describe_device, with_cookie
+from server.accounts.identity.passkeys import advance_counter, page_origin
+from server.accounts.identity.queries import control, factors
+from server.accounts.identity.queries.factors import AccountPasskey
+from server.base import passkey_checks
+from server.base.errors import Conflict, Forbidden, NotSignedIn
+from server.base.keys import new_id, token_hash
+from server.base.model import Done
+from server.http.call import Call
+from server.http.client_addresses import client_address
+from server.store.accounts import accounts, permissions, sign_ins
+from server.store.accounts.rulings import RuleBook
+from server.store.bodies import administration
+from server.store.database import Connection
+
+_CREDENTIAL_ID = re.compile(r"[A-Za-z0-9_-]{1,1400}")
+
+
+class PasskeyAloneQuestion(models.PasskeyQuestion):
+    challenge: str  # to be returned with the answer
+
+
+class PasskeyAloneAnswer(models.PasskeyAnswer):
+    challenge: str = Field(max_length=200)
+
+
+async def authentication_options(call: Call) -> PasskeyAloneQuestion:
+    """Returns WebAuthn options that name no passkey, so that the device offers its own."""
+    expires = int((call.now + passkey_checks.LASTS).timestamp())
+    challenge = _with_mac(call, f"{new_id()}.{expires}")
+    options = passkey_checks.request_options(page_origin(call), challenge.encode(), ())
+    return PasskeyAloneQuestion(options=options, challenge=challenge)
+
+
+async def enter(call: Call[PasskeyAloneAnswer]) -> Annotated[Response, Done]:
+    """Signs in the owner of a passkey that verified its user."""
+    database, keys, body = call.services.database, call.services.keys, call.body
+    tries = [throttling.key(keys, throttling.SOURCE, client_address(call.request))]
+    await database.write(throttling.count_attempt, tries, call.now)
+    sign_in_id = _sign_in_id(call)
+    row = await database.read(_usable_passkey, str(body.credential.get("id")))
+    if row is None:
+        raise NotSignedIn("passkey_wrong")
+    counter = passkey_checks.check_assertion(
+        body.credential, body.challenge.encode(), page_origin(call), row.host, row.public_key
+    )
+    if counter is None:
+        raise NotSignedIn("passkey_wrong")
+    token, device = keys.token(), describe_device(call.request)
+    new = sign_in.NewSignIn(
+        sign_in_id, row.account_id, token_hash(token), device, passkey_alone=True
+    )
+
+    def create(conn: Connection) -> bool:
+        control.lock(conn, row.account_id)
+        if sign_ins.exists(conn, new.id) or not _usable_passkey(conn, row.credential_id):
+            raise Conflict("passkey_late")
+        if not _is_allowed(conn, row.account_id, call.actor.today):
+            raise Forbidden("passkey_needs_password")
+        if not advance_counter(conn, row, counter, call.now):
+            return False  # commits the warning to the owner
+        sign_in.begin(conn, new, call.principal.sign_in_id, call.now)
+        sign_in.complete(conn, new.id, new.token_hash, call.now)
+        return True
+
+    if not await database.write(create):
+        raise NotSignedIn("passkey_copied")
+    await database.write(throttling.record_success, tries, call.now)
+    return with_cookie(call, Done(), token)
+
+
+def _with_mac(call: Call, text: str) -> str:
+    return f"{text}.{call.services.keys.mac('passkey-alone', text.encode())}"
+
+
+def _sign_in_id(call: Call[PasskeyAloneAnswer]) -> str:
+    """Returns the id in the challenge. Raises Conflict if the challenge is foreign or expired."""
+    text = call.body.challenge.rpartition(".")[0]
+    sign_in_id, _, expires = text.partition(".")
+    ours = hmac.compare_digest(_with_mac(call, text).encode(), call.body.challenge.encode())
+    if not ours or int(expires) < call.now.timestamp():
+        raise Conflict("passkey_late")
+    return sign_in_id
+
+
+def _usable_passkey(conn: Connection, credential_id: str) -> AccountPasskey | None:
+    if not _CREDENTIAL_ID.fullmatch(credential_id):
+        return None
+    account = accounts.by_id(conn, factors.passkey_owner(conn, credential_id) or "")
+    # Resets and restores withdraw access by clearing the password.
+    if account is None or account.disabled or account.password_hash is None:
+        return None
+    held = factors.passkeys(conn, account.id)
+    return next((row for row in held if row.credential_id == credential_id), None)
+
+
+def _is_allowed(conn: Connection, account_id: str, today: date) -> bool:
+    book = RuleBook(conn)
+    memberships = permissions.memberships_by_account(conn, [account_id])[account_id]
+    rule_sets = [book.of_cell(("", cell_id), today) for _, cell_id in memberships]
+    for _, body_id in administration.staff_roles(conn, account_id):
+        rule_sets.append(book.of_body(body_id, today))
+    return bool(rule_sets) and all(rules.flag(sign_in.PASSKEY_ALONE) for rules in rule_sets)
