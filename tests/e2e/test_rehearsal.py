@@ -1,6 +1,7 @@
 """A leader and a member rehearse on the real screens, with camera, sound and a ballot."""
 
 import re
+from urllib.parse import urljoin, urlsplit
 
 import pytest
 from playwright.async_api import expect
@@ -10,6 +11,8 @@ from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium, picture
 from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser]
+
+PASSED = "Gửi và nhận được hình, tiếng"
 
 
 async def test_rehearsal_is_labelled_on_every_screen_and_reports_device_checks(stack: Stack):
@@ -25,7 +28,16 @@ async def test_rehearsal_is_labelled_on_every_screen_and_reports_device_checks(s
         await chair.enter_as_chair()
         sen = await Screen.open(stack, browser, SEN, PHONE)
         await sen.sign_in()
+        async with await sen.context.new_page() as blocked:  # as on a network that bars the engine
+            await blocked.route_web_socket(re.compile("/rtc"), lambda socket: socket.close())
+            await chair.page.wait_for_url("**/chu-tri")
+            path = urlsplit(chair.page.url).path.replace("chu-tri", "vao")
+            await blocked.goto(urljoin(sen.page.url, path))
+            await expect(blocked.get_by_text("Chưa nối được máy chủ hình, tiếng")).to_be_visible()
+            await picture(blocked, "device-test-failed")
         await sen.press("Vào họp thử")
+        await sen.sees(PASSED)
+        await sen.picture("device-test-passed")
         await sen.press("Tôi đã sẵn sàng")
         await sen.sees_moving_pictures()
         await sen.press(re.compile("^Tiếng"))
@@ -52,6 +64,7 @@ async def test_rehearsal_is_labelled_on_every_screen_and_reports_device_checks(s
         await chair.press("Kết quả thử")
         row = chair.page.get_by_role("row", name=SEN)
         await expect(row.get_by_role("cell")).to_have_text(["Được"] * 3, timeout=15_000)
+        await expect(row).to_contain_text(PASSED)
         await chair.picture("rehearsal-results")
         await chair.press("Kết thúc họp thử")
         for screen in (chair, sen):

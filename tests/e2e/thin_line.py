@@ -25,6 +25,7 @@ THROUGH_RELAY = r"""port => {
   const relay = `a=candidate:1 1 udp 2130706431 127.0.0.1 ${port} typ host\r\n`;
   peer.addIceCandidate = async () => {};
   peer.setRemoteDescription = function ({ type, sdp }) {
+    if (location.pathname.endsWith('/vao')) return new Promise(() => {}); // the device test
     (window.peers ??= new Set()).add(this);
     sdp = sdp.replace(/a=candidate:.*\r\n/g, '').replace(/a=mid:.*\r\n/, mid => mid + relay);
     return setRemoteDescription.call(this, { type, sdp });

@@ -7,6 +7,7 @@ only through `livekit-api`, so it works alike with our engine and LiveKit.
 import asyncio
 import contextlib
 import hashlib
+import re
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -16,6 +17,7 @@ import structlog
 from livekit import api
 
 from server.base.errors import NotFound
+from server.base.keys import new_id
 from server.config import Config
 from server.meeting.live.context import person_of
 from server.meeting.live.writer import SessionLog
@@ -39,6 +41,8 @@ ROOMS_AT_ONCE = 10  # they share their queries; more would keep the engine from 
 LISTING_TTL = timedelta(seconds=6)  # older listings say nothing about who publishes
 RECORDER = "recorder"  # identity of the hidden subscriber
 RECORDER_GRACE_PERIOD = timedelta(seconds=20)  # after the end, unless it finishes sooner
+TEST_ROOM_LASTS = timedelta(minutes=2)
+_TEST_ROOM = re.compile(r"device-test-(\d+)-\w+")  # with the time at which it is deleted
 SOURCES = ["camera", "microphone", "screen_share", "screen_share_audio"]
 _SOURCE_OF = {
     "microphone": api.TrackSource.MICROPHONE,
@@ -51,6 +55,11 @@ log = structlog.get_logger()
 def device_id_of(sign_in_id: str) -> str:
     """An opaque id of eight characters that tells a person's devices apart."""
     return hashlib.sha256(sign_in_id.encode()).hexdigest()[:8]
+
+
+def new_test_room(now: datetime) -> str:
+    """Names a room for one device test. Nobody else gets a token for it, not even the recorder."""
+    return f"device-test-{int((now + TEST_ROOM_LASTS).timestamp())}-{new_id()}"
 
 
 def member_token(config: Config, session_id: str, identity: str) -> str:
@@ -273,6 +282,10 @@ class MediaReconciler:
 
     async def _try_reconcile(self, engine: api.LiveKitAPI, room: str) -> None:
         try:
+            if test_room := _TEST_ROOM.fullmatch(room):
+                if int(test_room[1]) < self._clock().timestamp():
+                    await engine.room.delete_room(api.DeleteRoomRequest(room=room))
+                return
             with contextlib.suppress(NotFound):  # rooms of other applications are left alone
                 await self._reconcile_room(engine, room, await self._log.state(room))
         except api.ServerError as error:

@@ -1,6 +1,7 @@
 """HTTP handlers that start, show and end a cell's rehearsal."""
 
 from dataclasses import replace
+from typing import get_args
 
 from server.base.errors import Conflict
 from server.base.texts import say
@@ -9,7 +10,7 @@ from server.http.call import Call
 from server.meeting.convening.preparation import Preparation, convened_event, load_preparation
 from server.meeting.live.service import session_service
 from server.notebook.rehearsal import lifetime
-from server.notebook.rehearsal.models import LatestRehearsal, Rehearsal, Tried
+from server.notebook.rehearsal.models import LatestRehearsal, Outcome, Rehearsal, Tried
 from server.session.log.state import Member, State
 from server.store.database import Connection
 from server.store.meeting import convening
@@ -124,4 +125,5 @@ def _tried(state: State, member: Member, sent: set[tuple[str, str]]) -> Tried:
         microphone=(person, "microphone") in sent,
         may_vote=may_vote(member.standing, state.rules),
         voted=any(person in motion.ballots for motion in state.motions.values()),
+        device_test=next((name for name in get_args(Outcome) if (person, name) in sent), None),
     )

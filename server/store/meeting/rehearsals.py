@@ -71,8 +71,18 @@ def note_sending(conn: Connection, sending: Collection[tuple[str, str, str]]) ->
     insert_if_absent(conn, rehearsal_device, *rows)
 
 
+def note_device_test(
+    conn: Connection, session_id: str, person: str, outcome: str, replaces: Collection[str]
+) -> None:
+    """Records the outcome of a person's device test in place of an earlier one."""
+    if existing(conn, [session_id]):
+        own = delete(rehearsal_device).filter_by(session_id=session_id, person=person)
+        conn.execute(own.where(rehearsal_device.c.source.in_(replaces)))
+        note_sending(conn, [(session_id, person, outcome)])
+
+
 def sources_sent(conn: Connection, session_id: str) -> set[tuple[str, str]]:
-    """Returns the (person, source) pairs seen in a rehearsal: connection, camera, microphone."""
+    """Returns the (person, source) pairs seen in a rehearsal."""
     query = select(rehearsal_device).filter_by(session_id=session_id)
     return {(row.person, row.source) for row in conn.execute(query)}
 

@@ -230,7 +230,8 @@ room_device = table("room_device", RoomDeviceRow)
 class RehearsalDeviceRow:
     session_id: Annotated[str, ref("session", primary_key=True)]
     person: Annotated[str, Sql(12, primary_key=True)]
-    source: Annotated[str, Sql(12, primary_key=True)]  # connection, camera, microphone
+    # connection, camera, microphone, or the outcome of the device test
+    source: Annotated[str, Sql(12, primary_key=True)]
 
 
 rehearsal_device = table("rehearsal_device", RehearsalDeviceRow)

@@ -216,3 +216,13 @@ async def test_imminent_real_session_ends_rehearsal_and_blocks_new_one(cell: Cel
     assert "Máy chủ đang bận" in (await cell.browsers[0]("POST", URL)).text
     await cell.summon(mode="in_room")
     assert not (await cell.start())["over"]
+
+
+async def test_leader_sees_latest_device_test_of_a_member_who_never_joined(cell: Cell) -> None:
+    await cell.start()
+    path = f"/api/sessions/{cell.id}/device-test/result"
+    for outcome in ("no_webrtc", "passed", "no_engine"):
+        await cell.browsers[2].ok("POST", path, {"outcome": outcome})
+        rows = (await cell.shown())["people"]
+        assert [row["device_test"] for row in rows[1:4]] == [None, outcome, None]
+    assert (await cell.browsers[2]("POST", path, {"outcome": "camera"})).is_client_error

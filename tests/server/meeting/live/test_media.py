@@ -5,7 +5,7 @@ import contextlib
 import socket
 import time
 from collections.abc import AsyncIterator, Iterator
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -71,6 +71,26 @@ async def microphone(room: rtc.Room) -> rtc.LocalTrackPublication:
     track = rtc.LocalAudioTrack.create_audio_track("mic", rtc.AudioSource(48000, 1))
     options = rtc.TrackPublishOptions(source=rtc.TrackSource.SOURCE_MICROPHONE)
     return await room.local_participant.publish_track(track, options)
+
+
+async def test_device_test_room_is_private_and_deleted_when_its_time_is_up(
+    town: dict[str, Person], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def enter_test_room() -> tuple[rtc.Room, asyncio.Event]:
+        grant = (await town["p02"].post("device-test", {})).json()
+        room, out = rtc.Room(), asyncio.Event()
+        room.on("disconnected", lambda *_: out.set())
+        await room.connect(grant["url"], grant["sender"])
+        return room, out
+
+    async with town["p02"].live():
+        fresh, fresh_out = await enter_test_room()
+        monkeypatch.setattr("server.meeting.live.media.TEST_ROOM_LASTS", timedelta(seconds=5))
+        expiring, out = await enter_test_room()
+        assert len({SESSION, fresh.name, expiring.name}) == 3
+        await asyncio.wait_for(out.wait(), PATIENCE)
+        assert not fresh_out.is_set()
+        await fresh.disconnect()
 
 
 async def test_chair_mute_and_removal_are_enforced_in_media_room(

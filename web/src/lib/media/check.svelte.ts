@@ -12,6 +12,8 @@ const ASKED_MS = 1500;
 
 export class DeviceCheck {
   picture = $state.raw<Picture | null>(null);
+  /** What the others would get. Null while the devices are opening, and empty if none opened. */
+  outgoing = $state.raw<MediaStreamTrack[] | null>(null);
   /** Whether the camera can be shown: yes until it is known not to be. */
   camera = $state(true);
   /** 0 to 9 bars. */
@@ -35,6 +37,7 @@ export class DeviceCheck {
     if (!navigator.mediaDevices) {
       this.camera = false;
       this.trouble = 'insecure';
+      this.outgoing = [];
       return;
     }
     const audio = devices.constraint('audioinput');
@@ -43,6 +46,7 @@ export class DeviceCheck {
     } catch (error) {
       this.camera = false;
       this.trouble = captureErrorOf(error);
+      this.outgoing = [];
       if (this.trouble !== 'missing') return;
       // No camera: sound alone will do.
       await this.#open({ audio }).then(
@@ -76,12 +80,18 @@ export class DeviceCheck {
     this.#endPreview();
     const turn = this.#previews;
     const [track] = this.#stream?.getVideoTracks() ?? [];
-    if (!track || blur.state === 'failed') return;
+    const audio = this.#stream?.getAudioTracks() ?? [];
+    if (!track || blur.state === 'failed') {
+      if (this.#stream) this.outgoing = audio;
+      return;
+    }
     const blurrer = await blur.blurrer().catch(() => null); // `blur.state` tells of a failure
     if (turn !== this.#previews) return blurrer?.destroy();
     this.#blurrer = blurrer;
     await blurrer?.init({ track });
     const stream = new MediaStream([blurrer?.processedTrack ?? track]);
+    if (turn !== this.#previews) return;
+    this.outgoing = [...audio, ...stream.getTracks()];
     this.picture = {
       attach: (element) => (element.srcObject = stream),
       detach: (element) => (element.srcObject = null),
@@ -91,7 +101,7 @@ export class DeviceCheck {
   #endPreview() {
     this.#previews += 1;
     void this.#blurrer?.destroy();
-    this.#blurrer = this.picture = null;
+    this.#blurrer = this.picture = this.outgoing = null;
   }
 
   #listen(stream: MediaStream) {

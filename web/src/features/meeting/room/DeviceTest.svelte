@@ -34,6 +34,9 @@
     type DataMode,
   } from '$lib/media/data-mode';
   import { probe, rateProbe } from '$lib/media/probe';
+  import { testDevice, type Outcome } from '$lib/media/test-outcome';
+  import { post } from '$lib/api/client';
+  import { t as tested } from '$texts/vi/device-test';
   import { go, router } from '$lib/browser/router.svelte';
   import { acquireSession } from '$features/session/protocol/connections.svelte';
   import { reactiveNow } from '$lib/state/clock.svelte';
@@ -51,6 +54,8 @@
   const { live, leave } = acquireSession(id, self.me?.account_id ?? '');
   const inside = inApp(navigator.userAgent);
   let line = $state<Quality>('none');
+  let outcome = $state<Outcome | 'running' | 'untried'>('running');
+  const failed = $derived(/^(untried|no_engine|no_sound|no_picture)$/.test(outcome));
   const usual = lastMode.value;
   let playing = $state(false);
 
@@ -66,6 +71,20 @@
       .then(() => Promise.all([import('$lib/media/room.svelte'), import('./RoomStage.svelte')]))
       .catch(() => {}); // the room asks for it again
     return () => check.stop();
+  });
+  $effect(() => {
+    outcome = 'running';
+    if (line === 'none' || !check.outgoing) return;
+    const abort = new AbortController();
+    testDevice(id, check.outgoing, line === 'poor', abort.signal).then(
+      (found) => {
+        if (abort.signal.aborted) return;
+        outcome = found;
+        post(`/api/sessions/${id}/device-test/result`, { outcome }).catch(() => {});
+      },
+      () => abort.signal.aborted || (outcome = 'untried'),
+    );
+    return () => abort.abort();
   });
   $effect(() => leave);
   $effect(() => blur.watch(check.preview));
@@ -169,11 +188,19 @@
     <BlurFailure />
     <ul>
       <li>
-        <ConnectionBars {line} size={24} />
+        {#if outcome.startsWith('no_')}<TriangleAlert size={24} />{:else}<ConnectionBars
+            {line}
+            size={24}
+          />{/if}
         <div role="status">
-          <b>{t(`line.${line}`)}</b>
-          <span>{line === 'none' ? t('line.noneWhy') : t(`line.${line}Why`, { mb: cost })}</span>
+          <b>{tested(outcome)}</b>
+          <span>
+            {#if outcome === 'passed' && line === 'fair'}{tested('fair')}{/if}
+            {tested(`${outcome}.next`, { mb: cost })}
+          </span>
         </div>
+        {#if failed}<Button kind="quiet" small onclick={() => check.start()}>{t('retry')}</Button
+          >{/if}
       </li>
       <li>
         <Mic size={24} />
@@ -238,9 +265,9 @@
   .picture {
     position: relative;
     display: grid;
-    aspect-ratio: 350 / 244;
     /* What the connection allows and costs stands below it and must be seen too. */
-    max-height: 20vh;
+    height: 20vh;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
   .picture > :global(.tile) {
     border-radius: var(--r-card);

@@ -2,12 +2,13 @@
 <script lang="ts">
   import Chip from '$lib/ui/Chip.svelte';
   import { t } from '$texts/vi/rehearsal';
+  import { t as tested } from '$texts/vi/device-test';
   import type { Rehearsal } from './latest';
 
   let { people }: { people: Rehearsal['people'] } = $props();
   const CHECKS = ['camera', 'microphone', 'voted'] as const;
-  const joined = $derived(people.filter((one) => one.joined));
-  const absent = $derived(people.filter((one) => !one.joined).map((one) => one.name));
+  const joined = $derived(people.filter((one) => one.joined || one.device_test));
+  const absent = $derived(people.filter((one) => !joined.includes(one)).map((one) => one.name));
   const several = $derived(people.length > 1);
 </script>
 
@@ -23,7 +24,12 @@
     <tbody>
       {#each joined as one, n (n)}
         <tr>
-          <th scope="row">{one.name}</th>
+          <th scope="row"
+            >{one.name}
+            <p class={['meta', { failed: one.device_test && one.device_test !== 'passed' }]}>
+              {tested(one.device_test ?? 'untried')}
+            </p></th
+          >
           {#each CHECKS as check (check)}
             <td>
               {#if check === 'voted' && !one.may_vote}
@@ -55,6 +61,10 @@
     border-bottom: 1px solid var(--line);
     text-align: left;
     overflow-wrap: anywhere;
+  }
+  .failed {
+    color: var(--warn);
+    font-weight: 600;
   }
   tbody th {
     font-weight: 400;
