@@ -153,3 +153,29 @@ async def test_sign_in_page_inside_zalo_offers_url_for_external_browser(origin: 
         await expect(page.get_by_text("bên trong Zalo")).to_be_visible(timeout=PATIENCE)
         await page.get_by_role("button", name="Chép địa chỉ trang").click()
         await expect(page.get_by_text(f"{origin}/dang-nhap")).to_be_visible()
+
+
+async def test_unsent_text_survives_a_reload_until_sending_or_sign_out(tmp_path: Path) -> None:
+    config = Config.load(settings(tmp_path, CHIBO_WEB_DIST=str(ROOT / "web/dist")))
+    tokens = await settle(config)
+    async with application(config) as address, chromium() as browser:
+        origin = f"http://localhost:{address.rsplit(':', 1)[1]}"
+        page = await browser.new_page(base_url=origin)
+        page.set_default_timeout(PATIENCE)
+        await page.context.add_cookies([{"name": "chibo", "value": tokens["p04"], "url": origin}])
+        field, words = page.get_by_label("Câu hỏi hoặc ý kiến"), "Đề nghị sửa mương"
+        await page.goto("/y-kien")
+        await field.fill(words)
+        for _ in range(2):
+            await page.reload()
+            await expect(field).to_have_value(words)
+        await page.get_by_role("button", name="Gửi bí thư").click()
+        await expect(field).to_be_empty()
+        assert words not in await page.evaluate("JSON.stringify(localStorage)")
+
+        await field.fill(words)
+        await page.goto("/tai-khoan", wait_until="networkidle")
+        assert words in await page.evaluate("JSON.stringify(localStorage)")
+        await page.get_by_role("button", name="Đăng xuất", exact=True).click()
+        await page.get_by_label("Số điện thoại").wait_for()
+        assert words not in await page.evaluate("JSON.stringify(localStorage)")

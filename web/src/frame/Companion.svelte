@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { speechSessions } from '$features/recordings/late-speech/sessions.svelte';
   import { self } from '$lib/state/me.svelte';
+  import { eraseOldUnsent, eraseOwnUnsent } from '$lib/state/unsent.svelte';
   import { router } from '$lib/browser/router.svelte';
   import { eraseAtSignOut, eraseAtVisit } from '$features/secret_ballots/protocol/left-behind';
   import Banner from '$lib/ui/Banner.svelte';
@@ -21,6 +22,7 @@
 
   installation.announce();
   upgrade.watch();
+  eraseOldUnsent();
 
   function refresh() {
     if (document.hidden || !self.known) return;
@@ -51,6 +53,7 @@
 
   addEventListener('signed-out', () => void device.forget());
   addEventListener('signed-out', eraseAtSignOut);
+  addEventListener('signed-out', eraseOwnUnsent);
   addEventListener('signed-out', () => void speechSessions.eraseAll());
   document.addEventListener('visibilitychange', refresh);
   addEventListener('offline', () => (cutOff = device.offline && !openSessions.size));

@@ -1,7 +1,16 @@
 /** The chat message that somebody is writing. It outlasts the panel in which it is typed. */
+import { Unsent } from '$lib/state/unsent.svelte';
 
 class ChatDraft {
-  text = $state('');
+  constructor(private readonly unsent: Unsent<string>) {}
+
+  get text(): string {
+    return this.unsent.value;
+  }
+
+  set text(text: string) {
+    this.unsent.value = text;
+  }
 
   /** Frees the field for the next message at once; a refused message returns to it. */
   async send(say: (text: string) => Promise<boolean>) {
@@ -14,9 +23,9 @@ class ChatDraft {
 
 const drafts = new WeakMap<object, ChatDraft>();
 
-/** The same draft for as long as `session` is open. */
-export function chatDraft(session: object): ChatDraft {
-  const draft = drafts.get(session) ?? new ChatDraft();
-  drafts.set(session, draft);
+/** The same draft for as long as `live` is open. */
+export function chatDraft(live: { session: string }): ChatDraft {
+  const draft = drafts.get(live) ?? new ChatDraft(new Unsent(`chat/${live.session}`, ''));
+  drafts.set(live, draft);
   return draft;
 }

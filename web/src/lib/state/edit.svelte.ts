@@ -38,6 +38,18 @@ export class Edit<Stored, Form extends object> {
     return !equal(this.form, this.#base);
   }
 
+  /** What has been typed, with the form that it changes; null if nothing has. */
+  get unsent(): { base: Form; form: Form } | null {
+    return this.dirty ? { base: this.#base, form: this.form } : null;
+  }
+
+  /** Takes back `unsent` after a reload, and shows what others have saved since. */
+  restore({ base, form }: { base: Form; form: Form }) {
+    this.#base = base;
+    this.form = form;
+    this.#mergeNewer(this.#stored);
+  }
+
   /** Shows a newer record, unless something has been typed: then the next save merges. */
   follow(stored: Stored) {
     if (!this.dirty) this.#rebase(this.#base, stored);
@@ -70,7 +82,8 @@ export class Edit<Stored, Form extends object> {
         if (!STALE.includes(errorCode(error)) || tries === MAX_TRIES) throw error;
         const newer = await this.#options.reload();
         if (!newer) throw error;
-        this.#mergeNewer(newer);
+        // No message: `<OthersChanges>` says what happened and what to do.
+        if (!this.#mergeNewer(newer)) throw new ApiError('edit_conflict', '', 409);
       }
     }
   }
@@ -82,15 +95,15 @@ export class Edit<Stored, Form extends object> {
     this.others = [];
   }
 
-  #mergeNewer(newer: Stored) {
+  /** Returns whether it merged without a conflict. */
+  #mergeNewer(newer: Stored): boolean {
     this.#formerBase = this.#base;
     const found = this.#rebase(this.#base, newer).map((change) => ({
       text: this.#options.describe(change, this.#base),
       conflict: change.conflict,
     }));
     this.others = [...this.others, ...found];
-    // No message: `<OthersChanges>` says what happened and what to do.
-    if (found.some((one) => one.conflict)) throw new ApiError('edit_conflict', '', 409);
+    return !found.some((one) => one.conflict);
   }
 
   /** Moves what was typed since `from` onto `stored`. */

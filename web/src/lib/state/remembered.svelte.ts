@@ -3,7 +3,7 @@
 export class Remembered<T> {
   #value: T;
 
-  /** `lasting`: 'tab' for what people type, so that it is gone with the tab on a shared device. */
+  /** `lasting`: 'tab' for what must be gone with the tab. Typed text belongs in `Unsent`. */
   constructor(
     private readonly key: string,
     private readonly initial: T,

@@ -6,6 +6,7 @@
   import type { SessionUrl } from '$lib/api/routes';
   import type { IssuedDocument, IssuedDocuments } from '$lib/api/types';
   import { Edit } from '$lib/state/edit.svelte';
+  import { keepUnsentEdit } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -76,6 +77,8 @@
     ondone();
     scrollTo(0, 0);
   }
+
+  keepUnsentEdit(() => `${path}`, edit);
 </script>
 
 <Unsaved bind:this={unsaved} when={() => edit.dirty} />

@@ -5,6 +5,7 @@
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
@@ -34,6 +35,12 @@
       answers = [];
       text = '';
     });
+
+  keepUnsent(
+    () => `correction/${version}`,
+    () => ({ text, answers }),
+    (kept) => ({ text, answers } = kept),
+  );
 </script>
 
 {#if review?.asks}

@@ -2,6 +2,7 @@
      confirmation. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
@@ -120,6 +121,13 @@
     value: String(n * 60),
     label: t('ask.seconds.option', { n }),
   }));
+
+  if (untrack(() => !isSecret(controller.view)))
+    keepUnsent(
+      () => `${asking.act.command}/${JSON.stringify(asking.act.body)}`,
+      () => text,
+      (kept) => (text = kept),
+    );
 </script>
 
 <Dialog title={words.head} onclose={() => (controller.asking = null)} onsubmit={submit}>

@@ -9,7 +9,7 @@
   import type { ConsoleController } from '$features/session/console/controller.svelte';
 
   let { controller }: { controller: ConsoleController } = $props();
-  const draft = $derived(chatDraft(controller));
+  const draft = $derived(chatDraft(controller.live));
 </script>
 
 <div>

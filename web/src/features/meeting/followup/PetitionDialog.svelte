@@ -1,5 +1,6 @@
 <!-- The dialog that enters a petition to the upper committee. -->
 <script lang="ts">
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { t } from '$texts/vi/course';
@@ -11,6 +12,12 @@
   let text = $state('');
   let person = $state('');
   const body = () => ({ text, person: person || null });
+
+  keepUnsent(
+    'petition',
+    () => ({ text, person }),
+    (kept) => ({ text, person } = kept),
+  );
 </script>
 
 <ActDialog {controller} title={t('petition.make')} command="petition" {body} {onclose}>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { AgendaItem, SessionView } from '$lib/api/types';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
@@ -28,6 +29,12 @@
     await live.give('reserve-opinion', { item, text: secret ? t('secret.words') : text });
     onclose(true);
   }
+
+  keepUnsent(
+    'reserved-opinion',
+    () => ({ item, text: secret ? '' : text }),
+    (kept) => ({ item, text } = kept),
+  );
 </script>
 
 <FormDialog

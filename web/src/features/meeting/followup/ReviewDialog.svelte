@@ -1,6 +1,7 @@
 <!-- The dialog that reviews a task of an earlier session. -->
 <script lang="ts">
   import { Edit } from '$lib/state/edit.svelte';
+  import { keepUnsentEdit } from '$lib/state/unsent.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -44,6 +45,8 @@
     label: t(`outcome.${value}`),
   }));
   const body = () => ({ task: task.id, ...said, due: said.due || null });
+
+  keepUnsentEdit(() => `task-review/${task.id}`, edit);
 </script>
 
 <ActDialog {controller} title={t('earlier.review')} command="review-task" {body} {edit} {onclose}>

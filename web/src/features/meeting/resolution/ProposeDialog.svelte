@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
-  import { Remembered } from '$lib/state/remembered.svelte';
+  import { Unsent } from '$lib/state/unsent.svelte';
   import type { Amendment, Draft } from '$features/session/protocol/draft';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
@@ -24,9 +24,9 @@
   const name = $props.id();
   const { stands, kept } = untrack(() => {
     const text = draft.parts.find((one) => one.id === part)?.text ?? '';
-    const key = `amendment/${live.account}/${live.session}/${draft.id}/${part}`;
+    const key = `amendment/${live.session}/${draft.id}/${part}`;
     const blank = { action: ACTIONS[0]!, change: null as string | null, add: '' };
-    return { stands: text, kept: new Remembered(key, blank, 'tab') };
+    return { stands: text, kept: new Unsent(key, blank) };
   });
   /** Shown above the field if it changes while the member types. */
   const now = $derived(draft.parts.find((one) => one.id === part)?.text ?? '');

@@ -1,5 +1,5 @@
 /** What chair or session secretary has typed into a draft and not saved. It outlasts a reload. */
-import { Remembered } from '$lib/state/remembered.svelte';
+import { Unsent } from '$lib/state/unsent.svelte';
 import { draftOf, textOf, type Amendment } from '$features/session/protocol/draft';
 import type { LiveSession } from '$features/session/protocol/live.svelte';
 import type { EditedText } from '$features/session/draft/editing';
@@ -20,11 +20,11 @@ interface Unsaved {
   amendment: string | null;
 }
 
-const bySession = new WeakMap<LiveSession, Remembered<Unsaved | null>>();
+const bySession = new WeakMap<LiveSession, Unsent<Unsaved | null>>();
 
-export function unsavedOf(live: LiveSession): Remembered<Unsaved | null> {
-  const key = `draft/${live.account}/${live.session}`;
-  const kept = bySession.get(live) ?? new Remembered<Unsaved | null>(key, null, 'tab');
+export function unsavedOf(live: LiveSession): Unsent<Unsaved | null> {
+  const key = `draft/${live.session}`;
+  const kept = bySession.get(live) ?? new Unsent<Unsaved | null>(key, null);
   bySession.set(live, kept);
   return kept;
 }

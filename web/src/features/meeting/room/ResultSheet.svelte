@@ -5,6 +5,7 @@
   import Minus from '@lucide/svelte/icons/minus';
   import X from '@lucide/svelte/icons/x';
   import { Action } from '$lib/state/action.svelte';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -60,6 +61,12 @@
       text = '';
     });
   }
+
+  keepUnsent(
+    () => `objection/${motion.id}`,
+    () => text,
+    (kept) => (text = kept),
+  );
 </script>
 
 <Sheet

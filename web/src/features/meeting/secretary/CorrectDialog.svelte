@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Note } from '$lib/api/types';
   import { Edit } from '$lib/state/edit.svelte';
+  import { keepUnsentEdit } from '$lib/state/unsent.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { t } from '$texts/vi/course';
@@ -21,6 +22,8 @@
     describe: ({ after }) => fieldValue(t('note.words'), after),
   });
   const body = () => ({ note: note.id, ...edit.form });
+
+  keepUnsentEdit(() => `note/${note.id}`, edit);
 </script>
 
 <ActDialog

@@ -2,6 +2,7 @@
 import { errorMessage } from '$lib/api/client';
 import type { Note } from '$lib/api/types';
 import { Remembered } from '$lib/state/remembered.svelte';
+import { Unsent } from '$lib/state/unsent.svelte';
 import type { Item, Outbox } from '$features/session/protocol/outbox.svelte';
 
 export interface Draft {
@@ -18,16 +19,16 @@ export class Notebook {
   /** Why the last note was refused. Its words are back in the draft. */
   refused = $state('');
   readonly #outbox: Outbox;
-  readonly #drafts: Remembered<Record<string, Draft>>;
-  readonly #sent: Remembered<Item[]>;
+  readonly #drafts: Unsent<Record<string, Draft>>;
+  readonly #sent: Unsent<Item[]>;
   /** The item that the page stays at; empty while it follows the session. */
   readonly place: Remembered<string>;
 
   constructor(outbox: Outbox) {
     const key = `notes/${outbox.account}/${outbox.session}`;
     this.#outbox = outbox;
-    this.#drafts = new Remembered(`${key}/drafts`, {}, 'tab');
-    this.#sent = new Remembered<Item[]>(`${key}/sent`, [], 'tab');
+    this.#drafts = new Unsent(`notes/${outbox.session}`, {});
+    this.#sent = new Unsent<Item[]>(`notes-sent/${outbox.session}`, []);
     this.place = new Remembered(`${key}/place`, '', 'tab');
     // The server answers a command that it has had before as it did then, and writes nothing.
     queueMicrotask(() => this.#sent.value.forEach((item) => void this.#deliver(item)));

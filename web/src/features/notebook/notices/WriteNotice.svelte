@@ -3,6 +3,7 @@
   import { ApiError } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/state/resource.svelte';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -32,6 +33,12 @@
     await onsend(words, whom === 'all' ? null : chosen);
     [words, whom, chosen, step] = [{ title: '', text: '' }, 'all', [], 'sent'];
   }
+
+  keepUnsent(
+    () => `notice/${to}`,
+    () => words,
+    (kept) => (words = kept),
+  );
 </script>
 
 <header>

@@ -5,6 +5,7 @@
   import type { components } from '$lib/api/schema';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -49,9 +50,16 @@
 
   async function answer(task: Task) {
     await post(`${url(task)}/answer`, { text: drafts[task.id] ?? '' });
+    delete drafts[task.id];
     [shown, done] = [null, true];
     await tasks.reload();
   }
+
+  keepUnsent(
+    'officer-answers',
+    () => drafts,
+    (kept) => Object.assign(drafts, kept),
+  );
 </script>
 
 {#snippet rows(list: Task[])}

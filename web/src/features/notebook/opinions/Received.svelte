@@ -6,6 +6,7 @@
   import { cell } from '$lib/state/cell.svelte';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/state/resource.svelte';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
@@ -25,8 +26,15 @@
   async function answer(id: string) {
     const text = drafts[id] ?? '';
     received.value = await post(`/api/cells/${cell.id}/opinions/${id}/answer`, { text });
+    delete drafts[id];
     [chosen, done] = [null, true];
   }
+
+  keepUnsent(
+    'answers',
+    () => drafts,
+    (kept) => Object.assign(drafts, kept),
+  );
 </script>
 
 <p class="meta">{t('leader.who')}</p>

@@ -4,6 +4,7 @@
   import { Action } from '$lib/state/action.svelte';
   import type { components } from '$lib/api/schema';
   import { texts } from '$lib/i18n';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -29,6 +30,12 @@
     sent = await action.run(() => onsend(text));
     if (sent) text = '';
   }
+
+  keepUnsent(
+    () => `opinion/${to}`,
+    () => text,
+    (kept) => (text = kept),
+  );
 </script>
 
 <form onsubmit={submit}>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { post } from '$lib/api/client';
   import { day } from '$lib/i18n/format';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -32,6 +33,12 @@
     await onchange();
     close();
   }
+
+  keepUnsent(
+    'record-request',
+    () => ({ asking, answering, text }),
+    (kept) => ({ asking, answering, text } = kept),
+  );
 </script>
 
 {#if record.requests.length}

@@ -6,6 +6,7 @@
   import { cell } from '$lib/state/cell.svelte';
   import { Edit } from '$lib/state/edit.svelte';
   import { day } from '$lib/i18n/format';
+  import { keepUnsentEdit } from '$lib/state/unsent.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -59,6 +60,8 @@
   $effect(() => () => void (edit.dirty && save(false)));
 
   const changed = $derived(own.changed || edit.dirty);
+
+  keepUnsentEdit(() => `${url}`, edit);
 </script>
 
 {#if own.handed_at}

@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { get, put } from '$lib/api/client';
   import { Edit } from '$lib/state/edit.svelte';
+  import { keepUnsentEdit } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
@@ -33,6 +34,8 @@
         onsaved(await put(`${url}/summary`, { sections, revision }));
       })
       .then(onclose);
+
+  keepUnsentEdit(() => `${url}`, edit);
 </script>
 
 <FormDialog

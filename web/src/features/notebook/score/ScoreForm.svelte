@@ -6,6 +6,7 @@
   import type { SessionUrl } from '$lib/api/routes';
   import type { components } from '$lib/api/schema';
   import { Edit } from '$lib/state/edit.svelte';
+  import { keepUnsentEdit } from '$lib/state/unsent.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -57,6 +58,8 @@
       prepared = true;
     });
   }
+
+  keepUnsentEdit('score', edit);
 </script>
 
 {#snippet list(lines: Sheet['lines'])}

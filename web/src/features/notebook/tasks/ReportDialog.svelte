@@ -1,6 +1,7 @@
 <!-- The dialog in which a member reports on their task. -->
 <script lang="ts">
   import { post } from '$lib/api/client';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -23,6 +24,12 @@
     await onchange();
     onclose();
   }
+
+  keepUnsent(
+    () => `task-report/${task.id}`,
+    () => ({ progress, text }),
+    (kept) => ({ progress, text } = kept),
+  );
 </script>
 
 <FormDialog title={t('report')} act={t('send')} cancel={t('cancel')} onact={send} {onclose}>

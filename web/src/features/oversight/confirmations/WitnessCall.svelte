@@ -4,6 +4,7 @@
   import type { Disputed, Witness, Witnesses } from '$lib/api/types';
   import { Action } from '$lib/state/action.svelte';
   import { texts } from '$lib/i18n';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -36,6 +37,12 @@
       await post(`/api/officer/sessions/${id}/witnesses/call`, { id: member.id, ...answer }),
     );
   }
+
+  keepUnsent(
+    () => `call/${member.id}`,
+    () => words,
+    (kept) => (words = kept),
+  );
 </script>
 
 <FormDialog

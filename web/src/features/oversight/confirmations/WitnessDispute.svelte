@@ -5,6 +5,7 @@
   import type { DisputeShown, Witness, Witnesses } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
@@ -41,14 +42,20 @@
 
   async function release() {
     onchange(await post(`${base}/release`, { id: dispute.id, text }));
-    dialog = '';
+    dialog = text = '';
   }
 
   async function settle() {
     if (!outcome) return void (action.error = t('settle.choose'));
     onchange(await post(`${base}/outcome`, { id: dispute.id, outcome, note }));
-    dialog = '';
+    dialog = note = '';
   }
+
+  keepUnsent(
+    () => `dispute/${dispute.id}`,
+    () => ({ text, note }),
+    (kept) => ({ text, note } = kept),
+  );
 </script>
 
 <article class={{ open: !dispute.outcome, upheld: dispute.outcome === 'upheld' }}>

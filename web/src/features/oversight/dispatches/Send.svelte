@@ -8,6 +8,7 @@
   import type { Addressee, Preview } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/state/resource.svelte';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
@@ -79,6 +80,12 @@
     action.error = '';
     step = 'open';
   }
+
+  keepUnsent(
+    () => `dispatch/${JSON.stringify(to)}`,
+    () => said,
+    (kept) => (said = kept),
+  );
 </script>
 
 <Button small kind="quiet" onclick={open}>

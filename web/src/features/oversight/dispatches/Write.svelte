@@ -5,6 +5,7 @@
   import { texts } from '$lib/i18n';
   import { self } from '$lib/state/me.svelte';
   import { supportsPasskeys } from '$lib/browser/passkey-support';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
@@ -48,6 +49,12 @@
     drafts[draft] = '';
     asked = null;
   }
+
+  keepUnsent(
+    'replies',
+    () => drafts,
+    (kept) => Object.assign(drafts, kept),
+  );
 </script>
 
 <Unsaved when={() => Object.values(drafts).some(Boolean)} />

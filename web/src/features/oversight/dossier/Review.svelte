@@ -5,6 +5,7 @@
   import type { Answers, Dossier } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
@@ -71,6 +72,12 @@
     reviewing = null;
     note = '';
   }
+
+  keepUnsent(
+    () => `review/${sha256}`,
+    () => ({ note, sections }),
+    (kept) => ({ note, sections } = kept),
+  );
 </script>
 
 <Unsaved when={() => !!joinSections(note, sections)} />

@@ -5,6 +5,7 @@
   import { upload } from '$lib/api/files';
   import { Edit } from '$lib/state/edit.svelte';
   import { go } from '$lib/browser/router.svelte';
+  import { keepUnsentEdit } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import DocumentView from '$lib/ui/DocumentView.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -55,6 +56,8 @@
       await action.run(() => Promise.reject(error));
     }
   }
+
+  keepUnsentEdit(() => `${url}`, edit);
 </script>
 
 <Unsaved when={() => edit.dirty} />

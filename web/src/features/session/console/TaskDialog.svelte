@@ -1,5 +1,6 @@
 <!-- The dialog that assigns a task, with its deadline and the decision that it follows from. -->
 <script lang="ts">
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -32,6 +33,12 @@
     task.text.trim() && task.person && task.due
       ? { ...task, motion: task.motion || null }
       : t('task.missing');
+
+  keepUnsent(
+    () => `task/${JSON.stringify(begun)}`,
+    () => task,
+    (kept) => Object.assign(task, kept),
+  );
 </script>
 
 <ActDialog {controller} title={t('task.give')} command="give-task" {body} {onclose}>

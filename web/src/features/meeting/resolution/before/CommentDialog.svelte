@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { put } from '$lib/api/client';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -43,6 +44,12 @@
     const url = `/api/sessions/${session}/drafts/${draft.item_id}/comments/${chosen}` as const;
     onsent(await put(url, { text, version: draft.version }));
   }
+
+  keepUnsent(
+    () => `comment/${draft.item_id}/${part}`,
+    () => ({ chosen, text }),
+    (kept) => ({ chosen, text } = kept),
+  );
 </script>
 
 <Unsaved bind:this={unsaved} when={() => text.trim() !== earlier(chosen)} />

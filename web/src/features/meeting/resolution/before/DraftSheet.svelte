@@ -1,12 +1,11 @@
 <!-- One draft resolution in the secretary's hands: started, edited beside its comments, saved. -->
 <script lang="ts">
   import Trash from '@lucide/svelte/icons/trash-2';
-  import { onDestroy, tick, untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
   import { del, get, put } from '$lib/api/client';
   import { Edit } from '$lib/state/edit.svelte';
-  import { self } from '$lib/state/me.svelte';
-  import { Remembered } from '$lib/state/remembered.svelte';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import { go } from '$lib/browser/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
@@ -14,7 +13,7 @@
   import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { t } from '$texts/vi/draft-before';
-  import { filled, type EditedText } from '$features/session/draft/editing';
+  import { filled } from '$features/session/draft/editing';
   import Editor from '../Editor.svelte';
   import Comments from './Comments.svelte';
   import { describeChange, edited, keyed, replacing, unplaced } from './drafts';
@@ -36,29 +35,20 @@
   const url = $derived(`/api/sessions/${session}/drafts` as const);
   const back = $derived(`/phien/${session}`);
   const find = ({ drafts }: PreparedDrafts) => drafts.find((one) => !item || one.item_id === item);
-  /** The last one that `edit` was given, which is what the form was made from. */
-  let base: Stored;
   function storedOf(answer: PreparedDrafts): Stored {
     const { revision = '', text = null } = find(answer) ?? {};
     onchange(answer);
-    return (base = { revision, text });
+    return { revision, text };
   }
 
-  const typed = new Remembered<{ base: Stored; form: EditedText; origin: Origin } | null>(
-    untrack(() => `draft/${self.me?.account_id}/${session}/${item}`),
-    null,
-    'tab',
-  );
-  const restored = untrack(() => typed.value);
-  base = restored?.base ?? untrack(() => find(listed)) ?? { revision: '', text: null };
+  const base: Stored = untrack(() => find(listed)) ?? { revision: '', text: null };
   const edit = new Edit(base, {
     formOf: (one) => keyed(edited(one.text)),
     reload: async () => storedOf(await get(url)),
     describe: describeChange,
   });
-  if (restored) edit.form = keyed(restored.form);
-  let origin = $state.raw<Origin>(restored?.origin ?? {});
-  let starting = $state(!restored && !base.text);
+  let origin = $state.raw<Origin>({});
+  let starting = $state(!base.text);
   let removing = $state(false);
   let removed = $state(false);
   const saving = new Action();
@@ -66,11 +56,14 @@
   const comments = $derived(draft?.comments ?? []);
   const loose = $derived(unplaced(comments, edit.form));
 
-  $effect(() => {
-    typed.value = edit.dirty ? { base, form: $state.snapshot(edit.form), origin } : null;
-  });
-  // A reload does not come here; leaving by a link was confirmed in <Unsaved>.
-  onDestroy(() => (typed.value = null));
+  keepUnsent(
+    () => `draft/${item}`,
+    () => edit.unsent && { ...edit.unsent, origin },
+    (kept) => {
+      edit.restore(kept);
+      [origin, starting] = [kept.origin, false];
+    },
+  );
 
   function start({ text, ...from }: Start) {
     edit.form = keyed(from.continues ? text : replacing(edit.form, text));

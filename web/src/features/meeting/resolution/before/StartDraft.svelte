@@ -20,6 +20,7 @@
   import type { components } from '$lib/api/schema';
   import { day } from '$lib/i18n/format';
   import { resource } from '$lib/state/resource.svelte';
+  import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -52,6 +53,12 @@
     take(await post(`/api/sessions/${session}/draft-import/text`, { text: pasted }));
   const blank = () =>
     onstart({ text: { title: '', parts: [{ id: newId(), kind: 'point', text: '' }], tasks: [] } });
+
+  keepUnsent(
+    'pasted-draft',
+    () => pasted,
+    (kept) => (pasted = kept),
+  );
 </script>
 
 <input
