@@ -6,7 +6,7 @@ Sentences of a session's documents are versioned. `table.key` is the current tex
 
 import re
 import tomllib
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import cache
@@ -28,13 +28,17 @@ def say(code: str, /, **params: Any) -> str:
     No full stop is added after a parameter that already ends in one.
     """
     try:
-        text = template(code)
-        for name, value in params.items():
-            if isinstance(value, str) and has_stop(value):
-                text = text.replace(f"{{{name}}}.", f"{{{name}}}")
-        return text.format(**params)
+        return fill(template(code), params)
     except (KeyError, IndexError) as error:
         raise UnknownText(f"{code}: {error}") from None
+
+
+def fill(text: str, params: Mapping[str, Any]) -> str:
+    """Formats a template as `say` does. Raises KeyError for a missing parameter."""
+    for name, value in params.items():
+        if isinstance(value, str) and has_stop(value):
+            text = text.replace(f"{{{name}}}.", f"{{{name}}}")
+    return text.format(**params)
 
 
 def has_stop(words: str) -> bool:

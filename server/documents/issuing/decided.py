@@ -2,10 +2,11 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Literal
 
+from server.base.texts import wording_before
 from server.documents.issuing.kinds import SessionHistory, passed_votes, title_of
 from server.documents.issuing.passages import approval_share, text
 from server.session.log.decided import AdoptedText, adopted_texts
@@ -20,6 +21,7 @@ from server.session.minutes.document import (
     sentence,
 )
 from server.session.minutes.facts import SessionFacts
+from server.session.minutes.origins import Origin, TypedText, said_by_chair
 from server.session.minutes.phrases import places
 from server.session.minutes.vote_facts import VoteFacts
 from voting.decision import DecisionKind
@@ -30,13 +32,17 @@ KEY_PREFIX = "decided."  # of a passage's correction among the texts of a versio
 
 @dataclass(frozen=True, slots=True)
 class Passage:
-    """A piece of text that a session decided; a document may correct only its spelling."""
+    """A piece of text that was voted or concluded; a document may correct only its spelling."""
 
     id: str
     name: str  # the passage's display name: điểm 2 phần II
-    words: str
+    typed: TypedText
     form: Form = "lines"
     label: str = ""  # before the words: II., 2., Điều 1.
+
+    @property
+    def words(self) -> str:
+        return self.typed.raw
 
     @property
     def key(self) -> str:
@@ -50,9 +56,12 @@ class Passage:
         words = texts.get(self.key, self.words)
         return None if words == self.words else words
 
+    def _cited(self, texts: Mapping[str, str]) -> str:
+        return replace(self.typed, raw=texts.get(self.key, self.words)).cited()
+
     def marked(self, texts: Mapping[str, str]) -> str:
-        words = self.corrected(texts)
-        return self.words if words is None else f"{words} {text('later.mark')}"
+        words = self._cited(texts)
+        return words if self.corrected(texts) is None else f"{words} {text('later.mark')}"
 
     def blocks(self, texts: Mapping[str, str]) -> list[Block]:
         if self.form == "subject":
@@ -60,7 +69,7 @@ class Passage:
         if self.form == "heading":
             return [Heading(f"{self.label} {self.marked(texts)}".lstrip())]
         corrected = self.corrected(texts)
-        words = self.words if corrected is None else corrected
+        words = self._cited(texts)
         lines = [words] if self.form == "paragraph" else list(filter(None, words.splitlines()))
         paragraphs = [paragraph(line, "" if n else self.label) for n, line in enumerate(lines)]
         if corrected is not None and paragraphs:
@@ -118,7 +127,9 @@ def _adopted_text(course: SessionHistory, adopted: AdoptedText, alone: bool) -> 
 
     def passage(own_id: str, name: str, words: str, form: Form, label: str = "") -> Passage:
         name = name if alone else text("name.in_item", name=name, item=adopted.item_number)
-        return Passage(f"{adopted.motion}.{own_id}", name, words, form, label)
+        return Passage(
+            f"{adopted.motion}.{own_id}", name, TypedText(words, Origin.VOTED), form, label
+        )
 
     voted, numbers, names = adopted.text, labels(adopted.text.parts), places(adopted.text)
     title = _after_kind(voted.title) if alone else voted.title
@@ -151,9 +162,13 @@ def motion_passage(facts: SessionFacts, vote: VoteFacts) -> Passage:
 def conclusions(facts: SessionFacts) -> Iterator[Passage]:
     for item in facts.items:
         noted = [remark.text for remark in item.said if remark.kind == "conclusion"]
-        if words := " ".join(map(sentence, filter(None, (*noted, item.conclusion)))):
-            name = text("name.item_conclusion", item=item.number)
-            yield Passage(f"item{item.number}", name, words, "paragraph", sentence(item.title))
+        texts = [sentence(words) for words in (*noted, item.conclusion) if words]
+        if texts and wording_before(3):
+            texts = [said_by_chair(" ".join(words.raw for words in texts))]
+        name, title = text("name.item_conclusion", item=item.number), sentence(item.title).cited()
+        for n, words in enumerate(texts):
+            own_id = f"item{item.number}.{n}" if n else f"item{item.number}"
+            yield Passage(own_id, name, words, "paragraph", "" if n else title)
     noted = [remark.text for remark in facts.said if remark.kind == "conclusion"]
     for n, words in enumerate(filter(None, (*noted, facts.conclusion)), 1):
         yield Passage(f"end{n}", text("name.conclusion"), sentence(words), "paragraph")

@@ -46,6 +46,7 @@ from server.session.minutes.document import (
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.minutes import group_hex_digits, manner_of, minutes_document
 from server.session.minutes.numbers import format_document_number
+from server.session.minutes.origins import Origin, TypedText
 from server.session.minutes.paper_ballots import paper_table
 from server.session.minutes.phrases import quoted, within_sentence
 from server.session.minutes.vote_wording import vote_paragraphs
@@ -211,11 +212,11 @@ def _subject(course: SessionHistory, name: str, texts: Mapping[str, str] | None 
     for passage in decided_passages(course, name):
         if passage.form == "subject":
             return passage.marked(texts or {})
-    about = course.state.convened.title
+    about = TypedText(course.state.convened.title, Origin.SUMMONS)
     if kind_of(name) == "decision":
         vote = decisions(course)[name]
         about = next(item.title for item in course.ended.items if vote in item.votes)
-    return text(f"{kind_of(name)}.subject", title=quoted(within_sentence(about)))
+    return text(f"{kind_of(name)}.subject", title=quoted(about.map(within_sentence)))
 
 
 def _recipients(written: str) -> tuple[str, ...]:

@@ -46,7 +46,7 @@ def document_listing(
     return IssuedDocument(
         name=name,
         title=title_of(name),
-        about=vote.text if vote else "",
+        about=vote.text.raw if vote else "",
         number=format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else "",
         owed=name in REQUIRED_DOCUMENTS,
         outdated=last is not None and last.seq < course.summoned_seq,

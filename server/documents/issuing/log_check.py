@@ -187,9 +187,9 @@ def _check_wording(
     quotes_votes = kind_of(record.name) in ("resolution", "decision") and not corrected
     for vote in course.ended.votes if quotes_votes else ():
         with in_wording(own):
-            lacking = lacks_words(document, printed, vote.text)
+            lacking = lacks_words(document, printed, vote.text.raw)
         if lacking:
-            return Finding("broken", say("issuing.found.not_voted", words=quoted(vote.text)))
+            return Finding("broken", say("issuing.found.not_voted", words=quoted(vote.text.raw)))
     return _finding("unchecked", "not_drafted", say("issuing.found.from", words=quoted(passage)))
 
 

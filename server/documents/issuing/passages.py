@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from server.base.texts import say
 from server.session.log.attendance import count_attendance
 from server.session.log.state import Attendance, Member, State
 from server.session.minutes.course import task_table
@@ -15,14 +14,15 @@ from server.session.minutes.document import (
     percent_vi,
     time_vi,
 )
-from server.session.minutes.facts import SessionFacts
+from server.session.minutes.facts import SessionFacts, reason_of
 from server.session.minutes.minutes import remark_text
 from server.session.minutes.numbers import format_document_number
+from server.session.minutes.origins import cite
 from server.session.minutes.vote_facts import VoteFacts
 
 
 def text(key: str, **params: object) -> str:
-    return say(f"issuing.{key}", **params)
+    return cite(f"issuing.{key}", **params)
 
 
 def according_to_minutes(facts: SessionFacts, key: str, **params: object) -> Paragraph:
@@ -75,4 +75,4 @@ def _remarks(state: State, member: Member) -> Iterator[str]:
     if member.attended and gone and member.since:
         yield text("roll.left", time=time_vi(member.since))
     if member.reason and (gone or not member.attended):
-        yield member.reason
+        yield reason_of(state, member).cited()

@@ -23,6 +23,7 @@ from server.session.minutes.document import (
 )
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.minutes import footer, group_hex_digits, sentence
+from server.session.minutes.origins import Origin, TypedText
 from server.session.minutes.phrases import comrade, within_sentence
 
 
@@ -33,7 +34,7 @@ class CorrectionFacts:
     version: int
     corrects: str
     reason: str
-    text: str
+    text: TypedText
     by: str
     at: datetime
     seq: int
@@ -43,7 +44,14 @@ class CorrectionFacts:
 def correction_facts(state: State) -> tuple[CorrectionFacts, ...]:
     return tuple(
         CorrectionFacts(
-            c.version, c.corrects, c.reason, c.text, state.name(c.person), c.at, c.seq, c.head
+            c.version,
+            c.corrects,
+            c.reason,
+            TypedText(c.text, Origin.ADDED_LATER),
+            state.name(c.person),
+            c.at,
+            c.seq,
+            c.head,
         )
         for c in state.corrections
     )
@@ -84,8 +92,9 @@ def _blocks(facts: SessionFacts, corrections: Sequence[CorrectionFacts]) -> Iter
             text("returned", committee=facts.committee, reason=sentence(reason)), text("why")
         )
         yield from (paragraph(sentence(line)) for line in more)
-        for turn, line in enumerate(_lines(correction.text)):
-            yield paragraph(sentence(line), "" if turn or wording_before(1) else text("answer"))
+        answer = correction.text.map(lambda words: "\n".join(map(sentence, _lines(words))))
+        for turn, line in enumerate(_lines(answer.cited())):
+            yield paragraph(line, "" if turn or wording_before(1) else text("answer"))
         yield paragraph(
             text(
                 "by",

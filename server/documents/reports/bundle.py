@@ -196,7 +196,7 @@ def _manifest(
             "absent": facts.members - facts.attended - len(facts.absent_with_reason),
         },
         "votes": [
-            {"motion": vote.motion, "text": vote.text, "sentence": vote.sentence}
+            {"motion": vote.motion, "text": vote.text.raw, "sentence": vote.sentence}
             for vote in facts.votes
         ],
         "minutes_read": facts.minutes_hash,

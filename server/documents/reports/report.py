@@ -18,7 +18,7 @@ from server.session.minutes.document import (
     superior_of,
     time_vi,
 )
-from server.session.minutes.facts import SessionFacts, VoteFacts
+from server.session.minutes.facts import Remark, SessionFacts, VoteFacts
 from server.session.minutes.minutes import (
     footer,
     group_hex_digits,
@@ -34,10 +34,12 @@ from server.session.minutes.minutes import (
     standing_sentences,
 )
 from server.session.minutes.numbers import format_document_number
+from server.session.minutes.origins import cite
 from server.session.minutes.paper_ballots import paper_outcome, paper_table, slip_count_paragraph
-from server.session.minutes.phrases import comrade, names, within_sentence
+from server.session.minutes.phrases import comrade, names, within_sentence, without_stop
 from server.session.minutes.secret_ballots import box_text
 from server.session.minutes.vote_wording import (
+    not_voted_text,
     override_paragraphs,
     paper_vote_paragraph,
     voided_vote_text,
@@ -48,7 +50,7 @@ WEIGHTS = (2, 9, 3, 3, 3, 3, 2, 4)
 
 
 def text(key: str, **params: object) -> str:
-    return say(f"reports.report.{key}", **params)
+    return cite(f"reports.report.{key}", **params)
 
 
 def report_document(facts: SessionFacts) -> Document:
@@ -196,12 +198,12 @@ def vote_blocks(facts: SessionFacts) -> Iterable[Block]:
 
 
 def _row(number: str, vote: VoteFacts) -> tuple[str, ...]:
-    motion = vote.text + (text("attempt", n=vote.attempt) if vote.attempt > 1 else "")
+    motion = vote.text.cited() + (text("attempt", n=vote.attempt) if vote.attempt > 1 else "")
     if vote.base is None:
         return (number, motion, "", "", "", "", "", text("void"))
     if vote.paper:
         return (number, motion, "", "", "", "", str(vote.needed), say("ballots.minutes.below"))
-    counts = (vote.disapprove, vote.abstain, _not_voted(vote), vote.needed)
+    counts = (vote.disapprove, vote.abstain, not_voted_text(vote, "report"), vote.needed)
     return (
         number,
         motion,
@@ -211,42 +213,38 @@ def _row(number: str, vote: VoteFacts) -> tuple[str, ...]:
     )
 
 
-def _not_voted(vote: VoteFacts) -> str:
-    assert vote.not_voted is not None
-    if wording_before(2) or not vote.away:
-        return str(vote.not_voted)
-    return text("not_voted_and_away", not_voted=vote.not_voted - vote.away, away=vote.away)
-
-
 def _tasks(facts: SessionFacts) -> Iterable[Block]:
-    has_content = bool(facts.course.tasks or facts.course.reviewed)
+    blocks: list[Block] = []
     for item in facts.items:
-        notes = [s for s in item.said if s.kind in ("task", "conclusion")]
-        for remark in notes:
-            who = f"{comrade(remark.name)}: " if remark.name else ""
-            yield paragraph(_capital(who + sentence(remark.text)))
+        blocks += _noted_tasks(item.said)
         if item.conclusion:
-            yield paragraph(
-                sentence(item.conclusion),
-                say("reports.minutes.item", number=item.number, title=item.title.rstrip(".")),
-            )
-        has_content = has_content or bool(notes) or bool(item.conclusion)
-    for remark in facts.said:
-        if remark.kind in ("task", "conclusion"):
-            who = f"{comrade(remark.name)}: " if remark.name else ""
-            yield paragraph(_capital(who + sentence(remark.text)))
-            has_content = True
+            lead = cite("reports.minutes.item", number=item.number, title=without_stop(item.title))
+            blocks.append(paragraph(_remark(Remark("conclusion", "", item.conclusion)), lead))
+    blocks += _noted_tasks(facts.said)
     if facts.conclusion:
-        yield paragraph(sentence(facts.conclusion))
-    elif not has_content:
-        yield paragraph(text("no_tasks"))
+        blocks.append(paragraph(_remark(Remark("conclusion", "", facts.conclusion))))
+    if blocks or facts.course.tasks or facts.course.reviewed:
+        return blocks
+    return [paragraph(text("no_tasks"))]
+
+
+def _noted_tasks(remarks: Iterable[Remark]) -> Iterable[Block]:
+    for remark in remarks:
+        if remark.kind in ("task", "conclusion"):
+            yield paragraph(_capital(_remark(remark)))
+
+
+def _remark(remark: Remark) -> str:
+    if not wording_before(3):
+        return remark_text(remark)
+    return (f"{comrade(remark.name)}: " if remark.name else "") + sentence(remark.text).cited()
 
 
 def _opinions(facts: SessionFacts) -> Iterable[Block]:
     remarks = [*(s for item in facts.items for s in item.said), *facts.said]
     lines = [remark_text(remark) for remark in remarks if remark.kind == "reserved"]
     lines += [
-        say("reports.minutes.objection", name=name, text=sentence(words))
+        cite("reports.minutes.objection", name=name, text=sentence(words))
         for vote in facts.votes
         for name, words in vote.objections
     ]

@@ -1,6 +1,6 @@
 """The log's fold (reducer): applies an event to a state, without checking that it is lawful."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
@@ -34,6 +34,7 @@ from server.session.log.state import (
     ScheduleChange,
     State,
 )
+from server.session.log.typists import TextKey, Typist, text_key
 from voting.kinds import held_under
 from voting.rules import RuleSet, rules_of_log
 
@@ -102,8 +103,16 @@ def apply(state: State, logged: LoggedEvent) -> State:
         time=logged.time,
         ledger=changed.ledger.with_head(logged.hash),
         commands=commands,
+        typists=_with_typist(state, logged),
         unwitnessed=not isinstance(logged.event, events.HeadWitnessed),
     )
+
+
+def _with_typist(state: State, logged: LoggedEvent) -> Mapping[TextKey, Typist]:
+    if (key := text_key(logged)) is None:
+        return state.typists
+    roles: dict[str | None, Typist] = {state.secretary: "secretary", state.chair: "chair"}
+    return {**state.typists, key: roles.get(logged.actor, "other")}
 
 
 def _with_actor_seen(question: ChairQuestion | None, actor: str) -> ChairQuestion | None:

@@ -34,6 +34,7 @@ from server.session.log.events import (
     SummonsAmended,
 )
 from server.session.log.stages import Stage
+from server.session.log.typists import TextKey, Typist
 from server.session.log.work import Work
 from voting.attendance import Attendee
 from voting.ballot import Choice
@@ -468,6 +469,7 @@ class State:
     minutes_stale: bool = False  # the minutes' content changed after they were read out
     minutes_agreed: bool = False
     end_reason: str = ""
+    typists: Mapping[TextKey, Typist] = field(default_factory=dict)
     leaderless_since: str = ""  # it ended because nobody entitled to the chair was there
     ended_by: str = ""  # the actor of the ending
     adjourned_until: str = ""

@@ -4,14 +4,15 @@ from collections.abc import Iterable
 from datetime import date
 
 from server.base.texts import say, wording_before
-from server.session.minutes.course_facts import ReviewFacts, ScoreFacts, TaskFacts
+from server.session.minutes.course_facts import ReviewFacts, ScoreFacts
 from server.session.minutes.document import Block, Paragraph, Table, paragraph, sentence, time_vi
 from server.session.minutes.facts import SessionFacts
+from server.session.minutes.origins import cite
 from voting.score import FRAME, ScoreLine
 
 
 def text(key: str, /, **params: object) -> str:
-    return say(f"course.minutes.{key}", **params)
+    return cite(f"course.minutes.{key}", **params)
 
 
 def kind_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
@@ -60,7 +61,7 @@ def follow_up_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
         yield paragraph("", text("tasks"))
     for number, task in enumerate(facts.course.tasks, 1):
         wording = text("task", number=number, name=task.name, text=task.text, due=_day(task.due))
-        ground = "decided" if wording_before(2) or _adopted(facts, task) else "after_vote"
+        ground = "decided" if wording_before(2) or task.text.voted else "after_vote"
         yield paragraph(f"{wording} {text(ground, item=task.item)}" if task.item else wording)
     yield from petition_paragraphs(facts)
     if score := facts.course.score:
@@ -90,16 +91,11 @@ def review_table(facts: SessionFacts) -> Iterable[Block]:
 
 def task_table(facts: SessionFacts) -> Iterable[Block]:
     """Yields a table of the adopted resolution's tasks, then one of the other tasks."""
-    other = "task" if wording_before(2) else "unvoted_task"
+    other = "unvoted_task" if wording_before(3) and not wording_before(2) else "task"
     for column, adopted in (("adopted_task", True), (other, False)):
-        tasks = (task for task in facts.course.tasks if _adopted(facts, task) == adopted)
-        if rows := tuple((task.text, task.name, _day(task.due)) for task in tasks):
+        tasks = (task for task in facts.course.tasks if task.text.voted == adopted)
+        if rows := tuple((task.text.cited(), task.name, _day(task.due)) for task in tasks):
             yield Table((11, 5, 3), _head(column, "who", "due"), rows)
-
-
-def _adopted(facts: SessionFacts, task: TaskFacts) -> bool:
-    rows = (row for draft in facts.drafts if draft.item == task.item for row in draft.tasks)
-    return any((row.name, row.text, row.due) == (task.name, task.text, task.due) for row in rows)
 
 
 def score_blocks(facts: SessionFacts) -> Iterable[Block]:
@@ -119,7 +115,7 @@ def _day(iso: str) -> str:
 
 def _outcome(task: ReviewFacts) -> str:
     later = text("new_due", due=_day(task.new_due)) if task.new_due else ""
-    pieces = (text(f"outcome.{task.outcome or 'none'}"), sentence(task.result), later)
+    pieces = (text(f"outcome.{task.outcome or 'none'}"), sentence(task.result).cited(), later)
     return " ".join(filter(None, pieces))
 
 

@@ -10,6 +10,7 @@ from server.session.log import events
 from server.session.log.decided import elected
 from server.session.log.state import State
 from server.session.log.work import Work
+from server.session.minutes.origins import Origin, TypedText, noted
 from voting.matter import Purpose
 from voting.score import Grade, ScoreLine
 
@@ -18,7 +19,7 @@ from voting.score import Grade, ScoreLine
 class TaskFacts:
     id: str
     name: str
-    text: str
+    text: TypedText
     due: str
     item: int | None  # the number of the item whose decision gave it
 
@@ -33,7 +34,7 @@ class ReviewFacts:
     due: str
     given_on: str
     outcome: events.TaskOutcome | Literal[""]
-    result: str
+    result: TypedText
     new_due: str | None
 
 
@@ -41,7 +42,7 @@ class ReviewFacts:
 class PetitionFacts:
     id: str
     name: str  # empty: of the whole session
-    text: str
+    text: TypedText
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,13 +84,10 @@ def course_facts(state: State) -> CourseFacts:
         cell_members=convened.cell_members,
         secret_items=tuple(item.number for item in convened.items if item.secret),
         steps=tuple(_steps(state)),
-        reviewed=tuple(_review(line, work.reviews.get(line.id)) for line in convened.tasks),
+        reviewed=tuple(_review(state, line) for line in convened.tasks),
         answers=convened.answers,
         tasks=tuple(_task(state, task) for task in work.tasks.values()),
-        petitions=tuple(
-            PetitionFacts(petition.id, state.name(petition.person), petition.text)
-            for petition in work.petitions.values()
-        ),
+        petitions=tuple(_petition(state, petition) for petition in work.petitions.values()),
         score=_score(work),
         secretary_unelected=convened.kind == "congress" and not elected(state, Purpose.SECRETARY),
     )
@@ -101,15 +99,27 @@ def _score(work: Work) -> ScoreFacts | None:
 
 
 def _task(state: State, task: events.TaskGiven) -> TaskFacts:
-    item = state.items[state.motions[task.motion].item].line.number if task.motion else None
-    return TaskFacts(task.id, state.name(task.person), task.text, task.due, item)
+    motion = state.motions[task.motion] if task.motion else None
+    item = state.items[motion.item].line.number if motion else None
+    adopted = motion is not None and motion.draft is not None
+    words = (
+        TypedText(task.text, Origin.VOTED) if adopted else noted(state, "task", task.id, task.text)
+    )
+    return TaskFacts(task.id, state.name(task.person), words, task.due, item)
 
 
-def _review(line: events.TaskLine, review: events.TaskReviewed | None) -> ReviewFacts:
+def _petition(state: State, petition: events.PetitionMade) -> PetitionFacts:
+    words = noted(state, "petition", petition.id, petition.text)
+    return PetitionFacts(petition.id, state.name(petition.person), words)
+
+
+def _review(state: State, line: events.TaskLine) -> ReviewFacts:
     task = (line.id, line.name, line.text, line.due, line.given_on)
-    if review is None:
-        return ReviewFacts(*task, "", "", None)
-    return ReviewFacts(*task, review.outcome, review.result, review.due)
+    if (review := state.work.reviews.get(line.id)) is None:
+        return ReviewFacts(*task, "", TypedText("", Origin.SYSTEM), None)
+    return ReviewFacts(
+        *task, review.outcome, noted(state, "review", line.id, review.result), review.due
+    )
 
 
 def _steps(state: State) -> Iterator[StepFacts]:

@@ -6,12 +6,15 @@ It also formats dates and times in Vietnamese.
 import re
 from dataclasses import dataclass
 from datetime import datetime
+from typing import TypeVar
 
 from server.base.texts import has_stop, say, wording_before
 from server.base.times import VIETNAM
+from server.session.minutes.origins import TypedText
 
 # Where a document is dated: the commune whose body the cell reports to, if its name tells one.
 _COMMUNE = re.compile(r"đảng ủy ((?:xã|phường|thị trấn|đặc khu) (.+))", re.I)
+Words = TypeVar("Words", str, TypedText)
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,8 +84,10 @@ def paragraph(text: str, lead: str = "") -> Paragraph:
     return Paragraph((*runs, Run(text)) if text else runs)
 
 
-def sentence(words: str) -> str:
+def sentence(words: Words) -> Words:
     """Appends a full stop to typed text that lacks final punctuation."""
+    if isinstance(words, TypedText):
+        return words.map(sentence)
     return words if not words.strip() or has_stop(words.rstrip()) else words.rstrip() + "."
 
 

@@ -3,31 +3,32 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 
-from server.base.texts import say
 from server.session.log.drafts import IN_TEXT, Draft, DraftAmendment, Fate
 from server.session.log.events import AmendmentAction
 from server.session.log.resolution import PartKind, labels
 from server.session.log.state import State
 from server.session.minutes.document import Paragraph, paragraph, sentence
-from server.session.minutes.phrases import place_at
+from server.session.minutes.origins import Origin, TypedText, cite, noted
+from server.session.minutes.phrases import place_at, quoted, without_stop
 
 
 def text(key: str, /, **params: object) -> str:
-    return say(f"drafts.minutes.{key}", **params)
+    return cite(f"drafts.minutes.{key}", **params)
 
 
 @dataclass(frozen=True, slots=True)
 class PartFacts:
     kind: PartKind
     label: str
-    text: str
+    text: TypedText
 
 
 @dataclass(frozen=True, slots=True)
 class DraftTaskFacts:
     name: str  # empty if the row names no member
-    text: str
+    text: TypedText
     due: str | None  # ISO date
 
 
@@ -38,7 +39,7 @@ class AmendmentFacts:
     version: int  # that it was proposed to, and in which `place` is counted
     action: AmendmentAction
     place: str
-    text: str  # the proposed words, or those to be deleted
+    text: TypedText  # the proposed words, or those to be deleted
     fate: Fate
     taken_in: int | None
     changed_again: bool  # accepted, but the part was changed again later
@@ -50,7 +51,7 @@ class RequestFacts:
 
     version: int
     name: str
-    reason: str
+    reason: TypedText
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +59,7 @@ class DraftFacts:
     """A draft resolution's last version. `parts` and `tasks` are empty unless it was adopted."""
 
     item: int
-    title: str
+    title: TypedText
     version: int
     hash: str
     circulated: int | None  # None: begun in the session
@@ -80,17 +81,17 @@ def around_votes(draft: DraftFacts | None, votes: Iterable[Paragraph]) -> Iterab
 def _debate(draft: DraftFacts) -> Iterable[Paragraph]:
     """Yields paragraphs on the draft's origin, and on each amendment and its outcome."""
     origin = "circulated" if draft.circulated else "begun"
-    yield paragraph(text(origin, title=draft.title.rstrip("."), version=draft.circulated))
+    yield paragraph(text(origin, title=without_stop(draft.title), version=draft.circulated))
     for amendment in draft.amendments:
         yield paragraph(" ".join(_amendment(amendment)))
     for request in draft.requests:
         wording = text("request", version=request.version, name=request.name)
-        yield paragraph(f"{wording} {sentence(request.reason)}".strip())
+        yield paragraph(f"{wording} {sentence(request.reason).cited()}".strip())
 
 
 def _amendment(change: AmendmentFacts) -> Iterable[str]:
     proposed = {"name": change.name, "place": change.place, "version": change.version}
-    yield text(change.action, **proposed, text=change.text.rstrip(". "))
+    yield text(change.action, **proposed, text=quoted(change.text))
     if change.entered_by:
         yield text("entered", name=change.entered_by)
     undone = change.taken_in and change.fate in ("set_aside", "rejected")
@@ -108,9 +109,9 @@ def _outcome(draft: DraftFacts) -> Iterable[Paragraph]:
             text("withdrawn" if draft.withdrawn else "unadopted", version=draft.version)
         )
         return
-    yield paragraph("", text("adopted", title=draft.title.rstrip("."), version=draft.version))
+    yield paragraph("", text("adopted", title=without_stop(draft.title), version=draft.version))
     for part in draft.parts:
-        for line in filter(None, f"{part.label} {part.text}".strip().split("\n")):
+        for line in filter(None, f"{part.label} {part.text.cited()}".strip().split("\n")):
             yield paragraph("", line) if part.kind == "section" else paragraph(line)
     for task in draft.tasks:
         yield paragraph(_task(task))
@@ -138,19 +139,26 @@ def _draft(state: State, draft: Draft) -> DraftFacts:
     version, text = draft.current, draft.current.text
     parts, tasks = (text.parts, text.tasks) if draft.adopted_by else ((), ())
     numbers, first = labels(parts), draft.versions[draft.circulated - 1]
+    typed = partial(TypedText, origin=Origin.VOTED if draft.adopted_by else Origin.PROPOSED)
     return DraftFacts(
         item=state.items[draft.item].line.number,
-        title=text.title,
+        title=typed(text.title),
         version=version.number,
         hash=version.hash,
         circulated=first.number if first.cause == "circulated" else None,
         withdrawn=draft.withdrawn,
         motion=draft.adopted_by,
-        parts=tuple(PartFacts(part.kind, numbers[part.id], part.text) for part in parts),
-        tasks=tuple(DraftTaskFacts(state.name(row.person), row.text, row.due) for row in tasks),
+        parts=tuple(PartFacts(part.kind, numbers[part.id], typed(part.text)) for part in parts),
+        tasks=tuple(
+            DraftTaskFacts(state.name(row.person), typed(row.text), row.due) for row in tasks
+        ),
         amendments=tuple(_amendment_facts(state, draft, change) for change in draft.amendments),
         requests=tuple(
-            RequestFacts(edit.number, state.name(edit.asked_by), edit.reason)
+            RequestFacts(
+                edit.number,
+                state.name(edit.asked_by),
+                noted(state, "edit", (draft.item, edit.number), edit.reason),
+            )
             for edit in draft.versions
             if edit.asked_by and edit.amendment is None
         ),
@@ -165,7 +173,7 @@ def _amendment_facts(state: State, draft: Draft, change: DraftAmendment) -> Amen
         version=change.version,
         action=change.action,
         place=place_at(change.position),
-        text=part.text if part else "",
+        text=TypedText(part.text if part else "", Origin.PROPOSED),
         fate=change.fate,
         taken_in=change.taken_in,
         changed_again=change.fate in IN_TEXT and not draft.contains(change),

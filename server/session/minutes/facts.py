@@ -8,6 +8,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import lru_cache, reduce
+from typing import Annotated
+
+from pydantic import Field
 
 from server.base.texts import in_wording
 from server.base.times import VIETNAM, from_text
@@ -25,11 +28,13 @@ from server.session.log.state import (
     ItemStage,
     Member,
     MotionStage,
+    Note,
     State,
 )
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.course_facts import CourseFacts, course_facts
 from server.session.minutes.drafts import DraftFacts, draft_facts
+from server.session.minutes.origins import Origin, TypedText, members_own, noted, said_by_chair
 from server.session.minutes.vote_facts import VoteFacts as VoteFacts
 from server.session.minutes.vote_facts import in_order_held, vote_facts
 from voting.decision import DecisionKind
@@ -43,7 +48,7 @@ class NotEnded(Exception):
 class Absence:
     name: str
     with_reason: bool
-    reason: str
+    reason: TypedText
     guest: bool
 
 
@@ -54,7 +59,7 @@ class StandingFacts:
     name: str
     standing: str  # suspended, prosecuted, as_convened
     since: str | None  # ISO date
-    document: str
+    document: TypedText
     at: datetime
 
 
@@ -76,7 +81,7 @@ class Attendee:
     drops: int
     left_at: datetime | None
     removed: bool
-    reason: str
+    reason: TypedText
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,13 +90,13 @@ class Remark:
 
     kind: str  # opinion, reserved, task, conclusion
     name: str
-    text: str
+    text: TypedText
 
 
 @dataclass(frozen=True, slots=True)
 class ItemFacts:
     number: int
-    title: str
+    title: TypedText
     kind: str
     state: str
     started_at: datetime | None
@@ -99,8 +104,8 @@ class ItemFacts:
     speakers: tuple[str, ...]
     said: tuple[Remark, ...]
     votes: tuple[VoteFacts, ...]
-    conclusion: str
-    postponed_why: str
+    conclusion: TypedText
+    postponed_why: TypedText
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,7 +139,7 @@ class SessionFacts:
     convened_at: datetime
     starts_at: datetime  # as last appointed
     stage: str  # closed, adjourned, abandoned
-    end_reason: str
+    end_reason: TypedText
     leaderless_since: datetime | None  # it ended because nobody entitled to the chair was there
     ended_by: str  # name; empty when the application ended it
     adjourned_until: str
@@ -167,7 +172,7 @@ class SessionFacts:
     recesses: tuple[tuple[datetime, datetime], ...]
     speakers: tuple[str, ...]  # on no item
     said: tuple[Remark, ...]  # on no item
-    conclusion: str
+    conclusion: TypedText
     minutes_read: str  # the text that was read out; empty when it never was
     minutes_hash: str
     minutes_agreed_at: datetime | None
@@ -179,8 +184,8 @@ class SessionFacts:
     head: str
     numbers: tuple[tuple[str, int], ...] = ()  # of the documents, by kind
     amendments: tuple[Amendment, ...] = ()  # of the summons
-    corrected_steps: tuple[str, ...] = ()  # a sentence for each
-    added_items: tuple[int, ...] = ()  # their numbers
+    # A sentence for each. Without any, the data lacks the key, as in earlier releases.
+    corrected_steps: Annotated[tuple[str, ...], Field(exclude_if=lambda steps: not steps)] = ()
     drafts: tuple[DraftFacts, ...] = ()
 
     @property
@@ -283,7 +288,7 @@ def session_facts(
         convened_at=state.convened_at,
         starts_at=state.starts_at,
         stage=state.stage.value,
-        end_reason=state.end_reason,
+        end_reason=noted(state, "end", None, state.end_reason).brief(),
         leaderless_since=from_text(since) if (since := state.leaderless_since) else None,
         ended_by=state.name(state.ended_by),
         adjourned_until=state.adjourned_until,
@@ -306,14 +311,11 @@ def session_facts(
         officers=tuple(
             (g.name, g.committee, g.came_at) for g in state.guests.values() if g.came_at
         ),
-        standings=tuple(
-            StandingFacts(state.name(note.person), note.standing, note.since, note.document, at)
-            for at, note in state.standings
-        ),
+        standings=tuple(_standing(state, note, at) for at, note in state.standings),
         attended=sums.attended,
         in_room=sum(m.attended and m.place == "in_room" for m in state.members.values()),
         absent=tuple(
-            _absence(state.members[p], p in sums.absent_with_reason)
+            _absence(state, state.members[p], p in sums.absent_with_reason)
             for p in (*sums.absent_with_reason, *sums.absent)
         ),
         uncalled=tuple(state.name(p) for p in sums.uncalled),
@@ -326,7 +328,7 @@ def session_facts(
         recesses=tuple((pause.start, pause.end or ended_at) for pause in state.recesses),
         speakers=_speakers(state, None),
         said=_remarks(state, None),
-        conclusion=state.conclusion,
+        conclusion=said_by_chair(state.conclusion),
         minutes_read=state.minutes_text,
         minutes_hash=state.minutes_hash,
         minutes_agreed_at=_agreed_at(log) if state.stage is Stage.CLOSED else None,
@@ -338,11 +340,6 @@ def session_facts(
         head=state.head,
         amendments=state.amendments,
         corrected_steps=tuple(correction_sentence(state, step) for step in state.corrected_steps),
-        added_items=tuple(
-            item.line.number
-            for item in state.items.values()
-            if item.line not in state.convened.items
-        ),
         drafts=draft_facts(state),
     )
 
@@ -352,9 +349,23 @@ def _before(state: State, holders: Sequence[str], current: str | None) -> tuple[
     return tuple(dict.fromkeys(state.name(p) for p in holders if p != current))
 
 
-def _absence(member: Member, with_reason: bool) -> Absence:
+def _standing(state: State, note: events.StandingNoted, at: datetime) -> StandingFacts:
+    document = noted(state, "standing", (note.person, at), note.document).brief()
+    return StandingFacts(state.name(note.person), note.standing, note.since, document, at)
+
+
+def _absence(state: State, member: Member, with_reason: bool) -> Absence:
     guest = member.line.temporary == "here"
-    return Absence(member.line.name, with_reason, member.reason, guest)
+    return Absence(member.line.name, with_reason, reason_of(state, member), guest)
+
+
+def reason_of(state: State, member: Member) -> TypedText:
+    """Returns why a member was removed, has left or is absent."""
+    if member.attendance is Attendance.REMOVED:
+        return said_by_chair(member.reason).brief()
+    if member.attendance is Attendance.LEFT:
+        return noted(state, "left", member.line.id, member.reason).brief()
+    return TypedText(member.reason, Origin.ROLL_CALL).brief()
 
 
 def _attender(state: State, member: Member, ended_at: datetime) -> Attendee:
@@ -375,15 +386,16 @@ def _attender(state: State, member: Member, ended_at: datetime) -> Attendee:
         drops=max(0, len(member.intervals) - 1),
         left_at=member.since if left or removed else None,
         removed=removed,
-        reason=member.reason if left or removed else "",
+        reason=reason_of(state, member) if left or removed else TypedText("", Origin.SYSTEM),
     )
 
 
 def _item(state: State, item: Item) -> ItemFacts:
-    line = item.line
+    line, postponed = item.line, item.stage is ItemStage.POSTPONED
+    summoned = any(line.id == planned.id for planned in state.convened.items)
     return ItemFacts(
         number=line.number,
-        title=line.title,
+        title=TypedText(line.title, Origin.SUMMONS if summoned else Origin.SAID_BY_CHAIR).brief(),
         kind=line.kind,
         state=item.stage.value,
         started_at=item.started_at,
@@ -395,8 +407,8 @@ def _item(state: State, item: Item) -> ItemFacts:
             for m in in_order_held(state.motions_on(line.id))
             if m.stage is MotionStage.VOID or m.result is not None
         ),
-        conclusion=item.conclusion,
-        postponed_why=item.postponed_why if item.stage is ItemStage.POSTPONED else "",
+        conclusion=said_by_chair(item.conclusion),
+        postponed_why=said_by_chair(item.postponed_why if postponed else "").brief(),
     )
 
 
@@ -406,8 +418,17 @@ def _speakers(state: State, item: str | None) -> tuple[str, ...]:
 
 def _remarks(state: State, item: str | None) -> tuple[Remark, ...]:
     return tuple(
-        Remark(n.kind, state.name(n.person), n.text) for n in state.notes if n.item == item
+        Remark(n.kind, state.name(n.person), _note_text(state, n))
+        for n in state.notes
+        if n.item == item
     )
+
+
+def _note_text(state: State, note: Note) -> TypedText:
+    if note.own:
+        return members_own(note.text)
+    words = noted(state, "note", note.id, note.text)
+    return words if note.kind in ("task", "conclusion", "information") else words.brief()
 
 
 def _agreed_at(log: Sequence[LoggedEvent]) -> datetime | None:

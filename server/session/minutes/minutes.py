@@ -37,7 +37,15 @@ from server.session.minutes.facts import (
     session_facts,
 )
 from server.session.minutes.numbers import format_document_number
-from server.session.minutes.phrases import comrade, names, quoted, text, within_sentence
+from server.session.minutes.origins import Origin, cite
+from server.session.minutes.phrases import (
+    comrade,
+    names,
+    quoted,
+    text,
+    within_sentence,
+    without_stop,
+)
 from server.session.minutes.vote_wording import vote_paragraphs
 from voting.kinds import ONE_ROOM
 
@@ -190,9 +198,9 @@ def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
         before = names(map(comrade, facts.secretaries_before))
         yield paragraph(text("secretaries_before", names=before))
     yield from _attendance(facts)
-    planned = [item for item in facts.items if item.number not in facts.added_items]
-    listed = str if wording_before(2) else quoted
-    items = names(text("agenda_item", number=i.number, title=listed(i.title)) for i in planned)
+    planned = [item for item in facts.items if item.title.origin is Origin.SUMMONS]
+    titles = ((i.number, i.title if wording_before(2) else quoted(i.title)) for i in planned)
+    items = names(text("agenda_item", number=number, title=title) for number, title in titles)
     if planned:
         wording = text("agenda", count=len(planned), items=items)
         at = facts.agenda_approved_at
@@ -208,7 +216,7 @@ def _proceedings(facts: SessionFacts) -> Iterable[Paragraph]:
     for remark in facts.said:
         yield paragraph(remark_text(remark))
     if facts.conclusion:
-        yield paragraph(sentence(facts.conclusion), text("chair_conclusion"))
+        yield paragraph(sentence(facts.conclusion).cited(), text("chair_conclusion"))
     yield from course.follow_up_paragraphs(facts)
 
 
@@ -269,7 +277,7 @@ def standing_sentences(facts: SessionFacts) -> Iterable[str]:
     for note in facts.standings:
         since = f"{date.fromisoformat(note.since):%d/%m/%Y}" if note.since else ""
         params = {"time": time_vi(note.at), "name": note.name, "document": quoted(note.document)}
-        yield say(f"reports.standing.{note.standing}", **params, since=since)
+        yield cite(f"reports.standing.{note.standing}", **params, since=since)
 
 
 def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
@@ -361,7 +369,7 @@ def _left(who: Attendee, key: str = "") -> str:
 def _item(
     item: ItemFacts, steps: Iterable[Paragraph], draft: DraftFacts | None
 ) -> Iterable[Paragraph]:
-    lead = text("item", number=item.number, title=item.title.rstrip("."))
+    lead = text("item", number=item.number, title=without_stop(item.title))
     postponed = item.state == "postponed"
     put_off = text("postponed", reason=sentence(item.postponed_why)) if postponed else ""
     if item.started_at is None:

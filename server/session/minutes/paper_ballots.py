@@ -10,7 +10,8 @@ from server.base.texts import say, wording_before
 from server.session.log.decided import board_of
 from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.document import Paragraph, Run, Table, paragraph
-from server.session.minutes.phrases import listed_name, listed_names
+from server.session.minutes.origins import cite, motion_text
+from server.session.minutes.phrases import listed_name, listed_names, without_stop
 from server.session.minutes.secret_ballots import BoxFacts, box_text, opening_sentences
 from voting.matter import ABOUT_ONE, ELECTIONS, OWN_POWERS
 from voting.paper import PaperResult, Sheet
@@ -107,7 +108,7 @@ def _elected_board(state: State, motion: Motion) -> tuple[str, ...]:
 
 
 def _text(key: str, **params: object) -> str:
-    return say(f"ballots.minutes.{key}", **params)
+    return cite(f"ballots.minutes.{key}", **params)
 
 
 def repeated_question_sentences(state: State, motion: Motion) -> Iterator[str]:
@@ -122,7 +123,7 @@ def repeated_question_sentences(state: State, motion: Motion) -> Iterator[str]:
         if earlier.opened_seq < motion.opened_seq
     )
     if failed:
-        yield _text("put_again", text=motion.text.rstrip("."), n=failed)
+        yield _text("put_again", text=without_stop(motion_text(motion)), n=failed)
 
 
 def discarded_count_sentences(state: State, motion: Motion) -> Iterator[str]:
@@ -136,7 +137,7 @@ def discarded_count_sentences(state: State, motion: Motion) -> Iterator[str]:
             continue
         words = box_text if motion.box else _text
         sentences = [
-            words("set_aside", text=motion.text.rstrip(".")),
+            words("set_aside", text=without_stop(motion_text(motion))),
             _papers(sheet, bool(motion.box)),
         ]
         for person, marks in zip(slip.names or ("",), sheet.marks, strict=True):

@@ -6,6 +6,8 @@ from collections.abc import Iterable
 from server.base.texts import say, wording_before
 from server.session.log.resolution import Position, ResolutionText, positions
 from server.session.log.state import State
+from server.session.minutes.document import Words
+from server.session.minutes.origins import TypedText, cite
 
 # Capitals alone do not tell a name from a common word ("Tết trồng cây", "Lan báo cáo"). So only
 # these usual openings are lowered: a needless capital is harmless, a lowered name is not.
@@ -27,7 +29,7 @@ _OPENING = re.compile(
 
 
 def text(key: str, **params: object) -> str:
-    return say(f"reports.minutes.{key}", **params)
+    return cite(f"reports.minutes.{key}", **params)
 
 
 def comrade(name: str, title: str = "") -> str:
@@ -40,9 +42,15 @@ def names(people: Iterable[str]) -> str:
     return "; ".join(people)
 
 
-def quoted(words: str) -> str:
+def quoted(words: Words) -> Words:
     """Strips trailing full stops and spaces from text that will stand in quotation marks."""
+    if isinstance(words, TypedText):
+        return words.map(quoted)
     return words.rstrip(". ")
+
+
+def without_stop(title: TypedText) -> TypedText:
+    return title.map(lambda words: words.rstrip("."))
 
 
 def place_at(position: Position) -> str:

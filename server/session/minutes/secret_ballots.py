@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from server.base.texts import say
 from server.session.log.box_state import BoxStage
 from server.session.log.state import Motion, State
+from server.session.minutes.origins import cite
 from server.session.minutes.phrases import listed_names
 from voting.decision import DecisionKind
 
@@ -47,7 +47,7 @@ def _ruling(state: State, motion: Motion) -> str:
 
 
 def box_text(key: str, **params: object) -> str:
-    return say(f"ballots.minutes.box.{key}", **params)
+    return cite(f"ballots.minutes.box.{key}", **params)
 
 
 def opening_sentences(box: BoxFacts) -> Iterator[str]:

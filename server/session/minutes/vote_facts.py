@@ -8,6 +8,7 @@ from pydantic import Field
 
 from server.session.log.attendance import tally_of
 from server.session.log.state import Motion, State
+from server.session.minutes.origins import TypedText, members_own, motion_text, noted, said_by_chair
 from server.session.minutes.paper_ballots import (
     MatterFacts,
     PaperFacts,
@@ -42,9 +43,9 @@ class VoteFacts:
     """
 
     motion: str
-    text: str
+    text: TypedText
     attempt: int
-    void_reason: str
+    void_reason: TypedText
     base: int | None
     approve: int | None
     disapprove: int | None
@@ -58,12 +59,12 @@ class VoteFacts:
     against: tuple[str, ...]  # names
     abstaining: tuple[str, ...]
     by_hand: tuple[str, ...]
-    objections: tuple[tuple[str, str], ...]  # name, text
+    objections: tuple[tuple[str, TypedText], ...]  # name, text
+    why_ordinary: TypedText
+    why_unheard: TypedText
     matter: MatterFacts | None = None
     paper: PaperFacts | None = None
-    why_ordinary: str = ""
     unheard: tuple[str, ...] = ()  # names of those who still waited for the floor
-    why_unheard: str = ""
     earlier: tuple[str, ...] = ()  # sentences on failed votes and counts that were set aside
     by_hand_chair: tuple[str, ...] = ()  # hands that the chair entered; not in `by_hand`
     away: int = 0  # those of `not_voted` who were not present at any time of the vote
@@ -82,20 +83,22 @@ def in_order_held(motions: Sequence[Motion]) -> Sequence[Motion]:
 
 
 def vote_facts(state: State, motion: Motion) -> VoteFacts:
-    objections = tuple((state.name(person), text) for person, text in motion.objections)
+    objections = tuple(
+        (state.name(person), members_own(text)) for person, text in motion.objections
+    )
     shared = {
         "motion": motion.id,
-        "text": motion.text,
+        "text": motion_text(motion),
         "attempt": motion.attempt,
-        "void_reason": motion.void_reason,
+        "void_reason": noted(state, "void", motion.id, motion.void_reason).brief(),
         "rule_version": motion.rule.rule_version,
         "decision": motion.kind.value,
         "objections": objections,
         "matter": matter_facts(state, motion),
         "box": box_facts(state, motion),
-        "why_ordinary": motion.why_ordinary,
+        "why_ordinary": said_by_chair(motion.why_ordinary).brief(),
         "unheard": tuple(map(state.name, motion.unheard)),
-        "why_unheard": motion.why_unheard,
+        "why_unheard": said_by_chair(motion.why_unheard).brief(),
         "earlier": (
             *repeated_question_sentences(state, motion),
             *discarded_count_sentences(state, motion),

@@ -6,6 +6,7 @@ from functools import partial
 
 from server.base.texts import say, wording_before
 from server.session.minutes.document import Paragraph, Run, paragraph, percent_vi, sentence
+from server.session.minutes.origins import cite
 from server.session.minutes.paper_ballots import paper_paragraphs
 from server.session.minutes.phrases import comrade, names, quoted, text
 from server.session.minutes.secret_ballots import box_text, voided_box_sentences
@@ -28,18 +29,19 @@ def voided_vote_text(vote: VoteFacts) -> str:
     return f"{voided} {text(key, **asdict(vote.discarded))}"
 
 
-def _not_voted(vote: VoteFacts) -> str:
-    """Formats the number of non-voters, stating absent members separately."""
+def not_voted_text(vote: VoteFacts, document: str) -> str:
+    """Formats the number of non-voters, and how many of them were absent."""
     assert vote.not_voted is not None
     if wording_before(2) or not vote.away:
         return str(vote.not_voted)
-    return text("not_voted_and_away", not_voted=vote.not_voted - vote.away, away=vote.away)
+    count = vote.not_voted - vote.away if wording_before(3) else vote.not_voted
+    return say(f"reports.{document}.not_voted_and_away", not_voted=count, away=vote.away)
 
 
 def override_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
     """Yields paragraphs on discarded counts and the chair's reasons for ignoring warnings."""
     yield from map(paragraph, vote.earlier)
-    words = partial(say, text=quoted(vote.text), names=names(map(comrade, vote.unheard)))
+    words = partial(cite, text=quoted(vote.text), names=names(map(comrade, vote.unheard)))
     if vote.why_ordinary:
         yield paragraph(words("ballots.minutes.ordinary", reason=sentence(vote.why_ordinary)))
     if vote.unheard:
@@ -51,7 +53,7 @@ def paper_vote_paragraph(vote: VoteFacts) -> Paragraph:
     params = {"attempt": _attempt(vote), "text": quoted(vote.text)}
     if vote.box:
         return paragraph(box_text("put", **params, ruling=vote.box.ruling))
-    return paragraph(say("ballots.minutes.put", **params))
+    return paragraph(cite("ballots.minutes.put", **params))
 
 
 def vote_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
@@ -72,7 +74,7 @@ def vote_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
         approve=vote.approve,
         disapprove=vote.disapprove,
         abstain=vote.abstain,
-        not_voted=_not_voted(vote),
+        not_voted=not_voted_text(vote, "minutes"),
         percent=percent_vi(vote.approve, vote.base),
         needed=vote.needed,
     )

@@ -1,11 +1,12 @@
 """Builds the view of tasks, petitions and the score."""
 
 from datetime import datetime
+from typing import Literal
 
 from server.base.model import Model
 from server.session.law.scoring import duration_counted_from, score_revision, score_sheet
 from server.session.law.tasks import review_revision
-from server.session.log.events import AnswerLine, Step
+from server.session.log.events import AnswerLine, Step, TaskOutcome
 from server.session.log.state import State
 from server.session.minutes import course_facts
 from server.session.view.closing_items import minutes_item, time_to_score
@@ -13,14 +14,39 @@ from voting.kinds import least_minutes
 from voting.score import ScoreLine
 
 
+class TaskFacts(Model):
+    id: str
+    name: str
+    text: str
+    due: str
+    item: int | None
+
+
+class ReviewFacts(Model):
+    id: str
+    name: str
+    text: str
+    due: str
+    given_on: str
+    outcome: TaskOutcome | Literal[""]
+    result: str
+    new_due: str | None
+
+
+class PetitionFacts(Model):
+    id: str
+    name: str
+    text: str
+
+
 class WorkShown(Model):
     step: Step  # of the item at hand
-    reviewed: list[course_facts.ReviewFacts]
+    reviewed: list[ReviewFacts]
     review_revisions: dict[str, str]  # by task id
     orphaned: list[str]  # ids of those whose member is no longer on the roster
     answers: list[AnswerLine]
-    tasks: list[course_facts.TaskFacts]
-    petitions: list[course_facts.PetitionFacts]
+    tasks: list[TaskFacts]
+    petitions: list[PetitionFacts]
     score: course_facts.ScoreFacts | None
     score_revision: str
     sheet: list[ScoreLine]  # to be filled in, once it is time to score
@@ -35,12 +61,12 @@ def work_view(state: State) -> WorkShown:
     reading = minutes_item(state)
     return WorkShown(
         step=state.work.step_of(state.current),
-        reviewed=list(facts.reviewed),
+        reviewed=[ReviewFacts.from_row(row, result=row.result.raw) for row in facts.reviewed],
         review_revisions={task.id: review_revision(state, task.id) for task in facts.reviewed},
         orphaned=_orphaned(state),
         answers=list(facts.answers),
-        tasks=list(facts.tasks),
-        petitions=list(facts.petitions),
+        tasks=[TaskFacts.from_row(row, text=row.text.raw) for row in facts.tasks],
+        petitions=[PetitionFacts.from_row(row, text=row.text.raw) for row in facts.petitions],
         score=facts.score,
         score_revision=score_revision(state),
         sheet=list(score_sheet(state, state.time, {})) if time_to_score(state) else [],

@@ -22,7 +22,8 @@ def test_complete_session_closes_with_results_in_minutes():
     text = m.state.minutes_text
     assert "tán thành 3/5, đạt 60% (cần ít nhất 3). Nội dung được thông qua." in text
     assert "Không tán thành: đồng chí Đảng viên 04." in text
-    assert "Mục 3. Đề nghị kết nạp. Chưa giải quyết tại hội nghị này, lý do: Thiếu hồ sơ." in text
+    reason = "lý do (lời chủ trì): “Thiếu hồ sơ.”"
+    assert f"Mục 3. Đề nghị kết nạp. Chưa giải quyết tại hội nghị này, {reason}" in text
 
 
 @pytest.mark.parametrize("command", sorted(LAWS))

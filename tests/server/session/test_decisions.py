@@ -236,7 +236,10 @@ def test_voting_while_speakers_are_queued_needs_recorded_reason():
     assert m.not_opened(why_unheard=" ").code == "queue_unheard"
     m.give("p01", "open-vote", motion="m1", why_unheard="Xin nói về mục sau")
     m.press().press().holds()
-    assert "Đảng viên 05. Chủ trì nêu lý do: Xin nói về mục sau." in minutes_to_read_out(m.state)
+    assert (
+        "Đảng viên 05. Chủ trì nêu lý do (lời chủ trì): “Xin nói về mục sau.”"
+        in minutes_to_read_out(m.state)
+    )
 
 
 def test_ordinary_motion_resembling_personnel_decision_needs_reason():

@@ -450,7 +450,7 @@ def test_excused_absence_requires_reason():
     body = {"person": "p04", "with_reason": True}
     assert m.refused("p03", "mark-absent", **body).code == "absence_reason_missing"
     m.give("p03", "mark-absent", **body, reason="Đi viện")
-    assert "Đảng viên 04 (Đi viện)" in m.view("p03").minutes_draft
+    assert "Đảng viên 04, “Đi viện”" in m.view("p03").minutes_draft
     m.check_in("p02")
     body = {"person": "p02", "with_reason": False}
     assert m.refused("p03", "mark-absent", **body).code == "is_present"
@@ -615,7 +615,7 @@ def test_secretarys_note_is_visible_to_quoted_member_but_not_others():
     assert len(m.view("p03").notes) == 1
     assert len(m.view("p04").notes) == 1
     assert m.view("p05").notes == []
-    assert "Ý kiến của đồng chí Đảng viên 04: Nhất trí" in m.view("p01").minutes_draft
+    assert "Ý kiến của đồng chí Đảng viên 04 (thư ký ghi): “Nhất trí" in m.view("p01").minutes_draft
     assert m.view("p05").minutes_draft == ""
 
 

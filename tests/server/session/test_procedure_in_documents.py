@@ -53,7 +53,7 @@ def test_documents_say_vote_was_voided_before_it_ended() -> None:
 
 def test_documents_omit_counts_of_vote_voided_before_any_ballot() -> None:
     for text in both(repeated_and_passed(at_vote().open_vote())):
-        assert "đã hủy, lý do: Lỗi đường truyền" in text
+        assert "đã hủy, lý do (lời chủ trì): “Lỗi đường truyền" in text
         assert "không tán thành 0, không có ý kiến 0." not in text
 
 
@@ -63,9 +63,9 @@ def test_documents_list_removed_member_as_absent_from_vote() -> None:
     for text in (minutes, report):
         assert "Chủ trì mời đồng chí Đảng viên 05 rời phòng họp" in text
         assert "Gây mất trật tự" in text
-    assert "không biểu quyết 1, không có mặt lúc biểu quyết 1;" in minutes
+    assert "không biểu quyết 2 (trong đó 1 vắng lúc biểu quyết);" in minutes
     table = next(block for block in report_document(facts_of(m)).blocks if isinstance(block, Table))
-    assert table.rows[0][table.head.index("Không biểu quyết")] == "1 (vắng 1)"
+    assert table.rows[0][table.head.index("Không biểu quyết")] == "2 (trong đó 1 vắng)"
 
 
 def test_the_report_states_permit_eligibility_notice_and_quorum() -> None:

@@ -64,7 +64,7 @@ def test_minutes_and_report_state_suspensions_date_and_decision() -> None:
     ]
     for words in (m.state.minutes_text, *documents):
         assert "đồng chí Đảng viên 05 không dự hội nghị và không được tính khi biểu quyết" in words
-        assert f"từ ngày 01/12/2026, theo {DECISION}." in words
+        assert f"từ ngày 01/12/2026, theo “{DECISION}”" in words
         assert "Đảng viên 05 rời hội nghị" not in words
 
 
@@ -117,7 +117,10 @@ def test_mistaken_suspension_can_be_lifted_and_member_checks_in_again() -> None:
     m.cast("p05", "approve").cast("p01", "approve").cast("p02", "approve")
     m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
     m.give("p01", "announce", motion="m1").to_close()
-    assert "được tính lại như khi triệu tập, lý do: Ghi nhầm người." in m.state.minutes_text
+    assert (
+        "được tính lại như khi triệu tập, lý do (chủ trì ghi): “Ghi nhầm người”."
+        in m.state.minutes_text
+    )
     assert len(verifier_notes(m)) == 2
 
 

@@ -25,13 +25,13 @@ from tests.support.working import TASK, at_work, concluded, full_marks, worked
 def test_minutes_include_task_reviews_new_tasks_petitions_and_score() -> None:
     m = worked()
     for words in (
-        "Sửa mương (đồng chí Đảng viên 04, hạn 30/11/2026): Đã hoàn thành. Xong 200 m.",
+        "Sửa mương (đồng chí Đảng viên 04, hạn 30/11/2026): Đã hoàn thành. “Xong 200 m.”",
         "Chưa xong, tiếp tục thực hiện. Hạn mới: 20/12/2026.",
         "hạn 01/02/2027): Chưa kiểm điểm",
         "Cấp 5 tấn trong tháng 12",
         "tự phê bình và phê bình. Phát biểu: đồng chí Đảng viên 04.",
-        "Tự phê bình của đồng chí Đảng viên 04: Còn chậm hai ngày.",
-        "Vận động làm đường. Hạn: 25/12/2026. Giao thêm sau biểu quyết ở mục 2.",
+        "Tự phê bình của đồng chí Đảng viên 04 (thư ký ghi): “Còn chậm hai ngày.”",
+        "Vận động làm đường”. Hạn: 25/12/2026. Giao thêm sau biểu quyết ở mục 2.",
         "Sửa cầu treo",
         "4 + 5 + 10 + 38 + 5 + 15 + 5 = 82/100 điểm, xếp loại Khá",
     ):

@@ -115,10 +115,12 @@ def test_unvoted_tasks_are_printed_apart_from_adopted_tasks():
         tables = (block for block in document.blocks if isinstance(block, Table))
         tasks = {table.head[0]: [row[0] for row in table.rows] for table in tables}
         assert tasks["Việc trong nghị quyết đã thông qua"] == ["Mua ống nước"]
-        assert tasks["Việc giao kỳ này, không qua biểu quyết"] == [LEVY, "Thu tiền"]
+        assert tasks["Việc giao kỳ này"] == [
+            f"“{task}” (chủ trì ghi, không qua biểu quyết)" for task in (LEVY, "Thu tiền")
+        ]
     minutes = word_text(sealed_document("minutes", course))
     assert "Mua ống nước. Hạn: 20/12/2026. Theo biểu quyết ở mục 2." in minutes
-    assert "Thu tiền. Hạn: 20/12/2026. Giao thêm sau biểu quyết ở mục 2." in minutes
+    assert "“Thu tiền”. Hạn: 20/12/2026. Giao thêm sau biểu quyết ở mục 2." in minutes
 
 
 def test_verification_finding_quotes_text_typed_in_recipients_field(held, course):

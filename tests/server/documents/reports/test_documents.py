@@ -126,17 +126,17 @@ def test_minutes_contain_all_required_fields():
         "Chủ trì: đồng chí Đảng viên 01, Bí thư. Thư ký: đồng chí Đảng viên 03.",
         "Tổng số đảng viên: 10",
         "Có mặt: 6. Vắng có lý do: 2. Vắng không lý do: 2.",
-        "đồng chí Đảng viên 07 (đi viện)",
+        "đồng chí Đảng viên 07, “đi viện”",
         "(1) Kết quả tháng 11; (2) Nghị quyết tháng 12; (3) Đề nghị kết nạp",
         "Phát biểu: đồng chí Đảng viên 04.",
-        "Ý kiến của đồng chí Đảng viên 04: Đường vào bản <b>hỏng</b> & sạt #lở {x}.",
-        "Giao đồng chí Đảng viên 05: rà soát hộ nghèo.",
-        "đã hủy, lý do: mất tiếng khi đọc dự thảo",
+        "Ý kiến của đồng chí Đảng viên 04 (thư ký ghi): “Đường vào bản <b>hỏng</b> & sạt #lở {x}.”",
+        "Giao đồng chí Đảng viên 05 (thư ký ghi, không qua biểu quyết): “rà soát hộ nghèo.”",
+        "đã hủy, lý do (lời chủ trì): “mất tiếng khi đọc dự thảo",
         "Biểu quyết công khai lần 2",
         "Không tán thành: đồng chí Đảng viên 05.",
         "đề nghị ghi rõ thời hạn",
-        "Ý kiến bảo lưu của đồng chí Đảng viên 05: lùi sang quý II năm 2027.",
-        "Chưa giải quyết tại hội nghị này, lý do: Thiếu hồ sơ.",
+        "Ý kiến bảo lưu của đồng chí Đảng viên 05 (tự ghi): “lùi sang quý II năm 2027.”",
+        "Chưa giải quyết tại hội nghị này, lý do (lời chủ trì): “Thiếu hồ sơ.”",
         "Tập trung thực hiện nghị quyết.",
         "Biên bản được đọc trước hội nghị và được thông qua lúc",
         "NGƯỜI GHI BIÊN BẢN",
@@ -180,7 +180,7 @@ def test_member_ejected_from_room_before_roll_call_is_not_listed_absent():
     words = text_of(render_html(minutes_document(facts_of(m))))
     assert "Vắng không lý do: 0." in words
     assert "Chủ trì mời đồng chí Đảng viên 05 rời phòng họp" in words
-    assert "trước khi điểm danh, lý do: gây rối." in words
+    assert "trước khi điểm danh, lý do (lời chủ trì): “gây rối.”" in words
     assert "Vắng không lý do: 0." in m.state.minutes_text
     assert faults(m.entries) == []
 
@@ -195,7 +195,7 @@ def test_suspended_or_temporarily_relocated_member_has_excused_absence():
     m.gather("p01", "p02", "p03", "p04", "p05").open().roll_call().to_items().to_vote()
     m.voted(p01="approve", p02="approve", p03="approve", p04="approve").to_close()
     facts = facts_of(m)
-    assert {a.name[-2:]: a.reason for a in facts.absent_with_reason} == {
+    assert {a.name[-2:]: a.reason.raw for a in facts.absent_with_reason} == {
         "07": "đang sinh hoạt tạm thời ở nơi khác",
         "08": "đang bị đình chỉ sinh hoạt",
     }
@@ -291,7 +291,7 @@ def test_minutes_list_members_who_spoke_outside_any_agenda_item():
 def test_report_shows_void_reason_and_repeated_vote_result():
     words = text_of(render_html(report_document(facts_of(whole()))))
     assert "Thông qua Nghị quyết tháng 12 (lần 2) 4/7" in words
-    assert "đã hủy, lý do: mất tiếng khi đọc dự thảo." in words
+    assert "đã hủy, lý do (lời chủ trì): “mất tiếng khi đọc dự thảo." in words
 
 
 def test_minutes_record_late_arrivals_departures_and_returns():
@@ -389,7 +389,7 @@ def test_report_contains_attendance_tasks_and_log_length():
     for wanted in (
         "Kính gửi: Đảng ủy xã Thử",
         "Có mặt 6/10 đảng viên",
-        "Đồng chí Đảng viên 05: rà soát hộ nghèo.",
+        "Giao đồng chí Đảng viên 05 (thư ký ghi, không qua biểu quyết): “rà soát hộ nghèo.”",
         "Ý kiến bảo lưu của đồng chí Đảng viên 05",
         f"Nhật ký hội nghị tính đến khi kết thúc: {m.state.seq} dòng",
         "T/M CHI BỘ",
@@ -434,7 +434,8 @@ def test_minutes_and_report_render_deterministically():
 def test_documents_state_that_session_was_abandoned_or_adjourned():
     m = at_vote().give("p01", "abandon", reason="mất điện toàn xã")
     words = text_of(render_html(minutes_document(facts_of(m))))
-    assert "không ra nghị quyết, lý do: mất điện toàn xã. Biên bản chưa được thông qua." in words
+    assert "không ra nghị quyết, lý do (lời chủ trì): “mất điện toàn xã.”" in words
+    assert "Biên bản chưa được thông qua." in words
     adjourned = at_vote().give("p01", "adjourn", reason="trời bão", until="2026-12-05T12:30:00Z")
     words = text_of(render_html(report_document(facts_of(adjourned))))
     assert "chuyển sang 19 giờ 30 phút, ngày 05 tháng 12 năm 2026" in words

@@ -103,6 +103,8 @@ export const chairConsole = {
 
   'agree.title': 'Chương trình đề nghị chi bộ thông qua',
   'conclusion.title': 'Kết quả từng mục',
+  'conclusion.said': 'Kết luận (lời chủ trì, không qua biểu quyết): “{conclusion}”',
+  'conclusion.put_off': 'Chưa giải quyết, lý do (lời chủ trì): “{postponed_why}”',
   'conclusion.none': 'Chưa có kết luận.',
   'minutes.title': 'Biên bản đang soạn',
   'minutes.read': 'Biên bản đọc trước chi bộ',

@@ -19,8 +19,8 @@
           <p>{motion.text}</p>
           <p><b>{motion.arithmetic}</b></p>
         {/each}
-        {#if conclusion}<p>{conclusion}</p>
-        {:else if state === 'postponed'}<p>{t('agenda.postponed', { why: postponed_why })}</p>
+        {#if conclusion}<p>{t('conclusion.said', { conclusion })}</p>
+        {:else if state === 'postponed'}<p>{t('conclusion.put_off', { postponed_why })}</p>
         {:else if !results.some((motion) => motion.item_id === item.id)}
           <p class="meta">{t('conclusion.none')}</p>
         {/if}
