@@ -6,7 +6,7 @@ import { items } from './people.ts';
 import { baseView } from './session.ts';
 import { minutesView, votingView } from './stages.ts';
 
-function act(code: string, body: Act['body'] = {}, params: Act['params'] = {}): Act {
+export function act(code: string, body: Act['body'] = {}, params: Act['params'] = {}): Act {
   return { code, command: code.replaceAll('_', '-'), body, params };
 }
 

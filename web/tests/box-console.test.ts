@@ -119,7 +119,7 @@ test.each([
 
 test('below the minimum the bar offers to void the vote', () => {
   const view = scene('hom-dang-mo');
-  const beside = () => barOf(view).others.map((act) => act.command);
+  const beside = () => barOf(view).places.map((act) => act?.command);
   expect(beside()).not.toContain('void-vote');
   view.next.blocked = { code: 'box_too_few', reason: '', arithmetic: '', remedy: '' };
   expect(beside()).toContain('void-vote');
@@ -294,7 +294,7 @@ test('a secret vote on a draft is asked for with one confirmation, outside the b
   const body = { item: 'i1', version: 1, open: false };
   const act = { code: 'secret_draft', command: 'put-draft', body, params: {}, then: [ask] };
   view.next.others = [act];
-  expect(barOf(view).others).toEqual([]);
+  expect(barOf(view).places).toEqual([undefined, undefined]);
   const { controller, give } = consoleOf(view);
   controller.press(act);
   expect(controller.asking?.kind).toBe('confirm');
@@ -315,7 +315,7 @@ test.each([
   await panel(view);
   expect(text()).toContain('Máy đồng chí Giàng Thị Mỷ đang dùng không mở được');
   expect(text()).toContain(words);
-  expect(barOf(view).others.some((act) => act.code === 'void_vote')).toBe(name === 'hom-dang-mo');
+  expect(barOf(view).places.some((act) => act?.code === 'void_vote')).toBe(name === 'hom-dang-mo');
 });
 
 test('after the close the board’s list says who cannot open, and why', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { dossier, rules } from '../mock/officer';
 import { recording } from '../mock/recording';
-import { discussionView } from '../mock/sequence';
+import { act, discussionView } from '../mock/sequence';
 import { baseView } from '../mock/session';
 import { closedView, rollCallView, votingView } from '../mock/stages';
 import type { SessionView } from '../src/lib/api/types';
@@ -56,17 +56,37 @@ describe('the people column', () => {
 });
 
 describe('the next step', () => {
+  function buttons(...given: Parameters<typeof barOf>) {
+    const { main, places } = barOf(...given);
+    return [...places, main].map((act) => act?.code);
+  }
+
   it('leaves the voiding of an open vote to other work, and offers it once that is closed', () => {
     const view = votingView();
-    const beside = (of: SessionView) => barOf(of).others.map((act) => act.command);
+    const beside = (of: SessionView) => barOf(of).places.map((act) => act?.command);
     expect(beside(view)).not.toContain('void-vote');
     const closed = { ...view, motion: { ...view.motion!, state: 'closed' as const } };
     expect(beside(closed)).toContain('void-vote');
   });
 
   it('puts who waits for the floor before the next item', () => {
-    const { main, others } = barOf(discussionView());
-    expect([main, ...others].map((act) => act?.code)).toEqual(['give_floor', 'finish_item']);
+    expect(buttons(discussionView())).toEqual([undefined, 'finish_item', 'give_floor']);
+  });
+
+  it('gives each answer to an amendment one place, whether or not hands are raised', () => {
+    const view = discussionView();
+    view.next.act = act('take_amendment');
+    view.next.others = [act('set_aside_amendment'), act('put_amendment')];
+    expect(buttons(view)).toEqual([undefined, undefined, 'give_floor']);
+    view.next.first = null;
+    expect(buttons(view)).toEqual(['set_aside_amendment', 'put_amendment', 'take_amendment']);
+  });
+
+  it('puts the dues before the next item, and keeps the way back in its place', () => {
+    const view = discussionView();
+    view.next = { ...view.next, first: null, others: [act('reopen_item')] };
+    expect(buttons(view, act('note_dues'))).toEqual(['reopen_item', 'finish_item', 'note_dues']);
+    expect(buttons(view)).toEqual(['reopen_item', undefined, 'finish_item']);
   });
 });
 

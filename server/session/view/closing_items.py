@@ -1,4 +1,4 @@
-"""Finds the agenda items under which the session is scored and the minutes are read.
+"""Finds the agenda items for reviewing earlier tasks, scoring the session and reading the minutes.
 
 They are recognised by their free-text titles, which affects only the order of the chair's steps.
 """
@@ -35,6 +35,14 @@ def is_only_minutes(line: AgendaLine) -> bool:
 def score_item(state: State) -> AgendaLine | None:
     named = (line for line in _after_the_votes(state) if _names(line, "score"))
     return next(named, None) or minutes_item(state)
+
+
+def time_to_review(state: State) -> bool:
+    """Whether earlier tasks are due: under their own item, and again before the score uses them."""
+    if state.work.score is not None:
+        return False
+    named = state.current is not None and _names(state.items[state.current].line, "review")
+    return named or time_to_score(state)
 
 
 def time_to_score(state: State) -> bool:

@@ -14,7 +14,7 @@ from server.session.law.secrets import secret_item_of
 from server.session.log.stages import COUNTED
 from server.session.log.state import ItemStage, State
 from server.session.view.acts import make_act
-from server.session.view.closing_items import is_only_minutes, minutes_item, time_to_score
+from server.session.view.closing_items import is_only_minutes, minutes_item, time_to_review, time_to_score
 from server.session.view.models import Act, NextStep
 from server.session.view.next_step import next_step
 from voting.kinds import MONTHLY
@@ -24,11 +24,12 @@ def step_in_sequence(case: CommandContext) -> NextStep:
     step = next_step(case)
     if step.act is None or case.actor != case.state.chair:
         return step
+    first = _first(case, step)
+    others = [_joined(case.state, act) for act in step.others]
+    if first and first.command == "review-task" and (scoring := _scoring(case)):
+        others.insert(0, scoring)
     return NextStep(
-        act=_joined(case.state, step.act),
-        blocked=step.blocked,
-        others=[_joined(case.state, act) for act in step.others],
-        first=_first(case, step),
+        act=_joined(case.state, step.act), blocked=step.blocked, others=others, first=first
     )
 
 
@@ -83,10 +84,12 @@ def _first(case: CommandContext, step: NextStep) -> Act | None:
         return make_act("cast_ballot", "cast-ballot", {"motion": state.pending.id}) if due else None
     if step.blocked and step.blocked.code != "floor_held":
         return None
-    floor = {act.command: act for act in step.others}
     if speaker := _next_speaker(case):
         return speaker
-    return floor.get("end-floor") if step.blocked else _scoring(case)
+    end_floor = next((act for act in step.others if act.command == "end-floor"), None)
+    if step.blocked or (end_floor and step.act and step.act.command == "finish-item"):
+        return end_floor
+    return _task_review(case) or _scoring(case)
 
 
 def _own_check_in(case: CommandContext) -> Act:
@@ -101,6 +104,20 @@ def _next_speaker(case: CommandContext) -> Act | None:
     if person is None or not allowed_commands(case, ["give-floor"]):
         return None
     return make_act("give_floor", "give-floor", {"person": person}, name=state.name(person))
+
+
+def _task_review(case: CommandContext) -> Act | None:
+    """Returns the review of the next task that an earlier session left open."""
+    state = case.state
+    waiting = [task for task in state.convened.tasks if task.id not in state.work.reviews]
+    if not waiting or not time_to_review(state) or secret_item_of(state, None):
+        return None
+    if not allowed_commands(case, ["review-task"]):
+        return None
+    task = waiting[0]
+    return make_act(
+        "review_task", "review-task", {"task": task.id}, text=task.text, count=len(waiting)
+    )
 
 
 def _scoring(case: CommandContext) -> Act | None:

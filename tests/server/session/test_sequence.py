@@ -9,16 +9,16 @@ from server.session.log import events
 from server.session.log.stages import Stage
 from server.session.view.models import Act
 from tests.support.meeting import AGENDA, Meeting, at_vote, convened, meeting
-from tests.support.working import full_marks
+from tests.support.working import BROUGHT, full_marks
 
 
-def with_closing(*titles: str, law: int = events.LAW) -> Meeting:
+def with_closing(*titles: str, law: int = events.LAW, tasks=()) -> Meeting:
     """Returns a session after roll call whose agenda is a report followed by these items."""
     lines = [
         events.AgendaLine(id=f"i{n}", number=n, kind="other", title=title, minutes=5)
         for n, title in enumerate(titles, 2)
     ]
-    first = replace(convened(items=(AGENDA[0], *lines)), law=law)
+    first = replace(convened(items=(AGENDA[0], *lines), tasks=tasks), law=law)
     return Meeting(first).gather().open().roll_call()
 
 
@@ -30,6 +30,7 @@ def red(m: Meeting) -> Act:
 def press(m: Meeting, act: Act) -> None:
     for step in (act, *act.then):
         typed = {"conclude": {"text": ""}, "claim-score": {"points": full_marks(m)}}
+        typed["review-task"] = {"outcome": "done"}
         m.give("p01", step.command, **step.body, **typed.get(step.command, {}))
 
 
@@ -64,6 +65,28 @@ def test_next_step_scores_and_reads_minutes_in_matching_agenda_items(titles, bet
     assert followed(m) == ["approve_agenda", "i1 finish_item", *between, "agree_minutes", "close"]
     assert m.state.work.score_agreed
     assert all(item.ended_at for item in m.state.items.values())
+
+
+@pytest.mark.parametrize(
+    ("title", "item"), [("Kết quả thực hiện nhiệm vụ tháng trước", "i2"), ("Nước sạch", "i3")]
+)
+def test_next_step_reviews_earlier_tasks_under_their_item_or_before_scoring(title, item):
+    steps = followed(with_closing(title, "Chấm điểm", tasks=BROUGHT))
+    assert steps[: steps.index("i3 claim_score")].count(f"{item} review_task") == len(BROUGHT)
+
+
+def test_skipped_task_review_returns_before_scoring_and_can_be_skipped_again():
+    m = with_closing("Việc kỳ trước", "Chấm điểm", tasks=BROUGHT).to_items().item("i1")
+    for item in ("i2", "i3"):
+        press(m, m.view("p01").next.act)
+        assert (m.state.current, red(m).code) == (item, "review_task")
+    press(m, m.view("p01").next.others[0])
+    assert red(m).code == "agree_score"
+
+
+def test_next_step_ends_speaking_turn_before_leaving_item():
+    m = with_closing("Chấm điểm").to_items().item("i1").give("p01", "give-floor", person="p04")
+    assert followed(m)[:2] == ["i1 end_floor", "i1 finish_item"]
 
 
 def test_law_version_1_allows_scoring_only_after_conclusion():

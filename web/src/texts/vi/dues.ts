@@ -29,6 +29,4 @@ export const t = texts({
   name: 'Họ và tên',
   sum: 'Đã đóng',
   month: 'Tháng {month}',
-  read: 'Đọc trước chi bộ:',
-  note: 'Ghi đảng phí vào biên bản',
 } as const);

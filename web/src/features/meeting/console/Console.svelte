@@ -14,6 +14,7 @@
   import { isOver } from '$features/session/sessions';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import VoteSheet from '$features/session/vote/VoteSheet.svelte';
+  import ReviewDialog from '../followup/ReviewDialog.svelte';
   import { beginEditing } from '../resolution/unsaved.svelte';
   import MatterDialog from '$features/secret_ballots/paper/MatterDialog.svelte';
   import Removed from '../room/Removed.svelte';
@@ -45,11 +46,12 @@
     score: ScoreDialog,
   };
 
-  // Two acts are signed on this device, and one opens the editor, so they are not merely sent.
+  // Two acts are signed on this device, and two open their own forms, so they are not merely sent.
   const controller = new ConsoleController(live, (act) => {
     if (act.command === 'check-in') present();
     else if (act.command === 'cast-ballot' || act.command === 'show-slip') casting = true;
     else if (act.command === 'edit-draft') beginEditing(live, String(act.body.item));
+    else if (act.command === 'review-task') review(act.body.task);
     else return false;
     return true;
   });
@@ -88,6 +90,11 @@
   $effect(() => leave);
 
   const onfactor = (then: () => void) => (controller.action.awaitingStepUp = then);
+
+  function review(id: unknown) {
+    const task = controller.view.work.reviewed.find((task) => task.id === id);
+    controller.form = { Form: ReviewDialog, given: { task } };
+  }
 
   function present() {
     if (controller.view.mode === 'in_room')

@@ -8,7 +8,7 @@
   import KeyChange from '$features/session/KeyChange.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import { t } from '$texts/vi/chair';
-  import ReadOut from '$features/notebook/dues/ReadOut.svelte';
+  import { duesReading } from '$features/notebook/dues/reading.svelte';
   import Guests from '../guest/Guests.svelte';
   import { isOver } from '$features/session/sessions';
   import { paperAtHand } from '$features/secret_ballots/paper/paper';
@@ -19,6 +19,7 @@
   import Stage from '../stage/Stage.svelte';
   import ReadAlong from '$features/recordings/transcription/ReadAlong.svelte';
   import AgendaRail from './AgendaRail.svelte';
+  import { barOf } from './bar';
   import ConsoleHeader from './ConsoleHeader.svelte';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import EndedBar from './EndedBar.svelte';
@@ -47,6 +48,8 @@
 
   const view = $derived(controller.view);
   const ended = $derived(isOver(view));
+  const dues = duesReading(() => view);
+  const bar = $derived(barOf(view, dues.act));
   const work = $derived(workOf(view));
   /** Work that needs everybody at a console; the writing page comes back after it. */
   const urgent = $derived(
@@ -89,7 +92,6 @@
   <KeyChange {live} />
   {@render children()}
   <Guests {view} onanswer={(body) => controller.send('answer-guest', body)} />
-  <ReadOut {controller} />
   <main>
     <nav aria-label={t('rails')}>
       <div class="rail left"><AgendaRail {controller} onmore={() => (more = true)} /></div>
@@ -118,9 +120,9 @@
       {/if}
     </div>
   </main>
-  {#if ended}<EndedBar {view} />{:else}<StepBar {controller} {media} />{/if}
+  {#if ended}<EndedBar {view} />{:else}<StepBar {controller} {bar} {media} />{/if}
 </div>
-{#if more}<MoreActs {controller} onclose={() => (more = false)} />{/if}
+{#if more}<MoreActs {controller} {bar} onclose={() => (more = false)} />{/if}
 
 <style>
   /* As high as the window. Only letters so large that the body would have no room lengthen it. */

@@ -1,12 +1,11 @@
 <!-- The next step as the server names it, or why it must wait. -->
 <script lang="ts">
-  import { MediaQuery } from 'svelte/reactivity';
   import type { Act } from '$lib/api/types';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import Button from '$lib/ui/Button.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { t } from '$texts/vi/chair';
-  import { barOf, isUnderWay } from './bar';
+  import { isUnderWay, type Bar } from './bar';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { labelsOf } from './labels';
 
@@ -18,9 +17,12 @@
     step?: boolean;
   }
 
-  let { controller, media }: { controller: ConsoleController; media: MediaRoom | null } = $props();
-  const phone = new MediaQuery('max-width: 599px');
-  const bar = $derived(barOf(controller.view));
+  interface Props {
+    controller: ConsoleController;
+    media: MediaRoom | null;
+    bar: Bar;
+  }
+  let { controller, media, bar }: Props = $props();
   const offer = $derived(controller.offer);
   const blocked = $derived(offer ? null : bar.blocked);
   const words = $derived(offer ?? (bar.main && labelsOf(controller, bar.main)));
@@ -42,10 +44,11 @@
       return [{ button: t('step.sound'), press: () => void media?.publisher.setMicrophone(true) }];
     return [];
   });
-  const alternatives = $derived.by((): Choice[] => {
+  const alternatives = $derived.by((): (Choice | undefined)[] => {
     // While names wait to be recorded, ending the roll or the vote is no alternative.
-    const all = offer ? [offer.other ?? []].flat() : [...remedies, ...bar.others.map(choiceOf)];
-    return all.slice(0, phone.current ? 1 : 2);
+    if (offer) return [undefined, offer.other];
+    const [back, onward] = bar.places.map((act) => act && choiceOf(act));
+    return [back, remedies[0] ?? onward];
   });
   const detail = $derived.by(() => {
     if (blocked) return [blocked.arithmetic, blocked.remedy].filter(Boolean).join(' ');
@@ -55,15 +58,17 @@
 
 {#snippet others()}
   {#each alternatives as other, place (place)}
+    {#if other}
     <Button
       kind="quiet"
-      class={other.step ? 'step' : ''}
+      class={other.step ? 'other step' : 'other'}
       href={other.href}
       {busy}
       onclick={other.press}
     >
       {other.button}
     </Button>
+    {:else if alternatives[0]}<span class="other vacant"></span>{/if}
   {/each}
 {/snippet}
 
@@ -71,7 +76,7 @@
   {#if main}
     <Button
       kind={!offer && bar.main?.code.startsWith('change_') ? 'quiet' : 'primary'}
-      class={main.step ? 'step' : ''}
+      class={main.step ? 'main step' : 'main'}
       blocked={offer?.blocked ?? blocked?.reason ?? ''}
       quietReason
       {busy}

@@ -1,25 +1,37 @@
-/** Chooses what the bar offers: one main act, and its alternatives in order of use. */
+/** Chooses what the bar offers: one main act, and two alternatives in fixed places. */
 import type { Act, SessionView } from '$lib/api/types';
 import { isSecret } from '$features/session/types';
 import { tooFewToOpen } from '$features/secret_ballots/box';
 
-interface Bar {
+export interface Bar {
   main: Act | null;
   blocked: SessionView['next']['blocked'];
-  others: Act[];
+  /** The left place declines, delays or goes back; the right place moves on. */
+  places: [Act | undefined, Act | undefined];
 }
 
-export function barOf(view: SessionView): Bar {
+const HOLDS_BACK = /^(set-aside-amendment|extend-vote|void-vote|postpone-item|adjourn)$/;
+
+/** `dues` is a step that the session's own state does not know. */
+export function barOf(view: SessionView, dues: Act | null = null): Bar {
   const { act, first, blocked, others } = view.next;
   // Without a chair nothing goes on: taking it comes before all but being counted oneself.
   const vacant = act?.command !== 'check-in' && others.find((one) => one.command === 'take-chair');
-  const main = vacant || first || act;
+  const urgent = view.motion?.state === 'open' || /^(check-in|end-leaderless)$/.test(act?.command ?? '');
+  const main = vacant || first || (!urgent && dues) || act;
   const step = act && main !== act && !blocked ? [act] : [];
   const beside = others.filter((one) => one !== main && standsBeside(one, main, view));
+  const alternatives = [...step, ...beside, ...(main === act ? withConclusion(view) : [])].filter(
+    // The answers to an amendment appear together, so that each has only one place.
+    ({ command }) => main === act || !command.endsWith('-amendment'),
+  );
+  const back = alternatives.filter(({ command }) => HOLDS_BACK.test(command));
+  const onward = alternatives.filter((other) => !back.includes(other));
+  const previous = others.find(({ command }) => command === 'reopen-item');
   return {
     main,
     blocked: main === act ? blocked : null,
-    others: [...step, ...beside, ...(main === act ? withConclusion(view) : [])],
+    places: [back[0] ?? previous, onward[0] ?? back[1]],
   };
 }
 
@@ -32,7 +44,10 @@ function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {
   switch (act.command) {
     case 'give-floor':
     case 'recess':
+    case 'reopen-item':
       return false;
+    case 'edit-draft':
+      return main === view.next.act;
     case 'put-draft':
       return act.code !== 'secret_draft';
     case 'end-floor':
