@@ -9,6 +9,8 @@ As secondary buttons also: propose_motion, extend_vote, void_vote, repeat_vote,
 postpone_item, end_floor, give_floor, recess, adjourn, change_ballot, mute_camera,
 mute_microphone.
 
+From sequence.py: review_task, previous_item.
+
 For paper ballots: propose_matter, propose_board, open_paper, repeat_paper, close_paper,
 announce_paper, propose_nominate, propose_withdraw, propose_second_round,
 propose_secretary.
@@ -25,7 +27,6 @@ from typing import Any
 
 from server.base.texts import say
 from server.session.law import draft_votes, matters, motions, secret_ballots
-from server.session.law import votes as decide_votes
 from server.session.law.agenda import next_item
 from server.session.law.case import CommandContext, check_preconditions
 from server.session.law.commands import LAWS
@@ -43,7 +44,12 @@ from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
 from server.session.minutes.phrases import place_at
 from server.session.view.acts import checked_step, make_act, matter_act
 from server.session.view.models import Act, NextStep, Refusal
-from server.session.view.vote_step import opening_questions, pending_step, vote_step
+from server.session.view.vote_step import (
+    opening_questions,
+    pending_step,
+    require_ready_to_vote,
+    vote_step,
+)
 from voting.matter import KINDS, Matter, Purpose
 from voting.paper import Slip
 
@@ -217,7 +223,7 @@ def _draft_step(case: CommandContext, offers: list[Offer], others: list[Act]) ->
     others = [*(offer.act for offer in offers[1:]), *others]
     if motion is None:
         return NextStep(act=shown, blocked=None, others=others)
-    return checked_step(case, shown, others, lambda: decide_votes.require_openable(case, motion))
+    return checked_step(case, shown, others, lambda: require_ready_to_vote(case, motion))
 
 
 def _floor_acts(state: State) -> list[Act]:

@@ -5,16 +5,24 @@ One press may send several commands (`Act.then`), and another action may be due 
 still gets from the opening to the close.
 """
 
+from dataclasses import replace
+
 from server.session.law import applicable, secret_ballots
 from server.session.law.agenda import next_item
 from server.session.law.case import CommandContext
 from server.session.law.commands import allowed_commands
+from server.session.law.corrections import previous_item
 from server.session.law.scoring import score_outdated
 from server.session.law.secrets import secret_item_of
 from server.session.log.stages import COUNTED
 from server.session.log.state import ItemStage, State
 from server.session.view.acts import make_act
-from server.session.view.closing_items import is_only_minutes, minutes_item, time_to_review, time_to_score
+from server.session.view.closing_items import (
+    is_only_minutes,
+    minutes_item,
+    time_to_review,
+    time_to_score,
+)
 from server.session.view.models import Act, NextStep
 from server.session.view.next_step import next_step
 from voting.kinds import MONTHLY
@@ -25,12 +33,23 @@ def step_in_sequence(case: CommandContext) -> NextStep:
     if step.act is None or case.actor != case.state.chair:
         return step
     first = _first(case, step)
-    others = [_joined(case.state, act) for act in step.others]
+    others = [_joined(case.state, act) for act in step.others] + _way_back(case)
     if first and first.command == "review-task" and (scoring := _scoring(case)):
         others.insert(0, scoring)
     return NextStep(
         act=_joined(case.state, step.act), blocked=step.blocked, others=others, first=first
     )
+
+
+def _way_back(case: CommandContext) -> list[Act]:
+    """Offers the previous item, passing over one that only stands for reading the minutes."""
+    state = case.state
+    held = {key: item for key, item in state.items.items() if not is_only_minutes(item.line)}
+    item = previous_item(replace(state, items=held))
+    if item is None or not allowed_commands(case, ["reopen-item"]):
+        return []
+    line = item.line
+    return [make_act("previous_item", "reopen-item", {"item": line.id}, number=line.number)]
 
 
 def _joined(state: State, act: Act) -> Act:

@@ -3,7 +3,7 @@
 from server.session.law import motions, secret_ballots
 from server.session.law import votes as decide_votes
 from server.session.law.case import CommandContext
-from server.session.law.opening import abbreviate_names
+from server.session.law.opening import abbreviate_names, require_half
 from server.session.log.attendance import not_voted_and_dropped
 from server.session.log.decided import board_of, with_device
 from server.session.log.state import Motion, MotionStage, Place, State
@@ -59,6 +59,12 @@ def pending_step(case: CommandContext, motion: Motion) -> NextStep:
     )
 
 
+def require_ready_to_vote(case: CommandContext, motion: Motion, on_devices: bool = False) -> None:
+    """Also requires the session's quorum, which an election's smaller base does not imply."""
+    decide_votes.require_openable(case, motion, on_devices)
+    require_half(case.state)
+
+
 def vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
     """Returns the chair's button to start a vote, offering paper and devices if both work."""
     state = case.state
@@ -100,9 +106,7 @@ def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
     chosen["seconds"] = _seconds_for(motion.slip.rows if motion.slip else 1, len(borrowers))
     number = state.items[motion.item].line.number
     shown = make_act(f"{verb}_box", f"{verb}-vote", chosen, number=number)
-    step = checked_step(
-        case, shown, others, lambda: decide_votes.require_openable(case, motion, True)
-    )
+    step = checked_step(case, shown, others, lambda: require_ready_to_vote(case, motion, True))
     if step.blocked is None:
         prompts = {"without_device": without, "exposure": exposure_warning(state, motion)}
         prompts = opening_questions(state, motion) | prompts | {"recount": ""}
@@ -152,7 +156,7 @@ def _opening_step(case: CommandContext, motion: Motion, others: list[Act]) -> Ne
         shown.body["on_devices"] = False
         if warning := exposure_warning(state, motion):
             shown.params["exposure"] = warning
-    step = checked_step(case, shown, others, lambda: decide_votes.require_openable(case, motion))
+    step = checked_step(case, shown, others, lambda: require_ready_to_vote(case, motion))
     if step.blocked is None:
         shown.params.update(opening_questions(state, motion))
     return _with_remedy(state, step)

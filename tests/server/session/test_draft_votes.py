@@ -39,7 +39,8 @@ from tests.support.meeting import Meeting, at_vote
 
 def bar(m: Meeting) -> list[str]:
     step = m.view("p01").next
-    return [act.code for act in (step.act, *step.others) if act and act.code != "postpone_item"]
+    always = ("postpone_item", "previous_item")
+    return [act.code for act in (step.act, *step.others) if act and act.code not in always]
 
 
 def test_ballots_on_draft_sign_hash_of_its_text() -> None:

@@ -182,7 +182,7 @@ def test_reading_minutes_requires_secretary_present():
     m.give("p01", "conclude", text="").give("p01", "remove", person="p03", reason="Gây rối")
     step = m.view("p01").next
     assert (step.act.code, step.blocked.code) == ("read_minutes", "secretary_away")
-    assert [act.code for act in step.others] == ["name_secretary"]
+    assert [act.code for act in step.others] == ["name_secretary", "previous_item"]
     m.give("p01", "name-secretary", person="p04").drop("p04")
     assert m.refused("p01", "read-minutes").code == "secretary_away"
     m.connect("p04").give("p01", "read-minutes")

@@ -8,6 +8,7 @@ from server.session.law.replay import find_breaches
 from server.session.log import events
 from server.session.log.stages import Stage
 from server.session.view.models import Act
+from tests.support.hall import hall
 from tests.support.meeting import AGENDA, Meeting, at_vote, convened, meeting
 from tests.support.working import BROUGHT, full_marks
 
@@ -87,6 +88,38 @@ def test_skipped_task_review_returns_before_scoring_and_can_be_skipped_again():
 def test_next_step_ends_speaking_turn_before_leaving_item():
     m = with_closing("Chấm điểm").to_items().item("i1").give("p01", "give-floor", person="p04")
     assert followed(m)[:2] == ["i1 end_floor", "i1 finish_item"]
+
+
+def way_back(m: Meeting) -> Act | None:
+    return next((act for act in m.view("p01").next.others if act.code == "previous_item"), None)
+
+
+@pytest.mark.parametrize(("presses", "item"), [(1, "i1"), (4, "i2")])
+def test_previous_item_is_offered_and_next_steps_still_reach_close(presses, item):
+    m = with_closing("Chấm điểm", "Đọc biên bản").to_items().item("i1")
+    assert way_back(m) is None
+    for _ in range(presses):
+        press(m, red(m))
+    press(m, way_back(m))
+    assert m.state.current == item
+    assert followed(m)[-2:] == ["agree_minutes", "close"]
+
+
+def test_previous_item_is_not_offered_during_vote():
+    m = at_vote()
+    assert way_back(m)
+    assert way_back(m.open_vote()) is None
+
+
+def test_election_step_is_blocked_when_session_lacks_quorum_despite_smaller_base():
+    m = hall("elect_committee", official=10, excused=("p10",))
+    m.propose("delegates", "p01", "p02", seats=2).board()
+    for person in ("p04", "p05", "p08", "p09"):
+        assert m.view("p01").next.blocked is None
+        m.give("p01", "remove", person=person, reason="Bấm nhầm")
+    view = m.view("p01")
+    assert (view.quorum.present, view.motion.needed, view.quorum.needed_now) == (5, 5, 6)
+    assert view.next.blocked.code == "too_few_present"
 
 
 def test_law_version_1_allows_scoring_only_after_conclusion():
