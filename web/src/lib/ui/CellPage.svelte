@@ -13,7 +13,7 @@
 
 <svelte:head><title>{title}</title></svelte:head>
 
-<main class="page">
+<main class="page wide">
   <div class="head">
     <div class="what">
       <h1>{title}</h1>
@@ -25,9 +25,6 @@
 </main>
 
 <style>
-  main {
-    max-width: 960px;
-  }
   .head {
     display: flex;
     flex-wrap: wrap;

@@ -41,7 +41,7 @@
 
 {#snippet about(one: AbsenceRequest)}<span class="sr">: {one.name}</span>{/snippet}
 
-<main class="page">
+<main class="page wide">
   <h1>{t('absences')}</h1>
   <Loaded of={loaded}>
     {#snippet children({ title, starts_at: at, open, requests, forecast, effect })}
@@ -136,9 +136,6 @@
 {/if}
 
 <style>
-  main.page {
-    max-width: 820px;
-  }
   .effect {
     padding: 12px 16px;
     border-radius: var(--r-control);

@@ -22,7 +22,7 @@
 
 <svelte:head><title>{t('title')}</title></svelte:head>
 
-<main class="page">
+<main class="page wide">
   <h1>{t('title')}</h1>
   {#if cell.leads}<Sections label={t('title')} {sections} />{/if}
   {#if part === 'sent'}<Lazy of={() => import('./CellNotices.svelte')} given={{}} />
@@ -33,9 +33,3 @@
     />
   {:else}<OwnNotices />{/if}
 </main>
-
-<style>
-  main {
-    max-width: 760px;
-  }
-</style>
