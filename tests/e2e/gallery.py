@@ -21,7 +21,7 @@ SCREENS = {
     "hop": ("/phien/dang-vien-hop/phong",),
     "doc-tai-lieu": ("/phien/da-trieu-tap/tai-lieu/d1", "Tìm"),
     "xem-tai-lieu": ("/phien/dang-vien-xem-tai-lieu/phong",),
-    "chieu-tai-lieu": ("/phien/chieu-tai-lieu/chu-tri", "Tài liệu"),
+    "chieu-tai-lieu": ("/phien/chieu-tai-lieu/chu-tri", "Thêm", "Tài liệu"),
     "da-chieu": ("/ho-so/da-chieu", "Mở bản ghi", "Xét báo cáo của chi bộ"),
     "luoi": ("/phien/dang-vien-hop/phong", "Thêm", "Xem dạng lưới"),
     "thiet-bi": ("/phien/dang-vien-hop/phong", "Thêm", "Thiết bị, nền"),

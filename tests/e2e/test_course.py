@@ -86,6 +86,9 @@ async def test_session_reviews_last_months_task_and_is_scored(stack: Stack) -> N
         await chair.sees(TASK)
         await chair.sees(re.compile(r"Đảng phí tháng \d+/\d+: \d+/\d+ đồng chí đã đóng"))
         await chair.picture("course-dues")
+        await expect(chair.page.locator(".button.primary")).to_have_text(
+            "Ghi đảng phí vào biên bản"
+        )
         await chair.press("Ghi đảng phí vào biên bản")
         await expect(chair.button("Ghi đảng phí vào biên bản")).to_have_count(0)
         await chair.press_step()  # approves the agenda, which starts its item
@@ -97,9 +100,6 @@ async def test_session_reviews_last_months_task_and_is_scored(stack: Stack) -> N
         await chair.press_step()
 
         page, dialog = chair.page, chair.page.get_by_role("dialog")
-        await chair.press(re.compile("^Kiểm điểm"))
-        await page.get_by_label("Kết quả hoặc lý do").fill("Xong 300 m")
-        await chair.press("Ghi vào biên bản")
         await chair.press("Giao việc")
         await page.get_by_label("Việc cần làm").fill("Trồng cây đầu xuân")
         await page.get_by_label("Người thực hiện").select_option(label=SEN)
@@ -110,6 +110,10 @@ async def test_session_reviews_last_months_task_and_is_scored(stack: Stack) -> N
         await chair.step().click()
         await expect(dialog).to_contain_text("quy định ít nhất 90 phút")
         await dialog.get_by_role("button").last.click()
+        await chair.press("Kiểm điểm việc này")
+        await page.get_by_label("Kết quả hoặc lý do").fill("Xong 300 m")
+        await chair.press("Ghi vào biên bản")
+        await expect(page.locator(".button.primary")).to_have_text(["Chấm điểm"])
         await chair.press("Chấm điểm")
         await expect(dialog).to_contain_text("Nhật ký: 1/1 việc")
         await expect(dialog).to_contain_text("Đã điền theo điểm chấm trước")

@@ -18,6 +18,7 @@ const onwards = (number: number): Act => ({
 /** Item 3, with a speaker and two who wait. */
 export function discussionView(): SessionView {
   const view = baseView();
+  const back = { ...act('reopen_item', { item: 'm2' }), code: 'previous_item' };
   const first = act('give_floor', { person: 'p03' });
   return {
     ...view,
@@ -26,8 +27,21 @@ export function discussionView(): SessionView {
     current_item: 'm3',
     floor: { person: 'p02', since: at('19:53:50'), limit_seconds: 300 },
     quorum: { ...view.quorum, needed_now: 11 },
-    may: [...view.may, 'give-task', 'begin-step', 'correct-note', 'mute-all'],
-    next: { first, act: onwards(3), blocked: null, others: [act('end_floor'), act('recess')] },
+    may: [
+      ...view.may,
+      'give-task',
+      'begin-step',
+      'correct-note',
+      'mute-all',
+      'reopen-item',
+      'add-item',
+    ],
+    next: {
+      first,
+      act: onwards(3),
+      blocked: null,
+      others: [act('end_floor'), act('recess'), back],
+    },
   };
 }
 

@@ -8,6 +8,7 @@ import type { SessionView } from '../src/lib/api/types';
 import { plainBody, promptFor } from '../src/features/session/console/acts';
 import { barOf } from '../src/features/meeting/console/bar';
 import { expectedEnd, inOrder } from '../src/features/session/console/clock';
+import { otherActs } from '../src/features/meeting/console/other-acts';
 import { groupPeople } from '../src/features/meeting/console/groups';
 import { decisionsOf } from '../src/features/accounts/rules/thresholds.svelte';
 import { deliverySteps, timeLeft } from '../src/features/meeting/closed/delivery';
@@ -70,7 +71,25 @@ describe('the next step', () => {
   });
 
   it('puts who waits for the floor before the next item', () => {
-    expect(buttons(discussionView())).toEqual([undefined, 'finish_item', 'give_floor']);
+    expect(buttons(discussionView())).toEqual(['previous_item', 'finish_item', 'give_floor']);
+  });
+
+  it('leaves the steps of the bar out of the other acts, and groups the corrections', () => {
+    const view = discussionView();
+    view.may = ['recess', 'readmit', 'add-item', 'reopen-item', 'abandon'];
+    const { main, places } = barOf(view);
+    const groups = otherActs(
+      view,
+      [main, ...places].filter((act) => !!act),
+    );
+    expect(
+      groups.map(({ name, acts }) => [name, ...acts.map((act) => act.code || act.command)]),
+    ).toEqual([
+      ['current', 'conclude_item', 'end_floor'],
+      ['corrections', 'previous_item', 'add-item', 'readmit'],
+      ['session', 'recess'],
+      ['ending', 'abandon'],
+    ]);
   });
 
   it('gives each answer to an amendment one place, whether or not hands are raised', () => {

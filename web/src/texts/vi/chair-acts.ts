@@ -264,6 +264,9 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Nghỉ giải lao',
     line: 'Trong lúc nghỉ không bàn, không biểu quyết.',
   },
+  allow_chat: { button: 'Cho phép nhắn tin', head: 'Cho phép nhắn tin', line: '' },
+  forbid_chat: { button: 'Tắt nhắn tin', head: 'Tắt nhắn tin', line: '' },
+  previous_item: { button: 'Quay lại mục trước', head: 'Quay lại mục {number}', line: '' },
   resume: { button: 'Họp tiếp', head: 'Họp tiếp', line: 'Trở lại đúng chỗ đã dừng.' },
   conclude: {
     button: 'Ghi kết luận',

@@ -14,6 +14,8 @@ export const chairConsole = {
   'rail.present': 'Có mặt',
   'rail.enough': 'Đủ tỷ lệ',
   'rail.short': 'Thiếu {n}',
+  'rail.waiting': '{n} đang chờ',
+  'rail.unsaved': '{n} chưa lưu',
   'rail.minutes': 'Biên bản',
   'rail.full': 'Toàn màn hình',
   'rail.window': 'Thu nhỏ',
@@ -30,6 +32,8 @@ export const chairConsole = {
   'head.closed': 'Buổi họp đã bế mạc {time}',
   'head.log': 'Nhật ký liền mạch, {lines} dòng',
   'head.role.secretary': 'Thư ký',
+  'head.item': 'Mục {number}/{all}',
+  'head.items': '{all} mục',
   'head.more': 'Việc khác',
   'leave.title': 'Đồng chí rời họp?',
   'leave.chair':
@@ -40,6 +44,8 @@ export const chairConsole = {
   'leave.stay': 'Ở lại',
   'leave.leave': 'Rời họp',
 
+  'banner.quorum': 'Thiếu {n} đồng chí để đủ tỷ lệ.',
+  'banner.quorum.more': 'Có {present}/{base}, cần {needed}.',
   'banner.trouble': 'Hệ thống chưa ghi được nhật ký',
   'banner.recorder': 'Máy ghi đã dừng: {reason}.',
   'banner.disk': 'Ổ đĩa của máy chủ chỉ còn đủ ghi khoảng {minutes} phút',
@@ -66,6 +72,7 @@ export const chairConsole = {
   'agenda.early': 'sớm {minutes} phút',
   'agenda.start': 'Vào mục này',
   'agenda.postpone': 'Chuyển xuống sau',
+  'agenda.reopen': 'Quay lại mục này',
   'agenda.finish': 'Xong mục này',
   'agenda.actions': 'Việc với mục {number}',
 
@@ -133,16 +140,17 @@ export const chairConsole = {
   'ended.until': 'Dự kiến họp lại lúc {time}, {day}.',
   'ended.home': 'Về danh sách buổi họp',
 
-  'chat.allow': 'Cho phép nhắn tin',
-  'chat.forbid': 'Tắt nhắn tin',
-  'chat.line': 'Mọi tin nhắn được ghi vào nhật ký.',
   'chat.none': 'Chưa có tin nhắn nào.',
   'chat.write': 'Viết cho cả chi bộ',
   'chat.send': 'Gửi',
 
   'more.title': 'Việc khác',
   'more.projector': 'Mở trang máy chiếu',
-  'more.none': 'Lúc này không có việc nào khác.',
+  'more.current': 'Việc đang làm',
+  'more.corrections': 'Sửa, bổ sung',
+  'more.session': 'Điều hành',
+  'more.ending': 'Kết thúc sớm',
+  'more.device': 'Màn hình, thiết bị',
 
   'act.mute.microphone': 'Tắt tiếng',
   'act.mute.camera': 'Tắt hình',

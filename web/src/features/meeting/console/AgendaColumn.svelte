@@ -55,6 +55,8 @@
     const now = state.state === 'current';
     if (!now && state.state !== 'done' && controller.may('start-item')) {
       found.push({ command: 'start-item', label: t('agenda.start') });
+    } else if (!now && state.state !== 'waiting' && controller.may('reopen-item')) {
+      found.push({ command: 'reopen-item', label: t('agenda.reopen') });
     }
     if (now && controller.may('finish-item')) {
       found.push({ command: 'finish-item', label: t('agenda.finish') });

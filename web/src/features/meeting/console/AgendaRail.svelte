@@ -36,7 +36,7 @@
     </li>
   {/each}
 </ol>
-<div><RailButton label={t('head.more')} icon={Ellipsis} onclick={onmore} /></div>
+<RailButton label={t('head.more')} icon={Ellipsis} onclick={onmore} />
 
 <style>
   ol {
@@ -68,16 +68,5 @@
   }
   li :global(.later) {
     color: var(--warn);
-  }
-  div {
-    display: contents;
-  }
-  @container console (max-width: 56rem) {
-    ol {
-      display: none;
-    }
-    div > :global(button) {
-      order: 1;
-    }
   }
 </style>

@@ -68,6 +68,11 @@
     if (ballot && untrack(() => controller.chairs)) casting = false;
   });
 
+  // The row under the ballot can open the queue, which the ballot would cover.
+  $effect(() => {
+    if (controller.panel === 'queue') casting = false;
+  });
+
   // Who has handed over the chair may go back to the room.
   const holding = $derived(
     !!live.view?.my_roles.some((one) => /^(chair|secretary)$/.test(one)) && !ended,

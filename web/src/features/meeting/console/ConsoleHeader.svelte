@@ -2,7 +2,6 @@
 <script lang="ts">
   import Lock from '@lucide/svelte/icons/lock';
   import LogOut from '@lucide/svelte/icons/log-out';
-  import { MediaQuery } from 'svelte/reactivity';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
@@ -15,7 +14,6 @@
   import { itemAtHand } from './work';
 
   let { controller, onleave }: { controller: ConsoleController; onleave?: () => void } = $props();
-  const phone = new MediaQuery('max-width: 599px');
   const view = $derived(controller.view);
   const item = $derived(itemAtHand(view));
 </script>
@@ -35,7 +33,7 @@
     {:else if view.mode === 'in_room'}
       <Chip>{course('room.chip')}</Chip>
     {:else}
-      <RecordingChip state={view.recorder.state} short={phone.current} />
+      <RecordingChip state={view.recorder.state} />
     {/if}
     <span class="clock">{clock(new Date(controller.now))}</span>
   </div>
@@ -99,43 +97,5 @@
   .clock {
     font-size: 1.25rem;
     font-weight: 600;
-  }
-  @container console (max-width: 56rem) {
-    header {
-      gap: 2px 8px;
-      padding-inline: 12px;
-    }
-    .brand,
-    p,
-    .clock {
-      display: none;
-    }
-    h1 {
-      font-size: 1rem;
-    }
-  }
-  @container console (max-width: 30rem) {
-    header {
-      display: grid;
-      grid-template-columns: minmax(0, 1fr) auto;
-    }
-    .leave {
-      grid-area: 1 / 2 / span 2;
-    }
-    .leave :global(.button) {
-      padding-inline: 10px;
-      font-size: 1rem;
-    }
-    .leave :global(svg) {
-      display: none;
-    }
-  }
-  @container console (max-width: 18rem) {
-    .what {
-      grid-column: span 2;
-    }
-    .leave {
-      grid-area: auto;
-    }
   }
 </style>

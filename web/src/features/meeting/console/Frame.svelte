@@ -1,7 +1,9 @@
-<!-- The console's frame: header, two rails, the stage with at most one panel, and the bar. -->
+<!-- The console's frame: header, two rails, the stage with at most one panel, and the bar.
+     A phone has a row of controls instead of the rails. -->
 <script lang="ts">
+  import NotebookPen from '@lucide/svelte/icons/notebook-pen';
   import type { Snippet } from 'svelte';
-  import { MediaQuery } from 'svelte/reactivity';
+  import { go } from '$lib/browser/router.svelte';
   import OwnSpeech from '$features/recordings/late-speech/OwnSpeech.svelte';
   import { isRecorded } from '$features/recordings/late-speech/plan';
   import type { MediaRoom } from '$lib/media/room.svelte';
@@ -11,11 +13,9 @@
   import { duesReading } from '$features/notebook/dues/reading.svelte';
   import Guests from '../guest/Guests.svelte';
   import { isOver } from '$features/session/sessions';
-  import { paperAtHand } from '$features/secret_ballots/paper/paper';
   import { Notebook } from '../secretary/notebook.svelte';
   import Writing from '../secretary/Writing.svelte';
   import Content from '../stage/Content.svelte';
-  import { captureControls } from '../stage/media-controls';
   import Stage from '../stage/Stage.svelte';
   import ReadAlong from '$features/recordings/transcription/ReadAlong.svelte';
   import AgendaRail from './AgendaRail.svelte';
@@ -25,6 +25,9 @@
   import EndedBar from './EndedBar.svelte';
   import MoreActs from './MoreActs.svelte';
   import PanelRail from './PanelRail.svelte';
+  import { panelControls, queueControl } from './panel-controls';
+  import PhoneControls from './PhoneControls.svelte';
+  import PhoneHeader from './PhoneHeader.svelte';
   import SidePanel from './SidePanel.svelte';
   import StepBar from './StepBar.svelte';
   import Unheard from './Unheard.svelte';
@@ -42,7 +45,13 @@
     children: Snippet;
   }
   let { controller, live, media, secretary, onleave, children }: Props = $props();
-  const narrow = new MediaQuery('max-width: 56em');
+  let [width, height] = $state([innerWidth, innerHeight]);
+  // Measured in rem, because a media query does not follow the page's own text size.
+  const { compact, landscape } = $derived.by(() => {
+    const rem = parseFloat(getComputedStyle(document.documentElement).fontSize) || 16;
+    const landscape = height <= 30 * rem && width >= Math.max(600, height);
+    return { landscape, compact: landscape || width <= 56 * rem };
+  });
   // svelte-ignore state_referenced_locally
   const notebook = new Notebook(live.outbox);
 
@@ -58,47 +67,67 @@
       : '',
   );
   let writing = $derived(!urgent && secretary);
-  /** On a phone these need the room of the faces too. */
-  const long = $derived(
-    work === 'minutes' || work === 'names' || (work === 'paper' && !!paperAtHand(view)?.box),
-  );
-  const alone = $derived(narrow.current && (writing || long));
   const hasMedia = $derived(!ended && view.mode !== 'in_room');
   const recorded = $derived(ended ? view.mode !== 'in_room' : isRecorded(view));
   let more = $state(false);
 
-  // A panel that covers the stage gives way when the work changes.
+  let stage = $state<Stage>();
+  const hand = $derived(compact ? queueControl(controller) : undefined);
+  const panels = $derived([
+    {
+      id: 'minutes',
+      label: t('rail.minutes'),
+      state: notebook.unsaved ? t('rail.unsaved', { n: notebook.unsaved }) : undefined,
+      icon: NotebookPen,
+      pressed: writing,
+      press: write,
+    },
+    ...panelControls(controller),
+  ]);
+  /** The first three stand in a phone's row. Without media, panels take the free places. */
+  const controls = $derived(
+    hand ? (stage?.compactControls(false) ?? [hand, ...panels.slice(0, 2)]) : [],
+  );
+
+  // A panel that covers the stage gives way when the work or the item changes.
+  const item = $derived(view.current_item);
   $effect(() => {
-    void work;
-    if (narrow.current) controller.panel = null;
+    void [work, item];
+    if (compact) controller.panel = null;
   });
 
   function write() {
-    writing = !writing || (narrow.current && !!controller.panel);
+    writing = !writing || (compact && !!controller.panel);
     controller.panel = null;
   }
 </script>
+
+<svelte:window bind:innerWidth={width} bind:innerHeight={height} />
 
 {#snippet own()}
   {#if writing}<Writing {controller} {live} {notebook} />
   {:else if work}<Work {controller} {live} {work} />{/if}
 {/snippet}
 
-<div class={['console', { writes: writing }]}>
-  <ConsoleHeader {controller} onleave={ended ? undefined : onleave} />
-  <Warnings {controller} {live} />
-  {#if recorded && view.contributions?.length}<Unheard {controller} />{/if}
-  {#if media}<OwnSpeech {live} {media} />{/if}
-  <KeyChange {live} />
-  {@render children()}
-  <Guests {view} onanswer={(body) => controller.send('answer-guest', body)} />
+<div class={['console', { compact, landscape, writes: writing }]}>
+  {#if compact}<PhoneHeader {controller} {media} side={stage?.otherSide()} />
+  {:else}<ConsoleHeader {controller} onleave={ended ? undefined : onleave} />{/if}
   <main>
-    <nav aria-label={t('rails')}>
-      <div class="rail left"><AgendaRail {controller} onmore={() => (more = true)} /></div>
-      <div class="rail right">
-        <PanelRail {controller} {writing} unsaved={notebook.unsaved} onwrite={write} />
-      </div>
-    </nav>
+    <div class="notices">
+      <Warnings {controller} {live} {media} />
+      {#if recorded && view.contributions?.length}<Unheard {controller} />{/if}
+      {#if media}<OwnSpeech {live} {media} />{/if}
+      <KeyChange {live} />
+      {@render children()}
+      <Guests {view} onanswer={(body) => controller.send('answer-guest', body)} />
+    </div>
+    {#if !compact}
+      <nav aria-label={t('rails')}>
+        <div class="rail left"><AgendaRail {controller} onmore={() => (more = true)} /></div>
+        <div class="rail right">
+          <PanelRail {controller} {writing} unsaved={notebook.unsaved} onwrite={write} />
+        </div>
+      </nav>{/if}
     <div class="body">
       <div class={['middle', { covered: controller.panel }]}>
         {#if hasMedia}<Stage
@@ -106,9 +135,10 @@
             {media}
             content={writing || work ? own : undefined}
             subject={writing ? 'writing' : (work ?? '')}
-            faceless={alone}
-            controls={alone ? captureControls(media) : []}
-            warns
+            {compact}
+            {hand}
+            detached={compact}
+            bind:this={stage}
             onmuteall={() => controller.do('mute-all')}
           />{:else}<div class="plain">
             {#if writing || work}{@render own()}{:else}<Content {live} />{/if}
@@ -120,9 +150,19 @@
       {/if}
     </div>
   </main>
-  {#if ended}<EndedBar {view} />{:else}<StepBar {controller} {bar} {media} />{/if}
+  <div class="next">
+    {#if ended}<EndedBar {view} />{:else}<StepBar {controller} {bar} {media} />{/if}
+  </div>
+  {#if compact}<PhoneControls controls={controls.slice(0, 3)} onmore={() => (more = true)} />{/if}
 </div>
-{#if more}<MoreActs {controller} {bar} onclose={() => (more = false)} />{/if}
+{#if more}<MoreActs
+    {controller}
+    {bar}
+    panels={compact ? panels.filter((panel) => !controls.includes(panel)) : []}
+    device={controls.slice(3)}
+    onleave={!compact ? undefined : ended ? () => go('/') : onleave}
+    onclose={() => (more = false)}
+  />{/if}
 
 <style>
   /* As high as the window. Only letters so large that the body would have no room lengthen it. */
@@ -132,13 +172,28 @@
     display: flex;
     flex-direction: column;
   }
-  .console > :global(.bar) {
+  .next > :global(.bar) {
     position: static;
+  }
+  /* Fixed widths keep each button in its place when a neighbour changes. */
+  .next :global(.bar .acts > .other) {
+    flex: 0 0 12.25rem;
+    padding: 4px 8px;
+    font-size: 1.0625rem;
+  }
+  .next :global(.bar .acts > .main) {
+    flex: 0 0 18rem;
+    padding: 4px 8px;
   }
   main {
     flex: 1;
     display: grid;
-    grid-template: 'left body right' 1fr / 5.5rem minmax(0, 1fr) 6.5rem;
+    grid-template:
+      'notices notices notices' auto 'left body right' 1fr / 5.5rem minmax(0, 1fr)
+      6.5rem;
+  }
+  .notices {
+    grid-area: notices;
   }
   nav {
     display: contents;
@@ -177,38 +232,56 @@
     border-inline: 1px solid var(--line);
     background: var(--surface);
   }
-  @container console (max-width: 56rem) {
-    main {
-      grid-template: 'rails' auto 'body' 1fr / minmax(0, 1fr);
-    }
-    nav {
-      display: flex;
-      flex-wrap: wrap;
-      border-bottom: 1px solid var(--line);
-    }
-    .rail {
-      display: contents;
-    }
-    .console > :global(.bar) {
-      padding: 8px 12px calc(8px + var(--safe-bottom));
-    }
-    .console > :global(.bar .acts) {
-      flex: 1 1 18rem;
-    }
-    .console > :global(.bar .title) {
-      font-size: 1.0625rem;
-    }
-    .console > :global(.bar .button) {
-      flex-basis: 0;
-      min-width: min-content;
-      min-height: 52px;
-      padding-block: 4px;
-      font-size: 1.0625rem;
-    }
-    .console > :global(.bar .acts:not(:has(.button))),
-    .writes > :global(.bar:not(:has(.button))),
-    .covered {
-      display: none;
-    }
+  .compact {
+    --panel-width: 100%;
+  }
+  .compact main {
+    grid-area: main;
+    grid-template: 'notices' auto 'body' 1fr / minmax(0, 1fr);
+  }
+  .compact .body {
+    min-height: 200px;
+  }
+  /* The counts come before the motion's text. */
+  .compact :global(.result > :is(h2, dl)) {
+    order: -1;
+  }
+  .compact .next {
+    grid-area: next;
+    display: grid;
+  }
+  .compact .next > :global(.bar) {
+    align-content: space-between;
+    gap: 6px;
+    padding: 8px 12px;
+  }
+  .compact .next :global(:is(.title, .detail)) {
+    font-size: min(1rem, 19px);
+    line-height: 1.25;
+  }
+  .compact .next :global(.acts:has(.main)) {
+    flex: 1 1 100%;
+    gap: 8px;
+  }
+  .compact .next :global(.acts > .other) {
+    flex-basis: calc(50% - 4px);
+    min-height: 48px;
+    padding: 2px 4px;
+    font-size: min(1rem, 19px);
+    line-height: 1.15;
+  }
+  .compact .next :global(.acts > .main) {
+    flex-basis: 100%;
+    min-height: 52px;
+    font-size: min(1.125rem, 22px);
+  }
+  .compact .next :global(.acts:not(:has(.button))),
+  .compact.writes .next > :global(.bar:not(:has(.button))),
+  .compact .covered {
+    display: none;
+  }
+  .landscape {
+    display: grid;
+    grid-template: 'main header' auto 'main next' 1fr 'main controls' auto / minmax(0, 1fr) 340px;
   }
 </style>

@@ -13,6 +13,7 @@
   import { t } from '$texts/vi/chair';
   import { fullScreen } from '../stage/full-screen.svelte';
   import type { ConsoleController, PanelName } from '$features/session/console/controller.svelte';
+  import { shortfall } from './quorum';
   import RailButton from './RailButton.svelte';
 
   interface Props {
@@ -25,10 +26,7 @@
   let { controller, writing, unsaved, onwrite }: Props = $props();
   const view = $derived(controller.view);
   const quorum = $derived(view.quorum);
-  const counted = $derived(!['draft', 'convened', 'waiting', 'open'].includes(view.stage));
-  const short = $derived(
-    Math.max(quorum.needed_now, quorum.attendance_floor ?? 0) - quorum.present,
-  );
+  const short = $derived(shortfall(view));
   const dropped = $derived(view.people.filter((one) => one.attendance === 'dropped').length);
   const unreviewed = $derived(view.work.reviewed.filter((task) => !task.outcome).length);
 </script>
@@ -49,13 +47,13 @@
   onclick={() => controller.toggle('people')}
 >
   <strong>{quorum.present}/{quorum.base}</strong>
-  {#if counted && short > 0}
+  {#if short}
     <b class="warn">{t('rail.short', { n: short })}</b>
-  {:else if counted}
+  {:else if short === 0}
     <b class="ok"><Check size={16} />{t('rail.enough')}</b>
   {/if}
   {#if dropped}
-    <b class="warn dropped">
+    <b class="warn">
       <WifiOff size={16} />{dropped}<span class="sr">{t('floor.dropped')}</span>
     </b>
   {/if}
@@ -70,18 +68,16 @@
   open={writing}
   onclick={onwrite}
 />
-<div>
-  {#if controller.may('give-task')}{@render opens('tasks', ClipboardList, unreviewed)}{/if}
-  {#if view.chat_allowed}{@render opens('chat', MessageSquare, view.chat.length)}{/if}
-  <span></span>
-  {#if fullScreen.offered}
-    <RailButton
-      label={t(fullScreen.on ? 'rail.window' : 'rail.full')}
-      icon={fullScreen.on ? Minimize : Maximize}
-      onclick={fullScreen.toggle}
-    />
-  {/if}
-</div>
+{#if controller.may('give-task')}{@render opens('tasks', ClipboardList, unreviewed)}{/if}
+{#if view.chat_allowed}{@render opens('chat', MessageSquare, view.chat.length)}{/if}
+<span class="gap"></span>
+{#if fullScreen.offered}
+  <RailButton
+    label={t(fullScreen.on ? 'rail.window' : 'rail.full')}
+    icon={fullScreen.on ? Minimize : Maximize}
+    onclick={fullScreen.toggle}
+  />
+{/if}
 
 <style>
   strong {
@@ -103,27 +99,7 @@
   hr {
     flex: none;
   }
-  div {
-    display: contents;
-  }
-  div > span {
+  .gap {
     flex: 1;
-  }
-  /* In one row there is no room for these: the other acts lead to them. */
-  @container console (max-width: 56rem) {
-    hr,
-    div,
-    .dropped,
-    .ok :global(svg) {
-      display: none;
-    }
-    strong {
-      order: -1;
-      font-size: 1.0625rem;
-      line-height: 1.5rem;
-    }
-    b {
-      white-space: nowrap;
-    }
   }
 </style>

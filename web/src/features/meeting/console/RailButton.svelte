@@ -70,15 +70,4 @@
     color: var(--surface);
     line-height: 1.6;
   }
-  @container console (max-width: 56rem) {
-    button {
-      flex: 1 1 0;
-      justify-content: flex-start;
-      min-width: 3.7rem;
-      min-height: 48px;
-      padding: 6px 2px;
-      font-size: 0.875rem;
-      line-height: 1.15;
-    }
-  }
 </style>

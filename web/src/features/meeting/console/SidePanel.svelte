@@ -60,7 +60,7 @@
     flex: none;
     display: flex;
     flex-direction: column;
-    width: 23rem;
+    width: var(--panel-width, 23rem);
     border-inline: 1px solid var(--line);
     background: var(--surface);
     outline: none;
@@ -89,11 +89,5 @@
   }
   button:focus-visible {
     outline-offset: -3px;
-  }
-  @container console (max-width: 56rem) {
-    .panel {
-      width: 100%;
-      border: 0;
-    }
   }
 </style>

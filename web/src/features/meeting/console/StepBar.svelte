@@ -59,16 +59,16 @@
 {#snippet others()}
   {#each alternatives as other, place (place)}
     {#if other}
-    <Button
-      kind="quiet"
-      class={other.step ? 'other step' : 'other'}
-      href={other.href}
-      {busy}
-      onclick={other.press}
-    >
-      {other.button}
-    </Button>
-    {:else if alternatives[0]}<span class="other vacant"></span>{/if}
+      <Button
+        kind="quiet"
+        class={other.step ? 'other step' : 'other'}
+        href={other.href}
+        {busy}
+        onclick={other.press}
+      >
+        {other.button}
+      </Button>
+    {:else if alternatives[0]}<span class="other"></span>{/if}
   {/each}
 {/snippet}
 

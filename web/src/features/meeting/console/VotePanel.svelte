@@ -95,47 +95,49 @@
         {/if}
       </div>
     {/if}
-    {#if counted}
-      <p class="big">
-        <strong>{approve}/{motion.base}</strong>
-        <span>{t('vote.needs', { n: motion.needed })}</span>
-        {#if motion.passed === true}
-          <Chip kind="ok">{#snippet icon()}<Check size={18} />{/snippet}{t('vote.passed')}</Chip>
-        {:else if motion.passed === false}
-          <Chip kind="warn">{#snippet icon()}<X size={18} />{/snippet}{t('vote.failed')}</Chip>
-        {:else if approve >= motion.needed}
-          <Chip kind="ok"
-            >{#snippet icon()}<Check size={18} />{/snippet}{t('vote.enough.half')}</Chip
-          >
-        {:else}
-          <Chip>{t('vote.not_yet')}</Chip>
-        {/if}
-      </p>
-    {:else}
-      <p class="big">
-        <strong>{t('vote.hidden', { cast: motion.cast, base: motion.base })}</strong>
-      </p>
-    {/if}
+    <div class="tally">
+      {#if counted}
+        <p class="big">
+          <strong>{approve}/{motion.base}</strong>
+          <span>{t('vote.needs', { n: motion.needed })}</span>
+          {#if motion.passed === true}
+            <Chip kind="ok">{#snippet icon()}<Check size={18} />{/snippet}{t('vote.passed')}</Chip>
+          {:else if motion.passed === false}
+            <Chip kind="warn">{#snippet icon()}<X size={18} />{/snippet}{t('vote.failed')}</Chip>
+          {:else if approve >= motion.needed}
+            <Chip kind="ok"
+              >{#snippet icon()}<Check size={18} />{/snippet}{t('vote.enough.half')}</Chip
+            >
+          {:else}
+            <Chip>{t('vote.not_yet')}</Chip>
+          {/if}
+        </p>
+      {:else}
+        <p class="big">
+          <strong>{t('vote.hidden', { cast: motion.cast, base: motion.base })}</strong>
+        </p>
+      {/if}
+      {#if counted}
+        <VoteMeter
+          {approve}
+          {disapprove}
+          {abstain}
+          base={motion.base}
+          needed={motion.needed}
+          neededLabel={t('vote.needs', { n: motion.needed })}
+          label={t('vote.meter', {
+            approve,
+            disapprove,
+            abstain,
+            not_voted: motion.not_voted,
+            without: t(motion.state === 'open' ? 'vote.not_voted' : 'vote.without').toLowerCase(),
+            needed: motion.needed,
+          })}
+        />
+        <VoteSum {motion} {here} />
+      {/if}
+    </div>
     <p class="basis">{motion.rule}</p>
-    {#if counted}
-      <VoteMeter
-        {approve}
-        {disapprove}
-        {abstain}
-        base={motion.base}
-        needed={motion.needed}
-        neededLabel={t('vote.needs', { n: motion.needed })}
-        label={t('vote.meter', {
-          approve,
-          disapprove,
-          abstain,
-          not_voted: motion.not_voted,
-          without: t(motion.state === 'open' ? 'vote.not_voted' : 'vote.without').toLowerCase(),
-          needed: motion.needed,
-        })}
-      />
-      <VoteSum {motion} {here} />
-    {/if}
     {#if motion.state === 'open'}
       {#if late.length}
         <p class="line late">
@@ -316,24 +318,34 @@
       font-size: 2.75rem;
     }
   }
-  @media (max-width: 599px) {
+  @media (max-width: 56em), (max-height: 30em) {
     .panel {
-      padding: 16px var(--side);
+      padding: 8px 12px;
+    }
+    .tally {
+      order: -1;
+      margin-bottom: 6px;
+      padding: 8px 12px;
+      border: 1px solid var(--line);
+      border-radius: var(--r-card);
+    }
+    .state {
+      font-size: 1rem;
     }
     .timer {
       display: none;
     }
     h2 {
-      font-size: 1.375rem;
+      font-size: 1.125rem;
     }
     .big {
       gap: 4px 8px;
     }
     .big > span {
-      font-size: 1.375rem;
+      font-size: 1.125rem;
     }
     .big strong {
-      font-size: 2.25rem;
+      font-size: 1.875rem;
     }
   }
 </style>

@@ -114,14 +114,11 @@
       gap: 6px 12px;
     }
     .part {
-      display: grid;
-      grid-template-columns: auto 1fr;
-      align-items: center;
-      gap: 0 8px;
+      font-size: min(1rem, 17px);
       line-height: 1.25;
     }
-    .sub {
-      grid-column: 2;
+    b {
+      font-weight: 400;
     }
     .n {
       gap: 8px;

@@ -1,17 +1,26 @@
-<!-- What is wrong with the session or its server, above the console's body. -->
+<!-- What is wrong with the session or its server, in the console's notice slot. -->
 <script lang="ts">
-  import WifiOff from '@lucide/svelte/icons/wifi-off';
   import { clock } from '$lib/i18n/format';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
-  import Banner from '$lib/ui/Banner.svelte';
+  import type { MediaRoom } from '$lib/media/room.svelte';
+  import NoticeSlot from '$features/session/NoticeSlot.svelte';
+  import type { MaybeNotice, Notice } from '$features/session/notices';
   import { t } from '$texts/vi/chair';
   import { t as course } from '$texts/vi/course';
   import { isSecret } from '$features/session/types';
   import { isOver } from '$features/session/sessions';
   import { minutesLeft } from '$features/recordings/retention/disk-space';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
+  import { stageNotice } from '../room/media-notice';
+  import { fromMedia } from '../room/notice';
+  import { shortfall } from './quorum';
 
-  let { controller, live }: { controller: ConsoleController; live: LiveSession } = $props();
+  interface Props {
+    controller: ConsoleController;
+    live: LiveSession;
+    media: MediaRoom | null;
+  }
+  let { controller, live, media }: Props = $props();
   const view = $derived(controller.view);
   const ended = $derived(isOver(view));
   const away = $derived(view.chair_away_since);
@@ -19,54 +28,71 @@
   const minutes = $derived(
     minutesLeft(view.recorder.disk_free, view.people.filter((one) => one.connected).length),
   );
+
+  const notice = (priority: Notice['priority'], title: string, text?: string): Notice => ({
+    priority,
+    title,
+    text,
+  });
+
+  function aboutServer(): MaybeNotice {
+    const { state, reason } = view.recorder;
+    if (live.alarm) return notice('connection', live.alarm.titleDesk, live.alarm.whyDesk);
+    if (live.link === 'lost') return notice('connection', t('console.lost'));
+    if (view.trouble) return notice('session', t('banner.trouble'), view.trouble);
+    if (state === 'stopped') {
+      const title = t('banner.recorder', { reason: reason || t('banner.recorder.unknown') });
+      return notice('session', title, t('banner.recorder.more'));
+    }
+    if (minutes !== null && state === 'recording')
+      return notice('session', t('banner.disk', { minutes }), t('banner.disk.more'));
+    const reports = !ended && view.opened_at && view.kind !== 'rehearsal';
+    return (
+      reports &&
+      !view.upper_committee_connected &&
+      notice('info', t('banner.offline'), t('banner.offline.more'))
+    );
+  }
+
+  function aboutChair(): MaybeNotice {
+    if (view.leaderless) {
+      const title = away
+        ? t('console.leaderless.since', { time: clock(away) })
+        : t('console.leaderless');
+      return notice('session', title, view.leaderless);
+    }
+    if (away)
+      return notice('session', t('console.away', { time: clock(away) }), t('console.away.more'));
+    return (
+      asked &&
+      !controller.chairs &&
+      notice('session', t('console.asked'), t('console.asked.more', { time: clock(asked) }))
+    );
+  }
+
+  function aboutQuorum(): MaybeNotice {
+    const n = shortfall(view);
+    if (!n || ended || view.stage === 'roll_call' || view.stage === 'recess') return null;
+    const { present, base, needed_now: needed } = view.quorum;
+    return notice(
+      'session',
+      t('banner.quorum', { n }),
+      t('banner.quorum.more', { present, base, needed }),
+    );
+  }
+
+  const device = $derived(media && stageNotice(media, view.media_down));
+  const secret = $derived(
+    isSecret(view) && !ended && notice('weak', course('secret.title'), course('secret.help')),
+  );
 </script>
 
-<div>
-  {#if live.alarm}
-    <Banner urgent title={live.alarm.titleDesk}>{live.alarm.whyDesk}</Banner>
-  {:else if live.link === 'lost'}
-    <Banner urgent title={t('console.lost')}>
-      {#snippet icon()}<WifiOff size={22} />{/snippet}
-    </Banner>
-  {:else if view.trouble}
-    <Banner urgent title={t('banner.trouble')}>{view.trouble}</Banner>
-  {:else if view.recorder.state === 'stopped'}
-    <Banner
-      urgent
-      title={t('banner.recorder', {
-        reason: view.recorder.reason || t('banner.recorder.unknown'),
-      })}
-    >
-      {t('banner.recorder.more')}
-    </Banner>
-  {:else if minutes !== null && view.recorder.state === 'recording'}
-    <Banner title={t('banner.disk', { minutes })}>{t('banner.disk.more')}</Banner>
-  {:else if !away && !view.upper_committee_connected && !ended && view.opened_at && view.kind !== 'rehearsal'}
-    <Banner kind="quiet" title={t('banner.offline')}>{t('banner.offline.more')}</Banner>
-  {/if}
-  {#if isSecret(view) && !ended}
-    <Banner title={course('secret.title')}>{course('secret.help')}</Banner>{/if}
-  <!-- Who may take the chair must read this whatever else is wrong. -->
-  {#if view.leaderless}
-    <Banner
-      title={away ? t('console.leaderless.since', { time: clock(away) }) : t('console.leaderless')}
-    >
-      {view.leaderless}
-    </Banner>
-  {:else if away}
-    <Banner title={t('console.away', { time: clock(away) })}>{t('console.away.more')}</Banner>
-  {:else if asked && !controller.chairs}
-    <Banner title={t('console.asked')}>{t('console.asked.more', { time: clock(asked) })}</Banner>
-  {/if}
-</div>
-
-<style>
-  div > :global(.banner) {
-    padding-block: 8px;
-    font-size: 1rem;
-    line-height: 1.35;
-  }
-  div > :global(.banner + .banner) {
-    border-top: 1px solid var(--warn);
-  }
-</style>
+<NoticeSlot
+  notices={[
+    aboutChair(),
+    aboutServer(),
+    aboutQuorum(),
+    device && fromMedia(device, view.media_down),
+    secret,
+  ]}
+/>

@@ -35,7 +35,16 @@
     {:else if work === 'roll'}
       <RollCall {controller} />
     {:else if work === 'names'}
-      {#if motion?.state === 'open'}<h2>{motion.text}</h2>{/if}
+      {#if motion?.state === 'open'}<h2>
+          {#if motion.approve !== null}<strong
+              >{t('vote.approve')}
+              {t('step.counted', {
+                approve: motion.approve,
+                base: motion.base,
+                needed: motion.needed,
+              })}</strong
+            >{/if}{motion.text}
+        </h2>{/if}
       <div>
         {#if motion?.state === 'open'}
           {#key motion.id}<HandsSheet {controller} {motion} />{/key}
@@ -73,6 +82,11 @@
     font-size: 1rem;
     white-space: pre-line;
     overflow-wrap: anywhere;
+  }
+  strong {
+    display: block;
+    white-space: normal;
+    font-size: 1.125rem;
   }
   /* Under a long motion the sheet keeps its height, and both scroll. */
   div {

@@ -17,7 +17,8 @@ export function barOf(view: SessionView, dues: Act | null = null): Bar {
   const { act, first, blocked, others } = view.next;
   // Without a chair nothing goes on: taking it comes before all but being counted oneself.
   const vacant = act?.command !== 'check-in' && others.find((one) => one.command === 'take-chair');
-  const urgent = view.motion?.state === 'open' || /^(check-in|end-leaderless)$/.test(act?.command ?? '');
+  const urgent =
+    view.motion?.state === 'open' || /^(check-in|end-leaderless)$/.test(act?.command ?? '');
   const main = vacant || first || (!urgent && dues) || act;
   const step = act && main !== act && !blocked ? [act] : [];
   const beside = others.filter((one) => one !== main && standsBeside(one, main, view));

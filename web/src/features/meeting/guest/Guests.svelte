@@ -1,9 +1,8 @@
 <!-- The officers who attend as guests; the chair also sees who asks to. -->
 <script lang="ts">
-  import Eye from '@lucide/svelte/icons/eye';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import Button from '$lib/ui/Button.svelte';
+  import PostNotice from '$features/session/PostNotice.svelte';
   import { guest } from '$texts/vi/guest';
 
   interface Props {
@@ -17,34 +16,15 @@
 
 {#each view.guests ?? [] as { id, name, committee, admitted } (id)}
   {#if admitted || decides}
-    <div>
-      <Eye size={22} />
-      <p role="status">{t(admitted ? 'in' : 'asking', { name, committee })}</p>
-      {#if decides}
-        {#if !admitted}<Button small onclick={() => onanswer?.({ guest: id, admitted: true })}
-            >{t('admit')}</Button
-          >{/if}
-        <Button small kind="quiet" onclick={() => onanswer?.({ guest: id, admitted: false })}
-          >{t(admitted ? 'dismiss' : 'refuse')}</Button
-        >
-      {/if}
-    </div>
+    {@const admit = { label: t('admit'), press: () => onanswer?.({ guest: id, admitted: true }) }}
+    {@const refuse = {
+      label: t(admitted ? 'dismiss' : 'refuse'),
+      press: () => onanswer?.({ guest: id, admitted: false }),
+    }}
+    <PostNotice
+      priority={admitted ? 'info' : 'answer'}
+      title={t(admitted ? 'in' : 'asking', { name, committee })}
+      actions={!decides ? [] : admitted ? [refuse] : [admit, refuse]}
+    />
   {/if}
 {/each}
-
-<style>
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 10px;
-    padding: 6px var(--side);
-    background: var(--sunken);
-    color: var(--ink);
-  }
-  p {
-    flex: 1 1 200px;
-    font-size: 1rem;
-    overflow-wrap: anywhere;
-  }
-</style>

@@ -18,7 +18,6 @@
   import { sheets } from '$lib/ui/sheets.svelte';
   import { dataMode } from '$texts/vi/data-mode';
   import { roomStage } from '$texts/vi/room-stage';
-  import { stageNotice } from '../room/media-notice';
   import Content from './Content.svelte';
   import { contentOf } from './content';
   import type { Control } from './controls';
@@ -58,8 +57,6 @@
     note?: Snippet;
     /** This device has no media: its member sits in the meeting room. */
     faceless?: boolean;
-    /** Say here what is wrong with picture and sound. */
-    warns?: boolean;
     onmuteall?: () => void;
   }
   let {
@@ -75,7 +72,6 @@
     cover,
     note,
     faceless = false,
-    warns = false,
     onmuteall,
   }: Props = $props();
   const t = texts(roomStage);
@@ -84,7 +80,6 @@
 
   const view = $derived(live.view!);
   const seats = $derived(media?.seats ?? []);
-  const wrong = $derived(warns && media && stageNotice(media, view.media_down));
 
   let [width, height, screen] = $state([0, 0, 0]);
   const space = $derived.by(() => {
@@ -212,7 +207,7 @@
   export const otherSide = () => sides.find((side) => !side.pressed);
 
   /** A sheet covers the stage, so its row leaves out what changes the stage. */
-  function compactControls(inSheet: boolean): Control[] {
+  export function compactControls(inSheet: boolean): Control[] {
     const side = !inSheet && otherSide();
     const kept = controls.filter(({ id }) => !inSheet || id !== 'gallery');
     const all = [
@@ -305,12 +300,6 @@
       {/if}
     </div>
   </div>
-  {#if wrong}
-    <div class="wrong on-stage" role="alert">
-      <p><b>{wrong.title}</b> {wrong.text}</p>
-      {#if wrong.act}<button onclick={wrong.press}>{wrong.act}</button>{/if}
-    </div>
-  {/if}
   {#if floating === 'refused'}<p class="wrong" role="alert">{t('floatingRefused')}</p>{/if}
   {#if !detached}{@render row(false)}{/if}
 </section>
@@ -426,17 +415,5 @@
     padding: 0 10px;
     font-size: 1rem;
     line-height: 1.3;
-  }
-  .wrong p {
-    flex: 1 1 280px;
-  }
-  .wrong button {
-    min-height: 48px;
-    padding: 6px 14px;
-    border: 0;
-    border-radius: var(--r-small);
-    background: var(--on-stage);
-    color: var(--stage);
-    font-weight: 600;
   }
 </style>
