@@ -195,7 +195,7 @@
         <div role="status">
           <b>{tested(outcome)}</b>
           <span>
-            {#if outcome === 'passed' && line === 'fair'}{tested('fair')}{/if}
+            {#if line === 'fair' || (line === 'poor' && outcome !== 'slow')}{tested(line)}{/if}
             {tested(`${outcome}.next`, { mb: cost })}
           </span>
         </div>
@@ -267,6 +267,8 @@
     display: grid;
     /* What the connection allows and costs stands below it and must be seen too. */
     height: 20vh;
+    width: min(100%, 48vh); /* any wider would crop the face */
+    align-self: center;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
   .picture > :global(.tile) {
