@@ -29,5 +29,5 @@ async def attach_report(chair: HeadlessMember) -> str:
         headers={"x-csrf": chair.account.me["csrf"]},
     )
     answer.raise_for_status()
-    await chair.until(lambda view: view["documents"][-1]["name"] == NAME, PATIENCE)
+    await chair.until(lambda view: NAME in [row["name"] for row in view["documents"]], PATIENCE)
     return str(chair.view["documents"][-1]["id"])
