@@ -2,7 +2,6 @@
 import { request } from '$lib/api/client';
 import { Remembered } from '$lib/state/remembered.svelte';
 import { router } from '$lib/browser/router.svelte';
-import { chatDraft } from '$features/session/chat-draft.svelte';
 import { openSessions } from '$features/session/protocol/open-sessions';
 import { nextStep, type Activity } from './safe-moment';
 
@@ -104,7 +103,6 @@ class Upgrade {
       idle: Date.now() - this.#pressed,
       unfinished:
         typed ||
-        lives.some((live) => chatDraft(live).text !== '') ||
         !!document.querySelector('dialog[open], .busy'),
       broken: this.#broken,
     };

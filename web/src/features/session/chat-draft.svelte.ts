@@ -23,9 +23,9 @@ class ChatDraft {
 
 const drafts = new WeakMap<object, ChatDraft>();
 
-/** The same draft for as long as `live` is open. */
-export function chatDraft(live: { session: string }): ChatDraft {
-  const draft = drafts.get(live) ?? new ChatDraft(new Unsent(`chat/${live.session}`, ''));
-  drafts.set(live, draft);
+/** The same draft for as long as `screen` is open. */
+export function chatDraft(screen: object, session: string): ChatDraft {
+  const draft = drafts.get(screen) ?? new ChatDraft(new Unsent(`chat/${session}`, ''));
+  drafts.set(screen, draft);
   return draft;
 }

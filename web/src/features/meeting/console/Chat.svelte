@@ -9,7 +9,7 @@
   import type { ConsoleController } from '$features/session/console/controller.svelte';
 
   let { controller }: { controller: ConsoleController } = $props();
-  const draft = $derived(chatDraft(controller.live));
+  const draft = $derived(chatDraft(controller, controller.view.id));
 </script>
 
 <div>

@@ -24,7 +24,7 @@
   let { live, view, above, onclose }: Props = $props();
   const t = texts(roomStage);
   const s = texts(roomSheets);
-  const draft = $derived(chatDraft(live));
+  const draft = $derived(chatDraft(live, live.session));
   const action = new Action({ concurrent: true });
   const waiting = $derived(live.outbox.pending.filter((item) => item.name === 'say'));
 
