@@ -449,6 +449,26 @@ test('the chosen microphone is remembered by id or name, and used whenever it is
   devices.choose('audioinput', '');
 });
 
+test('a microphone opens although the headset chosen for it is gone', async () => {
+  const seen = engine();
+  await enter();
+  devices.list = [{ kind: 'audioinput', deviceId: 'u1', label: 'USB' }];
+  await room.publisher.use('audioinput', 'u1');
+  await devices.refresh();
+  let asked: unknown;
+  const { getUserMedia } = seen.devices;
+  seen.devices.getUserMedia = (wanted) => {
+    asked = structuredClone(wanted.audio);
+    return getUserMedia(wanted);
+  };
+  await room.publisher.setMicrophone(true);
+  devices.choose('audioinput', '');
+  expect(asked).toMatchObject({
+    deviceId: { ideal: 'u1' },
+    echoCancellation: true,
+  });
+});
+
 test('saving data asks for compact audio, and for the small camera of the floor alone', async () => {
   const seen = engine();
   room = new MediaRoom(token);

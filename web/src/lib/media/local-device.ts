@@ -6,6 +6,7 @@ import { Track, TrackEvent, type LocalParticipant, type LocalTrack } from 'livek
 import { blur, BlurFailed } from './blur/choice.svelte';
 import { limitCameraLayers, roomOptions, smallCapture } from './capture';
 import { captureErrorOf } from './capture-errors';
+import { devices } from './devices.svelte';
 import type { Device, MediaEvent, Source } from './machine';
 
 export class LocalDevice {
@@ -148,9 +149,13 @@ export class LocalDevice {
   async #create(participant: LocalParticipant, current: () => boolean) {
     const video = this.source === 'camera';
     const blurrer = video ? await blur.blurrer() : null;
+    const kind = video ? 'videoinput' : 'audioinput';
+    // The library insists on a device that was chosen in this room, even once it is unplugged.
+    const options = devices.chosen(kind) ? true : devices.constraint(kind);
+    const request = video ? { video: options } : { audio: options };
     let track: LocalTrack | undefined;
     try {
-      if (current()) [track] = await participant.createTracks({ video, audio: !video });
+      if (current()) [track] = await participant.createTracks(request);
       if (track && blurrer) await track.setProcessor(blurrer);
     } catch (error) {
       track?.stop();
