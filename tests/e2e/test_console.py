@@ -103,6 +103,11 @@ async def test_chair_runs_session_in_32_clicks_and_minute_takers_notes_are_kept(
         await secretary.context.close()
 
         await red(chair, "Sang mục 3")
+        (draft,) = watcher.view["drafts"]
+        for key in list(draft["comments"]):
+            await watcher.command(
+                "answer-comment", item=draft["id"], comment=key, answer="answered"
+            )
         for number in (4, 5):
             await red(chair, f"Sang mục {number}")
             await vote(chair, members)

@@ -25,6 +25,7 @@ TRIP = "Tổ chức đi tham quan trong dịp Tết."
 VISITS = "Thăm hỏi 6 hộ khó khăn."
 LABOUR = LEVY.replace("500.000 đồng", "2 ngày công")
 MORE_VISITS = VISITS.replace("6", "8")
+LONGER_PIPE = PIPE.replace("400", "450")
 TASK = "Vận động các hộ góp công"
 COMMENT = "Nhiều hộ không có tiền, xin góp ngày công."
 ITEM = {"kind": "vote", "title": "Nghị quyết", "motion": "Thông qua nghị quyết", "minutes": 30}
@@ -59,6 +60,10 @@ async def import_and_comment(chair: Screen, sen: Screen, account: Account, sessi
     await sen.page.get_by_label("Ý kiến của đồng chí").fill(COMMENT)
     await sen.press("Gửi góp ý")
     await sen.sees("Đã gửi góp ý.")
+    await sen.press("Góp ý: Điểm 1 phần I")
+    await sen.page.get_by_label("Ý kiến của đồng chí").fill(LONGER_PIPE)
+    await sen.press("Gửi góp ý")
+    await expect(sen.page.get_by_role("dialog")).to_have_count(0)
 
 
 async def go(screen: Screen, path: str) -> None:
@@ -118,6 +123,24 @@ async def amend(chair: Screen, scribe: Screen, sen: Screen) -> None:
     await chair.press("Đóng")
 
 
+async def answer_comments(chair: Screen, sen: Screen) -> None:
+    """Warned before the vote, the chair accepts one comment untouched and answers the other."""
+    await chair.press("Bắt đầu biểu quyết")
+    await expect(chair.page.get_by_role("dialog")).to_contain_text("Còn 2 góp ý chưa trả lời")
+    await chair.look("resolution-comments-warning")
+    await chair.press("Thôi")
+    comments = draft(chair).locator(".comment")
+    await comments.last.get_by_role("button", name="Đã trả lời").click()
+    await sen.sees("Đã trả lời.")
+    await chair.look("resolution-comments")
+    await comments.first.get_by_role("button", name="Chuyển thành đề nghị sửa").click()
+    await chair.look("resolution-comment-proposed")
+    await chair.press("Gửi đề nghị")
+    proposal = draft(chair).get_by_role("group", name=f"Đồng chí {SEN} đề nghị sửa")
+    await proposal.get_by_role("button", name="Tiếp thu", exact=True).click()
+    await sen.sees("Bản số 4")
+
+
 async def count_hands(leader: HeadlessMember, choice: str) -> None:
     """Enters `choice` as every voter's raised hand except Sen's, and announces the result."""
     await leader.until(lambda view: view["motion"]["cast"] == 1, 60)
@@ -148,7 +171,7 @@ async def vote(chair: Screen, sen: Screen, leader: HeadlessMember) -> list[str]:
     assert await chair.press_step() == "Bắt đầu biểu quyết"
     await expect(ballot.get_by_role("deletion")).to_contain_text(["500.000 đồng", TRIP, "6"])
     await sen.look("resolution-ballot")
-    await sen.press("Đọc toàn văn bản số 4")
+    await sen.press("Đọc toàn văn bản số 5")
     lines = await ballot.last.locator("article").evaluate(STANDING)
     await sen.press("Về phiếu biểu quyết")
     await choose(sen, "Tán thành")
@@ -237,8 +260,9 @@ async def test_signed_resolution_matches_text_shown_on_ballot(stack: Stack) -> N
         await go(chair, f"/phien/{session}/chu-tri")
         await go(scribe, f"/phien/{session}/thu-ky")
         await amend(chair, scribe, sen)
+        await answer_comments(chair, sen)
         voted = await vote(chair, sen, leader)
-        assert voted == ["I. Nhiệm vụ", f"1. {PIPE}", f"2. {LABOUR}", f"3. {MORE_VISITS}"]
+        assert voted == ["I. Nhiệm vụ", f"1. {LONGER_PIPE}", f"2. {LABOUR}", f"3. {MORE_VISITS}"]
 
         await close(leader)
         for words in await sign(chair, account, session):

@@ -51,6 +51,7 @@ OTHERWISE_GUARDED = {
     "EnterCount",  # a new count voids the confirmations, and the board signs its figures
     # The revision of a draft resolution is its `version`, which these must give.
     *("EditDraft", "ProposeAmendment", "PutDraft", "PutPoint", "RestorePart"),
+    "AnswerComment",  # one of two buttons, saved at once; the last one holds
     "PutAmendment",  # an amendment never changes, and is refused once its part has
 }
 

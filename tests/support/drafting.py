@@ -3,6 +3,7 @@
 from dataclasses import asdict, replace
 from typing import Any
 
+from server.session.law.case import CommentFact
 from server.session.law.drafts import circulate
 from server.session.log.resolution import DraftTask, Part, ResolutionText, with_part
 from tests.support.hall import Hall
@@ -86,7 +87,9 @@ def debated() -> Meeting:
     m = circulated()
     m.append(circulate(m.state, "p01", "i1", replace(TEXT, title="Gửi nhầm")), "p01")
     m.append(circulate(m.state, "p01", "i1", None), "p01")
+    m.comments = {"c1": CommentFact("i2", "p05")}
     m.gather().open().roll_call().to_items().to_vote()
+    m.give("p03", "answer-comment", item="i2", comment="c1", answer="answered")
     amend(m, "p05", "pipe", "Lắp xong 300 m ống nước.").give(
         "p03", "take-amendment", amendment="a1"
     )

@@ -16,7 +16,14 @@ import pytest
 from server.base.times import from_text, to_text
 from server.session.law import system
 from server.session.law.box_follow_up import follow_up_events
-from server.session.law.case import CommandContext, ExternalFacts, Lookup, RecorderFacts, TrackFact
+from server.session.law.case import (
+    CommandContext,
+    CommentFact,
+    ExternalFacts,
+    Lookup,
+    RecorderFacts,
+    TrackFact,
+)
 from server.session.law.commands import LAWS, decide_once
 from server.session.law.recording import statement_events
 from server.session.law.refusal import Unlawful
@@ -143,6 +150,7 @@ class Meeting:
         self.changed: tuple[str, ...] = ()
         self.excuses: dict[str, str] = {}
         self.unanswered: frozenset[str] = frozenset()
+        self.comments: dict[str, CommentFact] = {}
         self.state = self._first(first)
         self._commands = 0
 
@@ -236,6 +244,7 @@ class Meeting:
             self.switched_on,
             changed,
             excuses=excuses,
+            comments=self.comments if Lookup.COMMENTS in asks else {},
             unanswered=self.unanswered.intersection(excuses),
             sso=self.sso,
             passkey_alone=self.passkey_alone,

@@ -147,6 +147,8 @@ export const preparedDrafts = (): S['PreparedDrafts'] => ({
       labels: Object.fromEntries(draft().parts.map(({ id, label }) => [id, label])),
       comments: [
         {
+          id: 'c1',
+          person: null,
           part_id: 'p3',
           name: 'Cầm Bá Lợi',
           mine: false,

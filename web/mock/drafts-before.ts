@@ -18,6 +18,8 @@ function text(): S['ResolutionText'] {
 export function preparedDrafts(session: string): S['PreparedDrafts'] {
   const { id, parts } = draft();
   const comment = {
+    id: 'c1',
+    person: null,
     part_id: parts[1]!.id,
     name: 'Lường Thị Sen',
     mine: false,

@@ -17,6 +17,7 @@ from server.config import Config
 from server.http.services import Services
 from server.meeting.convening.amendments import carry_over_corrections
 from server.meeting.convening.notifications import notify_session_ending
+from server.meeting.convening.resolution.views import comment_facts
 from server.meeting.live.context import (
     changes_since_convening,
     is_room_code_valid,
@@ -455,6 +456,8 @@ def _external_facts(conn: Connection, asks: frozenset[Lookup], state: State) -> 
     if Lookup.EXCUSES in asks:
         facts = replace(facts, excuses=store.excuses(conn, [state.session])[state.session])
         facts = replace(facts, unanswered=store.unanswered_absences(conn, state.session))
+    if Lookup.COMMENTS in asks:
+        facts = replace(facts, comments=comment_facts(conn, state))
     if Lookup.KEY_PARTS in asks:
         lacking = cell_boxes.without_part(conn, [state.session])[state.session]
         facts = replace(facts, without_part=lacking)

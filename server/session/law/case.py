@@ -54,6 +54,16 @@ class RecorderFacts:
 
 
 @dataclass(frozen=True, slots=True)
+class CommentFact:
+    """A comment on a draft resolution. `person` is None if its author is no longer summoned."""
+
+    item: str
+    person: str | None = None
+    name: str = ""
+    text: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class ExternalFacts:
     """Facts from outside the session log, loaded just before a command is validated."""
 
@@ -67,6 +77,7 @@ class ExternalFacts:
     without_part: frozenset[tuple[str, str]] = frozenset()  # (box, board member), as devices say
     sso: SingleSignOn | None = None  # how this device signed in, if not with the password
     unanswered: frozenset[str] = frozenset()  # whose absence request no leader has answered
+    comments: Mapping[str, CommentFact] = field(default_factory=dict)  # by id, oldest first
     passkey_alone: bool = False  # this device signed in with a passkey and no password
 
 
@@ -90,6 +101,7 @@ class Lookup(Enum):
     RECORDING = auto()  # the recorder's last statement
     ROSTER = auto()  # status changes since the convening, and a revoked permit
     EXCUSES = auto()  # the answers to the summons
+    COMMENTS = auto()  # members' comments on the draft resolutions
     KEY_PARTS = auto()  # which of a counting board are on a device without their part
 
 

@@ -44,6 +44,7 @@ from server.session.law.case import (
 )
 from server.session.law.consequences import require_no_warning
 from server.session.law.draft_commands import DRAFT_LAWS
+from server.session.law.draft_comments import require_comments_answered
 from server.session.law.refusal import Unlawful
 from server.session.log import events
 from server.session.log.stages import COUNTED, ENDED, GATHERING, RUNNING, WORKING, Stage
@@ -59,7 +60,7 @@ def _only(*stages: Stage) -> frozenset[Stage]:
 
 _CHAIR, _BOTH, _ANY = RequiredRole.CHAIR, RequiredRole.CHAIR_OR_SECRETARY, RequiredRole.PARTICIPANT
 _RECORDING = frozenset({Lookup.RECORDING})
-_OPENING = frozenset({Lookup.RECORDING, Lookup.ROSTER})
+_OPENING = frozenset({Lookup.RECORDING, Lookup.ROSTER, Lookup.COMMENTS})
 _VOTING = frozenset({Lookup.RECORDING, Lookup.KEY_PARTS})
 _EXCUSES = frozenset({Lookup.EXCUSES})
 
@@ -738,6 +739,7 @@ def decide(command: str, case: CommandContext) -> Events:
         decided = law.decide(secrets.redact_secret_text(command, case))
     if case.body.warn:
         require_no_warning(case, decided)
+        require_comments_answered(case, decided)
     return decided
 
 

@@ -1,9 +1,14 @@
-"""Session commands to propose, accept and set aside amendments to a draft resolution."""
+"""Session commands to propose, accept and set aside amendments, and to answer comments."""
 
 from dataclasses import replace
 
 from server.session.law.case import CommandContext, Events, RequiredRole, check_role, present_member
-from server.session.law.draft_requests import AmendmentCommand, ProposeAmendment, RestorePart
+from server.session.law.draft_requests import (
+    AmendmentCommand,
+    AnswerComment,
+    ProposeAmendment,
+    RestorePart,
+)
 from server.session.law.draft_text import require_fit_text
 from server.session.law.drafts import (
     amendment_of,
@@ -14,8 +19,13 @@ from server.session.law.drafts import (
     require_version,
 )
 from server.session.law.refusal import Unlawful
-from server.session.log.drafts import Draft, DraftAmendment
-from server.session.log.events import AmendmentProposed, AmendmentSetAside, AmendmentWithdrawn
+from server.session.log.drafts import CommentFate, Draft, DraftAmendment
+from server.session.log.events import (
+    AmendmentProposed,
+    AmendmentSetAside,
+    AmendmentWithdrawn,
+    CommentAnswered,
+)
 from server.session.log.fold_drafts import proposed_amendment
 from server.session.log.state import State
 
@@ -29,8 +39,13 @@ def propose_amendment(case: CommandContext) -> Events:
     state, person = case.state, body.person or case.actor
     if person != case.actor:
         check_role(RequiredRole.CHAIR_OR_SECRETARY, case)
-    present_member(state, person)
+    present_member(state, person if body.comment is None else case.actor)
     draft = changeable_draft(state, body.item)
+    if body.comment is not None:
+        _answerable_fate(draft, body.comment)
+        comment = case.facts.comments.get(body.comment)
+        if comment is None or comment.person != person or person not in state.members:
+            raise Unlawful("comment_of_another")
     _require_part_as_seen(draft, body)
     if body.action != "delete" and not body.text:
         raise Unlawful("text_missing")
@@ -45,6 +60,7 @@ def propose_amendment(case: CommandContext) -> Events:
         action=body.action,
         part=body.part,
         text="" if body.action == "delete" else body.text,
+        comment=body.comment,
     )
     amendment = proposed_amendment(draft, event, case.actor, case.now)
     if amendment.new == amendment.old:
@@ -52,7 +68,7 @@ def propose_amendment(case: CommandContext) -> Events:
     require_fit_text(draft.amended(amendment))
     own = [other for other in draft.amendments if other.person == person]
     waiting = [other for other in own if other.fate == "open"]
-    if _content(amendment) in map(_content, waiting):
+    if body.comment is None and _content(amendment) in map(_content, waiting):
         return []  # the member and the session secretary both entered it
     if len(own) >= MAX_PROPOSED:
         raise Unlawful("amendments_too_many", most=MAX_PROPOSED, name=state.name(person))
@@ -151,6 +167,24 @@ def _restoring(state: State, draft: Draft, part: str, version: int) -> Events:
     if (text := draft.restored(part, version)) == draft.current.text:
         return []
     return [replace(checked_revision(state, draft.item, text, "restored"), part=part)]
+
+
+def answer_comment(case: CommandContext) -> Events:
+    body: AnswerComment = case.body
+    fate = _answerable_fate(changeable_draft(case.state, body.item), body.comment)
+    return [] if fate == body.answer else [CommentAnswered(body.item, body.comment, body.answer)]
+
+
+def _answerable_fate(draft: Draft, comment: str) -> CommentFate:
+    """Returns a comment's fate. Raises Unlawful if it is unknown or has become an amendment."""
+    fate = dict(draft.comments).get(comment)
+    if fate is None or fate == "amendment":
+        raise Unlawful("comment_is_amendment" if fate else "comment_unknown")
+    return fate
+
+
+def any_comment(case: CommandContext) -> bool:
+    return any(draft.comments for draft in case.state.drafts.values()) and any_changeable(case)
 
 
 def may_amend(case: CommandContext) -> bool:

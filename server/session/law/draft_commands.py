@@ -25,14 +25,13 @@ _CHAIR, _BOTH, _ANY = RequiredRole.CHAIR, RequiredRole.CHAIR_OR_SECRETARY, Requi
 
 
 def _put(carries: type[draft_requests.Put], decide: Callable[[CommandContext], Events]) -> Law:
-    recording = frozenset({Lookup.RECORDING})
     return Law(
         _CHAIR,
         _ITEMS,
         carries,
         decide,
         useful=draft_votes.draft_to_put,
-        asks=recording,
+        asks=frozenset({Lookup.RECORDING, Lookup.COMMENTS}),
         undo="void-vote",
     )
 
@@ -70,6 +69,7 @@ DRAFT_LAWS: Laws = {
         draft_requests.ProposeAmendment,
         amendments.propose_amendment,
         useful=amendments.may_amend,
+        asks=frozenset({Lookup.COMMENTS}),
         makes=log_events.AmendmentProposed,
         undo=Undo.PERSONAL,
     ),
@@ -97,6 +97,15 @@ DRAFT_LAWS: Laws = {
         amendments.set_aside_amendment,
         useful=amendments.any_amendment,
         undo="edit-draft",
+    ),
+    "answer-comment": Law(
+        _BOTH,
+        _ITEMS,
+        draft_requests.AnswerComment,
+        amendments.answer_comment,
+        useful=amendments.any_comment,
+        makes=log_events.CommentAnswered,
+        undo="answer-comment",
     ),
     "put-amendment": _put(draft_requests.PutAmendment, draft_votes.put_amendment),
     "put-point": _put(draft_requests.PutPoint, draft_votes.put_point),

@@ -11,7 +11,7 @@ from pydantic import Field
 from server.base.model import Model
 from server.base.user_text import OneLine, Paragraphs
 from server.session.law.requests import Command, ItemCommand, VoteOpening
-from server.session.log.events import AmendmentAction
+from server.session.log.events import AmendmentAction, CommentAnswer
 from server.session.log.resolution import MAX_CHARACTERS, DraftTask, Part, PartKind, ResolutionText
 
 MAX_BODY_BYTES = 256 * 1024
@@ -69,13 +69,20 @@ class RestorePart(DraftCommand):
 class ProposeAmendment(DraftCommand):
     """`part` is changed or deleted; a new point follows it, or comes first if it is left out.
 
-    Chair and session secretary name the `person` whose spoken proposal they enter.
+    Chair and session secretary name the `person` whose spoken proposal they enter, or whose
+    `comment` it is made from. The author of a comment need not be present.
     """
 
     action: AmendmentAction
     part: str | None = None
     text: Paragraphs = Field(default="", max_length=MAX_CHARACTERS)
     person: str | None = None
+    comment: str | None = None
+
+
+class AnswerComment(ItemCommand):
+    comment: str
+    answer: CommentAnswer
 
 
 class AmendmentCommand(Command):

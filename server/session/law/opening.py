@@ -14,6 +14,7 @@ from server.session.law.case import (
     require_no_pending_vote,
 )
 from server.session.law.devices import require_not_revoked
+from server.session.law.draft_comments import received_comments
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import (
     CheckIn,
@@ -74,6 +75,7 @@ def open_session(case: CommandContext) -> Events:
     recorder_status = recording.require_recording(case)
     version = case.state.rules.version
     arrived: Events = [events.WaitingOpened()] if case.state.stage is Stage.CONVENED else []
+    arrived += received_comments(case)
     if recorder_status is None:
         return [*arrived, events.Opened("", 0, "", version)]
     confirmed = events.Opened(

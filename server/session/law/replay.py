@@ -24,6 +24,7 @@ from server.session.law.case import CommandContext, Events, ExternalFacts, Recor
 from server.session.law.commands import LAWS, decide
 from server.session.law.convened import amend_summons, require_convenable
 from server.session.law.draft_commands import about_drafts, unlawful_circulation
+from server.session.law.draft_comments import logged_comments
 from server.session.law.refusal import Unlawful
 from server.session.law.secrets import secret_item_of
 from server.session.log import events as log_events
@@ -205,6 +206,7 @@ def _facts(now: datetime, events: Sequence[Event]) -> ExternalFacts:
     }
     recorder = RecorderFacts(now, "recording", (), _ROOM_FOR_ANYTHING)
     facts = ExternalFacts(factor_at=now, code_good=True, recorder=recorder, excuses=excuses)
+    facts = replace(facts, comments=logged_comments(events))
     if isinstance(last := events[-1], log_events.CheckedIn):
         return replace(facts, sso=last.sso, passkey_alone=last.passkey_alone)
     return facts

@@ -18,6 +18,7 @@ from server.session.log.resolution import (
 
 # reworded: taken in with the editor's words. adopted, rejected: by a vote of its own.
 Fate = Literal["open", "taken", "reworded", "set_aside", "withdrawn", "adopted", "rejected"]
+CommentFate = Literal["amendment", "answered", "declined", "open"]
 IN_TEXT = ("taken", "reworded", "adopted")
 
 
@@ -52,6 +53,7 @@ class DraftAmendment:
     position: Position  # in that version; of a new point, the one that it would get there
     fate: Fate = "open"
     taken_in: int | None = None  # the version; it stays when the amendment is taken out again
+    from_comment: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +67,7 @@ class Draft:
     rejected: int | None = None  # the last version that failed
     adopted_by: str | None = None  # the motion
     withdrawn_at: datetime | None = None
+    comments: tuple[tuple[str, CommentFate], ...] = ()  # by id
 
     @property
     def withdrawn(self) -> bool:

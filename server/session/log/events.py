@@ -76,6 +76,8 @@ def to_data(event: Event) -> dict[str, Any]:
         del data["sso"]  # the same
     if isinstance(event, CheckedIn | DeviceCertified) and not event.passkey_alone:
         del data["passkey_alone"]  # the same
+    if isinstance(event, AmendmentProposed) and event.comment is None:
+        del data["comment"]  # as release 0.3.0 writes it
     return data
 
 

@@ -6,6 +6,7 @@ from typing import ClassVar, Literal
 from server.session.log.resolution import DraftTask, Part
 
 AmendmentAction = Literal["change", "delete", "add"]
+CommentAnswer = Literal["answered", "declined"]
 RevisionCause = Literal["circulated", "edited", "amended", "restored", "voted"]
 
 
@@ -62,6 +63,7 @@ class AmendmentProposed:
     action: AmendmentAction
     part: str | None
     text: str
+    comment: str | None = None  # the member's comment that it was made from
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +81,29 @@ class AmendmentSetAside:
     amendment: str
 
 
+@dataclass(frozen=True, slots=True)
+class CommentsReceived:
+    """The ids of the comments on a draft at the opening. Authors and words stay out of the log."""
+
+    TYPE: ClassVar[str] = "comments-received"
+    item: str
+    comments: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class CommentAnswered:
+    TYPE: ClassVar[str] = "comment-answered"
+    item: str
+    comment: str
+    answer: CommentAnswer
+
+
 DraftEvent = (
-    DraftRevised | DraftWithdrawn | AmendmentProposed | AmendmentWithdrawn | AmendmentSetAside
+    DraftRevised
+    | DraftWithdrawn
+    | AmendmentProposed
+    | AmendmentWithdrawn
+    | AmendmentSetAside
+    | CommentsReceived
+    | CommentAnswered
 )

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from server.session.log import events
-from server.session.log.drafts import Draft, DraftAmendment, DraftVersion, revised_text
+from server.session.log.drafts import CommentFate, Draft, DraftAmendment, DraftVersion, revised_text
 from server.session.log.events import LoggedEvent
 from server.session.log.resolution import EMPTY, Part, ids_up_to, positions, with_part
 from server.session.log.state import State
@@ -25,11 +25,15 @@ def apply_draft_event(state: State, logged: LoggedEvent) -> State | None:
             return _with(state, gone)
         case events.AmendmentProposed() as event:
             draft = state.drafts[event.item]
-            amendments = (
-                *draft.amendments,
-                proposed_amendment(draft, event, logged.actor, logged.time),
-            )
+            proposed = proposed_amendment(draft, event, logged.actor, logged.time)
+            amendments = (*draft.amendments, replace(proposed, from_comment=bool(event.comment)))
+            draft = _comment(draft, event.comment, "amendment")
             return _with(state, replace(draft, amendments=amendments))
+        case events.CommentsReceived(item, comments):
+            draft = replace(state.drafts[item], comments=tuple((key, "open") for key in comments))
+            return _with(state, draft)
+        case events.CommentAnswered(item, comment, answer):
+            return _with(state, _comment(state.drafts[item], comment, answer))
         case events.AmendmentWithdrawn(name):
             return _with(state, _amendment(_holding(state, name), name, fate="withdrawn"))
         case events.AmendmentSetAside(name):
@@ -79,6 +83,11 @@ def _holding(state: State, amendment: str) -> Draft:
 def _amendment(draft: Draft, name: str, **change: Any) -> Draft:
     changed = (replace(old, **change) if old.id == name else old for old in draft.amendments)
     return replace(draft, amendments=tuple(changed))
+
+
+def _comment(draft: Draft, comment: str | None, fate: CommentFate) -> Draft:
+    fates = tuple((key, fate if key == comment else old) for key, old in draft.comments)
+    return replace(draft, comments=fates)
 
 
 def _revised(before: Draft | None, event: events.DraftRevised, logged: LoggedEvent) -> Draft:

@@ -4,14 +4,19 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
+from typing import Annotated, get_args
 
-from server.session.log.drafts import IN_TEXT, Draft, DraftAmendment, Fate
+from pydantic import Field
+
+from server.session.log.drafts import IN_TEXT, CommentFate, Draft, DraftAmendment, Fate
 from server.session.log.events import AmendmentAction
 from server.session.log.resolution import PartKind, labels
 from server.session.log.state import State
 from server.session.minutes.document import Paragraph, paragraph, sentence
 from server.session.minutes.origins import Origin, TypedText, cite, noted
 from server.session.minutes.phrases import place_at, quoted, without_stop
+
+_OMITTED_IF_EMPTY = Field(exclude_if=lambda value: not value)  # earlier releases lack the key
 
 
 def text(key: str, /, **params: object) -> str:
@@ -43,6 +48,7 @@ class AmendmentFacts:
     fate: Fate
     taken_in: int | None
     changed_again: bool  # accepted, but the part was changed again later
+    from_comment: Annotated[bool, _OMITTED_IF_EMPTY]
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,6 +75,7 @@ class DraftFacts:
     tasks: tuple[DraftTaskFacts, ...]
     amendments: tuple[AmendmentFacts, ...]
     requests: tuple[RequestFacts, ...]
+    comments: Annotated[tuple[CommentFate, ...], _OMITTED_IF_EMPTY]
 
 
 def around_votes(draft: DraftFacts | None, votes: Iterable[Paragraph]) -> Iterable[Paragraph]:
@@ -82,6 +89,10 @@ def _debate(draft: DraftFacts) -> Iterable[Paragraph]:
     """Yields paragraphs on the draft's origin, and on each amendment and its outcome."""
     origin = "circulated" if draft.circulated else "begun"
     yield paragraph(text(origin, title=without_stop(draft.title), version=draft.circulated))
+    if draft.comments:
+        counts = {fate: draft.comments.count(fate) for fate in get_args(CommentFate)}
+        fates = (text(f"comment.{fate}", count=count) for fate, count in counts.items() if count)
+        yield paragraph(text("comments", count=len(draft.comments), fates=", ".join(fates)))
     for amendment in draft.amendments:
         yield paragraph(" ".join(_amendment(amendment)))
     for request in draft.requests:
@@ -92,6 +103,8 @@ def _debate(draft: DraftFacts) -> Iterable[Paragraph]:
 def _amendment(change: AmendmentFacts) -> Iterable[str]:
     proposed = {"name": change.name, "place": change.place, "version": change.version}
     yield text(change.action, **proposed, text=quoted(change.text))
+    if change.from_comment:
+        yield text("from_comment")
     if change.entered_by:
         yield text("entered", name=change.entered_by)
     undone = change.taken_in and change.fate in ("set_aside", "rejected")
@@ -153,6 +166,7 @@ def _draft(state: State, draft: Draft) -> DraftFacts:
             DraftTaskFacts(state.name(row.person), typed(row.text), row.due) for row in tasks
         ),
         amendments=tuple(_amendment_facts(state, draft, change) for change in draft.amendments),
+        comments=tuple(fate for _, fate in draft.comments),
         requests=tuple(
             RequestFacts(
                 edit.number,
@@ -174,6 +188,7 @@ def _amendment_facts(state: State, draft: Draft, change: DraftAmendment) -> Amen
         action=change.action,
         place=place_at(change.position),
         text=TypedText(part.text if part else "", Origin.PROPOSED),
+        from_comment=change.from_comment,
         fate=change.fate,
         taken_in=change.taken_in,
         changed_again=change.fate in IN_TEXT and not draft.contains(change),

@@ -3,8 +3,10 @@
 from datetime import datetime
 from typing import Literal
 
+from pydantic import Field
+
 from server.base.model import Model
-from server.session.log.drafts import Fate
+from server.session.log.drafts import CommentFate, Fate
 from server.session.log.events import AmendmentAction, RevisionCause
 from server.session.log.resolution import PartKind
 from server.session.log.resolution_difference import ChangeKind, WordRun
@@ -88,3 +90,4 @@ class DraftShown(DraftTextShown):
     motion: str | None  # that adopted it
     versions: list[DraftVersionShown]  # oldest first
     amendments: list[AmendmentShown]
+    comments: dict[str, CommentFate] = Field(default_factory=dict)  # by id

@@ -44,6 +44,7 @@ def _draft(
         id=draft.item,
         state="voting" if voting else "adopted" if draft.adopted_by else undecided,
         motion=draft.adopted_by,
+        comments=dict(draft.comments),
         versions=[_version(version, names) for version in draft.versions],
         amendments=[_amendment(draft, change, names) for change in draft.amendments],
     )

@@ -96,6 +96,8 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "amendment-proposed": ("self", "chair", "secretary"),
     "amendment-withdrawn": ("self", "chair", "secretary"),
     "amendment-set-aside": ("chair", "secretary"),
+    "comments-received": ("chair",),
+    "comment-answered": ("chair", "secretary"),
     "motion-proposed": ("chair",),
     "box-requested": ("chair", SYSTEM),
     "box-keyed": (SYSTEM,),

@@ -32,6 +32,7 @@ _STAGES: Mapping[str, tuple[str, ...]] = {
     "document-withdrawn": BEFORE_OPENING,
     "rescheduled": ("convened",),
     "summons-amended": BEFORE_OPENING,
+    "comments-received": ("waiting",),
     "resumed": ("recess",),
     "item-started": ("items",),
     "item-finished": ("items",),

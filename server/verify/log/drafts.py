@@ -11,7 +11,7 @@ from voting.signing import statement_hash
 
 DRAFT_ENTRY_TYPES = frozenset(
     """draft-revised draft-withdrawn amendment-proposed amendment-withdrawn
-    amendment-set-aside""".split()  # noqa: SIM905
+    amendment-set-aside comments-received comment-answered""".split()  # noqa: SIM905
 )
 _RESULTS = ("vote-announced", "count-announced")
 _MAX_NAMED = 5
@@ -69,6 +69,7 @@ class DraftChecker:
         self.withdrawn: set[str] = set()
         self.amendments: dict[str, Data] = {}
         self.open: set[str] = set()  # of the amendments
+        self.comments: dict[str, str] = {}  # the item of each that is not yet an amendment
         self.motions: dict[str, Data] = {}  # those that are about a draft
         self.voting: str | None = None  # the item
         self.adopted: dict[str, Adoption] = {}
@@ -118,6 +119,8 @@ class DraftChecker:
             return "ghi dự thảo ở một mục không được có dự thảo"
         if item in self.adopted or item == self.voting:
             return "thay đổi dự thảo đang biểu quyết hoặc đã thông qua" + self._where(line, data)
+        if data.get("comment") is not None and self.comments.get(data["comment"]) != item:
+            return "nêu một góp ý không có"
         number = self.versions[item].number if item in self.versions else 0
         match line.type:
             case "draft-revised" if data["version"] != number + 1:
@@ -126,7 +129,9 @@ class DraftChecker:
                 return "ghi dự thảo không khớp với mã của nó" + self._where(line, data)
             case "draft-revised" if data["cause"] == "voted" and self.result is None:
                 return "sửa dự thảo theo một lần biểu quyết không có"
-            case "draft-withdrawn" | "amendment-proposed" if not number or item in self.withdrawn:
+            case "draft-withdrawn" | "amendment-proposed" | "comments-received" if (
+                not number or item in self.withdrawn
+            ):
                 return "nói về một dự thảo không có"
             case "amendment-proposed" if data["id"] != f"a{len(self.amendments) + 1}":
                 return "đánh số không liên tục"
@@ -183,6 +188,9 @@ class DraftChecker:
             case "amendment-proposed":
                 self.amendments[data["id"]] = data
                 self.open.add(data["id"])
+                self.comments.pop(data.get("comment", ""), None)
+            case "comments-received":
+                self.comments |= dict.fromkeys(data["comments"], data["item"])
             case "amendment-withdrawn" | "amendment-set-aside":
                 self.open.discard(data["amendment"])
             case "motion-proposed" if data.get("draft"):

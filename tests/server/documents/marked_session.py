@@ -13,9 +13,9 @@ from tests.support.meeting import Meeting, convened
 CHAIR, SECRETARY, MEMBER = "p01", "p03", "p04"
 # String fields that hold an id, a code or a signed statement. Any other counts as free text.
 NOT_TEXT = frozenset(
-    """amendment asked_by ballot code command_id decision guest id item key_id minutes_hash motion
-    names note of part people person petition photo revision signature statement task without
-    add-item.before claim-score.points photograph-sheet.jpeg show-paper.document
+    """amendment asked_by ballot code command_id comment decision guest id item key_id minutes_hash
+    motion names note of part people person petition photo revision signature statement task
+    without add-item.before claim-score.points photograph-sheet.jpeg show-paper.document
     show-paper.mark""".split()  # noqa: SIM905
 )
 DUE = "2026-12-20"

@@ -1,5 +1,6 @@
 """Queries for draft resolutions before the convening, and for members' comments on them."""
 
+import hashlib
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 
@@ -37,6 +38,12 @@ def put_texts(conn: Connection, session_id: str, by_item: Mapping[str, Resolutio
 @dataclass(frozen=True, slots=True)
 class NamedComment(DraftCommentRow):
     name: str
+
+    @property
+    def id(self) -> str:
+        """Names the comment in the log without revealing its author."""
+        fields = (self.item_id, self.part_id, self.member_id, str(self.at.timestamp()), self.text)
+        return hashlib.sha256("\n".join(fields).encode()).hexdigest()[:16]
 
 
 def comments(conn: Connection, session_id: str) -> Sequence[NamedComment]:

@@ -58,6 +58,8 @@ class DraftSources(Model):
 
 
 class DraftComment(Model):
+    id: str
+    person: str | None  # the author's pseudonym, if summoned
     part_id: str  # of a part or a task, or "~all"
     name: str
     mine: bool

@@ -12,6 +12,7 @@ from server.meeting.convening.queries.drafts import NamedComment
 from server.meeting.convening.resolution import models
 from server.meeting.convening.resolution.agenda_tie import resolution_items
 from server.meeting.convening.resolution.circulation import logged_texts
+from server.session.law.case import CommentFact
 from server.session.log.resolution import ResolutionText, labels
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
@@ -75,7 +76,7 @@ def prepared_drafts(
     shown = []
     for item in items:
         text = texts.get(item.id)
-        remarks = [_comment(row, text, viewer) for row in comments if row.item_id == item.id]
+        remarks = [_comment(row, text, viewer, state) for row in comments if row.item_id == item.id]
         if text or remarks:
             draft = models.PreparedDraft(
                 item_id=item.id,
@@ -108,9 +109,17 @@ def quote_of(text: ResolutionText | None, part_id: str) -> str | None:
 
 
 def _comment(
-    row: NamedComment, text: ResolutionText | None, viewer: Principal
+    row: NamedComment, text: ResolutionText | None, viewer: Principal, state: State | None
 ) -> models.DraftComment:
     now = quote_of(text, row.part_id)
     since: Literal["same", "changed", "deleted"]
     since = "deleted" if now is None else "same" if now == row.quote else "changed"
-    return models.DraftComment.from_row(row, mine=row.member_id == viewer.member_id, since=since)
+    mine, person = row.member_id == viewer.member_id, state and state.person_of(row.member_id)
+    return models.DraftComment.from_row(row, mine=mine, since=since, person=person)
+
+
+def comment_facts(conn: Connection, state: State) -> dict[str, CommentFact]:
+    return {
+        row.id: CommentFact(row.item_id, state.person_of(row.member_id), row.name, row.text)
+        for row in drafts.comments(conn, state.session)
+    }

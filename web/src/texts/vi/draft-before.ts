@@ -51,7 +51,8 @@ export const t = texts({
   'comment.on': 'Góp ý về',
   'comment.whole': 'Cả dự thảo',
   'comment.text': 'Ý kiến của đồng chí',
-  'comment.seenBy': 'Chỉ bí thư, phó bí thư, chủ trì và thư ký thấy góp ý này, kèm tên đồng chí.',
+  'comment.seenBy':
+    'Chỉ bí thư, phó bí thư, chủ trì và thư ký thấy góp ý này, kèm tên đồng chí. Nếu được chuyển thành đề nghị sửa, góp ý sẽ vào biên bản.',
   'comment.send': 'Gửi góp ý',
   'comment.sent': 'Đã gửi góp ý.',
   'comment.change': 'Sửa',

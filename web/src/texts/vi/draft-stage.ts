@@ -8,6 +8,7 @@ export const t = texts({
   'state.rejected': 'Bản số {version}, không thông qua',
   'state.adopted': 'Bản số {version}, đã thông qua',
   waitingCount: '; {waiting} đề nghị chờ xét',
+  unansweredCount: '; {unanswered} góp ý chưa trả lời',
   hint: 'Chạm vào một điểm để đề nghị sửa.',
   none: 'Buổi họp chưa có dự thảo nghị quyết.',
   begin: 'Soạn dự thảo cho mục này',
@@ -51,6 +52,14 @@ export const t = texts({
   'act.restore': 'Giữ như cũ',
   'act.put': 'Biểu quyết riêng',
   'act.withdraw': 'Rút đề nghị',
+
+  'comment.open': 'Chưa trả lời',
+  'comment.answered': 'Đã trả lời',
+  'comment.declined': 'Không tiếp thu',
+  'comment.amendment': 'Đã chuyển thành đề nghị sửa',
+  'comment.propose': 'Chuyển thành đề nghị sửa',
+  'comment.replaces': 'Dự thảo đang ghi: “{now}”',
+  'comment.public': 'Cả chi bộ sẽ thấy đề nghị này, mang tên đồng chí {name}.',
 
   askedBy: 'Sửa theo đề nghị của',
   askedByNobody: 'Không ghi tên',

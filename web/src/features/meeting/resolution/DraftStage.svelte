@@ -15,7 +15,8 @@
   import type { ContentProps } from '../stage/content';
   import Result from '../stage/Result.svelte';
   import Comments from './before/Comments.svelte';
-  import { unplaced } from './before/drafts';
+  import { unplaced, type DraftComment } from './before/drafts';
+  import CommentTools from './CommentTools.svelte';
   import DraftText from '$features/session/draft/DraftText.svelte';
   import PartButton from './PartButton.svelte';
   import PartNotes from './PartNotes.svelte';
@@ -59,13 +60,23 @@
   const comments = $derived(
     prepared.value?.drafts.find((one) => one.item_id === draft?.id)?.comments ?? [],
   );
+  const unanswered = $derived(
+    Object.values(draft?.comments ?? {}).filter((fate) => fate === 'open').length,
+  );
   /** The part whose tools are shown, or which the editor begins in. */
   let picked = $state<string | null>(null);
-  let proposing = $state.raw<{ part: string; place: string } | null>(null);
+  let proposing = $state.raw<{ part: string; place: string; comment?: DraftComment } | null>(null);
   let versions = $state(false);
   let page = $state<HTMLElement>();
 
   const propose = (part: string) => (proposing = { part, place: places.get(part)! });
+
+  /** A comment on a task, a deleted part or the whole draft becomes a point after the last part. */
+  function proposeFrom(comment: DraftComment) {
+    const { parts } = textOf(draft!);
+    const { id } = parts.find((part) => part.id === comment.part_id) ?? parts.at(-1)!;
+    proposing = { part: id, place: places.get(id)!, comment };
+  }
 
   function edit(part: string | null, amendment?: Amendment) {
     picked = part;
@@ -113,7 +124,12 @@
       comments={id
         ? comments.filter((one) => one.part_id === id && places.has(id))
         : unplaced(comments, textOf(draft))}
-    />
+    >
+      {#snippet tools(comment)}
+        {@const onpropose = proposes && !editing ? () => proposeFrom(comment) : null}
+        <CommentTools {live} {draft} {comment} {onpropose} />
+      {/snippet}
+    </Comments>
     {#if !id && edits}<ErrorText text={prepared.error} />{/if}
     {#if id && id === picked && edits && !editing && places.has(id)}
       <PartTools {live} {draft} {id} onedit={() => edit(id)} onpropose={() => propose(id)} />
@@ -176,7 +192,7 @@
               {t(`state.${draft.state}`, draft)}{#if waiting && draft.state !== 'adopted'}{t(
                   'waitingCount',
                   { waiting },
-                )}{/if}
+                )}{/if}{#if edits && unanswered}{t('unansweredCount', { unanswered })}{/if}
             </p>
           {/snippet}
           {#snippet first()}

@@ -1,4 +1,4 @@
-<!-- Proposes an amendment to one part: one's own, or one that a member has spoken. -->
+<!-- Proposes an amendment to one part: one's own, or one that a member has spoken or commented. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
@@ -11,21 +11,28 @@
   import { t } from '$texts/vi/draft-stage';
   import PersonSelect from '$features/session/console/PersonSelect.svelte';
   import { MOST } from '$features/session/draft/editing';
+  import type { DraftComment } from './before/drafts';
 
   interface Props {
     live: LiveSession;
     draft: Draft;
     part: string;
     place: string;
+    comment?: DraftComment;
     onclose: () => void;
   }
-  let { live, draft, part, place, onclose }: Props = $props();
+  let { live, draft, part, place, comment, onclose }: Props = $props();
   const ACTIONS: Amendment['action'][] = ['change', 'add', 'delete'];
   const name = $props.id();
   const { stands, kept } = untrack(() => {
     const text = draft.parts.find((one) => one.id === part)?.text ?? '';
-    const key = `amendment/${live.session}/${draft.id}/${part}`;
-    const blank = { action: ACTIONS[0]!, change: null as string | null, add: '' };
+    const key = `amendment/${live.session}/${draft.id}/${comment?.id ?? part}`;
+    const onPart = !comment || comment.part_id === part;
+    const blank = {
+      action: ACTIONS[onPart ? 0 : 1]!,
+      change: comment?.text ?? null,
+      add: comment?.text ?? '',
+    };
     return { stands: text, kept: new Unsent(key, blank) };
   });
   /** Shown above the field if it changes while the member types. */
@@ -35,12 +42,20 @@
   const present = $derived(
     live.view?.people.filter((one) => one.attendance === 'present' && one.id !== live.view?.me),
   );
-  let person = $state('');
+  let person = $state(untrack(() => comment?.person ?? ''));
   const sending = new Action();
 
   async function send() {
     const { id: item, version } = draft;
-    const body = { item, version, action, part, text, person: person || null };
+    const body = {
+      item,
+      version,
+      action,
+      part,
+      text,
+      person: person || null,
+      comment: comment?.id ?? null,
+    };
     await live.give('propose-amendment', body);
     kept.forget();
     onclose();
@@ -72,6 +87,7 @@
   {#if action === 'delete'}
     <p><del>{now}</del></p>
   {:else}
+    {#if comment && action === 'change'}<p class="second">{t('comment.replaces', { now })}</p>{/if}
     <Field
       label={t(`words.${action}`)}
       rows={5}
@@ -80,7 +96,9 @@
     />
     <CharacterNotice {text} />
   {/if}
-  {#if live.may('edit-draft') && present}
+  {#if comment}
+    <p class="second">{t('comment.public', { name: comment.name })}</p>
+  {:else if live.may('edit-draft') && present}
     <PersonSelect people={present} label={t('proposer')} empty={t('myself')} bind:value={person} />
   {/if}
 </FormDialog>

@@ -8,8 +8,10 @@
     comments: readonly DraftComment[];
     /** Under the reader's own comment. */
     own?: Snippet<[DraftComment]>;
+    /** Under every comment. */
+    tools?: Snippet<[DraftComment]>;
   }
-  let { comments, own }: Props = $props();
+  let { comments, own, tools }: Props = $props();
 </script>
 
 {#each comments as one, at (at)}
@@ -20,6 +22,7 @@
       <p class="second">{t(`comment.${one.since}`, { quote: one.quote })}</p>
     {/if}
     {#if one.mine}{@render own?.(one)}{/if}
+    {@render tools?.(one)}
   </div>
 {/each}
 

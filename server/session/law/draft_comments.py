@@ -1,0 +1,51 @@
+"""Brings members' comments on a draft into the session, and warns of unanswered ones."""
+
+from collections.abc import Sequence
+
+from server.base.texts import say
+from server.base.user_text import shorten
+from server.session.law.case import CommandContext, CommentFact, Events
+from server.session.law.refusal import Unlawful
+from server.session.log.events import AmendmentProposed, CommentsReceived, Event, MotionProposed
+
+MAX_QUOTED_COMMENTS = 3
+MAX_QUOTED_CHARACTERS = 120
+
+
+def received_comments(case: CommandContext) -> Events:
+    """Returns the opening's entry for each draft that has comments."""
+    by_item: dict[str, list[str]] = {}
+    for key, comment in case.facts.comments.items():
+        if case.state.convened.under_law(3) and case.state.draft_of(comment.item):
+            by_item.setdefault(comment.item, []).append(key)
+    return [CommentsReceived(item, tuple(keys)) for item, keys in by_item.items()]
+
+
+def require_comments_answered(case: CommandContext, events: Events) -> None:
+    """Raises a warning if the events put a whole draft to the vote despite unanswered comments."""
+    for event in events:
+        if not (isinstance(event, MotionProposed) and event.draft and event.draft.whole):
+            continue
+        if waiting := [
+            key for key, fate in case.state.drafts[event.item].comments if fate == "open"
+        ]:
+            known = [case.facts.comments[key] for key in waiting if key in case.facts.comments]
+            quotes = map(_quote, known[:MAX_QUOTED_COMMENTS])
+            text = " ".join((say("drafts.warning.comments", count=len(waiting)), *quotes))
+            raise Unlawful("warning", text=text)
+
+
+def _quote(comment: CommentFact) -> str:
+    words = shorten(comment.text.rstrip("."), MAX_QUOTED_CHARACTERS)
+    return say("drafts.warning.comment", name=comment.name, text=words)
+
+
+def logged_comments(events: Sequence[Event]) -> dict[str, CommentFact]:
+    """Returns what the events claim about comments, which a replay has to assume."""
+    comments = {}
+    for event in events:
+        if isinstance(event, CommentsReceived):
+            comments.update(dict.fromkeys(event.comments, CommentFact(event.item)))
+        elif isinstance(event, AmendmentProposed) and event.comment:
+            comments[event.comment] = CommentFact(event.item, event.person)
+    return comments
