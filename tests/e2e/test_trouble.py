@@ -156,7 +156,7 @@ async def opening(meeting: Meeting) -> None:
     # She was named in the room, and finds her own page from there.
     await secretary.sees("Đồng chí được cử làm thư ký buổi họp.")
     await secretary.press("Ghi biên bản")
-    await secretary.sees("Mã phòng họp")
+    await secretary.sees("Mã điểm danh")
 
 
 async def roll_call(meeting: Meeting) -> None:

@@ -106,7 +106,7 @@ export const chairConsole = {
   'waiting.room.paired_at': 'Đã ghép lúc {time}',
   'waiting.room.end': 'Ngắt máy này',
   'waiting.room.until': 'Dùng được đến {time}',
-  'waiting.room_code': 'Mã điểm danh tại phòng',
+  'waiting.room_code': 'Mã điểm danh',
 
   'agree.title': 'Chương trình đề nghị chi bộ thông qua',
   'conclusion.title': 'Kết quả từng mục',

@@ -32,7 +32,7 @@ export const names = {
   'roll.record': 'Ghi điểm danh {n} đồng chí',
   'roll.online': 'Dự trực tuyến, chưa điểm danh: {n}',
   'roll.done': 'Đã điểm danh tất cả.',
-  'roll.code': 'Mã phòng họp',
+  'roll.code': 'Mã điểm danh',
 } as const;
 
 export const t = texts(names);
