@@ -1,5 +1,6 @@
 """The participants of a hybrid session in a browser test, with or without a browser."""
 
+import re
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from dataclasses import dataclass, field
@@ -115,5 +116,5 @@ async def act_on(leader: Screen, name: str, act: str) -> None:
 
 async def other_act(chair: Screen, act: str) -> None:
     """Presses an action in the chair's menu of other actions."""
-    await chair.press("Việc khác")
+    await chair.press(re.compile("việc khác$", re.I))
     await chair.page.get_by_role("dialog").get_by_role("button", name=act).click()

@@ -379,7 +379,8 @@ async def test_notes_can_be_added_to_any_item_while_minutes_are_read() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await page.goto("/phien/doc-bien-ban/thu-ky")
-            await page.get_by_role("navigation").get_by_role("button", name="Biên bản").click()
+            await opened(page, "Thêm việc khác", sheet=True)
+            await opened(page, "Biên bản", sheet=False)
             places = page.get_by_label("Ghi cho mục")
             await expect(places.get_by_role("option")).to_have_count(8)
             for place in range(8):

@@ -88,6 +88,8 @@
   }
   /* The list is longer than a phone's screen, and the way out stays in sight. */
   :global(dialog:has(#more-device) .foot) {
+    flex-flow: row nowrap;
+    padding-block: 8px;
     position: sticky;
     bottom: 0;
     background: var(--paper);
