@@ -65,7 +65,8 @@
     ]}
   />
 {:else if first}
-  {@const lost = { length: lengthOf(total(kept.offered)), time: clock(first.start) }}
+  <!-- The notice slot reads these once more after the offer is gone. -->
+  {@const lost = { length: lengthOf(total(kept.offered)), time: clock(start ?? 0) }}
   {@const until = deadline ? t('until', { time: clock(deadline) }) : ''}
   {@const count = merge(kept.offered, SAME_DROP_MS).length}
   {@const together = count > 1 ? t('together', { count }) : ''}

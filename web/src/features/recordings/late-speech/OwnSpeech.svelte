@@ -55,7 +55,7 @@
     {#if ended && !kept.offered.length}
       <PostNotice
         priority="answer"
-        title={t('ended', { time: clock(ended) })}
+        title={t('ended', { time: clock(ended ?? 0) })}
         text={t('endedWhy')}
         {actions}
       />
