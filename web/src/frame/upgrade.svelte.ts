@@ -101,9 +101,7 @@ class Upgrade {
     return {
       session: lives.length ? session : null,
       idle: Date.now() - this.#pressed,
-      unfinished:
-        typed ||
-        !!document.querySelector('dialog[open], .busy'),
+      unfinished: typed || !!document.querySelector('dialog[open], .busy'),
       broken: this.#broken,
     };
   }
