@@ -163,7 +163,8 @@
   {:else if !phone.current}
     <button class="corner leave" onclick={leave.press}><LogOut size={22} />{leave.label}</button>
   {:else if side}
-    <button class="corner" aria-label={side.label} onclick={side.press}>
+    <button class="corner" onclick={side.press}>
+      <span class="sr">{side.label}</span>
       {#if side.id === 'faces'}<Thumbnail {view} seats={media?.seats ?? []} />{:else}<side.icon
           size={26}
         />{/if}

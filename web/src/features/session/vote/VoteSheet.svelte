@@ -398,7 +398,10 @@
     .options {
       flex-flow: wrap;
       gap: 6px;
-      margin: 4px 0 8px;
+      margin-bottom: 6px;
+    }
+    .choice .send > :global(.button) {
+      min-height: 48px;
     }
     .options .option {
       flex: 1 0 30%;
