@@ -101,7 +101,8 @@ def texts() -> tuple[tuple[str, str], ...]:
             name = path.relative_to(ROOT).as_posix()
             if not name.startswith(OTHERS):
                 collected += [(f"{name}: {key}", text) for key, text in read(path)]
-    for page in (ROOT / "README.vi.md", *sorted(ROOT.glob("docs/operating/**/*.md"))):
+    pages = [*ROOT.glob("docs/guide/*.md"), *ROOT.glob("docs/operating/**/*.md")]
+    for page in (ROOT / "README.vi.md", *sorted(pages)):
         lines = enumerate(page.read_text("utf-8").splitlines(), 1)
         collected += [(f"{page.relative_to(ROOT)}: line {number}", line) for number, line in lines]
     return tuple((where, text) for where, text in collected if VIETNAMESE.search(text))
@@ -127,7 +128,7 @@ def forbidden_words() -> dict[str, re.Pattern[str]]:
 def test_scan_finds_server_and_web_texts_and_forbidden_words() -> None:
     files = {where.partition(":")[0] for where, _ in texts()}
     assert len(texts()) > 2000
-    assert {"web/src/texts/vi/vote.ts", "server/cli.py"} <= files
+    assert {"web/src/texts/vi/vote.ts", "server/cli.py", "docs/guide/dang-vien.md"} <= files
     assert any(re.search(r"/session(/texts)?\.toml$", file) for file in files)
     assert len(forbidden_words()) > 50
     assert forbidden_words()["sổ"].fullmatch("sổ tay")["out"] is None  # type: ignore[index]

@@ -243,7 +243,7 @@ test.each<[string | undefined, string, boolean]>([
 test('a slip that is open on another device pauses this one, until its owner ends that', async () => {
   await enter('dong-y', { asked: false, onopened() {} });
   change({ box: { ...live.view!.motion!.box!, my_slip_shown: true } });
-  await sees('Camera và micro đang tạm dừng');
+  await sees('Hình và tiếng đang tạm dừng');
   expect(held).toBe(true);
   await press('Bật lại');
   await until(() => expect(sentNames()).toEqual(['hide-slip']));

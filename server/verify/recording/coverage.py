@@ -110,7 +110,7 @@ def silent_turn_findings(times: SessionTimeline, records: Iterable[Record]) -> I
         elif turn.end - turn.begin < LONG_TURN or turn.in_room:
             yield Finding("note", f"{message} không có tiếng.")
         else:
-            cause = "Thường do micro tắt hoặc hỏng."
+            cause = "Thường do micrô tắt hoặc hỏng."
             yield Finding(
                 "unchecked", f"{message} không có tiếng: chưa kiểm được đã nói gì. {cause}"
             )

@@ -23,7 +23,7 @@ export const t = texts({
   send: 'Gửi vào bản ghi',
   listen: 'Nghe lại',
   stop: 'Dừng nghe',
-  listening: 'Micrô tạm tắt trong lúc nghe.',
+  listening: 'Tiếng tạm tắt trong lúc nghe.',
   cannotPlay: 'Máy này không phát lại được. Đồng chí vẫn gửi được.',
   discard: 'Xóa',
   sure: 'Xóa đoạn này?',

@@ -6,8 +6,8 @@ export const slip = {
   timeOver: 'Hết giờ',
   loading: 'Đang mở phiếu…',
   retry: 'Thử lại',
-  paused: 'Camera và micro của đồng chí tạm dừng khi phiếu đang mở.',
-  inRoom: 'Mời đồng chí che màn hình khỏi người bên cạnh và camera phòng họp.',
+  paused: 'Hình và tiếng của đồng chí tạm dừng khi phiếu đang mở.',
+  inRoom: 'Mời đồng chí che màn hình khỏi người bên cạnh và máy ảnh của phòng họp.',
   projected: 'Nếu màn hình này đang nối máy chiếu, mời đồng chí bỏ phiếu bằng điện thoại.',
   stands: 'Phiếu đã gửi vẫn được tính cho đến khi đồng chí gửi phiếu mới.',
   repeated: 'Lần trước đã hủy. Chỉ phiếu lần này được tính.',
@@ -78,7 +78,7 @@ export const slip = {
 
   open: 'Mở phiếu kín',
   see: 'Xem biên nhận',
-  pausedElsewhere: 'Camera và micro đang tạm dừng.',
+  pausedElsewhere: 'Hình và tiếng đang tạm dừng.',
   pausedElsewhereWhy: 'Phiếu kín của đồng chí đang mở ở máy hoặc cửa sổ khác.',
   resume: 'Bật lại',
 
