@@ -5,6 +5,7 @@ import pytest
 from server.documents.issuing.corrections import Correction, corrections_of
 from server.documents.issuing.decided import Passage
 from server.documents.issuing.later_text import changes_in_words
+from server.session.minutes.origins import Origin, TypedText
 
 WORDS = (
     "Mỗi hộ góp 500.000 đồng, xong trước 31/01/2027. Không bán đất. Sửa chưa hai cầu,\n"
@@ -13,7 +14,7 @@ WORDS = (
 
 
 def corrected(before: str, after: str) -> Correction:
-    passage = Passage("p1", "điểm 1", WORDS)
+    passage = Passage("p1", "điểm 1", TypedText(WORDS, Origin.VOTED))
     (correction,) = corrections_of([passage], {passage.key: WORDS.replace(before, after)})
     return correction
 
