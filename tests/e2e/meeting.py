@@ -111,7 +111,7 @@ async def act_on(leader: Screen, name: str, act: str) -> None:
     unfold = line.get_by_role("button").first
     if await unfold.get_attribute("aria-expanded") == "false":
         await unfold.click()
-    await line.get_by_role("button", name=act).click()
+    await line.get_by_role("button", name=act).first.click()
 
 
 async def other_act(chair: Screen, act: str) -> None:

@@ -1,15 +1,11 @@
 """Browser test of chairing the demo's session with only the red next-step button."""
 
-import asyncio
-import re
-from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager
-
 import pytest
 from playwright.async_api import expect
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.meeting import CALM, CHAIR, DEPUTY, LOI, SECRETARY, SEN, THINH, WITHOUT_SCREEN, XUAN
+from tests.e2e.chairing import COUNT, answer_comments, joined, red, vote
+from tests.e2e.meeting import CALM, CHAIR, SECRETARY
 from tests.e2e.screens import DESKTOP, Screen, chromium
 from tests.support.drive import PATIENCE, everyone
 from tests.support.stack import Stack
@@ -17,47 +13,6 @@ from tests.support.stack import Stack
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 
 MOST_PRESSES = 32
-MEMBERS = (SECRETARY, DEPUTY, SEN, LOI, THINH, XUAN, *WITHOUT_SCREEN)
-# The browser counts, so that no helper can press unnoticed.
-COUNT = """() => {
-  window.presses = 0;
-  for (const kind of ['pointerdown', 'keydown']) addEventListener(kind, () => presses++, true);
-}"""
-
-
-@asynccontextmanager
-async def joined(stack: Stack) -> AsyncIterator[list[HeadlessMember]]:
-    async with AsyncExitStack() as leaving:
-
-        async def join(name: str) -> HeadlessMember:
-            account = await stack.account(name)
-            leaving.push_async_callback(account.close)
-            session = (await account.get("/api/sessions"))["sessions"][0]["id"]
-            member = HeadlessMember(account, session)
-            leaving.push_async_callback(member.leave)
-            await member.join()
-            return member
-
-        yield await asyncio.gather(*map(join, MEMBERS))
-
-
-async def red(chair: Screen, label: str, *in_dialog: str) -> None:
-    """Waits until the primary (red) button shows `label`, then presses it."""
-    button = chair.page.locator(".button.primary:not(.busy)")
-    await expect(button).to_have_text(re.compile(label))
-    await button.click()
-    for name in in_dialog:
-        await chair.page.get_by_role("dialog").get_by_role("button", name=name).click()
-
-
-async def vote(chair: Screen, members: list[HeadlessMember]) -> None:
-    await red(chair, "Bắt đầu biểu quyết")
-    await everyone(members, "cast_ballot")
-    await red(chair, "^ *Biểu quyết *$")
-    await chair.vote("Tán thành")
-    await expect(chair.step_bar()).to_contain_text("Mọi đồng chí có mặt đã biểu quyết")
-    await red(chair, "Kết thúc biểu quyết")
-    await red(chair, "Công bố kết quả")
 
 
 async def notes_outlive_trouble(secretary: Screen, chair: Screen, watcher: HeadlessMember) -> None:
@@ -103,11 +58,7 @@ async def test_chair_runs_session_in_32_clicks_and_minute_takers_notes_are_kept(
         await secretary.context.close()
 
         await red(chair, "Sang mục 3")
-        (draft,) = watcher.view["drafts"]
-        for key in list(draft["comments"]):
-            await watcher.command(
-                "answer-comment", item=draft["id"], comment=key, answer="answered"
-            )
+        await answer_comments(watcher)
         for number in (4, 5):
             await red(chair, f"Sang mục {number}")
             await vote(chair, members)
