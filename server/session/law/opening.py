@@ -248,7 +248,9 @@ def strike_check_in(case: CommandContext) -> Events:
         seconds = state.rules.number("chair.takeover_seconds")
         raise Unlawful("chair_not_absent", name=member.line.name, seconds=seconds)
     _require_idle_since(state, member)
-    if state.roll is not None and member.line.id in base_now(state):
+    after_roll = state.roll_at is not None and member.arrivals[0].at > state.roll_at
+    uncounted = after_roll and state.convened.under_law(3)
+    if state.roll is not None and member.line.id in base_now(state) and not uncounted:
         here, base = state.roll
         if here - 1 < needed_for_roll(state, base):
             raise Unlawful("quorum_rests_on_entry", name=member.line.name, here=here - 1, base=base)
