@@ -9,8 +9,15 @@
 
   let notice: Notice = $props();
 
+  // The slot gets a copy: it can update before the block around this component is removed, when
+  // the expressions of the props would throw.
+  let copy = $state.raw<Notice>();
+  $effect(() => {
+    copy = { ...notice };
+  });
+
   onMount(() => {
-    const read = () => notice;
+    const read = () => copy!;
     posted.add(read);
     return () => posted.delete(read);
   });
