@@ -1,6 +1,7 @@
 <!-- The screen for somebody who was removed from the room or is not admitted, and the way back in. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
+  import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Header from '$lib/ui/Header.svelte';
   import { texts } from '$lib/i18n';
@@ -12,17 +13,12 @@
   let { session, why }: { session: string; why?: string } = $props();
   const s = texts(roomSheets);
 
-  let admitted = $state(false);
-  $effect(() => {
-    const timer = setInterval(async () => {
-      const listed = await get('/api/sessions').catch(() => null);
-      if (!listed) return;
-      const current = listed.sessions.find((row) => row.id === session && !isOver(row));
-      admitted = !!current && !current.removed;
-      if (!current) clearInterval(timer);
-    }, CHECK_MS);
-    return () => clearInterval(timer);
-  });
+  const listed = resource(() => get('/api/sessions'));
+  const current = $derived(
+    listed.value?.sessions.find((row) => row.id === session && !isOver(row)),
+  );
+  const admitted = $derived(!!current && !current.removed);
+  listed.poll(() => (!listed.value || !!current) && CHECK_MS);
 </script>
 
 <main class="page">
