@@ -38,7 +38,7 @@ NOT_EDITS = """
     FinishItem GiveTask ItemCommand MakePetition MarkAbsent MarkInRoom MotionCommand MutePerson
     NameSecretary NoteStanding Objection OpenVote PersonCommand PetitionCommand PhotographSheet
     PostponeItem ProposeMatter ProposeMotion Reason RemovePerson ReserveOpinion RevokeDevice Say
-    TaskCommand VoidVote AmendmentCommand EnterHands MarkAllInRoom ShowPaper RequestBox
+    TaskCommand VoidVote AmendmentCommand EnterHands MarkAllInRoom ShowPaper RequestBox AddItem
 """
 OTHERWISE_GUARDED = {
     "CommentBody",  # only its author writes a comment

@@ -74,7 +74,7 @@ export class ConsoleController {
 
   /** The name of the command on its way. */
   get sending(): string {
-    return this.action.running;
+    return this.warning ? '' : this.action.running;
   }
 
   /** The last refusal, until the next act, or until what it was about has changed. */
@@ -217,7 +217,7 @@ export class ConsoleController {
         .split(' ')
         .filter(Boolean);
       const proceed = await new Promise<boolean>((answer) => {
-        this.warning = { text: error.message, unanswered, answer };
+        this.warning = { text: String(error.params?.text), unanswered, answer };
       });
       this.warning = null;
       if (proceed) await this.#source.give(command, body);
