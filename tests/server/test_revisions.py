@@ -22,7 +22,7 @@ NOT_EDITS = """
     AdviceBody AskBody AuthorisationBody CopyBody CsvBody DecisionBody DeviceKeyBody
     DispatchAnswerBody DisposalBody EnrolBody FilingBody KeepingBody NewKeyBody PurposeBody ReadBody
     ReasonBody RemarkBody ReminderBody RemovalBody ReplyBody ResendBody ResetBody ReviewBody
-    MemberChange PastedDraftBody PaperReceivedBody
+    MemberChange PastedDraftBody PaperReceivedBody DeviceTestResult
     CommitteeNoticeBody NoticeBody OpinionAnswerBody OpinionBody
     AbsenceAnswerBody PhonedReplyBody PrepareMonthBody
     RecordAnswerBody RecordEntryBody ReferralAnswerBody TaskReportBody
