@@ -67,7 +67,7 @@ test('the chair goes on without a phone that is gone', async () => {
   const give = await panel(withSilentPhone(scene('hom-chuan-bi')));
   button('Không chờ đồng chí Giàng Thị Mỷ')!.click();
   await settle();
-  expect(give).toHaveBeenCalledWith('request-box', { motion: 'bq1', without: ['p12'] });
+  expect(give).toHaveBeenCalledWith('request-box', { motion: 'bq1', without: ['p12'], warn: true });
 });
 
 test('a phone that is merely at work is not named', async () => {
@@ -300,8 +300,8 @@ test('a secret vote on a draft is asked for with one confirmation, outside the b
   expect(controller.asking?.kind).toBe('confirm');
   await controller.answer(body);
   expect(give.mock.calls).toEqual([
-    ['put-draft', body],
-    ['propose-matter', matter],
+    ['put-draft', { ...body, warn: true }],
+    ['propose-matter', { ...matter, warn: true }],
   ]);
 });
 
