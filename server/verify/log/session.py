@@ -27,7 +27,7 @@ UNCOUNTED = (tasks.WORK_ENTRY_TYPES | DRAFT_ENTRY_TYPES).union(
     """document-added document-withdrawn waiting-opened secretary-named vouched
     agenda-approved item-started item-finished item-postponed floor-asked floor-withdrawn
     floor-given floor-ended muted note-added vote-extended objection-raised chat-allowed
-    slip-shown slip-hidden item-reopened item-added
+    slip-shown slip-hidden item-added
     all-muted hand-lowered guest-asked guest-answered guest-left paper-shown paper-put-away
     message-said recess-begun resumed concluded chair-asked chair-answered chair-taken chair-handed
     recording-gap checkpointed recording-finished transcript-made""".split()  # noqa: SIM905
@@ -157,6 +157,8 @@ class SessionChecker:
                 if hashlib.sha256(data["text"].encode()).hexdigest() != data["hash"]:
                     self.faults.append(f"Biên bản đọc ở dòng {line.seq} không khớp với mã của nó.")
                 self.minutes_hash, self.minutes_agreed = data["hash"], False
+            case "item-reopened":
+                self.minutes_hash, self.minutes_agreed = "", False
             case "minutes-agreed":
                 self.minutes_agreed = data["hash"] == self.minutes_hash
                 if data["hash"] != self.minutes_hash:

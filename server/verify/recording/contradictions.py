@@ -38,7 +38,8 @@ _ABSENCE_TEXTS = {
     "marked-absent": "vắng mặt",
     "check-in-struck": "vắng mặt",
 }
-_BACK = ("connected", "checked-in")
+# The absence that each entry ends. A check-in ends any.
+_ENDS = {"connected": _ABSENCE_TEXTS["disconnected"], "readmitted": _ABSENCE_TEXTS["removed"]}
 Away = tuple[float, float, str]
 
 
@@ -122,10 +123,9 @@ def _absences(log: Sequence[VerifiedEntry], times: SessionTimeline) -> Mapping[s
             break
         if entry.type in _ABSENCE_TEXTS:
             since.setdefault(person, (at, _ABSENCE_TEXTS[entry.type]))
-        elif entry.type in _BACK and person in since:
-            # Reconnecting does not bring back a person who was counted out.
+        elif person in since:
             begin, why = since[person]
-            if entry.type == "checked-in" or why == _ABSENCE_TEXTS["disconnected"]:
+            if entry.type == "checked-in" or why == _ENDS.get(entry.type):
                 absences[person].append((begin, at, why))
                 del since[person]
     for person, (begin, why) in since.items():

@@ -4,15 +4,19 @@ from dataclasses import replace
 
 import pytest
 
-from server.documents.reports.bundle import report_contents
+from server.documents.reports.bundle import build_signed_report, pack_report, report_contents
 from server.session.law.case import RequiredRole, Undo
 from server.session.law.commands import LAWS
 from server.session.law.corrections import MAX_ADDED_ITEMS, previous_item
 from server.session.log import events
 from server.session.log.attendance import base_now
 from server.session.minutes.minutes import minutes_to_read_out
+from server.verify.command import verify
+from tests.server.oversight.portal.contradictions import sentences
+from tests.server.oversight.portal.room import Room
 from tests.server.session.replaying import judged
 from tests.server.verify.answering import answers, ground_of
+from tests.server.verify.exports import SEAL
 from tests.support.ballot_box import APPROVE, disciplined
 from tests.support.evidence import faults
 from tests.support.hall import hall
@@ -116,6 +120,23 @@ def test_returning_after_the_minutes_keeps_the_result_and_needs_a_new_reading(co
         assert "quay lại mục 2" in files[name].decode()
         assert (conclusion or "Đã thông qua.") in files[name].decode()
     assert_lawful(m)
+
+
+def test_report_verifies_if_the_session_breaks_off_before_the_new_reading(tmp_path):
+    m = at_vote(seal=SEAL).voted(**PASSED).to_agreement().give("p01", "reopen-item", item="i2")
+    report = build_signed_report("s1", m.give("p01", "abandon", reason="Mất điện").entries, SEAL)
+    path = tmp_path / "report.zip"
+    path.write_bytes(pack_report(report, SEAL.public.spki))
+    assert verify(path).first_break is None
+
+
+@pytest.mark.parametrize("had_left", [False, True])
+def test_voice_after_readmission_contradicts_the_log_only_if_the_member_had_left(had_left):
+    room = Room().goes_on(1, "p01", "p04")
+    if had_left:
+        room.m.give("p04", "leave")
+    remove(room.m, "p04").give("p01", "readmit", person="p04").connect("p04")
+    assert bool(sentences(room.goes_on(3, "p01", "p04").votes().closes())) == had_left
 
 
 def test_unused_ballot_box_gets_a_new_key_when_its_item_is_reopened():
