@@ -2,6 +2,7 @@
 
 from server.session.law.case import CommandContext
 from server.session.law.leaderless import entitled_to_chair
+from server.session.law.secrets import secret_item_of
 from server.session.log.state import ItemStage, Motion, MotionStage, Place
 
 
@@ -31,7 +32,8 @@ def has_device(case: CommandContext) -> bool:
 
 
 def may_chat(case: CommandContext) -> bool:
-    return is_checked_in(case) and case.state.chat_allowed
+    state = case.state
+    return is_checked_in(case) and state.chat_allowed and not secret_item_of(state, None)
 
 
 def items_to_start(case: CommandContext) -> bool:

@@ -139,6 +139,13 @@ def test_voice_after_readmission_contradicts_the_log_only_if_the_member_had_left
     assert bool(sentences(room.goes_on(3, "p01", "p04").votes().closes())) == had_left
 
 
+def test_chat_is_not_offered_on_returning_to_a_state_secret():
+    secret = replace(AGENDA[0], contents=("state_secret",))
+    m = at_vote(mode="in_room", items=(secret, AGENDA[1])).give("p01", "allow-chat", allowed=True)
+    assert "say" in m.view("p04").may
+    assert "say" not in m.give("p01", "reopen-item", item="i1").view("p04").may
+
+
 def test_unused_ballot_box_gets_a_new_key_when_its_item_is_reopened():
     m = disciplined()
     m.on_devices(*[APPROVE] * 4)
