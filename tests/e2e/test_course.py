@@ -123,7 +123,7 @@ async def test_session_reviews_last_months_task_and_is_scored(stack: Stack) -> N
         await sen.sees("Xếp loại Tốt. Chi bộ đã thông qua.")
         await chair.press_step()
         await chair.sees(re.compile(f"{TASK} .*Đã hoàn thành. “Xong 300 m"))
-        await chair.sees(re.compile("Thông báo: “Đảng phí tháng .* được miễn"))
+        await chair.sees(re.compile("Thông báo .chủ trì ghi.*“Đảng phí tháng .* được miễn"))
         for _ in ("agreement", "close"):
             await chair.press_step()
         assert [*chair.troubles, *sen.troubles] == []
