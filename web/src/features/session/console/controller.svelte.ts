@@ -164,7 +164,8 @@ export class ConsoleController {
   /** The bar says that its own step is final. Any other final act asks first. */
   #promptFor(act: Pressed): PromptKind {
     const kind = promptFor(act);
-    const unwarned = this.isFinal(act.command) && act.command !== this.view.next.act?.command;
+    const { first, act: step } = this.view.next;
+    const unwarned = this.isFinal(act.command) && act.command !== (first ?? step)?.command;
     return kind === 'nothing' && unwarned ? 'confirm' : kind;
   }
 
