@@ -24,8 +24,10 @@ from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import CaptionLine, CaptionLines, MissedWords
 from server.recordings.transcription.protocol import HeardLines, Span
 from server.recordings.transcription.transcript import display_lines, speaker
+from server.session.log.events import Readmitted
 from server.session.log.stages import ENDED
 from server.session.log.state import Attendance, Member, State
+from server.verify.log.session_times import subtract_spans
 from signaling.shared.sockets import close
 from signaling.shared.tasks import first_result
 
@@ -162,10 +164,11 @@ async def show_missed_speech(call: Call) -> MissedWords:
     state = await call.services.session.state(call.path["session_id"])
     member = state.members[_require_in_room(call, state)]
     outages = [_span(raw) for raw in call.request.query_params.getlist("down")[-MAX_DROPS:]]
+    attended = subtract_spans(_attended_spans(member, call.now), _removals(state, member))
     gone = [
         (max(since, first), min(until, last))
         for since, until in (*_drops(member), *outages)
-        for first, last in _attended_spans(member, call.now)
+        for first, last in attended
         if max(since, first) < min(until, last)
     ]
     text = (
@@ -206,6 +209,15 @@ def _attended_spans(member: Member, now: datetime) -> list[Span]:
     earliest = max(member.came_at or now, now - CATCH_UP_WINDOW)
     edges = [epoch_ms(max(edge or now, earliest)) for edge in (earliest, *absence_edges, last)]
     return list(zip(edges[::2], edges[1::2], strict=True))
+
+
+def _removals(state: State, member: Member) -> list[Span]:
+    """Returns the spans from each removal of a member to the readmission."""
+    return [
+        (epoch_ms(step.removed_at), epoch_ms(step.at))
+        for step in state.corrected_steps
+        if step.removed_at and step.event == Readmitted(member.line.id)
+    ]
 
 
 def _require_in_room(call: Call, state: State) -> str:

@@ -240,6 +240,16 @@ async def test_captions_and_missed_speech_are_limited_to_present_members(sitting
     assert await missed("p06", 0) == ["Câu đã nghe", "Câu sau đó"]
     assert (await sitting.ask("p02", "missed?down=1e9")).json()["code"] == "missed_when"
 
+    removed_ms = sitting.now_ms
+    sitting.meeting.give("p01", "remove", person="p02", reason="Bàn việc của đồng chí ấy")
+    await sitting.says("p04", "câu không được nghe")
+    sitting.meeting.give("p01", "readmit", person="p02")
+    await sitting.says("p04", "câu khi đang vào lại")
+    await sitting.site.hold(sitting.meeting.connect("p02"))
+    caught_up = await missed("p02", removed_ms)
+    assert "Câu không được nghe" not in caught_up
+    assert "Câu khi đang vào lại" in caught_up
+
 
 async def test_absent_or_failing_transcriber_raises_alarm_and_informs_users(sitting: Sitting):
     probes = ProbeState()
