@@ -12,6 +12,8 @@
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import { isSecret } from '$features/session/types';
+  import { t as course } from '$texts/vi/course';
   import { roomStage } from '$texts/vi/room-stage';
   import { roomSheets } from '$texts/vi/room-sheets';
 
@@ -53,10 +55,17 @@
     </ol>
   </div>
   {#snippet foot()}
-    <form onsubmit={send}>
-      <Field label={s('chatWrite')} bind:value={draft.text} maxlength={1000} error={action.error} />
-      <Button type="submit" wide>{s('chatSend')}</Button>
-    </form>
+    {#if isSecret(view)}<p>{course('secret.help')}</p>{:else}
+      <form onsubmit={send}>
+        <Field
+          label={s('chatWrite')}
+          bind:value={draft.text}
+          maxlength={1000}
+          error={action.error}
+        />
+        <Button type="submit" wide>{s('chatSend')}</Button>
+      </form>
+    {/if}
   {/snippet}
 </Sheet>
 
