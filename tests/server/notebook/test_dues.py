@@ -107,7 +107,8 @@ def test_dues_announcement_in_minutes_needs_law_version_2() -> None:
     meeting, words = concluded(), "Đảng phí tháng 11/2026: 1/3 đồng chí đã đóng."
     meeting.give("p01", "note", item="i1", kind="information", text=words)
     meeting.give("p01", "read-minutes")
-    assert f"Thông báo: {words}" in meeting.view("p04").model_dump_json()
+    minutes = meeting.view("p04").minutes_draft
+    assert f"Thông báo (chủ trì ghi, không qua biểu quyết): “{words}”" in minutes
     old = concluded()
     old.state = replace(old.state, convened=replace(old.state.convened, law=1))
     with pytest.raises(Unlawful, match="note_kind_too_new"):
