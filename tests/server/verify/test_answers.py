@@ -368,7 +368,9 @@ def test_reports_from_earlier_releases_verify_as_intact_with_known_doubts_only(r
     """In the 0.2.0 session, half of those declared unable to meet sat in the meeting room."""
     verdict = verify(release / "report.zip", replay_findings).answers
     assert verdict
-    assert (verdict.intact.tone, verdict.witnesses.tone) == ("good", "open")
+    # The 0.3.0 session has a secret vote, whose ballots no report contains.
+    intact = "open" if release.name == "0.3.0" else "good"
+    assert (verdict.intact.tone, verdict.witnesses.tone) == (intact, "open")
     doubts = [
         ground.code for ground in verdict.lawful.grounds if ground.tone not in ("good", "info")
     ]
