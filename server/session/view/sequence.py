@@ -15,7 +15,7 @@ from server.session.law.corrections import previous_item
 from server.session.law.scoring import score_outdated
 from server.session.law.secrets import secret_item_of
 from server.session.log.stages import COUNTED
-from server.session.log.state import ItemStage, State
+from server.session.log.state import ItemStage, Motion, State
 from server.session.view.acts import make_act
 from server.session.view.closing_items import (
     is_only_minutes,
@@ -95,12 +95,8 @@ def _first(case: CommandContext, step: NextStep) -> Act | None:
     state = case.state
     if state.stage in COUNTED and not state.members[case.actor].checked_in:
         return _own_check_in(case)
-    if state.pending is not None and secret_ballots.may_mark(case):
-        voted = state.pending.has_voted(case.actor)
-        return None if voted else make_act("mark_slip", "show-slip", {"motion": state.pending.id})
-    if state.pending is not None:
-        due = applicable.may_cast(case) and state.pending.cast_of(case.actor) is None
-        return make_act("cast_ballot", "cast-ballot", {"motion": state.pending.id}) if due else None
+    if motion := state.pending:
+        return _own_ballot(case, motion) or (None if step.blocked else _floor_in_vote(case, motion))
     if step.blocked and step.blocked.code != "floor_held":
         return None
     if speaker := _next_speaker(case):
@@ -111,15 +107,32 @@ def _first(case: CommandContext, step: NextStep) -> Act | None:
     return _task_review(case) or _scoring(case)
 
 
+def _own_ballot(case: CommandContext, motion: Motion) -> Act | None:
+    if secret_ballots.may_mark(case):
+        voted = motion.has_voted(case.actor)
+        return None if voted else make_act("mark_slip", "show-slip", {"motion": motion.id})
+    due = applicable.may_cast(case) and motion.cast_of(case.actor) is None
+    return make_act("cast_ballot", "cast-ballot", {"motion": motion.id}) if due else None
+
+
+def _floor_in_vote(case: CommandContext, motion: Motion) -> Act | None:
+    """Lets a member who may want to object speak before the vote is closed or announced."""
+    floor = case.state.floor
+    if floor and motion.opened_at and floor.began_at >= motion.opened_at:
+        return make_act("end_floor", "end-floor")
+    return _next_speaker(case, passed_over=motion.unheard)
+
+
 def _own_check_in(case: CommandContext) -> Act:
     if case.state.convened.one_room:
         return make_act("own_check_in", "mark-in-room", {"person": case.actor})
     return make_act("own_check_in", "check-in")
 
 
-def _next_speaker(case: CommandContext) -> Act | None:
+def _next_speaker(case: CommandContext, passed_over: tuple[str, ...] = ()) -> Act | None:
     state = case.state
-    person = next((member for member in state.queue if state.members[member].present), None)
+    waiting = (member for member in state.queue if member not in passed_over)
+    person = next((member for member in waiting if state.members[member].present), None)
     if person is None or not allowed_commands(case, ["give-floor"]):
         return None
     return make_act("give_floor", "give-floor", {"person": person}, name=state.name(person))

@@ -173,3 +173,17 @@ def test_first_roll_call_step_is_chairs_own_check_in(mode, command):
     assert [act.command for act in red(m).then] == ["start-roll-call"]
     m.give("p01", "name-secretary", person="p03").give("p01", "start-roll-call")
     assert red(m).command == command
+
+
+@pytest.mark.parametrize("step", ["close_vote", "announce"])
+def test_raised_hand_is_heard_before_a_vote_is_closed_or_announced(step: str):
+    m = at_vote().open_vote().give("p04", "ask-floor")
+    assert m.view("p01").next.first.code == "cast_ballot"
+    m.cast("p01", "approve")
+    if step == "announce":
+        m.give("p01", "close-vote", motion="m1")
+    for command in ("give-floor", "end-floor"):
+        shown = m.view("p01").next
+        assert (shown.first.command, shown.act.code) == (command, step)
+        m.give("p01", command, **shown.first.body)
+    assert m.view("p01").next.first is None
