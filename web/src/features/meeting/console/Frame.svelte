@@ -89,10 +89,11 @@
     hand ? (stage?.compactControls(false) ?? [hand, ...panels.slice(0, 2)]) : [],
   );
 
-  // A panel that covers the stage gives way when the work or the item changes.
+  // A panel that covers the stage gives way when the work, the item or the vote changes.
   const item = $derived(view.current_item);
+  const voteState = $derived(view.motion?.state);
   $effect(() => {
-    void [work, item];
+    void [work, item, voteState];
     if (compact) controller.panel = null;
   });
 

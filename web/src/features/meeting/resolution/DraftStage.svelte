@@ -87,9 +87,11 @@
   // The chair is shown the amendment that the red button would decide.
   const latest = $derived(draft && focusOf(draft, view.next.act?.body.amendment));
   const latestKey = $derived(latest?.key);
+  /** Also after the chair has proposed another amendment, which is decided later. */
+  const deciding = $derived(!proposing && view.next.act?.body.amendment);
   let resultShown = '';
   $effect(() => {
-    void [latestKey, page];
+    void [latestKey, deciding, page];
     const isNew = announced !== resultShown && announced;
     resultShown = announced;
     void tick().then(() => {
