@@ -141,3 +141,24 @@ async def test_notches_cover_neither_text_nor_controls_in_landscape(page: Page) 
         await check_controls(page, hand, NOTCH, 844 - NOTCH)
         [box] = await page.locator(text).evaluate_all(IN_REACH)
         assert NOTCH <= box["left"] < box["right"] <= 844 - NOTCH
+
+
+async def test_button_that_leads_on_needs_no_scrolling(page: Page) -> None:
+    async def check(name: str) -> None:
+        await settled(page)
+        assert await page.get_by_role("button", name=name).evaluate_all(IN_REACH), name
+
+    await page.goto("/phien/phieu-kin-gach-ten/phong")
+    await page.get_by_role("checkbox").first.wait_for()
+    await check("Để sau")
+    await check("Xem lại phiếu")
+    assert await page.get_by_role("checkbox").evaluate_all(IN_REACH)
+    for size in (PHONE, {"width": PHONE["height"], "height": PHONE["width"]}):
+        await page.set_viewport_size(size)
+        await page.goto("/phien/dang-vien-vao-muon/vao")
+        await check("Tôi đã sẵn sàng")
+        await page.goto("/phien/dang-vien-vao-muon/phong")
+        await check("Có mặt")
+        await page.goto("/phien/dang-vien-da-bieu-quyet/phong")
+        await page.get_by_role("button", name="Xem phiếu của tôi").click()
+        await check("Về phòng họp")

@@ -2,6 +2,7 @@
 <script lang="ts">
   import VideoOff from '@lucide/svelte/icons/video-off';
   import { tick, untrack, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { Action } from '$lib/state/action.svelte';
   import { errorMessage } from '$lib/api/client';
   import { texts } from '$lib/i18n';
@@ -44,6 +45,9 @@
   let tooSoon = $state(false);
   let progress = $state(0);
   let top = $state<HTMLElement>();
+  // On a short or enlarged screen only the buttons stay in sight, to leave room for the names.
+  const short = new MediaQuery('max-height: 42em');
+  const scrollsHint = $derived(short.current && !reviewing);
 
   const describe = (error: unknown) =>
     error instanceof LogNotLoaded ? texts(vote)('notYet') : errorMessage(error);
@@ -107,8 +111,20 @@
     });
 </script>
 
+{#snippet advice()}
+  {#if hint && !casting.busy}
+    {#key reviewing}
+      <p class={['hint', { warn: hint.warn }]} role={reviewing ? 'alert' : 'status'}>
+        <b>{hint.title}</b>
+        {hint.text}
+      </p>
+    {/key}
+  {/if}
+{/snippet}
+
 <Sheet
   bare
+  apart={!reviewing}
   label={motion.text}
   firm={casting.busy}
   closer={false}
@@ -159,19 +175,13 @@
         {marks}
         onpress={(row, column) => (marks = press(slip, marks, row, column))}
       />
+      {#if scrollsHint}{@render advice()}{/if}
     {/if}
   </div>
   {#snippet foot()}
     <div class="foot">
       {#if casting.error}<Banner urgent title={casting.error} />{/if}
-      {#if hint && !casting.busy}
-        {#key reviewing}
-          <p class={['hint', { warn: hint.warn }]} role={reviewing ? 'alert' : 'status'}>
-            <b>{hint.title}</b>
-            {hint.text}
-          </p>
-        {/key}
-      {/if}
+      {#if !scrollsHint}{@render advice()}{/if}
       {#if !casting.busy}
         <div class="acts">
           {#if slip && reviewing}
@@ -269,5 +279,13 @@
   }
   .acts > :global(.button:not(.quiet)) {
     flex-grow: 6;
+  }
+  @media (max-height: 34em) {
+    .privacy {
+      order: 1;
+    }
+    .acts > :global(.button) {
+      font-size: min(1.0625rem, 22px);
+    }
   }
 </style>

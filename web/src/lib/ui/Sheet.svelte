@@ -193,7 +193,7 @@
       margin-top: auto;
     }
   }
-  @media (max-height: 30em) and (min-width: 35em) {
+  @media (max-height: 30em) and (min-width: 35em), (max-height: 480px) and (min-width: 700px) {
     dialog[open] {
       grid-template: 'above below' auto 'sheet sheet' minmax(0, 1fr) / 45% 55%;
     }

@@ -266,8 +266,8 @@
     position: relative;
     display: grid;
     /* What the connection allows and costs stands below it and must be seen too. */
-    height: 20vh;
-    width: min(100%, 48vh); /* any wider would crop the face */
+    height: max(20vh, 6rem);
+    width: min(100%, max(48vh, 14rem)); /* any wider would crop the face */
     align-self: center;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
@@ -299,7 +299,7 @@
   }
   li div {
     flex: 1;
-    min-width: 150px;
+    min-width: min(9.375rem, 80%);
     display: flex;
     flex-direction: column;
     line-height: 1.38;
@@ -341,10 +341,19 @@
     margin: 0 auto;
     padding: 12px var(--side) calc(12px + var(--safe-bottom));
   }
-  /* With large letters the foot would leave no room for what is checked. */
+  /* With large letters the whole foot would hide what is checked: only its red button stays. */
   @media (max-height: 34em) {
-    .foot {
-      position: static;
+    .foot,
+    .foot > div {
+      display: contents;
+    }
+    .foot > div > :global(*) {
+      width: calc(min(100%, 560px) - 2 * var(--side));
+      margin: 0 auto 10px;
+    }
+    .foot > div > :global(.primary) {
+      position: sticky;
+      bottom: calc(8px + var(--safe-bottom));
     }
   }
   .saving {

@@ -346,7 +346,7 @@
     min-height: 64px;
   }
   /* A phone on its side has header and controls on one line. */
-  @media (max-height: 30em) and (min-width: 35em) {
+  @media (max-height: 30em) and (min-width: 35em), (max-height: 480px) and (min-width: 700px) {
     .room {
       grid-template: 'head controls' auto 'work work' minmax(0, 1fr) / 45% 55%;
     }

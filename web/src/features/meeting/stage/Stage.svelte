@@ -342,7 +342,7 @@
     padding: 0;
   }
   .compact .space {
-    min-height: 120px;
+    min-height: min(120px, 20vh);
   }
   .compact .content {
     border-radius: 0;

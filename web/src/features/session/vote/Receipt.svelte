@@ -118,4 +118,9 @@
     text-align: right;
     overflow-wrap: anywhere;
   }
+  @media (max-height: 20em) {
+    .disc {
+      display: none;
+    }
+  }
 </style>

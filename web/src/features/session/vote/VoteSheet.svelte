@@ -149,7 +149,7 @@
   label={motion.text}
   firm={action.busy || !(shown || sought || textShown === false)}
   closer={!shown}
-  apart={!shown}
+  apart
   {above}
   {onclose}
 >
