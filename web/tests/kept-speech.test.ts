@@ -136,6 +136,16 @@ test("a proxy's error page erases nothing", async () => {
   expect([disk.size, kept().offered]).toEqual([1, [HOLE]]);
 });
 
+test('a member who is removed and readmitted gets the offer again', async () => {
+  const refusal = { code: 'removed_from_session', message: 'Đã mời rời.' };
+  vi.stubGlobal('fetch', async () => Response.json(refusal, { status: 403 }));
+  await pass(30);
+  expect([kept().offered, kept().outcome]).toEqual([[], '']);
+  vi.stubGlobal('fetch', serve);
+  await pass(30);
+  expect(kept().offered).toEqual([HOLE]);
+});
+
 test('at the deadline it is erased, also offline, and the member is told', async () => {
   server.deadline_ms = Date.now() + 60_000;
   await pass(30);

@@ -110,7 +110,9 @@ export class KeptSpeech {
       await this.#ask();
       if (this.due[0] && !this.#closed && !mustWait()) pause = await this.#send(this.due[0]);
     } catch (error) {
-      if (isShutOut(error)) await this.#lapse();
+      // The chair can readmit the member, who then gets the offer again.
+      if (errorCode(error) === 'removed_from_session') this.offered = this.due = [];
+      else if (isShutOut(error)) await this.#lapse();
     }
     const now = Date.now() + (this.clock.offset ?? 0);
     if (now > (this.server?.deadline_ms ?? Infinity)) await this.#lapse();
