@@ -134,6 +134,9 @@ async def answer_comments(chair: Screen, sen: Screen) -> None:
     await sen.sees("Đã trả lời.")
     await chair.look("resolution-comments")
     await comments.first.get_by_role("button", name="Chuyển thành đề nghị sửa").click()
+    replace = chair.page.get_by_role("dialog").get_by_role("radio").first
+    await expect(replace).not_to_be_checked()
+    await replace.check()
     await chair.look("resolution-comment-proposed")
     await chair.press("Gửi đề nghị")
     proposal = draft(chair).get_by_role("group", name=f"Đồng chí {SEN} đề nghị sửa")

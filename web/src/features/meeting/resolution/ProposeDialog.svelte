@@ -27,9 +27,9 @@
   const { stands, kept } = untrack(() => {
     const text = draft.parts.find((one) => one.id === part)?.text ?? '';
     const key = `amendment/${live.session}/${draft.id}/${comment?.id ?? part}`;
-    const onPart = !comment || comment.part_id === part;
     const blank = {
-      action: ACTIONS[onPart ? 0 : 1]!,
+      // A comment is seldom a whole new wording, so it replaces the part only on request.
+      action: ACTIONS[comment ? 1 : 0]!,
       change: comment?.text ?? null,
       add: comment?.text ?? '',
     };
