@@ -28,6 +28,7 @@ export function slipView(kind: keyof typeof slips): SessionView {
     ...view.motion!,
     text,
     closes_at: at('20:35:32'),
+    announced_at: null,
     approve: 0,
     disapprove: 0,
     abstain: 0,

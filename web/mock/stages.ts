@@ -44,6 +44,7 @@ export function votingView(): SessionView {
     state: 'open',
     opened_at: at('20:30:00'),
     closes_at: at('20:32:24'),
+    announced_at: null,
     attempt: 1,
     approve: 12,
     disapprove: 1,

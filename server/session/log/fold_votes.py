@@ -47,7 +47,9 @@ def apply_vote_event(state: State, logged: LoggedEvent) -> State | None:
             return replace(_motion(state, motion, objections=objections), minutes_stale=True)
         case events.VoteAnnounced(motion):
             result = tally_of(state.motions[motion])
-            state = _motion(state, motion, stage=MotionStage.ANNOUNCED, result=result)
+            state = _motion(
+                state, motion, stage=MotionStage.ANNOUNCED, result=result, announced_at=logged.time
+            )
             state = with_vote_result(state, motion)
             return _carried_out(state, state.motions[motion].matter) if result.passed else state
         case events.VoteVoided(motion, reason):
@@ -70,7 +72,9 @@ def _on_paper(state: State, logged: LoggedEvent) -> State | None:
             return _confirmed(state, motion, person, statement["device"])
         case events.CountAnnounced(motion):
             result = paper_result(state, state.motions[motion])
-            state = _motion(state, motion, stage=MotionStage.ANNOUNCED, result=result)
+            state = _motion(
+                state, motion, stage=MotionStage.ANNOUNCED, result=result, announced_at=logged.time
+            )
             return with_vote_result(state, motion)
         case _:
             return None

@@ -232,6 +232,7 @@ class Motion:
     opened_seq: int = 0
     closes_at: datetime | None = None
     closed_at: datetime | None = None
+    announced_at: datetime | None = None
     ballots: Mapping[str, CastChoice] = field(default_factory=dict)  # by person
     hands: Mapping[str, CastChoice] = field(default_factory=dict)
     objections: tuple[tuple[str, str], ...] = ()  # person, text

@@ -122,6 +122,7 @@ class Motion(Model):
     state: Literal["proposed", "open", "closed", "announced", "void"]
     opened_at: datetime | None
     closes_at: datetime | None  # the time shown; the chair closes
+    announced_at: datetime | None = None
     attempt: int
     approve: int | None  # None while the viewer may not know
     disapprove: int | None

@@ -76,6 +76,7 @@ def motion_view(
         state=motion.stage.value,
         opened_at=motion.opened_at,
         closes_at=motion.closes_at,
+        announced_at=motion.announced_at,
         attempt=motion.attempt,
         approve=counted.approve if counted and knows else None,
         disapprove=counted.disapprove if counted and knows else None,

@@ -24,7 +24,7 @@ interface Content {
 function discussing(view: SessionView): boolean {
   if (!view.floor && !view.queue.length) return false;
   const state = view.items.find((one) => one.item.id === view.current_item);
-  const voted = view.motion?.opened_at;
+  const voted = view.motion?.announced_at ?? view.motion?.opened_at;
   if (voted) {
     const last = view.floor?.since ?? view.contributions?.at(-1)?.began_at;
     return !!last && Date.parse(last) > Date.parse(voted);
