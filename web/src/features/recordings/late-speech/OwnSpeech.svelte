@@ -45,8 +45,7 @@
 {#if media.cutOff}
   <PostNotice
     priority="connection"
-    title={t('cutOff')}
-    text={t(speaker.keeping ? 'cutOffKept' : 'cutOffNotKept')}
+    title="{t('cutOff')} {t(speaker.keeping ? 'cutOffKept' : 'cutOffNotKept')}"
   />
 {:else}
   {#if live.view?.motion?.state !== 'open'}
