@@ -7,9 +7,10 @@ import re
 from itertools import takewhile
 
 from server.base.texts import say
+from server.session.law.matters import next_to_put
 from server.session.log.events import AgendaLine
 from server.session.log.stages import Stage
-from server.session.log.state import State
+from server.session.log.state import ItemStage, State
 from voting.kinds import MONTHLY
 
 
@@ -54,4 +55,9 @@ def time_to_score(state: State) -> bool:
     line = score_item(state)
     if line is None or not state.convened.under_law(2):
         return False
-    return state.items[line.id].started_at is not None
+    scoring = state.items[line.id]
+    added = (
+        state.current is not None and state.items[state.current].line not in state.convened.items
+    )
+    reached = scoring.started_at is not None and scoring.stage is not ItemStage.WAITING
+    return reached and not added and next_to_put(state) is None
