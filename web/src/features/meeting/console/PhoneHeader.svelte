@@ -56,7 +56,8 @@
     </button>
   </nav>
   {#if side}
-    <button class="side" aria-label={side.label} onclick={switchSide}>
+    <button class="side" onclick={switchSide}>
+      <span class="sr">{side.label}</span>
       {#if side.id === 'faces'}<Thumbnail {view} seats={media?.seats ?? []} />{:else}<side.icon
           size={24}
         />{/if}
