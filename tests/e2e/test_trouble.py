@@ -441,6 +441,8 @@ async def everybody_votes(meeting: Meeting) -> None:
 async def gone_home_from_the_room(meeting: Meeting) -> None:
     """Has the secretary record that a member without a device left the meeting room."""
     await act_on(meeting[SECRETARY], XUAN, "Đã về")
+    await meeting[SECRETARY].sees("Sẽ không đủ người biểu quyết")
+    await meeting[SECRETARY].press("Vẫn làm")
     await meeting.until_person(XUAN, attendance="left")
 
 
