@@ -27,8 +27,10 @@
   // svelte-ignore state_referenced_locally
   const voter = new Voter(live, () => motion);
   const pause = pauseForSlip(voter, () => media);
+  const hasFloor = $derived(!!live.view?.me && live.view.floor?.person === live.view.me);
+  const paused = $derived(hasFloor ? 'pausedWithFloor' : 'paused');
   const privacy = $derived(
-    [t(pause.inRoom ? 'inRoom' : 'paused'), console ? t('projected') : ''].join(' '),
+    [t(pause.inRoom ? 'inRoom' : paused), console ? t('projected') : ''].join(' '),
   );
   const tellsOwn = $derived(
     voter.doubt ||

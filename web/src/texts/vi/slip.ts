@@ -7,6 +7,7 @@ export const slip = {
   loading: 'Đang mở phiếu…',
   retry: 'Thử lại',
   paused: 'Hình và tiếng của đồng chí tạm dừng khi phiếu đang mở.',
+  pausedWithFloor: 'Đến lượt đồng chí. Hình, tiếng đang dừng: bấm “Để sau” để nói.',
   inRoom: 'Mời đồng chí che màn hình khỏi người bên cạnh và máy ảnh của phòng họp.',
   projected: 'Nếu màn hình này đang nối máy chiếu, mời đồng chí bỏ phiếu bằng điện thoại.',
   stands: 'Phiếu đã gửi vẫn được tính cho đến khi đồng chí gửi phiếu mới.',
