@@ -25,7 +25,7 @@ STRIP = """() => {
   return [strip?.dataset.step, pressable ? named : ''];
 }"""
 # The loudest sample of the recording that plays, within a few seconds.
-PLAYED_LOUDNESS = LOUDNESS.replace("e => e.srcObject", "e => !e.paused && e.captureStream()")
+PLAYED_LOUDNESS = LOUDNESS.replace("e.srcObject", "e.captureStream()")
 
 
 @pytest.fixture(scope="module")
