@@ -56,6 +56,7 @@ class HeldVote:
     in_room: frozenset[str] = frozenset()
     put_out: frozenset[str] = frozenset()  # removed by the chair, or noted as barred
     here: frozenset[str] = frozenset()  # present
+    here_at_opening: frozenset[str] = frozenset()
     came: frozenset[str] = frozenset()  # present at any time so far
     # Noted by another as gone just before or during the vote, or connected and not checked in.
     marked_away: frozenset[str] = frozenset()
@@ -207,6 +208,7 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 base = Base(tuple(data["base"]), (), tuple(data.get("if_voting", ())))
                 rule, secret = Threshold(data["threshold"]), bool(data.get("slip"))
                 vote = HeldVote(proposals[data["motion"]], entry, base, rule, secret, entry)
+                vote.here_at_opening = frozenset(history.roll.present)
                 history.votes[data["motion"]] = vote
             case "ballot-cast":
                 ballot = data["ballot"]
@@ -261,8 +263,11 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     vote.in_room = frozenset(n for n, p in people if p.here and p.in_room)
     vote.put_out = frozenset(n for n, p in people if p.barred or (p.removed and p.gone))
     # A late readmission must not hide that the member was kept from voting.
-    late = (step for step in history.corrections if vote.opening.time - step.time < JUST_BEFORE)
-    vote.put_out |= {(step.data or {})["person"] for step in late if step.type == "readmitted"}
+    for step in history.corrections:
+        if step.type == "readmitted" and vote.opening.time - step.time < JUST_BEFORE:
+            person = (step.data or {})["person"]
+            if step.seq > vote.opening.seq or person not in vote.here_at_opening:
+                vote.put_out |= {person}
     lost = {n for n, p in people if p.dropped or (p.cut_off and p.cut_off >= vote.opening.time)}
     vote.cut_off = (vote.there - vote.in_room) & lost
     vote.why_gone = {

@@ -158,7 +158,7 @@ def test_unused_ballot_box_gets_a_new_key_when_its_item_is_reopened():
 
 def test_verdict_lists_corrections_without_a_doubt():
     m = remove(at_vote(), "p04").give("p01", "readmit", person="p04").connect("p04")
-    m.voted(**PASSED, p04="approve").give("p04", "ask-floor")
+    m.voted(**PASSED).give("p04", "ask-floor")
     add(m.give("p01", "lower-hand", person="p04")).give("p01", "reopen-item", item="i1")
     grounds = answers(m.give("p01", "abandon", reason="Mất điện")).lawful.grounds
     assert [ground.tone for ground in grounds if ground.code == "step_corrected"] == ["info"] * 4
