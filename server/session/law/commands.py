@@ -200,7 +200,6 @@ LAWS: Laws = {
         corrections.reopen_item,
         corrections.ready_to_reopen_item,
         useful=corrections.any_item_over,
-        makes=events.ItemReopened,
         undo="finish-item",
     ),
     "add-item": Law(

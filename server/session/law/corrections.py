@@ -17,6 +17,7 @@ from server.session.law.case import (
 from server.session.law.opening import require_may_attend
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command, ItemCommand, PersonCommand
+from server.session.law.showing import opening_paper
 from server.session.log import events
 from server.session.log.state import Attendance, Item, ItemStage, State
 
@@ -65,7 +66,11 @@ def reopen_item(case: CommandContext) -> Events:
         return []
     if item.stage is ItemStage.WAITING:
         raise Unlawful("item_not_reached", number=item.line.number)
-    return [*end_turn(case.state), events.ItemReopened(body.item)]
+    return [
+        *end_turn(case.state),
+        events.ItemReopened(body.item),
+        *opening_paper(case.state, item.line),
+    ]
 
 
 def add_item(case: CommandContext) -> Events:

@@ -235,6 +235,9 @@ def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -
         return sheet
     if isinstance(events[0], log_events.ItemStarted) and isinstance(last, log_events.PaperShown):
         return "start-item", {"item": events[0].item}
+    for event in events:
+        if isinstance(event, log_events.ItemReopened):
+            return "reopen-item", {"item": event.item}
     if name := _BY_EVENT.get(type(last)):
         fields = LAWS[name].carries.model_fields
         return name, {key: getattr(last, key) for key in fields if hasattr(last, key)}

@@ -146,6 +146,15 @@ def test_chat_is_not_offered_on_returning_to_a_state_secret():
     assert "say" not in m.give("p01", "reopen-item", item="i1").view("p04").may
 
 
+def test_returning_to_an_item_shows_its_paper_again():
+    sent = {"uploaded_at": "2026-11-01T00:00:00.000Z", "sha256": "0" * 64}
+    paper = events.DocumentLine(id="d1", item_id="i1", name="Báo cáo", pages=1, size=9, **sent)
+    m = Meeting(replace(convened(), documents=(paper,))).gather().open().roll_call()
+    m.to_items().to_vote().give("p01", "reopen-item", item="i1")
+    assert m.state.shown.document == "d1"
+    assert_lawful(m)
+
+
 def test_unused_ballot_box_gets_a_new_key_when_its_item_is_reopened():
     m = disciplined()
     m.on_devices(*[APPROVE] * 4)
