@@ -112,6 +112,7 @@ export const chairConsole = {
   'conclusion.title': 'Kết quả từng mục',
   'conclusion.said': 'Kết luận (lời chủ trì, không qua biểu quyết): “{conclusion}”',
   'conclusion.put_off': 'Chưa giải quyết, lý do (lời chủ trì): “{postponed_why}”',
+  'conclusion.whole': 'Cả buổi họp',
   'conclusion.none': 'Chưa có kết luận.',
   'minutes.title': 'Biên bản đang soạn',
   'minutes.read': 'Biên bản đọc trước chi bộ',

@@ -26,6 +26,10 @@
         {/if}
       </dd>
     {/each}
+    {#if controller.view.conclusion}
+      <dt>{t('conclusion.whole')}</dt>
+      <dd><p>{t('conclusion.said', { conclusion: controller.view.conclusion })}</p></dd>
+    {/if}
   </dl>
 </Panel>
 
