@@ -253,5 +253,5 @@ async def the_officer_reads_both(months: Months) -> None:
     await expect(officer.page.get_by_role("tab", name="Chờ xét")).to_have_text("Chờ xét 2")
     await months.photograph(OFFICER, "can-bo-cac-chi-bo")
     await officer.press("Mở hồ sơ")
-    await officer.sees("Đúng thủ tục?")
+    await expect(officer.page.locator(".answer .headline")).to_have_count(3)
     await months.photograph(OFFICER, "can-bo-ho-so")
