@@ -25,6 +25,7 @@ from tests.bench import (
     screens,
     soak,
     storage,
+    verdicts,
     words,
 )
 from tests.bench.results import RESULTS, ROOT, describe_circumstances, kept
@@ -47,6 +48,7 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     soak.NAME: soak.as_table,
     storage.NAME: storage.as_table,
     archive.NAME: archive.as_table,
+    verdicts.NAME: verdicts.as_table,
     words.NAME: words.as_table,
     hundred.NAME: hundred.as_table,
     hundred.WITH_SCRIBE: hundred.as_table,
