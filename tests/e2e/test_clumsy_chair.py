@@ -1,5 +1,6 @@
 """Browser test of a chair who makes ten mistakes and corrects each within three presses."""
 
+import re
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
@@ -56,7 +57,7 @@ async def attendance(watcher: HeadlessMember, name: str, expected: str) -> None:
 
 async def roll_call_mistakes(chair: Screen, sen: Screen, members: list[HeadlessMember]) -> None:
     watcher = members[0]
-    await red(chair, "Khai mạc")
+    assert await chair.press_step() == "Khai mạc"
     await red(chair, "Cử thư ký", LOI)  # 1: the wrong minute-taker
     await everyone(members, "check_in")
     await sen.press("Có mặt")
@@ -168,7 +169,8 @@ async def test_corrected_session_has_true_minutes_and_a_neutral_verdict(
         await chair.page.evaluate(COUNT)
         sen = await Screen.open(stack, browser, SEN, PHONE)
         await sen.sign_in()
-        await sen.enter_as_member()
+        await sen.press("Vào họp")
+        await sen.press(re.compile("^Chỉ nghe"))  # a camera blocks steps until it is recorded
 
         await roll_call_mistakes(chair, sen, members)
         await discussion_mistakes(chair, sen, members)

@@ -110,7 +110,8 @@ async def test_ballot_is_not_sent_if_button_label_was_rewritten(visits: tuple[Br
 
         await send.evaluate(RENAME)
         await send.click()
-        await expect(sheet.get_by_role("alert")).to_contain_text("chưa gửi gì")
+        alert = sheet.get_by_role("alert").filter(has_text="chưa gửi gì")
+        await expect(alert).to_be_visible()
         await expect(sheet.get_by_role("radio", checked=True)).to_have_count(0)
         assert not any("cast-ballot" in address for address in sent)
 
@@ -145,5 +146,6 @@ async def test_continually_rewritten_page_is_hidden_behind_warning(visits: tuple
         await page.goto("/phien/dang-vien-hop/phong")
         await settled(page)
         await page.evaluate(INSIST)
-        await expect(page.get_by_role("alert")).to_contain_text("đang sửa chữ trên trang này")
+        alert = page.get_by_role("alert").filter(has_text="đang sửa chữ trên trang này")
+        await expect(alert).to_be_visible()
         await expect(page.locator("#app")).to_be_hidden()

@@ -123,5 +123,5 @@ async def behind_relay(stack: Stack, signalling: int, media: int) -> AsyncIterat
         line = await enter(relay(media))
         member = await phone_behind(line, stack, signalling, leaving, f"{path}/vao")
         await member.sign_in()
-        await member.sees("Đường truyền:")
+        await member.sees("Chưa nối được máy chủ")  # THROUGH_RELAY blocks the device test
         yield Session(members, chair, member, line, spoken)
