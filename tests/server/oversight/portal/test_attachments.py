@@ -61,7 +61,7 @@ def emptied(files: Files) -> Files:
     ("forge", "level", "sentence"),
     [
         (reworded(".json"), "broken", "“Giao đất cho ông A.”, còn nhật ký cho ra “Nhất trí.”"),
-        (reworded(".html"), "unchecked", "Giao đất cho ông A.”, còn nhật ký cho ra “"),
+        (reworded(".html"), "unchecked", "Giao đất cho ông A.””, còn nhật ký cho ra “"),
         (lambda files: {"minutes.pdf": files["report.pdf"]}, "unchecked", "minutes.pdf"),
         (set_by_another_version, "ok", "lời văn trên các trang đúng"),
         (emptied, "broken", "bị bỏ trước khi niêm phong"),
