@@ -33,6 +33,15 @@ class TextCell(Model):
     bold: bool = False
 
 
+class Doubt(Model):
+    """A place where the extracted text may differ from the original."""
+
+    kind: Literal["lost", "joined", "unread"]
+    original: str = ""  # the words of the original, if they are known
+    page: int | None = None  # the page picture that shows it
+    box: tuple[float, float, float, float] | None = None  # left, top, right, bottom, from 0 to 1
+
+
 class TextBlock(Model):
     model_config = _ALL_SENT
 
@@ -43,6 +52,8 @@ class TextBlock(Model):
     rows: list[list[TextCell]] = Field(default_factory=list)
     page: int = 1  # the page picture on which it begins
     aside: bool = False  # part of the letterhead or the signatures, not of the main text
+    footnote: bool = False  # a footnote or an endnote; its label, "[1]", also stands in the text
+    doubts: list[Doubt] = Field(default_factory=list)  # in this block, or directly after it
 
     @property
     def text(self) -> str:
