@@ -120,8 +120,8 @@ class _Reader:
         self._notes = {}
         for count, note in enumerate(self._cited, 1):
             text = " ".join(block.labelled_text for block in self._blocks(note))
-            if block := text_block(tidy([(text, False)]), label=f"[{count}]", aside=True):
-                yield block
+            runs = tidy([(text, False)])
+            yield TextBlock(kind="paragraph", label=f"[{count}]", runs=runs, footnote=True)
 
     def _blocks(self, parent: Element, *, aside: bool = False) -> Iterator[TextBlock]:
         carried: list[Piece] = []  # of a paragraph whose end mark was deleted

@@ -56,7 +56,7 @@ def _with_pages(text: PaperText, pages: Sequence[Page]) -> PaperText:
     for block in text.blocks:
         own = _letters(block.text)
         match = whole.find(own[:OPENING], at, at + missed + 3000) if len(own) > 8 else -1
-        if match >= 0 and not block.aside:
+        if match >= 0 and not (block.aside or block.footnote):
             page, at, missed = bisect(ends, match) + 1, match + len(own) * 3 // 4, 0
         else:
             missed += len(own)

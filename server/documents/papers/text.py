@@ -1,6 +1,7 @@
 """Models of an attachment's extracted text: blocks in reading order, for any screen size."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
 from typing import Literal
 
 from pydantic import ConfigDict, Field
@@ -9,6 +10,7 @@ from server.base.model import Model
 
 MAX_BLOCKS = 10_000
 MAX_CHARACTERS = 1_000_000  # 200 dense pages have about 700,000
+MAX_GRID = 600_000  # rows times columns of one table
 
 BlockKind = Literal["heading", "paragraph", "item", "table"]
 TextSource = Literal["document", "pdf", "ocr", "none"]
@@ -87,3 +89,36 @@ def within_limits(source: TextSource, blocks: Iterable[TextBlock]) -> PaperText:
             return PaperText(source=source if kept else "none", blocks=kept, cut=True)
         kept.append(block)
     return PaperText(source=source if kept else "none", blocks=kept)
+
+
+@dataclass(frozen=True, slots=True)
+class GridCell:
+    """A cell with the place of its top left corner. All places of a merged cell are equal."""
+
+    text: str
+    row: int
+    column: int
+    bold: bool = False
+
+
+def full_rows(rows: Sequence[Sequence[TextCell]]) -> list[list[GridCell]]:
+    """Returns a table as a rectangle, with a merged cell at every place that it covers.
+
+    Short rows end in empty cells. Raises UnreadableText beyond MAX_GRID places.
+    """
+    grid: list[dict[int, GridCell]] = [{} for _ in rows]
+    width = 0
+    for top, cells in enumerate(rows):
+        column = 0
+        for cell in cells:
+            while column in grid[top]:
+                column += 1
+            placed, end = GridCell(cell.text, top, column, cell.bold), column + max(cell.columns, 1)
+            if end * len(rows) > MAX_GRID:
+                raise UnreadableText
+            while column < end and column not in grid[top]:
+                for row in grid[top : top + max(cell.rows, 1)]:
+                    row[column] = placed
+                column += 1
+            width = max(width, column)
+    return [[row.get(x) or GridCell("", y, x) for x in range(width)] for y, row in enumerate(grid)]
