@@ -27,10 +27,35 @@ BULLETS = "".join(
     chr(_BASE + code)
     for code in (0x2A, 0x2D, 0x6C, 0x6E, 0x75, 0x76, 0x77, 0x9F, 0xA7, 0xA8, 0xB7, 0xD8)
 )
-# An empty box to tick, in Wingdings; in Symbol these are other signs.
-_BOXES = (0x6F, 0x70, 0x71, 0x72, 0xA8)
+# Where the font is known, more codes have one reading.
+_BY_FONT = {
+    "symbol": _SYMBOL | {
+        0x21: "!∀#∃%&∋()*+,−./0123456789:;<=>?≅ΑΒΧΔΕΦΓΗΙϑΚΛΜΝΟΠΘΡΣΤΥςΩΞΨΖ[∴]⊥_",
+        0x61: "αβχδεφγηιϕκλμνοπθρστυϖωξψζ{|}~", 0xA4: "/", 0xA7: "♣♦♥♠↔", 0xBE: "—",
+        0xC7: "∩∪⊃⊇⊄⊂⊆", 0xD7: "·", 0xDC: "⇐", 0xE5: "∑",
+    },
+    "wingdings": _WINGDINGS | {
+        0x28: "☎☎✉✉", 0x46: "☞", 0x6C: "●○■☐☐☐☐◆◆◆❖◆☒", 0x9E: "·", 0xA1: "○", 0xA8: "☐",
+        0xAB: "★", 0xDF: "←→↑↓",
+    },
+    "wingdings 2": {0x2A: "☐", 0x4F: "✗✓☒☑☒☒", 0x97: "•●○", 0xA3: "☐"},
+    "wingdings 3": {0x21: "←→↑↓", 0x75: "►", 0x7D: "►"},
+    "webdings": {0x34: "►", 0x61: "✓", 0x63: "☐", 0x72: "✗"},
+}  # fmt: skip
+_KNOWN = {
+    font: {first + n: sign for first, signs in runs.items() for n, sign in enumerate(signs)}
+    for font, runs in _BY_FONT.items()
+}
 
 
 def symbol(code: int, font: str) -> str:
-    """Converts a Wingdings checkbox to ☐; other character codes are left for `SIGNS`."""
-    return "☐" if font == "Wingdings" and code - _BASE in _BOXES else chr(code)
+    """Returns the sign that a symbol font draws for a code; in other fonts, the code's own."""
+    signs = _KNOWN.get(font.casefold())
+    if signs is None or code & ~0xFF not in (0, _BASE):
+        return chr(code)
+    code &= 0xFF
+    return chr(code) if chr(code).isspace() else signs.get(code, UNREADABLE)
+
+
+def is_symbol_font(font: str) -> bool:
+    return font.casefold() in _KNOWN
