@@ -11,6 +11,7 @@ from pydantic import Field
 from server.base.model import Model
 from server.base.user_text import OneLine, Paragraphs
 from server.session.law.requests import Command, ItemCommand, VoteOpening
+from server.session.log import resolution
 from server.session.log.events import AmendmentAction, CommentAnswer
 from server.session.log.resolution import MAX_CHARACTERS, DraftTask, Part, PartKind, ResolutionText
 
@@ -18,10 +19,27 @@ MAX_BODY_BYTES = 256 * 1024
 RowId = Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,40}$")]  # chosen by whoever adds the row
 
 
+class CellBody(Model):
+    text: Paragraphs = Field(max_length=MAX_CHARACTERS)
+    columns: int = Field(default=1, ge=1, le=resolution.MAX_COLUMNS)
+    rows: int = Field(default=1, ge=1, le=resolution.MAX_CELLS)
+
+
 class PartBody(Model):
+    """A part without `label` is nested by its marks. The `text` of a table is computed."""
+
     id: RowId
     kind: PartKind
     text: Paragraphs = Field(max_length=MAX_CHARACTERS)
+    parent: RowId | None = None
+    label: OneLine | None = Field(default=None, max_length=resolution.MAX_LABEL)
+    rows: list[list[CellBody]] | None = None
+
+    def to_part(self) -> Part:
+        if not self.rows:
+            return Part(self.id, self.kind, self.text, self.parent, self.label)
+        rows = (tuple(resolution.Cell(**dict(cell)) for cell in row) for row in self.rows)
+        return resolution.table_part(self.id, tuple(rows), self.parent)
 
 
 class DraftTaskBody(Model):
@@ -38,7 +56,7 @@ class DraftTextBody(Model):
 
     def to_text(self) -> ResolutionText:
         """Converts the request to a ResolutionText, dropping empty rows."""
-        parts = (Part(part.id, part.kind, part.text) for part in self.parts if part.text)
+        parts = (part for part in map(PartBody.to_part, self.parts) if part.text or part.label)
         tasks = (
             DraftTask(task.id, task.person or None, task.text, str(task.due) if task.due else None)
             for task in self.tasks

@@ -32,7 +32,7 @@ def require_fit_text(text: ResolutionText) -> None:
             raise Unlawful(code, found=count, most=limit)
     for words, limit in (
         (text.title, resolution.MAX_TITLE),
-        *((part.text, resolution.MAX_PART) for part in text.parts),
+        *((part.text, resolution.MAX_PART) for part in text.parts if part.text and not part.rows),
         *((task.text, resolution.MAX_TASK) for task in text.tasks),
     ):
         if not words:

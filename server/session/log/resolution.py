@@ -3,11 +3,15 @@
 docs/specifications/log-format.md specifies the hash.
 """
 
+import re
 from collections import Counter
-from collections.abc import Iterable
-from dataclasses import asdict, dataclass, replace
-from typing import Literal
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Annotated, Any, Literal
 
+from pydantic import Field, TypeAdapter
+
+from server.session.log.resolution_labels import roman
 from voting.signing import statement_hash
 
 MAX_TITLE = 300  # characters
@@ -16,18 +20,71 @@ MAX_TASK = 1000
 MAX_CHARACTERS = 40_000  # of the whole text: about 15 printed pages
 MAX_PARTS = 300
 MAX_TASKS = 50
+MAX_LABEL = 40
+MAX_DEPTH = 10
+MAX_COLUMNS = 20
+MAX_CELLS = 2000  # of all tables
 
 PartKind = Literal["section", "paragraph", "point"]
-_ROMAN = ((100, "C"), (90, "XC"), (50, "L"), (40, "XL"), (10, "X"), (9, "IX"), (5, "V"), (4, "IV"))
+OMITTED_IF_NONE = Field(exclude_if=lambda value: value is None)  # as earlier releases write it
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """As in HTML, the places that a merged cell covers are left out of their rows."""
+
+    text: str
+    columns: int = 1
+    rows: int = 1
+
+
+Rows = tuple[tuple[Cell, ...], ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Part:
-    """A heading, an unnumbered paragraph or a numbered point. `id` is the same in all versions."""
+    """A node of the text, followed by its descendants. `id` is the same in all versions.
+
+    A table is a paragraph with `rows`, and a footnote is one with a label such as `[1]`.
+    Before law 3 texts are flat: their parts have none of the last three fields.
+    """
 
     id: str
     kind: PartKind
-    text: str
+    text: str  # of a table: `table_text(rows)`
+    parent: Annotated[str | None, OMITTED_IF_NONE] = None
+    label: Annotated[str | None, OMITTED_IF_NONE] = None  # the author's; "" if there is none
+    rows: Annotated[Rows | None, OMITTED_IF_NONE] = None
+
+    @property
+    def footnote(self) -> bool:
+        return bool(self.label and re.fullmatch(r"\[\S+\]", self.label))
+
+
+def table_part(part_id: str, rows: Rows, parent: str | None = None) -> Part:
+    return Part(part_id, "paragraph", table_text(rows), parent, "", rows)
+
+
+def placed_cells(rows: Rows) -> Iterator[tuple[int, int, Cell]]:
+    """Yields each cell after the row and the column in which it begins, both from 0."""
+    free_from: dict[int, int] = {}  # by column, the first row that no cell covers
+    for row, cells in enumerate(rows):
+        column = 0
+        for cell in cells:
+            while free_from.get(column, 0) > row:
+                column += 1
+            yield row, column, cell
+            covered = range(column, min(column + cell.columns, MAX_COLUMNS))
+            free_from |= dict.fromkeys(covered, row + cell.rows)
+            column += cell.columns
+
+
+def table_text(rows: Rows) -> str:
+    """A table as plain text: a line for each row, with `|` between its columns."""
+    lines: list[list[str]] = [[] for _ in rows]
+    for row, column, cell in placed_cells(rows):
+        lines[row] += [*[""] * (column - len(lines[row])), cell.text]
+    return "\n".join(" ".join(" | ".join(line).split()) for line in lines if any(line))
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,12 +113,18 @@ class ResolutionText:
 
 
 EMPTY = ResolutionText("", ())
+_TEXT = TypeAdapter(ResolutionText)
+
+
+def text_data(text: ResolutionText) -> dict[str, Any]:
+    """The text as JSON values, without the fields that a part does not have."""
+    data: dict[str, Any] = _TEXT.dump_python(text, mode="json")
+    return data
 
 
 def text_hash(text: ResolutionText) -> str:
-    """SHA-256 of the canonical JSON of title, parts and tasks. Labels follow from the order."""
-    parts, tasks = list(map(asdict, text.parts)), list(map(asdict, text.tasks))
-    return statement_hash({"title": text.title, "parts": parts, "tasks": tasks})
+    """SHA-256 of the canonical JSON of title, parts and tasks."""
+    return statement_hash(text_data(text))
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,25 +142,18 @@ def positions(parts: Iterable[Part]) -> dict[str, Position]:
     for part in parts:
         counted[part.kind] += 1
         if part.kind == "section":
-            section, counted["point"], counted["paragraph"] = _roman(counted["section"]), 0, 0
+            section, counted["point"], counted["paragraph"] = roman(counted["section"]), 0, 0
             by_id[part.id] = Position(part.kind, section, "")
         else:
             by_id[part.id] = Position(part.kind, str(counted[part.kind]), section)
     return by_id
 
 
-def labels(parts: Iterable[Part]) -> dict[str, str]:
-    """Returns each part's label by id: `I.` for a section, `1.` for a point, else ""."""
+def labels(parts: Sequence[Part]) -> dict[str, str]:
+    """Returns each part's label by id. In a flat text, sections get `I.` and points `1.`."""
     pairs = positions(parts).items()
-    return {name: "" if at.kind == "paragraph" else f"{at.number}." for name, at in pairs}
-
-
-def _roman(number: int) -> str:
-    digits = ""
-    for value, letters in (*_ROMAN, (1, "I")):
-        times, number = divmod(number, value)
-        digits += letters * times
-    return digits
+    counted = {name: "" if at.kind == "paragraph" else f"{at.number}." for name, at in pairs}
+    return counted | {part.id: part.label for part in parts if part.label is not None}
 
 
 def without_part(text: ResolutionText, part_id: str) -> ResolutionText:

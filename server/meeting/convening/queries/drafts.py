@@ -2,12 +2,12 @@
 
 import hashlib
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 
 from pydantic import TypeAdapter
 from sqlalchemy import Connection, delete, insert, select
 
-from server.session.log.resolution import ResolutionText
+from server.session.log.resolution import ResolutionText, text_data
 from server.store.rows import fetch_all
 from server.store.tables.meeting import (
     CellSession,
@@ -31,7 +31,7 @@ def texts(conn: Connection, session_id: str) -> dict[str, ResolutionText]:
 def put_texts(conn: Connection, session_id: str, by_item: Mapping[str, ResolutionText]) -> None:
     conn.execute(delete(resolution_draft).filter_by(session_id=session_id))
     for item_id, text in by_item.items():
-        row = {"session_id": session_id, "item_id": item_id, "text": asdict(text)}
+        row = {"session_id": session_id, "item_id": item_id, "text": text_data(text)}
         conn.execute(insert(resolution_draft).values(row))
 
 

@@ -1,6 +1,5 @@
 """Builds the API response with a session's draft resolutions and the comments on them."""
 
-from dataclasses import asdict
 from typing import Literal
 
 from server.base.errors import NotFound
@@ -13,7 +12,7 @@ from server.meeting.convening.resolution import models
 from server.meeting.convening.resolution.agenda_tie import resolution_items
 from server.meeting.convening.resolution.circulation import logged_texts
 from server.session.law.case import CommentFact
-from server.session.log.resolution import ResolutionText, labels
+from server.session.log.resolution import ResolutionText, labels, text_data
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
 from server.store.caller import Principal
@@ -25,7 +24,7 @@ from voting.kinds import PARTIAL
 
 
 def draft_revision(text: ResolutionText | None) -> str:
-    return revision_of(asdict(text)) if text else ""
+    return revision_of(text_data(text)) if text else ""
 
 
 def find_session(conn: Connection, session_id: str) -> CellSession:
