@@ -6,7 +6,18 @@ import { blockPlace } from '../src/features/documents/papers/places.ts';
 /** What stands between stars is bold. */
 function block(kind: TextBlock['kind'], label: string, text: string, more = {}): TextBlock {
   const runs = text.split('*').map((piece, i) => ({ text: piece, bold: i % 2 === 1 }));
-  return { kind, level: 1, label, runs, rows: [], page: 1, aside: false, ...more };
+  return {
+    kind,
+    level: 1,
+    label,
+    runs,
+    rows: [],
+    page: 1,
+    aside: false,
+    footnote: false,
+    doubts: [],
+    ...more,
+  };
 }
 
 const row = (...texts: string[]) =>

@@ -18,6 +18,7 @@ from server.base.confined.runner import MB, Job, LimitExceeded, Limits, NoIsolat
 from server.base.errors import BadInput, Conflict, Unavailable
 from server.base.scratch import scratch_folder
 from server.documents.papers import libreoffice, office_subprocess
+from server.documents.papers.extraction import read_docx
 from server.documents.papers.odf_cleaning import Omission
 from server.documents.papers.office_formats import FORMATS, Kind, is_office, may_be_docx
 from server.documents.papers.office_subprocess import FINDINGS, Findings
@@ -56,6 +57,11 @@ async def convert(data: bytes, data_dir: Path, pages: int) -> Converted:
         pdf = await document.export(libreoffice.pdf_target(document.kind, pages))
         docx = await document.export("docx") if document.kind == "text" else None
         return Converted(document.kind, pdf, docx, document.text, document.omitted)
+
+
+async def read_document(data: bytes, data_dir: Path) -> PaperText:
+    """Reads and checks a word-processor file. Raises Refused or UnreadableText."""
+    return await read_docx(await to_docx(data, data_dir))
 
 
 async def to_docx(data: bytes, data_dir: Path) -> bytes:
