@@ -19,6 +19,7 @@ from starlette.responses import Response
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.threads import in_thread_pool
 from server.base.user_text import distinct_name, one_line
+from server.documents.papers.office_formats import is_office
 from server.documents.papers.stored_text import store_text
 from server.http.call import Call
 from server.http.files import blob_response
@@ -122,7 +123,9 @@ def _validate_form(form: FormData) -> Upload:
 async def preview_upload(call: Call, upload: Upload) -> previews.Preview:
     if upload.preview:
         raise BadInput("file_missing")
-    async with _one_preview_at_a_time:
+    converts = is_office(await upload.files[0].read(8))
+    await upload.files[0].seek(0)
+    async with _one_preview_at_a_time if converts else _one_at_a_time:
         files = [await file.read() for file in upload.files]
         return await previews.create_preview(call, upload.name, files)
 

@@ -1,4 +1,4 @@
-"""Previews: an Office file, converted, that only its uploader sees until they confirm it.
+"""Previews: an upload, converted and read, that only its uploader sees until they confirm it.
 
 A preview is a folder of blobs under its uploader's account. An account has at most one. It is
 destroyed when it is confirmed, discarded or replaced, or when its time is over.
@@ -38,6 +38,7 @@ class Preview(Model):
     pages: int
     omitted: list[Omission]  # kinds of content removed from the file before publication
     text_only: bool  # the server could not convert it: the pages have no pictures or layout
+    doubts: int = 0  # places where the text may differ from the original
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +59,7 @@ async def create_preview(call: Call, name: str, files: list[bytes]) -> Preview:
         pages=len(paper.pages),
         omitted=omitted,
         text_only=text_only,
+        doubts=sum(len(block.doubts) for block in paper.text.blocks),
     )
     parts = {f"{number}.webp": page for number, page in enumerate(paper.pages, 1)}
     parts["file.pdf"] = paper.pdf

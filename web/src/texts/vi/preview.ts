@@ -1,4 +1,4 @@
-/** The preview of an Office file, before it is published. */
+/** The preview of an upload, before it is published. */
 import { texts } from '$lib/i18n';
 
 export const t = texts({
@@ -18,5 +18,7 @@ export const t = texts({
   textOnly: 'Máy chủ chỉ giữ được phần chữ.',
   'textOnly.more':
     'Ảnh, nhận xét, chữ ẩn và chữ đã xóa bị bỏ. Muốn giữ hình thức, mời gửi bản PDF.',
+  doubts: '{count} chỗ cần đối chiếu',
+  'doubts.show': 'Xem chỗ {n}',
   discard: 'Không gửi',
 });

@@ -2,10 +2,12 @@
 <script lang="ts">
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/reader';
+  import DoubtMark from './DoubtMark.svelte';
   import { groupsOf, headingDepths, piecesOf } from './outline';
-  import type { PaperText, TextBlock } from './paper';
+  import type { Paper, PaperText, TextBlock } from './paper';
 
   interface Props {
+    paper: Paper;
     text: PaperText;
     /** The level of the page's heading above the paper. */
     under: number;
@@ -13,7 +15,7 @@
     query: string;
     onpicture?: (page: number) => void;
   }
-  let { text, under, marked, query, onpicture }: Props = $props();
+  let { paper, text, under, marked, query, onpicture }: Props = $props();
   const blocks = $derived(text.blocks);
   const depths = $derived(headingDepths(blocks));
   const tables = $derived(blocks.filter((block) => block.kind === 'table'));
@@ -27,6 +29,10 @@
 
 <!-- prettier-ignore -->
 {#snippet line(block: TextBlock)}{#if block.label}<span class="label">{block.label}</span>{' '}{/if}{@render words(block.runs)}{/snippet}
+
+{#snippet doubts(block: TextBlock)}
+  {#each block.doubts as doubt, i (i)}<DoubtMark {doubt} {paper} />{/each}
+{/snippet}
 
 {#snippet table(block: TextBlock)}
   <table>
@@ -78,6 +84,7 @@
   {:else}
     <p data-block={index} aria-current={current(index)}>{@render line(block)}</p>
   {/if}
+  {@render doubts(block)}
 {/snippet}
 
 {#each groupsOf(blocks, text.unread) as { kind, members }, i (i)}
@@ -99,11 +106,13 @@
           class={{ inner: block.level > 1 }}
         >
           {@render line(block)}
+          {@render doubts(block)}
         </li>
       {/each}
     </ul>
-  {:else if kind === 'aside'}
-    <div class="aside">
+  {:else if kind !== 'single'}
+    <div class={kind}>
+      {#if kind === 'footnotes'}<b>{t('footnotes')}</b>{/if}
       {#each members as index (index)}{@render single(index)}{/each}
     </div>
   {:else}
@@ -158,6 +167,12 @@
   .aside [data-block] {
     padding-block: 0;
     line-height: 1.4;
+  }
+  .footnotes {
+    margin-top: 0.8em;
+    padding-top: 0.5em;
+    border-top: 1px solid var(--line-strong);
+    font-size: max(1rem, 0.85em);
   }
   .table {
     overflow-x: auto;

@@ -1,4 +1,4 @@
-<!-- A converted Office file as its readers will see it. Closing it destroys the preview. -->
+<!-- An upload as its readers will see it. Closing it destroys the preview. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
@@ -14,13 +14,15 @@
 
   interface Props {
     preview: Preview;
+    /** False for a PDF, which is published unchanged. */
+    converted?: boolean;
     /** The label of the button that publishes it. */
     act: string;
     /** Rejects with why it was not published. */
     onconfirm: () => Promise<unknown>;
     onclose: () => void;
   }
-  let { preview: given, act, onconfirm, onclose }: Props = $props();
+  let { preview: given, converted = true, act, onconfirm, onclose }: Props = $props();
   const preview = untrack(() => given);
   const url = `/api/previews/${preview.id}` as const;
   const paper: Paper = {
@@ -32,6 +34,14 @@
   const omitted = [...preview.omitted, 'author' as const].map((what) => t(`omitted.${what}`));
   const action = new Action();
   const close = () => action.busy || onclose();
+  let reader = $state<ReturnType<typeof Reader>>();
+  /** The doubt that was shown last, from 1. */
+  let shown = $state(0);
+
+  function showNext() {
+    shown = (shown % preview.doubts) + 1;
+    void reader?.showDoubt(shown - 1);
+  }
 
   // If this request is lost, the server destroys the preview within the hour.
   onDestroy(() => action.busy || del(url).catch(() => {}));
@@ -41,9 +51,20 @@
   {#if preview.text_only}
     <Banner title={t('textOnly')}>{t('textOnly.more')}</Banner>
   {:else}
-    <p class="meta">{t('private')} {t('omitted', { list: omitted.join('; ') })}</p>
+    <p class="meta">
+      {t('private')}
+      {#if converted}{t('omitted', { list: omitted.join('; ') })}{/if}
+    </p>
   {/if}
-  <div class="paper"><div><Reader {paper} under={2} /></div></div>
+  {#if preview.doubts}
+    <p class="doubts">
+      <b>{t('doubts', { count: preview.doubts })}</b>
+      <Button small onclick={showNext}
+        >{t('doubts.show', { n: (shown % preview.doubts) + 1 })}</Button
+      >
+    </p>
+  {/if}
+  <div class="paper"><div><Reader bind:this={reader} {paper} under={2} /></div></div>
   <ErrorText text={action.error} />
   {#snippet foot()}
     <div class="acts">
@@ -54,6 +75,13 @@
 </Dialog>
 
 <style>
+  .doubts {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 12px;
+    color: var(--warn);
+  }
   .paper {
     position: relative;
     flex: 1 0 15rem;

@@ -1,7 +1,7 @@
 <!-- The one reader of papers: the text in large type, or the pictures of its pages.
      It fills its parent and scrolls inside it. -->
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import { tick, untrack, type Snippet } from 'svelte';
   import Image from '@lucide/svelte/icons/image';
   import Search from '@lucide/svelte/icons/search';
   import Text from '@lucide/svelte/icons/text-align-start';
@@ -17,7 +17,7 @@
   import PagePicture from './PagePicture.svelte';
   import type { Paper, Place, TextBlock } from './paper';
   import { blockPlace, firstBlockOf, markedBlock, pagePlace, stepFrom } from './places';
-  import { blocksInSight, scrollToBlock, showFound } from './scrolling';
+  import { blocksInSight, scrollToBlock, scrollToDoubt, showFound } from './scrolling';
   import Steps from './Steps.svelte';
 
   interface Props {
@@ -157,6 +157,12 @@
     else onpress?.(Number(index));
   }
 
+  export async function showDoubt(nth: number) {
+    chosen = 'text';
+    await tick();
+    if (area) scrollToDoubt(area, nth);
+  }
+
   function rejoin() {
     chosen = null;
     browsing = false;
@@ -217,6 +223,7 @@
       {:else if text}
         <div class="text" style:--size={passive ? undefined : textSize.rem}>
           <Blocks
+            {paper}
             {text}
             {under}
             {marked}

@@ -19,11 +19,17 @@ export function validateFiles(files: readonly File[]): Unfit | null {
   return size > MAX_BYTES ? 'draft.upload.large' : null;
 }
 
-/** Whether the server must convert them first. By content, since names are often wrong. */
-export async function needsPreview(files: readonly File[]): Promise<boolean> {
+async function firstBytes(files: readonly File[]): Promise<string> {
   const start = new Uint8Array(await new Response(files[0]?.slice(0, 4)).arrayBuffer());
-  return OFFICE.includes(Array.from(start, (byte) => byte.toString(16).padStart(2, '0')).join(''));
+  return Array.from(start, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
+
+/** Whether the server must convert them first. By content, since names are often wrong. */
+export const needsPreview = async (files: readonly File[]) =>
+  OFFICE.includes(await firstBytes(files));
+
+export const isPdf = async (files: readonly File[]) =>
+  /\.pdf$/i.test(files[0]?.name ?? '') || (await firstBytes(files)) === '25504446';
 
 /** The multipart form of an upload, without its empty fields. */
 export function uploadForm(files: readonly File[], fields: Record<string, string> = {}): FormData {

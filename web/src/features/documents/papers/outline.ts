@@ -1,8 +1,8 @@
 /** A paper's blocks as they are drawn: lists, heading levels and the words that a search found. */
-import type { TextBlock } from './paper';
+import type { Doubt, TextBlock } from './paper';
 
 interface Group {
-  kind: 'list' | 'aside' | 'single' | 'picture';
+  kind: 'list' | 'aside' | 'footnotes' | 'single' | 'picture';
   /** The blocks' indexes; of a picture, its page. */
   members: number[];
 }
@@ -16,7 +16,8 @@ export function groupsOf(blocks: TextBlock[], unread: number[]): Group[] {
   };
   blocks.forEach((block, index) => {
     picturesBefore(block.page);
-    const kind = block.aside ? 'aside' : block.kind === 'item' ? 'list' : 'single';
+    const apart = block.footnote ? 'footnotes' : block.aside && 'aside';
+    const kind = apart || (block.kind === 'item' ? 'list' : 'single');
     const last = groups.at(-1);
     if (kind !== 'single' && last?.kind === kind) last.members.push(index);
     else groups.push({ kind, members: [index] });
@@ -88,4 +89,16 @@ export function piecesOf(runs: { text: string; bold: boolean }[], query: string)
       first: ranges.some(([a]) => a === cuts[i]),
     }));
   });
+}
+
+/** The part of a page that shows a box with a margin, in shares of the page; else all of it. */
+export function cropOf(box: Doubt['box']) {
+  const [x0, y0, x1, y1] = box ?? [0, 0, 1, 1];
+  const [left, top] = [Math.max(0, x0 - 0.015), Math.max(0, y0 - 0.006)];
+  return {
+    left,
+    top,
+    width: Math.min(1, x1 + 0.015) - left,
+    height: Math.min(1, y1 + 0.006) - top,
+  };
 }

@@ -6,6 +6,7 @@ import type { components } from '$lib/api/schema';
 type S = components['schemas'];
 export type PaperText = S['PaperText'];
 export type TextBlock = S['TextBlock'];
+export type Doubt = S['Doubt'];
 export type Place = Omit<S['ShownPlace'], 'document'>;
 type PaperUrl = `/api/sessions/${string}/documents/${string}`;
 

@@ -14,6 +14,15 @@ export function scrollToBlock(area: HTMLElement, index: number) {
   area.scrollTop = index ? area.scrollTop + top - above : 0;
 }
 
+/** Focuses a doubt's mark, and leaves the text that it concerns in sight above it. */
+export function scrollToDoubt(area: HTMLElement, nth: number) {
+  const mark = area.querySelectorAll<HTMLElement>('[data-doubt]')[nth];
+  if (!mark) return;
+  mark.focus({ preventScroll: true });
+  const above = Math.max(area.clientHeight / 4, area.clientHeight - mark.offsetHeight - 48);
+  area.scrollTop += mark.getBoundingClientRect().top - area.getBoundingClientRect().top - above;
+}
+
 /** Singles out a found phrase and scrolls to it, also within a long or wide table. */
 export function showFound(area: HTMLElement, nth: number) {
   const mark = area.querySelectorAll('mark[data-first]')[nth];

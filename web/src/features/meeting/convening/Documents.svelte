@@ -19,6 +19,7 @@
   import { convene } from '$texts/vi/convene';
   import {
     ACCEPTED,
+    isPdf,
     needsPreview,
     uploadForm,
     validateFiles,
@@ -83,9 +84,15 @@
     part = 0;
     await uploading.run(async () => {
       const form = uploadForm(files, fields());
-      if (await needsPreview(files))
-        preview = await upload(`/api/sessions/${session.id}/previews`, form, (now) => (part = now));
-      else await publish(form);
+      converts = await needsPreview(files);
+      if (!converts && !(await isPdf(files))) return publish(form);
+      const read = await upload(
+        `/api/sessions/${session.id}/previews`,
+        form,
+        (now) => (part = now),
+      );
+      if (converts || read.doubts) preview = read;
+      else await confirm(read.id);
     });
     if (uploading.code.includes('late_reason')) needsReason = true;
   }
@@ -97,6 +104,8 @@
     replaces: replacing?.id ?? '',
     reason: replacing ? why.trim() : '',
   });
+
+  const confirm = (id: string) => publish(uploadForm([], { ...fields(), preview: id }));
 
   async function publish(form: FormData) {
     await upload(`/api/sessions/${session.id}/documents`, form, (now) => (part = now));
@@ -247,7 +256,8 @@
     given={{
       preview,
       act: t('draft.upload.send'),
-      onconfirm: () => publish(uploadForm([], { ...fields(), preview: id })),
+      converted: converts,
+      onconfirm: () => confirm(id),
       onclose: () => (preview = null),
     }}
   />

@@ -82,8 +82,11 @@ async function downloadPaper(cache: Cache, session: string, { id, pages }: S['Of
     text = await get(`${url}/text`);
     await cache.put(textAt(id), json(text));
   }
+  // A text that an earlier release kept has no doubts.
+  const doubts = text.blocks.flatMap((block) => block.doubts ?? []);
+  const pictured = [...text.unread, ...doubts.map((doubt) => doubt.page)];
   for (let page = 1; page <= pages; page++) {
-    const needed = pages <= FEW_PAGES || !text.blocks.length || text.unread.includes(page);
+    const needed = pages <= FEW_PAGES || !text.blocks.length || pictured.includes(page);
     if (!needed || (await cache.match(pictureAt(id, page)))) continue;
     await cache.put(pictureAt(id, page), new Response(await getFile(`${url}/pages/${page}`)));
   }
