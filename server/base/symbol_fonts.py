@@ -27,7 +27,7 @@ BULLETS = "".join(
     chr(_BASE + code)
     for code in (0x2A, 0x2D, 0x6C, 0x6E, 0x75, 0x76, 0x77, 0x9F, 0xA7, 0xA8, 0xB7, 0xD8)
 )
-# Where the font is known, more codes have one reading.
+# Where the font is known, more codes have one reading. Ornaments become asterisks.
 _BY_FONT = {
     "symbol": _SYMBOL | {
         0x21: "!∀#∃%&∋()*+,−./0123456789:;<=>?≅ΑΒΧΔΕΦΓΗΙϑΚΛΜΝΟΠΘΡΣΤΥςΩΞΨΖ[∴]⊥_",
@@ -36,9 +36,9 @@ _BY_FONT = {
     },
     "wingdings": _WINGDINGS | {
         0x28: "☎☎✉✉", 0x46: "☞", 0x6C: "●○■☐☐☐☐◆◆◆❖◆☒", 0x9E: "·", 0xA1: "○", 0xA8: "☐",
-        0xAB: "★", 0xDF: "←→↑↓",
+        0x26: "*", 0x96: "********", 0xAB: "★", 0xDF: "←→↑↓",
     },
-    "wingdings 2": {0x2A: "☐", 0x4F: "✗✓☒☑☒☒", 0x97: "•●○", 0xA3: "☐"},
+    "wingdings 2": {0x2A: "☐", 0x4F: "✗✓☒☑☒☒", 0x61: "********", 0x97: "•●○", 0xA3: "☐"},
     "wingdings 3": {0x21: "←→↑↓", 0x75: "►", 0x7D: "►"},
     "webdings": {0x34: "►", 0x61: "✓", 0x63: "☐", 0x72: "✗"},
 }  # fmt: skip
@@ -57,5 +57,6 @@ def symbol(code: int, font: str) -> str:
     return chr(code) if chr(code).isspace() else signs.get(code, UNREADABLE)
 
 
-def is_symbol_font(font: str) -> bool:
-    return font.casefold() in _KNOWN
+def symbols(text: str, font: str) -> str:
+    """Converts text that is set in a symbol font. Other text is returned as it is."""
+    return "".join(symbol(ord(char), font) for char in text) if font.casefold() in _KNOWN else text

@@ -4,15 +4,38 @@ import re
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
+from server.base.symbol_fonts import symbols
+from server.documents.papers.formatting import unread
+
 _ROMAN = (("M", 1000), ("CM", 900), ("D", 500), ("CD", 400), ("C", 100), ("XC", 90), ("L", 50),
           ("XL", 40), ("X", 10), ("IX", 9), ("V", 5), ("IV", 4), ("I", 1))  # fmt: skip
 LEVELS = 9
 LARGEST = 32767  # Word counts no further
+_NOT_CONTENT = {"del", "moveFrom", "pPr", "rPr", "sdtPr", "sdtEndPr", "tblPr", "trPr", "tcPr", "rt",
+                "sectPr", "fldData"}  # fmt: skip
+_TOGGLES = ("b", "caps", "strike")  # set in both a paragraph's and a run's style, they are off
+_FONT_NAMES = ("hAnsiTheme", "hAnsi", "asciiTheme", "ascii")
+_CHECK_BOXES = ("☐", "☑", "☒", "✗")
+
+
+def children(parent: Element, *tags: str) -> Iterator[Element]:
+    """Yields the content under an element, without properties and deletions.
+
+    With tags, yields only those, also from inside content controls, links and insertions.
+    """
+    for child in parent:
+        if child.tag == "AlternateContent":
+            for choice in child[:1]:
+                yield from children(choice, *tags)
+        elif child.tag not in _NOT_CONTENT:
+            yield from children(child, *tags) if tags and child.tag not in tags else [child]
 
 
 def value(element: Element | None, path: str) -> str | None:
     """The `val` of the element at `path`: empty if it has none, None if there is no element."""
     child = None if element is None else element.find(path)
+    if child is not None and child.tag == "rFonts":  # its value is the font of Latin letters
+        return next(filter(None, map(child.get, _FONT_NAMES)), None)
     return None if child is None else child.get("val", "")
 
 
@@ -28,8 +51,25 @@ class Styles:
     def __init__(self, root: Element) -> None:
         self._styles = {style.get("styleId"): style for style in root.findall("style")}
         usual = (s for s in self._styles.values() if is_on(s.get("default")))
-        self.normal = next((s.get("styleId") for s in usual if s.get("type") == "paragraph"), None)
+        self._normal = next((s.get("styleId") for s in usual if s.get("type") == "paragraph"), None)
+        self._defaults = root.find("docDefaults/rPrDefault/rPr")
+        self.table: str | None = None  # the style of the table that is being read
         self._known: dict[tuple[str | None, str], str | None] = {}
+
+    def of(self, paragraph: Element) -> str | None:
+        named = value(paragraph.find("pPr"), "pStyle")
+        return named if named and named in self._styles else self._normal
+
+    def of_run(self, run_style: str | None, paragraph_style: str | None, tag: str) -> str | None:
+        """Returns a run property from the styles that apply, or else the document's default."""
+        path = f"rPr/{tag}"
+        own, outer = self.value(run_style, path), self.value(paragraph_style, path)
+        if tag in _TOGGLES and is_on(own) and is_on(outer):
+            return "off"
+        for setting in (own, outer, self.value(self.table, path)):
+            if setting is not None:
+                return setting
+        return value(self._defaults, tag)
 
     def _chain(self, name: str | None) -> Iterator[Element]:
         for _ in range(20):  # a damaged file may have a cycle
@@ -60,6 +100,9 @@ class Numbering:
         levels = (n for n in range(LEVELS) if value(self._level(list_id, n), "pStyle") == style)
         return next(levels, 0) if style else 0
 
+    def font(self, list_id: str, depth: int) -> str:
+        return value(self._level(list_id, depth), "rPr/rFonts") or ""
+
     def next_label(self, list_id: str, depth: int) -> str:
         level = self._level(list_id, depth)
         if level is None:
@@ -76,13 +119,14 @@ class Numbering:
                 del counts[deeper]
         pattern = (value(level, "lvlText") or "")[:60]
         if value(level, "numFmt") == "bullet":
-            return pattern if pattern in ("-", "–", "+", "*") else "•"
+            sign = symbols(pattern, self.font(list_id, depth)).replace("−", "-").strip()
+            return sign if sign in ("", "-", "–", "+", "*", *_CHECK_BOXES) else "•"
 
         def counted(match: re.Match[str]) -> str:
             n = int(match[1]) - 1
             form = value(self._level(list_id, n), "numFmt")
             count = counts.setdefault(n, self._start(list_id, n))
-            return _written(count, "decimal" if is_on(value(level, "isLgl")) else form)
+            return written_number(count, "decimal" if is_on(value(level, "isLgl")) else form)
 
         return re.sub(r"%([1-9])", counted, pattern)
 
@@ -110,7 +154,7 @@ class Numbering:
         return None
 
 
-def _written(count: int, form: str | None) -> str:
+def written_number(count: int, form: str | None) -> str:
     if form == "none":
         return ""
     if form in ("upperRoman", "lowerRoman") and 0 < count < 4000:
@@ -122,4 +166,6 @@ def _written(count: int, form: str | None) -> str:
     if form in ("upperLetter", "lowerLetter") and 0 < count < 260:
         rounds, letter = divmod(count - 1, 26)
         return chr(ord("A" if form == "upperLetter" else "a") + letter) * (rounds + 1)
+    if form and not form.startswith(("decimal", "upper", "lower", "bullet")):
+        return unread("number")
     return f"{count:02}" if form == "decimalZero" else str(count)

@@ -1,16 +1,21 @@
-"""Represents strikethrough, superscript and subscript in plain text. Pure.
+"""Represents strikethrough, superscript, subscript and unread content in plain text. Pure.
 
 Without it, a sum that was struck through would read as valid, and 10³ as 103.
 """
 
+import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import groupby
-from typing import Literal
+from typing import Literal, get_args
 
+from server.base.symbol_fonts import UNREADABLE
 from server.base.texts import say
+from server.documents.papers.text import Doubt, TextBlock
 
 Position = Literal["normal", "raised", "lowered"]
+Unread = Literal["picture", "equation", "chart", "diagram", "number", "object"]
+SMALL_PICTURE = "\ufffc"  # a logo, a signature or content, depending on where it stands
 _FIGURES = "0123456789+-−=()"
 _RAISED = str.maketrans(_FIGURES, "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁼⁽⁾")
 _LOWERED = str.maketrans(_FIGURES, "₀₁₂₃₄₅₆₇₈₉₊₋₋₌₍₎")
@@ -22,12 +27,29 @@ class Formatted:
     bold: bool = False
     struck: bool = False
     position: Position = "normal"
+    apart: bool = False  # an equation: 1 before 2/3 must not read 12/3
+
+
+def unread(what: Unread) -> str:
+    """Returns the placeholder for content that has no text. `with_doubts` finds it again."""
+    return say("paper_text.unread", what=say(f"paper_text.{what}"))
+
+
+def with_doubts(blocks: Iterable[TextBlock]) -> Iterator[TextBlock]:
+    """Adds a doubt to each block that has a placeholder, or an unknown sign in the main text."""
+    placeholders = [unread(what) for what in get_args(Unread)]
+    for block in blocks:
+        text = block.labelled_text
+        if any(mark in text for mark in placeholders) or (UNREADABLE in text and not block.aside):
+            yield block.model_copy(update={"doubts": [*block.doubts, Doubt(kind="unread")]})
+        else:
+            yield block
 
 
 def written_out(runs: Iterable[Formatted]) -> Iterator[tuple[str, bool]]:
     """Yields (text, bold) pairs, with strikethrough and superscripts shown in plain text."""
-    for struck, group in groupby(runs, lambda run: run.struck and run.text != "\n"):
-        pieces = [(_placed(run), run.bold) for run in group]
+    for struck, group in groupby(_joined(runs), lambda run: run.struck and run.text != "\n"):
+        pieces = [(shifted(run.text, run.position), run.bold) for run in group]
         whole = "".join(text for text, _ in pieces)
         if struck and (words := whole.strip()):
             yield whole.replace(words, say("paper_text.struck", words=words), 1), pieces[0][1]
@@ -35,9 +57,34 @@ def written_out(runs: Iterable[Formatted]) -> Iterator[tuple[str, bool]]:
             yield from pieces
 
 
-def _placed(run: Formatted) -> str:
-    if run.position == "normal":
-        return run.text
-    if run.position == "raised" and run.text.strip() in ("o", "O"):  # a typist's degree sign
-        return run.text.lower().replace("o", "°")
-    return run.text.translate(_RAISED if run.position == "raised" else _LOWERED)
+def _joined(runs: Iterable[Formatted]) -> list[Formatted]:
+    """Joins the runs of one superscript, and puts a space where an equation touches a word."""
+    joined: list[Formatted] = []
+    for run in runs:
+        last = joined[-1] if joined else Formatted("")
+        same = (run.position, run.struck) == (last.position, last.struck)
+        if same and run.position != "normal":
+            joined[-1] = replace(last, text=last.text + run.text)
+            continue
+        if (run.apart or last.apart) and touch(last.text, shifted(run.text, run.position)):
+            joined.append(Formatted(" ", last.bold))
+        joined.append(run)
+    return joined
+
+
+def touch(before: str, after: str) -> bool:
+    """Whether two texts would read as one word or number without a space between them."""
+    return before[-1:].isalnum() and (after[:1].isalpha() or after[:1].isdecimal())
+
+
+def shifted(text: str, position: Position) -> str:
+    """Writes raised or lowered text: figures as ² or ₂, and a raised word as ^n."""
+    if position == "normal" or (len(text.split()) > 1 and any(map(str.isalpha, text))):
+        return text  # whole phrases are raised only to make them small
+    if position == "lowered":
+        return text.translate(_LOWERED)
+    if text.strip() in ("o", "O"):  # a typist's degree sign
+        return text.lower().replace("o", "°")
+    if any(map(str.isalpha, text)):
+        return re.sub(r"\S+", r"^(\g<0>)" if re.search("[-−+/]", text) else r"^\g<0>", text)
+    return text.translate(_RAISED)

@@ -5,11 +5,12 @@ Party documents seldom use styles or lists: a heading is a bold line, and its nu
 
 import re
 import unicodedata
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from itertools import groupby
 
-from server.accounts.people.lists.legacy_fonts import Font, to_unicode
 from server.base.user_text import one_line
+from server.documents.papers.formatting import SMALL_PICTURE, unread
 from server.documents.papers.text import TextBlock, TextRun
 
 LONGEST_HEADING = 200  # characters
@@ -30,6 +31,66 @@ _LETTERHEAD = re.compile(
     r"đảng cộng sản việt nam|cộng h(?:òa|oà) xã hội chủ nghĩa việt nam|đoàn tncs hồ chí minh"
     r"|nơi nhận ?:?$|t/m |tm\. ",
 )
+_STAMP = re.compile(
+    r"(?:\W*(?:(?:bản )?dự thảo|lần(?: thứ)? \w+|ngày [\d/.-]+|\d[\d/.-]*|(?:hỏa|hoả) tốc"
+    r"|(?:thượng )?khẩn|bản (?:sao|chính)|(?:biểu mẫu|mẫu|biểu)(?: số)?:? \S*\d\S*(?: ?[-–] \S+)?"
+    r")(?!\w))++\W*"
+)
+_SIGNER = re.compile(
+    r"(?:K/?T|T/?L|Q)\b|(?:PHÓ )?(?:BÍ THƯ|CHỦ T|THƯ KÝ|NGƯỜI |TRƯỞNG |GIÁM ĐỐC|HIỆU TRƯỞNG)"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Paragraph:
+    """A paragraph as its file describes it. See `text_block`."""
+
+    runs: list[TextRun]
+    label: str = ""
+    depth: int = 0
+    heading: int = 0
+    centred: bool = False
+    aside: bool = False
+
+    @property
+    def text(self) -> str:
+        return "".join(run.text for run in self.runs)
+
+
+def classified(content: Iterable[Paragraph | TextBlock]) -> Iterator[TextBlock]:
+    """Turns paragraphs into blocks.
+
+    A small picture is a logo before the first sentence and a signature after the signer's office.
+    Between them it is content.
+    """
+    in_body = False
+    for part in content:
+        if isinstance(part, TextBlock):
+            yield part
+            continue
+        runs, text = part.runs, part.text.strip(f" {SMALL_PICTURE}")
+        if text.endswith((".", ";", ":")) or len(text) > LONGEST_HEADING:
+            in_body = in_body or not (part.aside or text.startswith("-"))
+        in_body = in_body and not (is_frame([text]) or _SIGNER.match(text))
+        if SMALL_PICTURE in part.text:
+            picture = unread("picture") if in_body and not part.aside else ""
+            runs = tidy((run.text.replace(SMALL_PICTURE, picture), run.bold) for run in runs)
+        block = text_block(
+            runs,
+            label=part.label,
+            depth=part.depth,
+            heading=part.heading,
+            centred=part.centred,
+            aside=part.aside,
+        )
+        if block:
+            yield block
+
+
+def is_stamp(text: str) -> bool:
+    """Whether a box holds only a stamp such as DỰ THẢO, or a form's number."""
+    words = " ".join(text.casefold().split())
+    return len(words) < 80 and any(map(str.isalpha, words)) and bool(_STAMP.fullmatch(words))
 
 
 def is_frame(cells: Iterable[str]) -> bool:
@@ -45,13 +106,13 @@ def label_of(text: str) -> tuple[str, int]:
     return "", 0
 
 
-def tidy(pieces: Iterable[Piece], font: Font | None = None) -> list[TextRun]:
+def tidy(pieces: Iterable[Piece]) -> list[TextRun]:
     """Merges pieces of equal boldness into runs, normalising Unicode and spaces."""
     runs: list[TextRun] = []
     space = False
     for bold, group in groupby(_whole_letters(pieces), lambda piece: piece[1]):
         raw = "".join(text for text, _ in group)
-        text = one_line((to_unicode(raw, font, names=False) if font else raw).replace("\t", " "))
+        text = one_line(raw.replace("\t", " "))
         if text:
             text = " " + text if runs and (space or raw[0].isspace()) else text
             if runs and runs[-1].bold == bold:
