@@ -15,12 +15,17 @@ def page_blob(document_id: str, page: int) -> str:
 
 
 def text_blob(document_id: str) -> str:
-    return f"document/{document_id}/text.json"
+    return f"document/{document_id}/checked-text.json"
+
+
+def unchecked_text_blobs(document_id: str) -> tuple[str, str]:
+    """Returns the names under which earlier releases stored the text and the interim text."""
+    return f"document/{document_id}/text.json", f"document/{document_id}/text-partial.json"
 
 
 def partial_text_blob(document_id: str) -> str:
     """Returns the blob name of an attachment's interim text, while OCR is pending."""
-    return f"document/{document_id}/text-partial.json"
+    return f"document/{document_id}/checked-text-partial.json"
 
 
 def speech_blob(document_id: str, digest: str) -> str:

@@ -9,7 +9,7 @@ from server.base.errors import NotFound
 from server.documents.papers import queries
 from server.documents.papers.extraction import read_pdf
 from server.documents.papers.ocr import find_tesseract, recognise
-from server.documents.papers.stored_text import keep_text, paper_file, paper_text
+from server.documents.papers.stored_text import current_text, keep_text, paper_file
 from server.documents.reports import queries as reports
 from server.jobs.scheduler import Job
 from server.store.core import CoreServices
@@ -44,7 +44,7 @@ class PaperTextJob:
 
     async def _step(self, document_id: str) -> None:
         services = self._services
-        text = await paper_text(services, document_id)
+        text = await current_text(services, document_id)
         if not text.pending:
             return
         pdf = await paper_file(services, document_id)

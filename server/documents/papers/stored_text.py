@@ -1,6 +1,7 @@
 """Stores and loads the extracted text of an attachment, which is deleted along with it.
 
-A text that still waits for character recognition is kept under a name of its own.
+A text that still waits for character recognition is kept under a name of its own. One that an
+earlier release read from the PDF is read again.
 """
 
 import asyncio
@@ -13,7 +14,12 @@ from server.documents.papers import queries
 from server.documents.papers.extraction import read_pdf
 from server.documents.papers.ocr import find_tesseract
 from server.documents.papers.text import PaperText
-from server.store.attachment_blobs import file_blob, partial_text_blob, text_blob
+from server.store.attachment_blobs import (
+    file_blob,
+    partial_text_blob,
+    text_blob,
+    unchecked_text_blobs,
+)
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 
@@ -26,11 +32,19 @@ async def store_text(services: CoreServices, document_id: str, text: PaperText) 
 
 
 async def paper_text(services: CoreServices, document_id: str) -> PaperText:
+    """Returns the text to show, which is an earlier release's until the job has replaced it."""
+    earlier = await _stored(services, unchecked_text_blobs(document_id)[0])
+    return earlier or await current_text(services, document_id)
+
+
+async def current_text(services: CoreServices, document_id: str) -> PaperText:
     """Returns an attachment's text, extracting it if needed. Raises NotFound."""
     async with _extracting.setdefault(document_id, asyncio.Lock()):
-        text = await _stored(services, document_id)
+        text = await _stored(services, text_blob(document_id), partial_text_blob(document_id))
         if text is None:
-            text = _as_first_read(await read_pdf(await paper_file(services, document_id)))
+            text = await _stored(services, unchecked_text_blobs(document_id)[0])
+            if text is None or text.source != "document":  # the Office file is not kept
+                text = _as_first_read(await read_pdf(await paper_file(services, document_id)))
             await keep_text(services, document_id, text)
     return text.model_copy(update={"pending": text.pending and find_tesseract() is not None})
 
@@ -44,7 +58,13 @@ async def paper_file(services: CoreServices, document_id: str) -> bytes:
 
 async def keep_text(services: CoreServices, document_id: str, text: PaperText) -> None:
     """Stores an attachment's text. Raises NotFound if it was withdrawn in the meantime."""
+    earlier = await _stored(services, unchecked_text_blobs(document_id)[0])
+    if earlier and earlier.blocks and not text.blocks and not text.pending:
+        text = earlier
     await _put(services, document_id, text)
+    if not (earlier and earlier.source == "ocr" and text.pending):
+        for name in unchecked_text_blobs(document_id):
+            await services.blobs.delete(name)
     listed = await services.database.read(queries.is_listed, document_id)
     if not text.pending or not listed:
         await services.blobs.delete(partial_text_blob(document_id))
@@ -62,8 +82,8 @@ async def _put(services: CoreServices, document_id: str, text: PaperText) -> Non
     await services.blobs.put(name, text.model_dump_json(exclude_defaults=True).encode())
 
 
-async def _stored(services: CoreServices, document_id: str) -> PaperText | None:
-    for name in (text_blob(document_id), partial_text_blob(document_id)):
+async def _stored(services: CoreServices, *names: str) -> PaperText | None:
+    for name in names:
         with suppress(BlobMissing, ValueError):  # a damaged one is made again
             data = await services.blobs.get(name)
             return await in_thread_pool(PaperText.model_validate_json, data)

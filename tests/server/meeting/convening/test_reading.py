@@ -7,7 +7,7 @@ import pytest
 from server.base.errors import NotFound
 from server.documents.papers.jobs import PaperTextJob
 from server.documents.papers.stored_text import keep_text
-from server.documents.papers.text import PaperText
+from server.documents.papers.text import PaperText, TextBlock, TextRun, TextSource
 from server.store.attachment_blobs import text_blob
 from server.store.meeting import convening
 from tests.server.documents.papers.report import report_pdf, scanned
@@ -40,6 +40,36 @@ async def test_job_extracts_missing_attachment_text_only_while_no_session_runs(c
     assert await job.run() is None
     await services.blobs.put(blob, b"rot")
     assert (await text_of(cell, ids)).blocks[5].text == "BÁO CÁO THÁNG 11"
+
+
+async def stored_earlier(cell: Cell, pdf: bytes, source: TextSource) -> dict[str, str]:
+    ids = await attached(cell, pdf)
+    block = TextBlock(kind="paragraph", runs=[TextRun(text="Ký bởi")])
+    data = PaperText(source=source, blocks=[block]).model_dump_json(exclude_defaults=True)
+    await cell.desk.services.blobs.put(f"document/{ids['document_id']}/text.json", data.encode())
+    return ids
+
+
+@pytest.mark.parametrize("source", ["pdf", "document"])
+async def test_earlier_text_opens_and_is_read_again_only_from_a_pdf(cell: Cell, source: TextSource):
+    ids, job = await stored_earlier(cell, report_pdf(), source), PaperTextJob(cell.desk.services)
+    assert (await text_of(cell, ids)).blocks[0].text == "Ký bởi"
+    assert await job.run() is not None
+    assert await job.run() is None
+    lines = [block.text for block in (await text_of(cell, ids)).blocks]
+    assert "BÁO CÁO THÁNG 11" in lines if source == "pdf" else lines == ["Ký bởi"]
+
+
+async def test_earlier_ocr_text_stays_while_the_scan_cannot_be_read_again(
+    cell: Cell, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    ids = await stored_earlier(cell, scanned(report_pdf(), 0), "ocr")
+    for module in ("jobs", "stored_text"):
+        monkeypatch.setattr(f"server.documents.papers.{module}.find_tesseract", lambda: None)
+    job = PaperTextJob(cell.desk.services)
+    assert await job.run() is not None
+    assert await job.run() is None
+    assert (await text_of(cell, ids)).blocks[0].text == "Ký bởi"
 
 
 async def test_text_extracted_after_attachment_withdrawal_is_discarded(cell: Cell) -> None:
