@@ -36,13 +36,24 @@ class Passage:
     words: str
 
 
-def passages(blocks: Sequence[TextBlock]) -> list[Passage]:
-    """Splits a paper into passages to read aloud, without letterhead and signatures."""
+def passages(blocks: Sequence[TextBlock], unread: Sequence[int] = ()) -> list[Passage]:
+    """Splits a paper into passages to read aloud, without letterhead and signatures.
+
+    It says where it skips a passage or one of the `unread` pages.
+    """
+    said: list[tuple[int, str]] = []
+    skipped = list(unread)
+    for index, block in enumerate(blocks):
+        if not block.aside:
+            said.append((index, f"{_spoken_label(block.label)} {spoken(block.text)}".strip()))
+        kinds = {"skipped" if doubt.kind == "unread" else "doubtful" for doubt in block.doubts}
+        said += [(index, say(f"voice.{kind}")) for kind in sorted(kinds)]
+        while skipped and (index + 1 == len(blocks) or skipped[0] < blocks[index + 1].page):
+            said.append((index, say("voice.skipped_page", page=skipped.pop(0))))
     return [
         Passage(index, words)
-        for index, block in enumerate(blocks)
-        if not block.aside
-        for words in _cut(f"{_spoken_label(block.label)} {spoken(block.text)}".strip())
+        for index, text in said
+        for words in _cut(text)
         if any(character.isalnum() for character in words)
     ]
 

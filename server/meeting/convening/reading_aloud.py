@@ -63,7 +63,7 @@ def _voice(call: Call) -> tuple[str, Path] | None:
 
 async def _passages(call: Call, document_id: str) -> list[Passage]:
     text = await paper_text(call.services, document_id)
-    return await in_thread_pool(passages, text.blocks)
+    return await in_thread_pool(passages, text.blocks, text.unread)
 
 
 async def _make(call: Call, voice: tuple[str, Path], words: str, blob: str) -> bytes:

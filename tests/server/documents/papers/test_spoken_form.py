@@ -3,7 +3,7 @@
 import pytest
 
 from server.documents.papers.spoken_form import MAX_PASSAGE, passages, spoken
-from server.documents.papers.text import TextBlock, TextCell, TextRun
+from server.documents.papers.text import Doubt, TextBlock, TextCell, TextRun
 
 
 def block(text: str, **more) -> TextBlock:
@@ -52,3 +52,12 @@ def test_long_paragraph_is_split_for_speech_without_loss(text):
     cut = [passage.words for passage in passages([block(text)])]
     assert max(map(len, cut)) <= MAX_PASSAGE + 1
     assert "".join(filter(str.isalpha, "".join(cut))) == "".join(filter(str.isalpha, text))
+
+
+def test_reading_aloud_says_where_it_skips_a_passage_or_a_page() -> None:
+    blocks = [
+        TextBlock(kind="paragraph", runs=[TextRun(text="Họp bản.")], doubts=[Doubt(kind="unread")]),
+        TextBlock(kind="paragraph", runs=[TextRun(text="Làm đường.")], page=3),
+    ]
+    said = [passage.words[:14] for passage in passages(blocks, [2])]
+    assert said == ["Họp bản.", "Bỏ qua một chỗ", "Bỏ qua trang 2", "Làm đường."]
