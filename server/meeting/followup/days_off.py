@@ -7,24 +7,27 @@ decision, they are its estimate.
 
 from datetime import date
 from functools import cache
+from typing import TYPE_CHECKING
 
 from server.base.texts import say
 from voting.ruleset import RuleSet
 
-SATURDAY = 5
+if TYPE_CHECKING:
+    from holidays import HolidayBase
 
 
 def day_off(day: date, rules: RuleSet) -> str | None:
     """Returns why the day is a day off, in words, or None for a working day."""
-    if name := _public_holidays(day.year).get(day):
+    calendar = _calendar(day.year)
+    if name := calendar.get(day):
         return say("days_off.holiday", name=name)
     if day in rules.days("session.added_days_off"):
         return say("days_off.added")
-    return say("days_off.weekend") if day.weekday() >= SATURDAY else None
+    return None if calendar.is_working_day(day) else say("days_off.weekend")
 
 
 @cache
-def _public_holidays(year: int) -> dict[date, str]:
+def _calendar(year: int) -> "HolidayBase":
     from holidays import country_holidays  # takes 0.1 s to import, and most processes need none
 
-    return dict(country_holidays("VN", years=year, language="vi"))
+    return country_holidays("VN", years=year, language="vi")

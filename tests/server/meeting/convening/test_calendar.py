@@ -1,11 +1,12 @@
 """A cell's calendar of duties, and the tasks carried from one session to the next."""
 
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
 from server.meeting.followup.calendar import CalendarSession, calendar_duties
+from server.meeting.followup.days_off import day_off
 from server.meeting.followup.session_summary import Absent, Roll
 from server.oversight.desk.indexing import Indexer
 from tests.server.meeting.convening.sessions import TALK, hold
@@ -130,3 +131,10 @@ def test_session_delayed_by_committee_declared_day_off_needs_no_reason() -> None
     assert november(added).endswith("Ngày 03 là ngày nghỉ theo văn bản của cấp ủy.")
     with pytest.raises(RuleNotAdjustable):
         rules.adjusted({key: "31/11/2026"}, "12-QĐ/ĐU")
+
+
+@pytest.mark.parametrize("saturday", [date(2026, 1, 10), date(2026, 8, 22)])
+def test_saturday_exchanged_for_a_day_off_is_a_working_day(saturday: date) -> None:
+    rules = rules_at(at(11).date())
+    assert day_off(saturday, rules) is None
+    assert day_off(saturday.replace(day=saturday.day + 7), rules)
