@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 
 from server.accounts.people.models import MemberKind
 from server.base.names import fold_for_matching, normalise_phone, same_name
@@ -77,7 +77,11 @@ _NOTHING = (
 )
 _ROUNDED = re.compile(r"\d([.,]\d+)?E\+?\d+", re.I)  # 9,00E+08: the column was too narrow
 _BETWEEN = re.compile(r"[/;,\n]|\s[-–]\s|\s(?:và|hoặc)\s|\s{2,}")
-_DAY = re.compile(r"\b(\d{1,2})[/.\-](\d{1,2})[/.\-](\d{4})\b|\b(\d{4})-(\d\d)-(\d\d)\b")
+_DAY = re.compile(
+    r"\b(\d{1,2})[/.\-](\d{1,2})[/.\-](\d{4})\b|\b(\d{4})[/.\-](\d{1,2})[/.\-](\d{1,2})\b"
+)
+_SERIAL = re.compile(r"\s*([1-5]\d{4})(?:[.,]\d+)?\s*")  # a date cell that lost its format
+_SERIAL_ZERO = date(1899, 12, 30)
 _YEAR = re.compile(r"\b(?:\d{1,2}[/.\-])?(19\d\d|20\d\d)\b")
 _ANY_DATE = re.compile(r"\d+(?:[/.\-]\d+){1,2}|\d{4,}")
 _COMRADE = re.compile(r"^(?:đ/c|đc\.|đồng chí)\s*", re.I)
@@ -135,7 +139,15 @@ def month_first(text: str) -> str:
     return next((day[0] for day in matches), "")
 
 
+def serial_day(text: str) -> date | None:
+    """Returns the day that a spreadsheet stores as this number: 38386 is 3 February 2005."""
+    serial = _SERIAL.fullmatch(text)
+    return _SERIAL_ZERO + timedelta(int(serial[1])) if serial else None
+
+
 def exact_days(text: str) -> list[date]:
+    if serial := serial_day(text):
+        return [serial]
     dates = []
     for match in _DAY.finditer(text):
         d, m, y, year, month, day = (int(part or 0) for part in match.groups())

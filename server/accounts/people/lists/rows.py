@@ -11,7 +11,12 @@ from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.decoding import is_lossy
 from server.accounts.people.lists.sheets import UnreadableSheet, sheets_of_file, sheets_of_text
-from server.accounts.people.lists.standing import MemberKindResolver, month_first_date, party_dates
+from server.accounts.people.lists.standing import (
+    MemberKindResolver,
+    month_first_date,
+    party_dates,
+    serial_date,
+)
 from server.accounts.people.lists.table import MAX_COLUMNS, Row, Table, find_table
 from server.accounts.people.lists.titles import field_of
 from server.accounts.people.models import CsvLine, MemberBody, MemberKind
@@ -366,6 +371,9 @@ class TableReader:
             names = (row.cells["name"] for row in people if not row.cells["name"].isascii())
             shown = ", ".join(f"“{shorten(name, 40)}”" for name in islice(names, SHOWN))
             guesses.append(say("csv.old_encoding", samples=shown))
+        if serial := serial_date(self._table):
+            day = f"{lists_cells.serial_day(serial):%d/%m/%Y}"
+            guesses.append(say("csv.serial_dates", value=shorten(serial, 20), day=day))
         return guesses
 
 

@@ -1,5 +1,6 @@
 """Infers official or probationary membership from a list's words, marks or dates."""
 
+from collections.abc import Iterator
 from datetime import date, timedelta
 
 from server.accounts.people.lists import cells as lists_cells
@@ -55,6 +56,12 @@ class MemberKindResolver:
             return "official"
         if lists_cells.is_mark(row.cells.get("probationary", "")) or official:
             return "probationary"
+        if (self.by_date or not (section or self._marked or self._unsaid)) and (
+            unread := _unread_date(row)
+        ):
+            self.asked |= not self.by_date
+            errors.append(say("csv.bad_date", value=shorten(unread, 40)))
+            return None
         if self.by_date and admitted:
             if self._today - admitted > PROBATION:
                 errors.append(say("csv.official_day_missing", day=f"{admitted:%d/%m/%Y}"))
@@ -76,10 +83,24 @@ class MemberKindResolver:
         return next(iter(official), None), next(iter(admitted), None)
 
 
+def _date_cells(*rows: Row) -> Iterator[str]:
+    return (row.cells.get(column, "") for row in rows for column in _DATE_COLUMNS)
+
+
+def _unread_date(row: Row) -> str:
+    """Returns a value of the row that looks like a date and cannot be read as one, or ""."""
+    written = filter(lists_cells.written_dates, _date_cells(row))
+    return next((text for text in written if not lists_cells.days(text)), "")
+
+
+def serial_date(table: Table) -> str:
+    """Returns a date of the table that is written as a spreadsheet's day number, or ""."""
+    return next(filter(lists_cells.serial_day, _date_cells(*table.rows)), "")
+
+
 def month_first_date(table: Table) -> str:
     """Returns a month-first date from the table, or "". One makes all its dates ambiguous."""
-    cells = (row.cells.get(column, "") for row in table.rows for column in _DATE_COLUMNS)
-    return next(filter(None, map(lists_cells.month_first, cells)), "")
+    return next(filter(None, map(lists_cells.month_first, _date_cells(*table.rows))), "")
 
 
 def party_dates(row: Row, today: date) -> dict[str, date] | None:

@@ -171,3 +171,25 @@ def test_formula_error_as_organisation_name_is_refused(place: str) -> None:
     ((_, line, sentence),) = errors(read(f"{HEAD}\n{THA};;Chi bộ 1;{AN}\n{place};{BINH}"))
     assert line == 3
     assert "công thức" in sentence
+
+
+DATED = (
+    "Xã;Chi bộ;Họ và tên;Điện thoại;Ngày vào Đảng;Ngày chính thức\nNà Tấu;1;Lò Văn An;0912000001"
+)
+
+
+@pytest.mark.parametrize("dates", ["38386;38751", "38386.0;38751.5", "2005/02/03;2006.2.3"])
+def test_day_numbers_and_year_first_dates_are_read(dates: str) -> None:
+    parsed = read(f"{DATED};{dates}")
+    assert parsed.people[0].details == {
+        "kind": "official",
+        "admitted_on": date(2005, 2, 3),
+        "official_on": date(2006, 2, 3),
+    }
+    assert any("03/02/2005" in note for note in parsed.notes) == dates.startswith("38386")
+
+
+@pytest.mark.parametrize("others", ["", "\nNà Tấu;1;Hà Thị Bình;0912000002;3/2/2005;3/2/2006"])
+def test_unreadable_date_is_named_when_the_standing_depends_on_it(others: str) -> None:
+    (finding,) = read(f"{DATED};3/2/2025;3/2/26{others}").findings
+    assert finding.severity == "error" and "“3/2/26”" in finding.text
