@@ -29,6 +29,7 @@ export const latestList = (): S['LatestList'] => ({
       skipped: 1,
       total_findings: 2,
       asks_kind: false,
+      unclear_offices: ['Bí thư liên thôn'],
       notes: ['Bỏ qua các cột không cần: “Dân tộc”.'],
       findings: [
         {

@@ -1,5 +1,6 @@
 """Handlers for importing an organisation's list, and for inviting its people."""
 
+from pydantic import TypeAdapter, ValidationError
 from starlette.datastructures import UploadFile
 from starlette.exceptions import HTTPException
 from starlette.formparsers import MultiPartException
@@ -7,6 +8,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from server.accounts.messages.queries import invitations
+from server.accounts.people.lists.offices import OfficeAnswer
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.texts import say
 from server.base.threads import in_long_task_pool, in_thread_pool
@@ -20,6 +22,8 @@ from server.store.blobs import translate_os_errors
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 
+_OFFICES = TypeAdapter(dict[str, OfficeAnswer])
+
 
 async def show_list(call: Call) -> models.LatestList:
     row = await call.services.database.read(list_imports.find, account_id=_account(call))
@@ -29,21 +33,30 @@ async def show_list(call: Call) -> models.LatestList:
 async def upload_list(call: Call) -> models.LatestList:
     """Stores an uploaded member list for the worker to check. Nothing is imported yet.
 
-    The form has the `file`, and optionally the default `kind` of membership.
+    The form has the `file`, and optionally the default `kind` of membership and `offices`: a JSON
+    object that maps each of `unclear_offices` to `secretary`, `deputy` or `none`.
     """
     assert isinstance(call.request, Request)
     try:
         with translate_os_errors():
-            async with call.request.form(max_files=1, max_fields=1) as form:
+            async with call.request.form(max_files=1, max_fields=2) as form:
                 file, kind = form.get("file"), form.get("kind", "")
                 if not isinstance(file, UploadFile) or kind not in ("", *stored_lists.KINDS):
                     raise BadInput("file_missing")
                 name, data = shorten(one_line(file.filename or ""), 120), await file.read()
-    except (MultiPartException, HTTPException):
+                offices = _OFFICES.validate_json(str(form.get("offices") or "{}"))
+    except (MultiPartException, HTTPException, ValidationError):
         raise BadInput("bad_upload") from None
     list_id = call.services.new_id()
     sealed = await in_thread_pool(call.services.keys.encrypt, data, f"list/{list_id}")
-    values = {"id": list_id, "file_name": name, "kind": kind, "file": sealed, "state": "checking"}
+    values = {
+        "id": list_id,
+        "file_name": name,
+        "kind": kind,
+        "offices": offices,
+        "file": sealed,
+        "state": "checking",
+    }
 
     def create(conn: Connection) -> None:
         if not list_imports.remove(conn, _account(call)):

@@ -69,6 +69,8 @@ def _print_outcome(outcome: Outcome) -> None:
         print(say("list.command.more", n=more))
     if summary.asks_kind:
         print(say("list.command.kind"))
+    if summary.unclear_offices:
+        print(say("list.command.offices"))
 
 
 def invite_command(config: Config, options: Namespace) -> int:

@@ -9,6 +9,7 @@ from hashlib import sha256
 from server.accounts.identity import access_grants, second_person
 from server.accounts.identity.queries import approvals
 from server.accounts.people.approvals import has_lapsed
+from server.accounts.people.lists.offices import OfficeAnswer
 from server.accounts.people.lists.organisation import Organisation, Source, read_organisation
 from server.accounts.people.models import MemberKind
 from server.base.errors import Refused
@@ -37,6 +38,7 @@ class ListFile:
     name: str
     data: bytes
     kind: MemberKind | None = None
+    offices: dict[str, OfficeAnswer] | None = None  # by unclear title
 
 
 def check_list(database: Database, actor: Actor, file: ListFile) -> Outcome:
@@ -90,10 +92,12 @@ class _Import:
         self._at_committee = installation is not None and installation.kind == "committee"
         self._actor, self._file, self._sqlite = actor, file, database.sqlite
         self._listed: Organisation = read_organisation(
-            file.data, actor.today, file.kind, officers=self._at_committee
+            file.data, actor.today, file.kind, officers=self._at_committee, answers=file.offices
         )
         listed = self._listed
-        self.outcome = Outcome(listed.findings, listed.notes, Counter(), listed.asks_kind)
+        self.outcome = Outcome(
+            listed.findings, listed.notes, Counter(), listed.asks_kind, listed.unclear_offices
+        )
         self.outcome.counts["passed"] = listed.passed
         self._writes, self._audit, self._to_decide = RosterWrites(), list[str](), Counter[str]()
 

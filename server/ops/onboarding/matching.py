@@ -52,6 +52,7 @@ class Directory:
                 self._rosters[member.cell_id].append(member)
                 if account.enrolled:
                     self.with_enrolled.add(member.cell_id)
+        self.secretaries = [role for role in rosters.roles if role.role == "secretary"]
         for role in rosters.roles:
             self._roles[role.account_id].append(role)
 

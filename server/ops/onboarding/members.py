@@ -23,7 +23,7 @@ from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.proposing import Proposals
 from server.ops.onboarding.queries.rosters import KnownAccount, RosterWrites
 from server.store.caller import Actor
-from server.store.tables.people import LeftReason, MemberRow
+from server.store.tables.people import CellRow, LeftReason, MemberRow
 
 MAX_MISSING = 1 / 3  # of a cell, and of all listed cells; if more are missing, the list is partial
 _NEW_MEMBER = {
@@ -76,8 +76,27 @@ class MemberPlan:
                 self._outcome.counts["unchanged"] += 1
         matched = {line.account.id for line in lines if line.account}
         self._plan_missing(lines, matched)
+        self._name_cells_without_secretary(listed)
         entrants = ((line.cell.id, line.person.name) for line in lines)
         self._proposals.withdraw_others(set(filter(self._manages_account, matched)), entrants)
+
+    def _name_cells_without_secretary(self, listed: list[Line]) -> None:
+        """Reports each listed or changed cell that has no secretary after the planned writes."""
+        known, writes = self._directory, self._writes
+        led = {role["cell_id"] for role in writes.roles if role["role"] == "secretary"}
+        cells: dict[str, tuple[CellRow, Source]] = {}
+        for role in known.secretaries:
+            if role.id not in writes.ended_roles:
+                led.add(role.cell_id)
+            elif role.cell_id:
+                cells[role.cell_id] = known.cells[role.cell_id], Source()
+        cells |= {line.cell.id: (line.cell, line.person.source) for line in reversed(listed)}
+        leaderless = [pair for cell_id, pair in cells.items() if cell_id not in led]
+        for cell, source in leaderless:
+            name = f"{cell.name}, {cell.committee}"
+            self._outcome.add("note", replace(source, name=""), "no_secretary", cell=name)
+        if leaderless:
+            self._outcome.notes.insert(0, say("list.no_secretaries", n=len(leaderless)))
 
     def _is_guarded(self, account: KnownAccount) -> bool:
         """Checks if an import must not change the account: it is in use, or grants some access."""
@@ -111,7 +130,7 @@ class MemberPlan:
 
     def _note_office(self, line: Line) -> None:
         person, details = line.person, line.person.details
-        if not person.office:
+        if not _office(line):
             return
         self._with_offices.add(line.cell.id)
         away = details.get("suspended") or details.get("temporary", "none") != "none"
@@ -293,6 +312,8 @@ class MemberPlan:
         """Plans or proposes a member's change of office. `member` is None for a new member."""
         cell, wanted, known = line.cell, _office(line), self._directory
         held = known.office_of(member) if member else None
+        if line.person.office == "unclear":
+            return
         if cell.id not in self._with_offices or wanted == (held.role if held else ""):
             return
         roster = known.roster(cell.id) if wanted == "secretary" else []
@@ -342,7 +363,7 @@ class MemberPlan:
         left = self._directory.cells[member.cell_id]
         words = {"name": member.name, "to": f"{line.cell.name}, {line.cell.committee}"}
         self._proposals.propose(source, left, account.id, change, "move", **words)
-        if line.person.office:
+        if _office(line):
             self._outcome.add("skipped", source, "office_after_move")
 
     def _plan_left(self, line: Line, present: set[str]) -> None:
@@ -404,7 +425,8 @@ def _details(line: Line) -> dict[str, object]:
 
 
 def _office(line: Line) -> Office:
-    return "" if line.person.office == "officer" else line.person.office
+    office = line.person.office
+    return office if office in ("secretary", "deputy") else ""
 
 
 def _labels(fields: Any) -> str:

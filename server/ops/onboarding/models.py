@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from pydantic import AwareDatetime
+from pydantic import AwareDatetime, Field
 
 from server.accounts.messages.queries.invitations import Stage, Way
 from server.accounts.people.lists.organisation import Severity
@@ -43,6 +43,7 @@ class ListSummary(Model):
     findings: list[ListFinding]  # the first few, the gravest first
     notes: list[str]
     asks_kind: bool = False  # the list does not say who is official
+    unclear_offices: list[str] = Field(default_factory=list)  # titles, the most frequent first
 
 
 class ListImport(Model):

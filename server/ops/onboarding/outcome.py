@@ -9,6 +9,7 @@ from server.base.texts import say
 from server.ops.onboarding.models import ListCounts, ListFinding, ListSummary
 
 SHOWN = 50  # findings in a summary
+ASKED = 20  # unclear titles in a summary
 _ORDER = {severity: n for n, severity in enumerate(get_args(Severity))}
 
 
@@ -20,6 +21,7 @@ class Outcome:
     notes: list[str] = field(default_factory=list)
     counts: Counter[str] = field(default_factory=Counter)
     asks_kind: bool = False
+    unclear_offices: Counter[str] = field(default_factory=Counter)
 
     def add(self, severity: Severity, source: Source, code: str, /, **words: object) -> None:
         self.findings.append(Finding(severity, source, say(f"list.{code}", **words)))
@@ -50,4 +52,5 @@ class Outcome:
             ],
             notes=self.notes,
             asks_kind=self.asks_kind,
+            unclear_offices=[title for title, _ in self.unclear_offices.most_common(ASKED)],
         )

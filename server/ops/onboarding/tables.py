@@ -19,6 +19,7 @@ class ListImportRow:
     file: bytes | None  # encrypted; null once it is imported
     findings: bytes | None  # encrypted CSV
     changed_at: dt.datetime
+    offices: Any | None  # the importer's answers, by unclear title
 
 
 list_import = table("list_import", ListImportRow)

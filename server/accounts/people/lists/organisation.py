@@ -2,25 +2,25 @@
 
 import re
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from functools import lru_cache
 from typing import Literal
 
 from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.decoding import is_lossy
+from server.accounts.people.lists.offices import Office, OfficeAnswer, offices_in
 from server.accounts.people.lists.places import Place, PlaceTracker, are_namesakes, normalise_code
 from server.accounts.people.lists.rows import TableReader, is_person, section_of, with_name
 from server.accounts.people.lists.sheets import MB, Limits, Sheet, UnreadableSheet, sheets_of_file
 from server.accounts.people.lists.table import Row, Table, find_table
 from server.accounts.people.lists.titles import field_of
 from server.accounts.people.models import MemberKind
-from server.base.names import fold_for_matching, normalized
+from server.base.names import fold_for_matching
 from server.base.texts import say
-from server.base.user_text import shorten
+from server.base.user_text import one_line, shorten
 
-Office = Literal["secretary", "deputy", "officer", ""]
 Severity = Literal["error", "skipped", "proposed", "changed", "note"]  # the gravest first
 
 MAX_FILE, MAX_SHEETS, MAX_ROWS = 30 * MB, 300, 150_000
@@ -28,11 +28,6 @@ MAX_CELL = 1000  # members; more means that the list's cells were not recognised
 # One sheet and one row more are read, to tell that the list has too many.
 LIMITS = Limits(MAX_FILE, MAX_FILE, MAX_SHEETS + 1, MAX_ROWS + 1, memory=2048 * MB, seconds=120)
 _FORMULA_ERROR = re.compile(r"#(?:N/A|NAME\?|(?:REF|VALUE|DIV/0|NUM|NULL)!)")
-_OFFICES: tuple[tuple[Office, re.Pattern[str]], ...] = (
-    ("secretary", re.compile(r"(bi thu|bt)( ?cb| chi bo( .*)?| chi uy)?")),
-    ("deputy", re.compile(r"(pho bi thu|p bi thu|pho bt|p ?bt)( ?cb| chi bo( .*)?| chi uy)?")),
-    ("officer", re.compile(r"can bo (theo doi|dang uy|cap uy|cap tren)( .*)?")),
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,18 +71,24 @@ class Organisation:
     findings: list[Finding] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)  # about the file as a whole
     asks_kind: bool = False
+    unclear_offices: Counter[str] = field(default_factory=Counter)  # rows by title, as written
     passed: int = 0  # rows of people whom this kind of installation does not store
 
 
 def read_organisation(
-    data: bytes, today: date, kind: MemberKind | None = None, *, officers: bool = False
+    data: bytes,
+    today: date,
+    kind: MemberKind | None = None,
+    *,
+    officers: bool = False,
+    answers: Mapping[str, OfficeAnswer] | None = None,
 ) -> Organisation:
     """Parses an organisation's list, keeping its officers if `officers`, else its members."""
     try:
         tables, unread = _tables(sheets_of_file(data, LIMITS))
     except UnreadableSheet as error:
         return _refused(str(error))
-    reading = _Reading(today, kind, officers)
+    reading = _Reading(today, kind, officers, answers or {})
     sheets_are_units = sum(party_cells.may_name_a_cell(table.sheet) for table in tables) > 1
     for table in tables:
         reading.read(table, PlaceTracker(table, sheets_are_units=sheets_are_units))
@@ -128,9 +129,16 @@ def _refused(code: str) -> Organisation:
 
 
 class _Reading:
-    def __init__(self, today: date, kind: MemberKind | None, officers: bool) -> None:
+    def __init__(
+        self,
+        today: date,
+        kind: MemberKind | None,
+        officers: bool,
+        answers: Mapping[str, OfficeAnswer],
+    ) -> None:
         self.listing = Organisation()
         self._today, self._kind, self._officers = today, kind, officers
+        self._answers = answers  # by unclear title
         self._owners: dict[str, Place] = {}  # by code
         self._first: dict[Place, Place] = {}  # as it was first written
 
@@ -196,7 +204,7 @@ class _Reading:
         self, reader: TableReader, row: Row, source: Source, place: Place, kind: MemberKind | None
     ) -> None:
         listing, written = self.listing, row.cells.get("office", "")[:300]
-        offices = _offices(written)
+        offices = offices_in(written)
         in_no_cell = place.cell is None or not row.cells.get("party_cell", "x")
         only_officer = in_no_cell if "officer" in offices else bool(written) and not place.cell
         has_left = not lists_cells.has_no_phone(row.cells.get("left", ""))
@@ -229,8 +237,19 @@ class _Reading:
             details["circumstance"] = member.circumstance.value
         relevant: tuple[Office, ...] = ("officer",) if self._officers else ("secretary", "deputy")
         office: Office = next((name for name in relevant if name in offices), "")
+        if "unclear" in offices and office != "secretary" and not has_left:
+            office = self._answered(one_line(written), source)
         contact = member.name, member.phone, member.email or ""
         listing.people.append(Person(source, place, *contact, office, has_left, details))
+
+    def _answered(self, title: str, source: Source) -> Office:
+        """Returns the importer's answer for an unclear title; without one, records the question."""
+        if answer := self._answers.get(title):
+            return "" if answer == "none" else answer
+        self.listing.unclear_offices[title] += 1
+        text = say("list.office_unclear", title=shorten(title, 60))
+        self.listing.findings.append(Finding("skipped", source, text))
+        return "unclear"
 
 
 def _is_person(row: Row, table: Table) -> bool:
@@ -239,7 +258,7 @@ def _is_person(row: Row, table: Table) -> bool:
     if not lists_cells.phones(row.cells.get("phone", "")):
         if not name or _names_a_body(name):
             return fold_for_matching(row.cells.get("kind", "")) in lists_cells.KINDS
-        if _offices(row.cells.get("office", "")[:300]):
+        if offices_in(row.cells.get("office", "")[:300]) - {"unclear"}:
             row = replace(row, cells={**row.cells, "office": "x"})
     return is_person(row, table)
 
@@ -255,15 +274,3 @@ def _names_a_body(name: str) -> bool:
     folded = fold_for_matching(name[:300])
     committee = re.match(r"(\w{1,4} )?(dang (bo|uy)|(cac |khoi )?chi bo) ", folded)
     return bool(committee or re.match(r"(\S{1,5} )?(xã|phường|đặc khu) ", name[:20], re.I))
-
-
-@lru_cache(1024)
-def _offices(text: str) -> frozenset[Office]:
-    """Parses Party offices: one in “Bí thư chi bộ, trưởng bản”, none in “Nguyên bí thư”."""
-    parts = re.split(r"[,;/\n&(]| [-–] |\b(?:kiem|va)\b", _without_marks(text))
-    folded = [fold_for_matching(part) for part in parts]
-    return frozenset(office for office, words in _OFFICES if any(map(words.fullmatch, folded)))
-
-
-def _without_marks(text: str) -> str:
-    return re.sub(r"[^\W\d_]+", lambda word: fold_for_matching(word[0]), normalized("NFC", text))

@@ -6,6 +6,7 @@ from typing import Any, Literal
 
 from sqlalchemy import Connection, delete, insert, select, update
 
+from server.accounts.people.lists.offices import OfficeAnswer
 from server.ops.onboarding.tables import list_import
 from server.store.rows import Values, fetch_first
 
@@ -21,6 +22,7 @@ class StoredList:
     id: str
     file_name: str
     kind: str
+    offices: dict[str, OfficeAnswer] | None
     state: State
     summary: dict[str, Any] | None
     changed_at: datetime

@@ -110,10 +110,22 @@ def test_every_list_layout_assigns_members_to_right_cell(source: str | bytes) ->
     assert sum(place.cell is not None for place in parsed.places) == 4
 
 
-@pytest.mark.parametrize("office", ["Bí thư chi đoàn", "Nguyên bí thư", "Bí thư Đảng ủy xã"])
-def test_other_secretary_titles_do_not_make_cell_secretary(office: str) -> None:
-    (person,) = read(f"{HEAD}\n{THA};;Chi bộ 1;{AN.replace('Bí thư', office)}").people
-    assert person.office == ""
+TITLES = {
+    "secretary": "Bí thư-Trưởng bản|BTCB, TB|Q. Bí thư|Bí thư thôn|ĐUV, Bí thư CB|Bí thư (chi bộ)"
+    "|Trưởng thôn (Bí thư)|Bí thư (kiêm trưởng bản)|Bí thư thôn Đoàn Kết|Bí thư - Đảng ủy viên",
+    "deputy": "P.Bí thư|P-BT|Phó bí thư phụ trách|PBT, Bí thư chi đoàn|Phó bí thư (nguyên bí thư)",
+    "": "Bí thư chi đoàn|Nguyên bí thư|Bí thư Đảng ủy xã|Bí thư (chi đoàn)|Bí thư - Đoàn xã"
+    "|Phó bí thư (Đảng ủy)|BT đoàn thôn|Trưởng bản",
+    "unclear": "Bí thư (đã nghỉ)|Bí thư chi bộ (2020-2022)|Bí thư xã|BTCĐ|Bí thư (hội nông dân)",
+}
+
+
+@pytest.mark.parametrize("office", TITLES)
+def test_title_gives_the_cells_office_or_a_question(office: str) -> None:
+    for title in TITLES[office].split("|"):
+        parsed = read(f"{HEAD}\n{THA};;Chi bộ 1;{AN.replace('Bí thư', title)}")
+        assert parsed.people[0].office == office, title
+        assert list(parsed.unclear_offices) == [title] * (office == "unclear")
 
 
 def test_import_reads_only_officers_with_officers_flag_else_only_members() -> None:
@@ -192,4 +204,5 @@ def test_day_numbers_and_year_first_dates_are_read(dates: str) -> None:
 @pytest.mark.parametrize("others", ["", "\nNà Tấu;1;Hà Thị Bình;0912000002;3/2/2005;3/2/2006"])
 def test_unreadable_date_is_named_when_the_standing_depends_on_it(others: str) -> None:
     (finding,) = read(f"{DATED};3/2/2025;3/2/26{others}").findings
-    assert finding.severity == "error" and "“3/2/26”" in finding.text
+    assert finding.severity == "error"
+    assert "“3/2/26”" in finding.text

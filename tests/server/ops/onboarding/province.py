@@ -44,10 +44,12 @@ class Province(Site):
         await self.person(ADMINISTRATOR, "Đinh Thị Vân", "administrator")
         self.administrator = await self.signed_in(ADMINISTRATOR)
 
-    async def check(self, text: str, browser: Browser | None = None) -> Any:
+    async def check(self, text: str, browser: Browser | None = None, **form: str) -> Any:
         browser = browser or self.administrator
         files = {"file": ("danh sách.csv", text.encode())}
-        return await self.work(await browser.ok("POST", "/api/admin/list", files=files), browser)
+        return await self.work(
+            await browser.ok("POST", "/api/admin/list", files=files, data=form), browser
+        )
 
     async def work(self, answer: Any, browser: Browser) -> Any:
         """Processes the uploaded member list as the worker would, and returns its status."""

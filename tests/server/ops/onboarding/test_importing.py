@@ -268,3 +268,24 @@ async def test_import_check_warns_of_cell_names_differing_in_diacritics(province
         ]
         assert any("“Chi bộ Na Lau” chỉ khác dấu với “Chi bộ Nà Lầu”" in note for note in notes)
         await province.imported(listed)
+
+
+async def test_unclear_office_is_asked_and_changes_nothing_until_answered(
+    province: Province,
+) -> None:
+    text = LIST.replace("Bí thư;CT", "Bí thư liên thôn;CT", 1)
+    checked = await province.check(text)
+    assert checked["summary"]["unclear_offices"] == ["Bí thư liên thôn"]
+    assert (2, "Chi bộ 1, Đảng ủy xã Mường Tha: chưa có bí thư.") in findings_of(checked, "note")
+
+    checked = await province.check(text, offices='{"Bí thư liên thôn": "secretary"}')
+    assert "bí thư" not in str(checked["summary"]).lower()
+    await province.confirm(checked)
+    assert ("Mường Tha", NAMES[AN], AN, "secretary") in await province.roster()
+    assert await province.imported(text) == {}
+
+
+async def test_import_names_unlisted_cell_whose_secretary_it_moves(province: Province) -> None:
+    await province.imported(LIST)
+    checked = await province.check(f"{HEAD}\nXã Mường Tha;Chi bộ 1;{NAMES[EM]};{EM};;;CT")
+    assert findings_of(checked, "note") == [(0, "Chi bộ 1, Đảng ủy xã Nà Tấu: chưa có bí thư.")]

@@ -14,6 +14,7 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import FileButton from '$lib/ui/FileButton.svelte';
   import Rows from '$lib/ui/Rows.svelte';
+  import Select from '$lib/ui/Select.svelte';
   import { onboarding } from '$texts/vi/onboarding';
   import { addressOf } from '../parts';
   import { SPREADSHEETS } from '$features/accounts/people/spreadsheets';
@@ -37,6 +38,12 @@
   const action = new Action({ stepUp: true });
   let file = $state.raw<File | null>(null);
   let sent = $state(0);
+  let sentKind = '';
+
+  const OFFICES = ['secretary', 'deputy', 'none'] as const;
+  /** The answers by unclear title. They also apply to a corrected file. */
+  const offices = $state<Record<string, string | undefined>>({});
+  const unclear = $derived((latest?.state === 'checked' && summary?.unclear_offices) || []);
 
   async function send(chosen: File, kind = '') {
     if (chosen.size > MOST) {
@@ -45,9 +52,11 @@
     }
     file = chosen;
     sent = 0;
+    sentKind = kind;
     const form = new FormData();
     form.append('file', chosen);
     form.append('kind', kind);
+    form.append('offices', JSON.stringify(offices));
     await action.run(async () => {
       list.value = await upload('/api/admin/list', form, (part) => (sent = part));
     }, 'send');
@@ -99,11 +108,27 @@
         {#each summary.notes as note, i (i)}<li>{note}</li>{/each}
       </ul>
     {/if}
+    {#each unclear as title (title)}
+      <Select
+        label={t('list.office', { title })}
+        empty={t('list.office.open')}
+        options={OFFICES.map((value) => ({ value, label: t(`list.office.${value}`) }))}
+        bind:value={() => offices[title] ?? '', (answer) => (offices[title] = answer || undefined)}
+      />
+    {/each}
     <div class="acts">
       {#if latest.state === 'imported'}
         <Button kind="primary" href={addressOf('invitations')}>{t('list.invite')}</Button>
       {:else if summary.asks_kind && file}
         <Button onclick={() => file && send(file, 'official')}>{t('list.all_official')}</Button>
+      {:else if unclear.some((title) => offices[title])}
+        {#if file}
+          <Button kind="primary" onclick={() => file && send(file, sentKind)}>
+            {t('list.check_again')}
+          </Button>
+        {:else}
+          <FileButton label={t('list.choose.again')} accept={SPREADSHEETS} onchoose={send} />
+        {/if}
       {:else if changes && !summary.errors}
         <Button kind="primary" busy={action.busy} onclick={() => confirm(latest.id)}>
           {t('list.import')}
