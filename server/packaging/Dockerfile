@@ -4,7 +4,7 @@ FROM debian:bookworm-slim
 # pg_dump makes backups, ffmpeg films; LibreOffice and Tesseract read uploaded papers.
 RUN apt-get update \
  && apt-get install -y --no-install-recommends python3-venv postgresql-client ffmpeg \
-    libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui \
+    libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-math-nogui \
     fonts-liberation2 fonts-crosextra-carlito fonts-dejavu-core tesseract-ocr tesseract-ocr-vie \
  && rm -rf /var/lib/apt/lists/*
 RUN useradd --system --user-group --home-dir /var/lib/chibo --create-home chibo

@@ -29,7 +29,11 @@ optional() { # what does not work without them, then the packages
 }
 command -v ffmpeg > /dev/null || optional 'chưa dựng được bản ghi thành phim' ffmpeg
 command -v soffice > /dev/null || optional 'chưa chuyển được tệp Word, Excel, PowerPoint' \
-	libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui
+	libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-math-nogui
+# Installations of earlier releases have LibreOffice without Math.
+registry=/usr/lib/libreoffice/share/registry
+[ ! -e $registry/writer.xcd ] || [ -e $registry/math.xcd ] ||
+	optional 'công thức có thể thiếu trên trang' libreoffice-math-nogui
 fc-list 2> /dev/null | grep -q Carlito && fc-list :lang=vi | grep -q 'Liberation Serif' ||
 	optional 'tệp Word có thể lệch trang' fonts-liberation2 fonts-crosextra-carlito fonts-dejavu-core
 tesseract --list-langs 2> /dev/null | grep -qx vie ||
