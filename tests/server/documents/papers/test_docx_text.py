@@ -1,35 +1,23 @@
 """Extracting a DOCX file's text as Word shows it with all changes accepted."""
 
-import io
-import zipfile
-
 import pytest
 
 from server.documents.papers import docx
 from server.documents.papers.docx import docx_text
-from server.documents.papers.text import UnreadableText
-
-
-def word(body: str, **parts: str) -> bytes:
-    out = io.BytesIO()
-    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
-        for name, xml in {"document": f"<w:body>{body}</w:body>", **parts}.items():
-            archive.writestr(f"word/{name}.xml", f'<w:{name} xmlns:w="w">{xml}</w:{name}>')
-    return out.getvalue()
-
-
-def r(text: str, properties: str = "") -> str:
-    return f"<w:r><w:rPr>{properties}</w:rPr><w:t>{text}</w:t></w:r>"
-
-
-def p(content: str, properties: str = "") -> str:
-    runs = content if content.startswith("<") else r(content)
-    return f"<w:p><w:pPr>{properties}</w:pPr>{runs}</w:p>"
-
-
-def table(*rows: list[str]) -> str:
-    cells = ("".join(f"<w:tc>{cell}</w:tc>" for cell in row) for row in rows)
-    return "<w:tbl>" + "".join(f"<w:tr>{row}</w:tr>" for row in cells) + "</w:tbl>"
+from server.documents.papers.text import TextCell, UnreadableText, full_rows
+from tests.server.documents.papers.word_samples import (
+    PARTS,
+    READABLE,
+    TCVN3,
+    UNREADABLE,
+    box,
+    p,
+    picture,
+    r,
+    shape,
+    table,
+    word,
+)
 
 
 def numbered(level: int, list_id: int = 1) -> str:
@@ -179,3 +167,65 @@ def test_strikethrough_superscript_and_symbols_survive_as_plain_text() -> None:
         "Rét 5°C",
         "Đồng ý ☐",
     ]
+
+
+@pytest.mark.parametrize("sample", READABLE)
+def test_sample_reads_as_its_author_means_it(sample: str) -> None:
+    body, expected = READABLE[sample]
+    blocks = docx_text(word(body, **PARTS)).blocks
+    assert [block.labelled_text for block in blocks] == expected
+    assert all(block.footnote == block.label.startswith("[") for block in blocks)
+    assert not any(block.doubts for block in blocks)
+
+
+@pytest.mark.parametrize("sample", UNREADABLE)
+def test_content_that_is_not_understood_is_flagged_at_its_place(sample: str) -> None:
+    body, what = UNREADABLE[sample]
+    blocks = docx_text(word(p("Mức góp như sau:") + body + p("Hết."))).blocks
+    assert [len(block.doubts) for block in blocks] == [0, 1, 0]
+    assert blocks[1].text.endswith(f"[chưa đọc được {what}]")
+
+
+def test_logo_rules_ornament_signature_and_hidden_box_leave_nothing() -> None:
+    ornament = '<w:r><w:sym w:font="Wingdings" w:char="F09A"/></w:r>'
+    rules = shape("<v:imagedata/>", "width:4cm;height:1cm") + picture(5, 0.1)
+    body = p(picture(3, 3)) + p(ornament) + p("Cấy lúa.") + p(rules)
+    body += p(box("KÍN", "visibility:hidden")) + p("BÍ THƯ") + p(picture(7, 4))
+    assert lines(word(body)) == ["Cấy lúa.", "BÍ THƯ"]
+
+
+@pytest.mark.parametrize(
+    ("text", "aside"),
+    [("DỰ THẢO", True), ("Mẫu số 02-KNĐ", True), ("Dự thảo gửi các hộ.", False), ("15", False)],
+)
+def test_only_stamps_and_form_numbers_are_set_aside(text: str, aside: bool) -> None:
+    blocks = docx_text(word(p(box(text) + r("NGHỊ QUYẾT")))).blocks
+    assert {block.text: block.aside for block in blocks} == {text: aside, "NGHỊ QUYẾT": False}
+
+
+def test_default_font_applies_to_text_and_automatic_labels() -> None:
+    styles = f"<w:docDefaults><w:rPrDefault><w:rPr>{TCVN3}</w:rPr></w:rPrDefault></w:docDefaults>"
+    numbering = NUMBERING.replace('"%2."', '"§iÒu %2."')
+    data = word(p("Chi bé", numbered(1)), styles=styles, numbering=numbering)
+    assert lines(data) == ["Điều 1. Chi bộ"]
+
+
+def test_every_kind_of_span_keeps_figures_under_their_headings() -> None:
+    def cell(text: str, span: str) -> str:
+        return f"<w:tcPr><w:{span}/></w:tcPr>{p(text)}"
+
+    body = table(
+        [cell("Năm", 'hMerge w:val="restart"'), cell("", "hMerge")],
+        [cell("Lúa", 'vMerge w:val="restart"'), p("11"), p("11")],
+        [cell("", "vMerge"), cell("22", 'gridSpan w:val="2"')],
+        [p("Ngô")],
+    ).replace("<w:tr>", '<w:tr><w:trPr><w:gridBefore w:val="1"/></w:trPr>', 1)
+    grid = full_rows(docx_text(word(body)).blocks[0].rows)
+    texts = ["|".join(cell.text for cell in row) for row in grid]
+    assert texts == ["|Năm|Năm", "Lúa|11|11", "Lúa|22|22", "Ngô||"]
+    assert [row[1] == row[2] for row in grid] == [True, False, True, False]
+
+
+def test_table_with_too_many_places_is_refused() -> None:
+    with pytest.raises(UnreadableText):
+        full_rows([[TextCell(text="", columns=10**9)]])
