@@ -5,8 +5,9 @@ from collections.abc import Iterable, Iterator
 from functools import cache
 from typing import Any, TypeAlias
 
-from server.accounts.people.lists.legacy_fonts import Font, runs_to_unicode
+from server.base.symbol_fonts import symbols
 from server.base.user_text import paragraphs
+from server.documents.papers.fonts import legacy_font, unicode_runs, unnamed_font
 from server.documents.papers.formatting import Formatted, Position, written_out
 
 Element: TypeAlias = Any  # lxml has no type hints
@@ -23,6 +24,7 @@ NAMESPACES = {
     "loext": "urn:org:documentfoundation:names:experimental:office:xmlns:loext:1.0",
 }
 _CENTIMETRES = {"cm": 1.0, "mm": 0.1, "in": 2.54, "pt": 2.54 / 72}
+_PRIVATE = re.compile("[\uf020-\uf0ff]+")
 _SANS = re.compile("arial|helve|avant|avo", re.IGNORECASE)
 
 
@@ -62,6 +64,27 @@ class Styles:
             for style in find(root, "*/style:style | */style:default-style")
         }
         self._values: dict[tuple[str, str | None, str], str | None] = {}
+        self._lists = {s.get(name("style:name")): s for s in root.iter(name("text:list-style"))}
+        self._faces = {
+            face.get(name("style:name")): face.get(name("svg:font-family"), "")
+            for face in find(root, "office:font-face-decls/style:font-face")
+        }
+
+    def font(self, element: Element) -> str:
+        """Returns the family name of the element's effective font."""
+        for node in (element, *element.iterancestors()):
+            face = self._faces.get(self.of(node, "style:font-name"))
+            if face := face or self.of(node, "fo:font-family"):
+                break
+        else:
+            face = self._faces.get(self.value("paragraph", None, "style:font-name"), "")
+        return str(face).strip("'\"")
+
+    def list_level(self, paragraph: Element, level: int) -> Element | None:
+        for style_name in reversed(find(paragraph, "ancestor::text:list/@text:style-name")):
+            if (style := self._lists.get(style_name)) is not None:
+                return next(iter(find(style, f"*[@text:level={level}]")), None)
+        return None
 
     def style(self, family: str, style_name: str | None) -> Element | None:
         return self._styles.get((family, style_name))
@@ -137,15 +160,20 @@ def lines_of(elements: Iterable[Element], styles: Styles) -> str:
 def _runs(element: Element, styles: Styles) -> Iterator[Formatted]:
     struck = styles.inherited(element, "style:text-line-through-style") not in (None, "none")
     position = _position(styles.inherited(element, "style:text-position") or "")
+
+    def run(text: str) -> Formatted:
+        text = _PRIVATE.sub(lambda signs: symbols(signs[0], styles.font(element)), text)
+        return Formatted(text, struck=struck, position=position)
+
     if element.text:
-        yield Formatted(element.text, struck=struck, position=position)
+        yield run(element.text)
     for child in element:
         if child.tag in _SPACES:
             yield Formatted(_SPACES[child.tag], struck=struck)
         elif is_inline(child):
             yield from _runs(child, styles)
         if child.tail:
-            yield Formatted(child.tail, struck=struck, position=position)
+            yield run(child.tail)
 
 
 def _position(value: str) -> Position:
@@ -163,38 +191,27 @@ def text_of(paragraph: Element) -> str:
     return (paragraph.text or "") + "".join(text + tail for text, tail in inner)
 
 
-def legacy_font(family: str) -> Font | None:
-    family = family.strip("'\" ").lower()
-    return "TCVN3" if family.startswith(".vn") else "VNI" if family.startswith("vni-") else None
+def _gap(node: Element, place: str) -> str:
+    """Returns a space for a piece that follows a tab or a line break, where a new word begins."""
+    before = node if place == "tail" else node.getprevious()
+    follows = before is not None and before.tag in _SPACES and (before is node or not before.tail)
+    return " " if follows else ""
 
 
 def convert_fonts(root: Element) -> None:
     """Converts text typed in the legacy fonts (.VnTime, VNI-Times) to Unicode."""
-    faces = {
-        face.get(name("style:name")): face.get(name("svg:font-family"), "").strip("'\"")
-        for face in find(root, "office:font-face-decls/style:font-face")
-    }
-    if not any(map(legacy_font, (*faces.values(), *find(root, "//@fo:font-family")))):
-        return
     styles = Styles(root)
-    default = styles.value("paragraph", None, "style:font-name")
-
-    def family(element: Element) -> str:
-        for node in (element, *element.iterancestors()):
-            if face := faces.get(styles.of(node, "style:font-name")):
-                return str(face)
-            if face := styles.of(node, "fo:font-family"):
-                return face.strip("'\"")
-        return str(faces.get(default, ""))
-
-    for paragraph in root.iter(*PARAGRAPHS):
-        runs = [(node, place, family(owner)) for node, place, owner in pieces(paragraph)]
-        for font in ("TCVN3", "VNI"):
-            old = [run for run in runs if legacy_font(run[2]) == font]
-            new = runs_to_unicode([getattr(node, place) for node, place, _ in old], font)
-            for (node, place, face), text in zip(old, new, strict=True):
-                # .VnTimeH and its like draw every letter as a capital.
-                setattr(node, place, text.upper() if font == "TCVN3" and face[-1] == "H" else text)
+    named = any(map(legacy_font, find(root, "//@svg:font-family | //@fo:font-family")))
+    found = [
+        [(node, place, styles.font(owner) if named else "") for node, place, owner in pieces(p)]
+        for p in root.iter(*PARAGRAPHS)
+        if named or not text_of(p).isascii()
+    ]
+    old = [[(_gap(n, place) + getattr(n, place), font) for n, place, font in p] for p in found]
+    unnamed = unnamed_font(old)
+    for places, runs in zip(found, old, strict=True):
+        for (node, place, _), text in zip(places, unicode_runs(runs, unnamed), strict=True):
+            setattr(node, place, text.removeprefix(_gap(node, place)))
     for attribute in ("svg:font-family", "fo:font-family"):
         for element in find(root, f"//*[@{attribute}]"):
             if legacy_font(face := element.get(name(attribute))):

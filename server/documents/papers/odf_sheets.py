@@ -11,7 +11,9 @@ from dataclasses import dataclass, field
 
 from server.documents.papers.odf import Element, Styles, centimetres, find, lines_of, name
 from server.documents.papers.odf_cleaning import Omission
+from server.documents.papers.odf_shapes import shape_blocks, shapes_in
 from server.documents.papers.office_formats import MAX_CELLS, RejectedOffice
+from server.documents.papers.text import TextBlock
 
 MAX_ROWS = 20_000  # visible ones with a value; more never fit on the pages of an attachment
 A4 = (21.0, 29.7)  # cm
@@ -36,6 +38,7 @@ class Cell:
 class Sheet:
     name: str
     cells: list[Cell] = field(default_factory=list)  # with text, in reading order
+    drawn: list[TextBlock] = field(default_factory=list)  # text boxes, charts and pictures
 
 
 def style_cells(root: Element) -> None:
@@ -87,7 +90,11 @@ def prepare_sheets(root: Element) -> tuple[list[Sheet], set[Omission]]:
             continue
         table.attrib.pop(name("table:print"), None)
         sheet = Sheet(table.get(name("table:name"), ""))
-        sheet.cells = list(_visible_cells(table, styles, omitted))
+        visible = list(_visible_cells(table, styles, omitted))
+        sheet.cells = [cell for cell, _ in visible if cell.text]
+        anchors = [] if _print_areas(table) else find(table, "table:shapes")
+        for anchor in (*anchors, *(element for _, element in visible)):
+            sheet.drawn += (b for shape in shapes_in(anchor) for b in shape_blocks(shape, styles))
         sheets.append(sheet)
         last = max((cell.columns.stop for cell in sheet.cells), default=0)
         shown = filter(_is_visible, _columns(table)[:last])
@@ -126,7 +133,9 @@ def _is_visible(element: Element) -> bool:
     return bool(element.get(name("table:visibility"), "visible") == "visible")
 
 
-def _visible_cells(table: Element, styles: Styles, omitted: set[Omission]) -> Iterator[Cell]:
+def _visible_cells(
+    table: Element, styles: Styles, omitted: set[Omission]
+) -> Iterator[tuple[Cell, Element]]:
     rows = list(_repeated(_own(table, _ROW), "rows"))
     hidden_rows = {at for span, row in rows if not _is_visible(row) for at in span}
     hidden_columns = {at for at, column in enumerate(_columns(table)) if not _is_visible(column)}
@@ -146,7 +155,7 @@ def _visible_cells(table: Element, styles: Styles, omitted: set[Omission]) -> It
         ):
             omitted.add("unprinted_cells")
         else:
-            yield cell
+            yield cell, element
 
 
 def _cells(rows: list[tuple[range, Element]], styles: Styles) -> Iterator[tuple[Cell, Element]]:
@@ -155,6 +164,7 @@ def _cells(rows: list[tuple[range, Element]], styles: Styles) -> Iterator[tuple[
             (span, cell, text)
             for span, cell in _repeated(row, "columns")
             if (text := lines_of(cell.iterchildren(name("text:p")), styles))
+            or list(shapes_in(cell))
         ]
         for top in row_span if filled else ():
             for span, cell, text in filled:

@@ -4,17 +4,12 @@ from bisect import bisect_left
 from collections.abc import Iterator
 from itertools import groupby
 
-from server.documents.papers.odf import (
-    PARAGRAPHS,
-    Element,
-    Styles,
-    centimetres,
-    find,
-    lines_of,
-    name,
-)
+from server.documents.papers.formatting import unread, with_doubts
+from server.documents.papers.odf import Element, Styles, find, name
+from server.documents.papers.odf_shapes import as_cell, box_of, shape_blocks, shapes_in
 from server.documents.papers.odf_sheets import Cell, Sheet
 from server.documents.papers.office_formats import MAX_CELLS, RejectedOffice
+from server.documents.papers.slide_order import Box, reading_order
 from server.documents.papers.text import TextBlock, TextCell, TextRun
 
 _REPEATED_ON_SLIDES = ("page-number", "footer", "header", "date-time")
@@ -22,13 +17,16 @@ _REPEATED_ON_SLIDES = ("page-number", "footer", "header", "date-time")
 
 def sheet_blocks(sheets: list[Sheet]) -> Iterator[TextBlock]:
     """Yields each sheet as a table, with its title and note rows as paragraphs."""
-    filled = [sheet for sheet in sheets if sheet.cells]
+    return with_doubts(_sheets([sheet for sheet in sheets if sheet.cells or sheet.drawn]))
+
+
+def _sheets(filled: list[Sheet]) -> Iterator[TextBlock]:
     for sheet in filled:
         if len(filled) > 1:
             yield TextBlock(kind="heading", level=1, runs=[TextRun(text=sheet.name)])
         rows = [list(row) for _, row in groupby(sheet.cells, lambda cell: cell.rows.start)]
         # A letterhead and the signatures have two cells in a row.
-        least = min(3, max(2, *map(len, rows)))
+        least = min(3, max([2, *map(len, rows)]))
         wide = [at for at, row in enumerate(rows) if len(row) >= least]
         first, end = (wide[0], wide[-1] + 1) if wide else (0, 0)
         while 0 < end < len(rows) and rows[end][0].rows.start == rows[end - 1][0].rows.stop:
@@ -37,6 +35,7 @@ def sheet_blocks(sheets: list[Sheet]) -> Iterator[TextBlock]:
         if wide:
             yield _table([cell for row in rows[first:end] for cell in row])
         yield from _paragraphs(rows[end:])
+        yield from sheet.drawn
 
 
 def _paragraphs(rows: list[list[Cell]]) -> Iterator[TextBlock]:
@@ -65,53 +64,48 @@ def _table(cells: list[Cell]) -> TextBlock:
 
 
 def slide_blocks(root: Element) -> Iterator[TextBlock]:
-    """Yields each slide's text: the title, then the other shapes from top to bottom."""
+    """Yields each slide's text: the title, then the other shapes in reading order."""
     styles = Styles(root)
     for page, slide in enumerate(find(root, "office:body/*/draw:page"), 1):
-        shapes = find(slide, "draw:*[not(self::draw:g)] | .//draw:g/draw:*[not(self::draw:g)]")
-        for shape in sorted(shapes, key=_reading_order):
-            if shape.get(name("presentation:class")) not in _REPEATED_ON_SLIDES:
-                yield from _shape_blocks(shape, page, styles)
+        blocks = list(_slide(slide, styles))
+        if not all(map(_is_picture, blocks)):  # otherwise the whole page counts as unread
+            yield from with_doubts(block.model_copy(update={"page": page}) for block in blocks)
 
 
-def _is_title(shape: Element) -> bool:
-    return bool(shape.get(name("presentation:class")) == "title")
-
-
-def _reading_order(shape: Element) -> tuple[bool, int, float]:
-    top, left = (centimetres(shape.get(name(side))) for side in ("svg:y", "svg:x"))
-    return not _is_title(shape), round(top), left
-
-
-def _shape_blocks(shape: Element, page: int, styles: Styles) -> Iterator[TextBlock]:
-    if shape.find(name("draw:object")) is not None:  # a chart or a formula
-        return
-    if rows := find(shape, "table:table//table:table-row"):
-        cells = [
-            [_slide_cell(cell, styles) for cell in find(row, "table:table-cell")] for row in rows
+def _slide(slide: Element, styles: Styles) -> Iterator[TextBlock]:
+    content: dict[Box, list[TextBlock]] = {}
+    titles: list[Box] = []
+    for index, shape in enumerate(shapes_in(slide)):
+        role = shape.get(name("presentation:class"))
+        unfilled = shape.get(name("presentation:placeholder")) == "true"
+        if unfilled or role in _REPEATED_ON_SLIDES or not (blocks := shape_blocks(shape, styles)):
+            continue
+        if role == "title":
+            titles.append(box_of(shape, index))
+            title = " ".join(as_cell(blocks).text.split())
+            yield TextBlock(kind="heading", level=1, runs=[TextRun(text=title)])
+        else:
+            content[box_of(shape, index)] = blocks
+    texts = [*titles, *(box for box, blocks in content.items() if not _is_picture(blocks[0]))]
+    boxes = [b for b in content if not (_is_picture(content[b][0]) and _is_background(b, texts))]
+    for part in reading_order(boxes):
+        rows = [[part]] if isinstance(part, Box) else part
+        blocks = [
+            block for column in zip(*rows, strict=True) for b in column for block in content[b]
         ]
-        if _lines(shape, styles):
-            yield TextBlock(kind="table", rows=cells, page=page)
-    elif _is_title(shape):
-        if title := " ".join(_lines(shape, styles).split()):
-            yield TextBlock(kind="heading", level=1, runs=[TextRun(text=title)], page=page)
-    else:
-        for paragraph in shape.iter(*PARAGRAPHS):
-            if text := lines_of([paragraph], styles):
-                runs = [TextRun(text=text)]
-                if level := len(find(paragraph, "ancestor::text:list-item")):
-                    yield TextBlock(kind="item", level=level, label="-", runs=runs, page=page)
-                else:
-                    yield TextBlock(kind="paragraph", runs=runs, page=page)
+        if isinstance(part, Box) or any(block.rows for block in blocks):
+            yield from blocks
+        else:
+            yield TextBlock(kind="table", rows=[[as_cell(content[b]) for b in row] for row in rows])
 
 
-def _slide_cell(cell: Element, styles: Styles) -> TextCell:
-    return TextCell(
-        text=_lines(cell, styles),
-        rows=int(cell.get(name("table:number-rows-spanned"), 1)),
-        columns=int(cell.get(name("table:number-columns-spanned"), 1)),
+def _is_picture(block: TextBlock) -> bool:
+    return block.text == unread("picture")
+
+
+def _is_background(picture: Box, texts: list[Box]) -> bool:
+    return bool(texts) and all(
+        0 < text.left + text.width / 2 - picture.left < picture.width
+        and 0 < text.top + text.height / 2 - picture.top < picture.height
+        for text in texts
     )
-
-
-def _lines(element: Element, styles: Styles) -> str:
-    return lines_of(element.iter(*PARAGRAPHS), styles)

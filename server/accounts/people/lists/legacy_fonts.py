@@ -94,21 +94,6 @@ def is_strange(text: str) -> bool:
     return _count_garbled([text]) > 0
 
 
-def runs_to_unicode(runs: Sequence[str], font: Font) -> list[str]:
-    """Converts a paragraph's text runs from a legacy font. Unicode text is left unchanged."""
-    convert = tcvn3_letters if font == "TCVN3" else from_vni
-    whole = "".join(runs)
-    if not _could_be_old(whole) or _count_garbled([convert(whole)]) > _count_garbled([whole]):
-        return list(runs)
-    joined = list(runs)
-    for at in range(1, len(joined)):  # a letter and its diacritics may be in different runs
-        if font == "VNI" and joined[at] and joined[at - 1]:
-            pair = joined[at - 1][-1] + joined[at][0]
-            if pair in _VNI:
-                joined[at - 1 : at + 1] = joined[at - 1] + joined[at][0], joined[at][1:]
-    return [convert(run) for run in joined]
-
-
 def _could_be_old(text: str) -> bool:
     """Returns whether text may be in a legacy font: not ASCII, but with only Latin-1 letters."""
     return not text.isascii() and all(char < "\u0100" or not char.isalpha() for char in text)
