@@ -40,10 +40,10 @@ with sqlite3.connect("/var/lib/chibo/chibo.db") as db:
 """
 CONVERT = """
 import asyncio, pathlib
-from server.documents.papers import docx, office
+from server.documents.papers import office
 data = pathlib.Path("/opt/paper.docx").read_bytes()
 made = asyncio.run(office.convert(data, pathlib.Path("/var/lib/chibo"), 10))
-print(made.pdf[:4], b"LiberationSerif" in made.pdf, docx.docx_text(made.docx).blocks[2].text)
+print(made.pdf[:4], b"LiberationSerif" in made.pdf, made.text.blocks[2].text)
 """
 
 

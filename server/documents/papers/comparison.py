@@ -7,7 +7,7 @@ word is reported where it is missing and not at another occurrence.
 
 import re
 import unicodedata
-from bisect import bisect
+from bisect import bisect, bisect_left
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -122,6 +122,23 @@ class Comparison:
     def line_of(self, token: int) -> int:
         return self.words[self.word_of[token]][0]
 
+    def tokens_of(self, block: int) -> range:
+        return range(bisect_left(self.block_of, block), bisect(self.block_of, block))
+
+    def in_order(self) -> dict[int, int]:
+        """The longest selection of pairs that has the same order in the reading and the text."""
+        ends: list[int] = []
+        ranked = []
+        for seen, read in sorted(self.pairs.items()):
+            rank = bisect(ends, read)
+            ends[rank : rank + 1] = [read]
+            ranked.append((rank, seen, read))
+        chosen: list[tuple[int, int]] = []
+        for rank, seen, read in reversed(ranked):
+            if rank == len(ends) - len(chosen) - 1:
+                chosen.append((seen, read))
+        return dict(reversed(chosen))
+
     def doubts(self) -> Iterator[tuple[int, Doubt]]:
         """Yields each difference with the index of the block that it is in or follows."""
         for first, last in self._gaps():
@@ -160,7 +177,7 @@ class Comparison:
     def _is_spare_part(self, place: int, missing: str) -> bool:
         if not 0 <= place < len(self._read) or place in self._taken:
             return False
-        spare, whole = _bare(self._read[place]), _bare(missing)
+        spare, whole = bare(self._read[place]), bare(missing)
         return spare == whole or (len(spare) > 1 and spare in whole)
 
     def _quote(self, start: int, end: int) -> str:
@@ -176,8 +193,9 @@ def enclosing(boxes: Iterable[Box | None]) -> Box | None:
     return min(left), min(top), max(right), max(bottom)
 
 
-def _bare(text: str) -> str:
-    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", text)))
+def bare(text: str) -> str:
+    """Returns only the letters and digits, in lower case and on the baseline."""
+    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", text).casefold()))
 
 
 def _free_starts(count: int, used: set[int], length: int) -> Iterator[int]:

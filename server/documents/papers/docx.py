@@ -43,6 +43,11 @@ _DAMAGED = (zipfile.BadZipFile, zlib.error, expat.ExpatError, EOFError, RuntimeE
 
 def docx_text(data: bytes) -> PaperText:
     """Extracts a DOCX file's text, with every block on page 1. Raises UnreadableText."""
+    return within_limits("document", with_doubts(_Reader(*docx_parts(data)).blocks()))
+
+
+def docx_parts(data: bytes) -> list[Element]:
+    """Parses the body, styles, numbering, footnotes and endnotes. Raises UnreadableText."""
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             path = _targets(archive, "").get("officeDocument", "word/document.xml")
@@ -53,7 +58,7 @@ def docx_text(data: bytes) -> PaperText:
         raise UnreadableText from error
     if (body := main.find("body")) is None:
         raise UnreadableText
-    return within_limits("document", with_doubts(_Reader(body, *others).blocks()))
+    return [body, *others]
 
 
 def _targets(archive: zipfile.ZipFile, part: str) -> dict[str, str]:

@@ -21,9 +21,12 @@ OCR_PIXELS = 8_700_000  # A4 at 300 dpi
 _turns: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Lock] = WeakKeyDictionary()
 
 
-async def read_docx(data: bytes) -> PaperText:
-    """Extracts a DOCX file's text in the sandbox. Raises UnreadableText."""
-    if (text := await _text({}, b"", data)) is None:
+async def read_docx(data: bytes, listing: str = "") -> PaperText:
+    """Extracts and checks a DOCX file's text in the sandbox. Raises UnreadableText.
+
+    `listing` is that of the file which the DOCX was converted from, as JSON.
+    """
+    if (text := await _text({"listing": listing}, b"", data)) is None:
         raise UnreadableText
     return text
 
@@ -36,9 +39,13 @@ async def read_pdf(
     return text or PaperText(source="none")
 
 
-async def locate_blocks(pdf: bytes, text: PaperText) -> PaperText:
-    """Returns the text with each block's PDF page number, or unchanged on failure."""
-    return await _text({"text": await in_thread_pool(text.model_dump_json)}, pdf) or text
+async def locate_blocks(pdf: bytes, text: PaperText, *, original: bool = True) -> PaperText:
+    """Returns the text with each block's PDF page number, or unchanged on failure.
+
+    If the PDF shows the `original`, the text is checked against it and doubts get their boxes.
+    """
+    request = {"text": await in_thread_pool(text.model_dump_json), "original": original}
+    return await _text(request, pdf) or text
 
 
 async def page_for_screen(pdf: bytes, page: int) -> bytes:

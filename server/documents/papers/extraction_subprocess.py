@@ -15,8 +15,11 @@ def main() -> None:
         _draw(pdf, request)
     elif "text" in request:
         from server.documents.papers.pdf_text import located
+        from server.documents.papers.printed_check import checked_in_print
 
-        sys.stdout.write(located(request["text"], pdf).model_dump_json(exclude_defaults=True))
+        text = located(request["text"], pdf)
+        text = checked_in_print(text, pdf) if request["original"] else text
+        sys.stdout.write(text.model_dump_json(exclude_defaults=True))
     elif pdf:
         from server.documents.papers.pdf_text import pdf_text
 
@@ -24,8 +27,14 @@ def main() -> None:
         sys.stdout.write(pdf_text(pdf, docx, recognised).model_dump_json(exclude_defaults=True))
     else:
         from server.documents.papers.docx import docx_text
+        from server.documents.papers.docx_listing import docx_listing
+        from server.documents.papers.office_check import LISTING, checked
 
-        sys.stdout.write(docx_text(docx).model_dump_json(exclude_defaults=True))
+        given = request["listing"]
+        text = checked(
+            docx_text(docx), LISTING.validate_json(given) if given else docx_listing(docx)
+        )
+        sys.stdout.write(text.model_dump_json(exclude_defaults=True))
 
 
 def _draw(data: bytes, request: dict[str, Any]) -> None:

@@ -1,13 +1,14 @@
 """Converts Office files for publication, with LibreOffice in the confined runner.
 
 Every format is first saved as flat OpenDocument. Comments and hidden content are removed from that
-one form, and the PDF and the text are both made from the result.
+one form, and the PDF is made from the result. So is the text, except that of a DOCX.
 """
 
 import asyncio
+import re
 import shutil
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, nullcontext, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -18,11 +19,11 @@ from server.base.confined.runner import MB, Job, LimitExceeded, Limits, NoIsolat
 from server.base.errors import BadInput, Conflict, Unavailable
 from server.base.scratch import scratch_folder
 from server.documents.papers import libreoffice, office_subprocess
-from server.documents.papers.extraction import read_docx
+from server.documents.papers.extraction import locate_blocks, read_docx, read_pdf
 from server.documents.papers.odf_cleaning import Omission
 from server.documents.papers.office_formats import FORMATS, Kind, is_office, may_be_docx
 from server.documents.papers.office_subprocess import FINDINGS, Findings
-from server.documents.papers.text import PaperText
+from server.documents.papers.text import PaperText, UnreadableText
 from server.store.blobs import translate_os_errors
 
 LIMITS = Limits(seconds=60, memory=2048 * MB, output=500 * MB)  # of each step
@@ -46,8 +47,7 @@ class CannotConvert(Conflict):
 class Converted:
     kind: Kind
     pdf: bytes
-    docx: bytes | None  # of a text document, to read its text from
-    text: PaperText | None  # of sheets and slides
+    text: PaperText
     omitted: list[Omission]
 
 
@@ -55,24 +55,30 @@ async def convert(data: bytes, data_dir: Path, pages: int) -> Converted:
     """Converts an Office file to a cleaned PDF of at most `pages` pages. Raises Refused."""
     async with _cleaned(data, data_dir) as document:
         pdf = await document.export(libreoffice.pdf_target(document.kind, pages))
-        docx = await document.export("docx") if document.kind == "text" else None
-        return Converted(document.kind, pdf, docx, document.text, document.omitted)
+        text = document.text
+        with suppress(UnreadableText):
+            text = text or await read_document(data, data_dir, document)
+    if text is None or (document.kind == "text" and not _has_words(text)):
+        return Converted(document.kind, pdf, await read_pdf(pdf), document.omitted)
+    return Converted(document.kind, pdf, await locate_blocks(pdf, text), document.omitted)
 
 
-async def read_document(data: bytes, data_dir: Path) -> PaperText:
-    """Reads and checks a word-processor file. Raises Refused or UnreadableText."""
-    return await read_docx(await to_docx(data, data_dir))
+def _has_words(text: PaperText) -> bool:
+    """False for a document that only holds scanned pages, which need OCR."""
+    return any(re.sub(r"\[[^\[\]]*\]", "", block.text).strip() for block in text.blocks)
 
 
-async def to_docx(data: bytes, data_dir: Path) -> bytes:
-    """Converts a word-processor file to DOCX. Raises Refused with the reason.
+async def read_document(
+    data: bytes, data_dir: Path, cleaned: "_Cleaned | None" = None
+) -> PaperText:
+    """Reads and checks a text document, as a paper or a draft. Raises Refused or UnreadableText.
 
-    A DOCX is returned as it is: its reader leaves out what is hidden or deleted.
+    A DOCX is read as it is: its reader leaves out what is hidden or deleted.
     """
     if may_be_docx(data):
-        return data
-    async with _cleaned(data, data_dir, only="text") as document:
-        return await document.export("docx")
+        return await read_docx(data)
+    async with nullcontext(cleaned) if cleaned else _cleaned(data, data_dir, "text") as document:
+        return await read_docx(await document.export("docx"), document.listing)
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,6 +87,7 @@ class _Cleaned:
     kind: Kind
     path: Path
     text: PaperText | None
+    listing: str
     omitted: list[Omission]
 
     async def export(self, target: str) -> bytes:
@@ -108,7 +115,7 @@ async def _cleaned(
         source.unlink()
         cleaned = await _step("clean", flat)
         omitted = sorted({*recognised.omitted, *cleaned.omitted})
-        yield _Cleaned(program, file_format.kind, flat, cleaned.text, omitted)
+        yield _Cleaned(program, file_format.kind, flat, cleaned.text, cleaned.listing, omitted)
 
 
 @asynccontextmanager

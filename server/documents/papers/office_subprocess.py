@@ -15,8 +15,10 @@ from pydantic import Field
 from server.base.model import Model
 from server.documents.papers.odf import convert_fonts, find
 from server.documents.papers.odf_cleaning import Omission, clean
+from server.documents.papers.odf_listing import odf_listing
 from server.documents.papers.odf_sheets import prepare_sheets, shrink_numbers, style_cells
 from server.documents.papers.odf_text import sheet_blocks, slide_blocks
+from server.documents.papers.office_check import LISTING, checked
 from server.documents.papers.office_formats import RejectedOffice, recognise
 from server.documents.papers.text import PaperText, within_limits
 
@@ -33,6 +35,7 @@ class Findings(Model):
     format: str = ""
     omitted: list[Omission] = Field(default_factory=list)
     text: PaperText | None = None  # of sheets and slides
+    listing: str = ""  # of a text document, as JSON
 
 
 def recognise_file(path: Path) -> Findings:
@@ -47,7 +50,7 @@ def recognise_file(path: Path) -> Findings:
 def clean_file(path: Path) -> Findings:
     """Rewrites a flat OpenDocument file for publication. Raises RejectedOffice."""
     tree = etree.parse(path, etree.XMLParser(huge_tree=True, resolve_entities=False))
-    root, text = tree.getroot(), None
+    root, text, sheets = tree.getroot(), None, None
     omitted = clean(root)
     style_cells(root)
     convert_fonts(root)
@@ -64,8 +67,11 @@ def clean_file(path: Path) -> Findings:
         text = text.model_copy(update={"unread": sorted(unread)})
     if text and not text.blocks and not find(root, "office:body//draw:*"):
         raise RejectedOffice("office_empty")
+    listing = odf_listing(root, sheets if omitted & {"hidden_cells", "unprinted_cells"} else None)
     tree.write(path, encoding="UTF-8", xml_declaration=True)
-    return Findings(omitted=sorted(omitted), text=text)
+    if text is None:
+        return Findings(omitted=sorted(omitted), listing=LISTING.dump_json(listing).decode())
+    return Findings(omitted=sorted(omitted), text=checked(text, listing))
 
 
 def main() -> None:

@@ -85,14 +85,7 @@ async def _convert(
         if not may_be_docx(files[0]):
             raise
         return await _text_only(name, files[0]), [], True
-    pages = await _pages(output.pdf)
-    if output.text is None:
-        text = await read_pdf(output.pdf, output.docx)
-    else:
-        text = (
-            await locate_blocks(output.pdf, output.text) if output.kind == "sheets" else output.text
-        )
-    return Paper(name, output.pdf, pages, text), output.omitted, False
+    return Paper(name, output.pdf, await _pages(output.pdf), output.text), output.omitted, False
 
 
 async def _text_only(name: str, docx: bytes) -> Paper:
@@ -103,7 +96,7 @@ async def _text_only(name: str, docx: bytes) -> Paper:
     if text.cut or not text.blocks:
         raise BadInput("office_too_large" if text.cut else "office_empty")
     pdf = await plain_pdf(text)
-    return Paper(name, pdf, await _pages(pdf), await locate_blocks(pdf, text))
+    return Paper(name, pdf, await _pages(pdf), await locate_blocks(pdf, text, original=False))
 
 
 async def _pages(pdf: bytes) -> list[bytes]:

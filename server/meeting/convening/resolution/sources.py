@@ -13,7 +13,6 @@ from server.base.errors import BadInput
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.documents.papers import office
-from server.documents.papers.extraction import read_docx
 from server.documents.papers.text import UnreadableText
 from server.http.call import Call
 from server.meeting.convening.preparation import vietnamese_day
@@ -54,7 +53,7 @@ async def import_file(call: Call) -> models.ImportedDraft:
     except (MultiPartException, HTTPException):
         raise BadInput("bad_upload") from None
     try:
-        paper = await read_docx(await office.to_docx(data, call.services.config.data_dir))
+        paper = await office.read_document(data, call.services.config.data_dir)
     except UnreadableText:
         raise BadInput("draft_unreadable") from None
     _require_short(sum(len(block.text) for block in paper.blocks) + paper.cut * MAX_INPUT)

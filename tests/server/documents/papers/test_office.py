@@ -14,7 +14,6 @@ from PIL import Image
 
 from server.base.errors import BadInput, Unavailable
 from server.documents.papers import libreoffice, office
-from server.documents.papers.docx import docx_text
 from server.documents.papers.office_formats import FORMATS
 from tests.server.documents.papers import office_samples as samples
 from tests.server.documents.papers.office_samples import SECRET
@@ -41,12 +40,10 @@ def pages_of(converted: office.Converted) -> list[str]:
     pages = [" ".join(page.get_textpage().get_text_range().split()) for page in pdf]
     everything = [*pages, *pdf.get_metadata_dict().values(), repr(converted.text)]
     everything += [mark.get_title() for mark in pdf.get_toc()]
-    if converted.docx:
-        archive = zipfile.ZipFile(io.BytesIO(converted.docx))
-        everything += [archive.read(name).decode(errors="replace") for name in archive.namelist()]
     assert [
         text[max(0, text.find(SECRET) - 200) :][:300] for text in everything if SECRET in text
     ] == []
+    assert [d for block in converted.text.blocks for d in block.doubts if d.kind != "unread"] == []
     assert b"/Annot" not in converted.pdf
     return pages
 
@@ -66,7 +63,7 @@ async def test_text_conversion_omits_comments_deletions_and_hidden_text(
         "Sinh hoạt định kỳ",
     ]
     assert pages_of(output) == [" ".join([*lines, "Tổ Số người Tổ một 12"])]
-    *paragraphs, table = docx_text(output.docx or b"").blocks
+    *paragraphs, table = output.text.blocks
     assert ([block.text for block in paragraphs], table.text) == (lines, "Tổ; Số người\nTổ một; 12")
     assert output.omitted == ["comments", "deletions", "hidden_text"]
     assert [path.name for path in (tmp_path / "scratch").iterdir()] == [".lock"]
@@ -85,7 +82,6 @@ async def test_spreadsheet_conversion_fits_wide_sheet_and_omits_hidden_cells(
     letters = pypdfium2.PdfDocument(output.pdf)[0].get_textpage()
     _, bottom, _, top = letters.get_charbox(0, loose=True)
     assert top - bottom > 6  # points
-    assert output.text is not None
     assert [block.kind for block in output.text.blocks][:3] == ["heading", "paragraph", "table"]
     rows = [[cell.text for cell in row[:2]] for row in output.text.blocks[2].rows]
     assert rows == [["Họ tên", "Kỳ1"], ["Lò Văn An", "52.000"]]
@@ -99,7 +95,6 @@ async def test_slide_conversion_omits_notes_and_hidden_slides(suffix: str, tmp_p
     )
     first, last = pages_of(output)
     assert ("Học tập và làm theo" in first, last) == (True, "Xin cảm ơn")
-    assert output.text is not None
     assert [(block.page, block.text) for block in output.text.blocks] == [
         (1, "Chuyên đề quý bốn"),
         (1, "Học tập và làm theo"),
@@ -126,7 +121,7 @@ async def test_slide_conversion_omits_embedded_video(tmp_path: Path) -> None:
 async def test_conversion_removes_tracked_deletions(tmp_path: Path) -> None:
     output = await office.convert(samples.revised_word_file(), tmp_path, 10)
     assert pages_of(output) == ["Đầu trang Câu đầu nối câu cuối. 1. Một 2. Hai Hàng còn"]
-    blocks = docx_text(output.docx or b"").blocks
+    blocks = output.text.blocks
     assert [block.labelled_text for block in blocks] == [
         "Câu đầu nối câu cuối.",
         "1. Một",
@@ -172,9 +167,9 @@ async def test_converting_docx_with_damaged_xml_raises_office_broken(tmp_path: P
         await office.convert(data, tmp_path, 10)
 
 
-async def test_spreadsheet_cannot_be_converted_to_docx(tmp_path: Path) -> None:
+async def test_spreadsheet_cannot_be_read_as_a_text_document(tmp_path: Path) -> None:
     with pytest.raises(BadInput, match="office_not_text"):
-        await office.to_docx(samples.workbook(), tmp_path)
+        await office.read_document(samples.workbook(), tmp_path)
 
 
 async def test_struck_spreadsheet_cell_is_marked_in_extracted_text(tmp_path: Path) -> None:
@@ -184,7 +179,6 @@ async def test_struck_spreadsheet_cell_is_marked_in_extracted_text(tmp_path: Pat
         sheet.write(0, 0, "Lò Văn An", book.add_format({"font_strikeout": True}))
         sheet.write_rich_string(0, 1, "10", book.add_format({"font_script": 1}), "3", " cây")
     output = await office.convert(out.getvalue(), tmp_path, 10)
-    assert output.text is not None
     assert [block.text for block in output.text.blocks] == ["[gạch bỏ: Lò Văn An]; 10³ cây"]
 
 
