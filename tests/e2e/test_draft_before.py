@@ -1,9 +1,12 @@
 """Before the session: the secretary writes the draft; a member replies, reads and comments."""
 
+import io
 import re
 from datetime import UTC, datetime, timedelta
 
+import docx
 import pytest
+from PIL import Image
 from playwright.async_api import expect
 
 from server.demo.seed import put
@@ -20,21 +23,42 @@ NGHỊ QUYẾT
 Về nước sạch
 1/ {PIPE}
 2/ {LEVY}
-Nhiệm vụ\tNgười thực hiện\tThời hạn
-Mua ống nước\tĐ/c Mến\tThường xuyên
+Nhiệm vụ\tPhụ trách\tNgười thực hiện\tThời hạn
+Mua ống nước\tLò Văn Chung\tĐ/c Mến\tThường xuyên
 Nơi nhận:
 - Lưu chi bộ.
 """
 REPORT = {"kind": "report", "title": "Báo cáo tháng", "minutes": 90}
 
 
+async def import_file_with_picture(chair: Screen) -> None:
+    document, picture, data = docx.Document(), io.BytesIO(), io.BytesIO()
+    Image.new("L", (300, 200)).save(picture, "PNG")
+    document.add_paragraph("Điều 1. Mức góp theo bảng sau:")
+    document.add_picture(picture)
+    document.add_paragraph(f"Điều 2. {PIPE}")
+    document.save(data)
+    await chair.page.locator("input[type=file]").set_input_files(
+        {"name": "nq.docx", "mimeType": "application/octet-stream", "buffer": data.getvalue()}
+    )
+    await expect(chair.page.locator(".part [data-doubt]")).to_have_count(1, timeout=60_000)
+    await chair.sees("Có 1 chỗ cần so với bản gốc")
+    await chair.look("draft-doubt")
+
+
 async def write(chair: Screen) -> None:
     await chair.press("Soạn dự thảo")
     await chair.sees("Mẫu nghị quyết tháng")
     await chair.look("draft-start")
+    await import_file_with_picture(chair)
+    await chair.press("Lấy nội dung khác")
     await chair.press("Dán văn bản")
     await chair.page.get_by_label("Nội dung nghị quyết").fill(PASTED)
     await chair.press("Đưa vào dự thảo")
+    assignee = chair.page.get_by_role("group", name="Việc 1", exact=True).get_by_role("combobox")
+    await expect(assignee).to_have_value("")
+    await chair.page.get_by_role("radio", name="Người thực hiện").check()
+    await expect(assignee.locator(":checked")).to_have_text("Hà Thị Mến")
     second = chair.page.get_by_role("textbox", name="Điểm 2")
     await second.press("Control+End")
     await second.press("Enter")

@@ -5,82 +5,129 @@ The signed document gets these from the session, so the draft does without them.
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from itertools import zip_longest
 
 from server.base.names import fold_for_matching
-from server.meeting.convening.resolution.blocks import Block, Line, Table
+from server.documents.papers.text import TextBlock
+from server.session.log.resolution import MAX_TITLE
 
 MAX_LETTERHEAD = 20  # blocks
 SHORT = 120  # characters: a line of a letterhead, a title or a list of recipients
 
 # The patterns without capitals are for folded text.
-_TITLE = re.compile(r"(?P<draft>\(?dự thảo\)?:?\s+)?nghị quyết\b[\s:]*(?P<subject>.*)", re.I)
-_ISSUER = re.compile(r"(dang (cong san|bo|uy)|chi (bo|uy)|cong hoa xa hoi)\b")
-_REFERENCE = re.compile(r"so( \d+)? nq\b|so( \d+)?$|du thao( lan \w+)?$|doc lap tu do|mau( so)? \d")
+_TITLE = re.compile(
+    r"(?P<stamp>(?i:\(?dự thảo\)?):?\s+)?(?P<type>(?i:nghị quyết)|QUYẾT ĐỊNH|KẾ HOẠCH|KẾT LUẬN"
+    r"|CHƯƠNG TRÌNH|QUY CHẾ|QUY ĐỊNH|BÁO CÁO|THÔNG BÁO|CHỈ THỊ|HƯỚNG DẪN|NGHỊ ĐỊNH|THÔNG TƯ)"
+    r"\b[\s:]*(?P<subject>.*)"
+)
+_ISSUER = re.compile(
+    r"(dang (cong san|bo|uy)|chi (bo|uy)|cong hoa xa hoi|(uy ban|hoi dong) nhan dan|ubnd)\b"
+)
+_STAMP = re.compile(r"(ban )?du thao( lan( thu)? \w+| \d+)?$")
+_REFERENCE = re.compile(r"so( \d+)* nq\b|so( \d+)?$|doc lap tu do|mau( so)? \d")
 _PLACE_AND_DAY = re.compile(r"[^,]{0,40}, ?ngày[\s\d.…]*tháng[\s\d.…]*năm[\s\d.…]*", re.I)
 _OPENING_WORDS = re.compile(
     r"(can cu|kinh gui|kinh goi|hom nay|ngay|vao|sau khi|thuc hien (ke hoach|quy|dieu|huong dan)"
-    r"|quyet nghi|thoi gian|dia diem|dieu \d|phan (thu|i))\b"
+    r"|thoi gian|dia diem)\b"
 )
+_DIVISION = re.compile(r"(dieu \d+|(phan|chuong) (thu|i|1|mot)|(.* )?quyet nghi)\b")
 _NUMBERED = re.compile(r"(\d{1,2}|[IVX]{1,5}|[A-E])\s?[.)/:–-]")
-_RECIPIENTS_OR_SIGNER = re.compile(
-    r"[*\s]*(?i:nơi nhận)\s*(:|$|\|)|(T/M|TM\.?|K/T|KT\.)\s"
-    r"|(PHÓ )?(BÍ THƯ|THƯ KÝ|CHỦ T(RÌ|ỌA|OẠ))\b[^a-z]*$"
-)
-_APPENDIX = re.compile(r"(phu luc|bang|bieu|phan cong|danh sach)\b")
+_RECIPIENTS = re.compile(r"[*\s]*nơi nhận\s*(:|$)", re.I)
+_ON_BEHALF = re.compile(r"(T/M|TM|K/T|KT|T/L|TL)(\.|\s)")
+_OFFICE = re.compile(r"(PHÓ |Q\. ?)?(BÍ THƯ|THƯ KÝ|CHỦ T(RÌ|ỌA|OẠ|ỊCH)|XÁC NHẬN CỦA)\b[^a-z]*$")
+_SIGNED = re.compile(r"(da ky|ky (ten|va|ghi)|chu ky)\b|(hinh|(pho )?bi thu( chi bo)?)$")
+_APPENDIX = re.compile(r"(phu (luc|bieu)|bang|bieu|phan cong|danh (sach|muc))\b")
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Frame:
-    title: str  # empty if the text has none
-    body: list[Block]
-    letterhead: list[str]
-    closing: list[str]
+    """Each block is in exactly one of the lists."""
+
+    title: str = ""
+    stamp: str = ""  # "Dự thảo" (draft), if the title began with it
+    letterhead: list[TextBlock] = field(default_factory=list)  # with stamps
+    heading: list[TextBlock] = field(default_factory=list)  # the lines of the title
+    bodies: list[list[TextBlock]] = field(default_factory=list)  # the text, then its appendices
+    closing: list[TextBlock] = field(default_factory=list)
 
 
-def split_frame(blocks: Sequence[Block]) -> Frame:
-    at = _title_place(blocks)
-    if at is None:
-        title, draft_mark = "", ""
-        at = start = next((n for n, b in enumerate(blocks) if not _is_letterhead(b)), len(blocks))
-    else:
-        title, draft_mark, start = _title(blocks, at)
-    rest = [block for block in blocks[start:] if not _is_ornament(block)]
-    closing = _closing(rest)
-    return Frame(
-        title=title,
-        body=[*rest[: closing.start], *rest[closing.stop :]],
-        letterhead=_words([*blocks[:at], Line(draft_mark)]),
-        closing=_words(rest[closing]),
-    )
+def split_frame(blocks: Sequence[TextBlock]) -> Frame:
+    frame = Frame(bodies=[[]])
+    at = _take_opening(frame, blocks)
+    while at < len(blocks):
+        if (end := _closing_end(blocks, at)) > at:
+            frame.closing += blocks[at:end]
+            frame.bodies.append([])
+        elif blocks[at].aside or _is_stamp(blocks[at]):
+            frame.letterhead.append(blocks[at])
+        else:
+            frame.bodies[-1].append(blocks[at])
+        at = max(end, at + 1)
+    return frame
 
 
-def _words(blocks: Sequence[Block]) -> list[str]:
-    return [block.text for block in blocks if not _is_ornament(block)]
+def is_ornament(block: TextBlock) -> bool:
+    """Whether the block is empty or only decoration, such as dashes or stars."""
+    return not re.sub("o[0O]o", "", block.labelled_text).strip("-–—_*=~; \n")
 
 
-def _is_ornament(block: Block) -> bool:
-    """Whether the block is only decoration, such as dashes or stars. Dots are not."""
-    return not block.text.replace("o0o", "").strip("-–—_*=~| \n")
+def _lines(block: TextBlock) -> list[str]:
+    cells = [line for row in block.rows for cell in row for line in cell.text.split("\n") if line]
+    return cells or [block.labelled_text]
 
 
-def _is_letterhead(block: Block) -> bool:
-    if isinstance(block, Table):
-        return any(_is_letterhead(Line(cell)) for row in block.rows for cell in row if cell)
-    text, folded = block.text, fold_for_matching(block.text)
-    issuer = text.split("\n")[0][:15].isupper() and _ISSUER.match(folded)
-    dated = _PLACE_AND_DAY.fullmatch(text)
-    return bool(issuer or dated or _REFERENCE.match(folded)) or _is_ornament(block)
+def _is_stamp(block: TextBlock) -> bool:
+    return not block.label and bool(_STAMP.match(fold_for_matching(block.text)))
 
 
-def _title_place(blocks: Sequence[Block]) -> int | None:
-    """Returns the index of the title line ("Nghị quyết"), or None if the main text comes first."""
+def _is_letterhead(block: TextBlock) -> bool:
+    if block.aside or is_ornament(block) or _is_stamp(block):
+        return True
+    small = all(sum(bool(cell.text) for cell in row) <= 2 for row in block.rows)
+    return small and any(map(_is_letterhead_line, _lines(block)))
+
+
+def _is_letterhead_line(text: str) -> bool:
+    folded = fold_for_matching(text)
+    issuer = text[:15].isupper() and _ISSUER.match(folded) and "quyet nghi" not in folded
+    motto = text.isupper() and folded.endswith(("chu nghia viet nam", "cong san viet nam"))
+    return bool(issuer or motto or _PLACE_AND_DAY.fullmatch(text) or _REFERENCE.match(folded))
+
+
+def _take_opening(frame: Frame, blocks: Sequence[TextBlock]) -> int:
+    """Moves letterhead and title into the frame, and returns the index where the text begins."""
+    if (found := _find_title(blocks)) is None:
+        at = next((n for n, block in enumerate(blocks) if not _is_letterhead(block)), len(blocks))
+        frame.letterhead += blocks[:at]
+        return at
+    at, match = found
+    frame.letterhead += blocks[:at]
+    frame.heading.append(blocks[at])
+    subject = match["subject"]
+    for block, following in zip_longest(blocks[at + 1 :], blocks[at + 2 :]):
+        if _is_stamp(block) or (block.aside and not frame.heading[0].aside and not subject):
+            frame.letterhead.append(block)
+        elif _continues_title(block, subject, following):
+            frame.heading.append(block)
+            subject = f"{subject} {block.text}".strip()
+        else:
+            break
+    if re.match(r"(Về|Lãnh đạo|Chi bộ|Sinh hoạt|Chuyên đề|Tháng|Của|Đề nghị)\b", subject):
+        subject = subject[0].lower() + subject[1:]
+    frame.title = f"{match['type'].capitalize()} {subject}".strip()
+    frame.stamp = (match["stamp"] or "").strip()
+    return len(frame.letterhead) + len(frame.heading)
+
+
+def _find_title(blocks: Sequence[TextBlock]) -> tuple[int, re.Match[str]] | None:
+    """Finds the title's first line ("Nghị quyết"), unless the main text comes first."""
     for at, block in enumerate(blocks[:MAX_LETTERHEAD]):
-        text = block.text
-        if isinstance(block, Line) and _TITLE.match(text):
-            is_sentence = len(text) > 2 * SHORT or (text[-1] in ".;:" and len(text) > 20)
-            return None if is_sentence else at
-        if not (_is_letterhead(block) or all(map(_is_caption, text.split("\n")))):
+        text = block.labelled_text
+        if not block.rows and (match := _TITLE.match(text)):
+            is_sentence = len(text) > MAX_TITLE or (text[-1] in ".;:" and len(text) > 20)
+            return None if is_sentence else (at, match)
+        if not (_is_letterhead(block) or all(map(_is_caption, _lines(block)))):
             return None
     return None
 
@@ -91,60 +138,73 @@ def _is_caption(text: str) -> bool:
     return len(text) <= SHORT and not (is_sentence or _NUMBERED.match(text) or text[:2] == "- ")
 
 
-def _title(blocks: Sequence[Block], at: int) -> tuple[str, str, int]:
-    """Returns the title, any leading "Dự thảo" (draft), and the index where the text begins."""
-    match = _TITLE.match(blocks[at].text)
-    assert match is not None
-    subject, end = [match["subject"]] if match["subject"] else [], at + 1
-    while end < min(len(blocks), at + 4) and _continues_title(blocks[end], subject):
-        subject.append(blocks[end].text)
-        end += 1
-    words = " ".join(subject)
-    if re.match(r"(Về|Lãnh đạo|Chi bộ|Sinh hoạt|Chuyên đề|Tháng|Của|Đề nghị)\b", words):
-        words = words[0].lower() + words[1:]
-    return f"Nghị quyết {words}".strip(), (match["draft"] or "").strip(), end
-
-
-def _continues_title(block: Block, subject: list[str]) -> bool:
-    text = block.text
-    if isinstance(block, Table) or _is_ornament(block) or len(" ".join([*subject, text])) > 280:
+def _continues_title(block: TextBlock, subject: str, following: TextBlock | None) -> bool:
+    text, folded = block.text, fold_for_matching(block.text)
+    if block.rows or block.label or is_ornament(block) or len(subject + text) > MAX_TITLE - 15:
         return False
-    if _NUMBERED.match(text) or text[0] in "-+*•" or _OPENING_WORDS.match(fold_for_matching(text)):
-        return False
-    if text.startswith("Về ") and not subject:
+    if text[0].islower():
         return text[-1] != ":"
-    if text[-1] in ".;:,":
+    if _NUMBERED.match(text) or _DIVISION.match(folded):
         return False
-    return not subject or text[0].islower() or text.startswith(("Về ", "(", "Tháng ", "THÁNG "))
+    if _is_bold_subject(block, subject, following):
+        return True
+    if _OPENING_WORDS.match(folded):
+        return False
+    if text.startswith(("Về ", "V/v")) and not subject:
+        return text[-1] != ":"
+    if text[-1] in ".;:":
+        return False
+    if not subject:
+        return text[-1] != ","
+    return subject[-1] == "," or text.startswith(("Về ", "VỀ ", "(", "Tháng ", "THÁNG "))
 
 
-def _closing(blocks: Sequence[Block]) -> slice:
-    """Returns the slice of blocks that holds the recipients and signatures."""
-    start = None
-    for at, block in enumerate(blocks):
-        if _begins_closing(block):
-            start = at if start is None else start
-        elif start is None:
-            continue
-        elif _begins_appendix(block):
-            return slice(start, at)
-        elif len(block.text) > SHORT or _NUMBERED.match(block.text):
-            if not blocks[start].text.isupper():  # "Nơi nhận" is sure; an office may be a heading
-                return slice(start, at)
-            start = None
-    return slice(len(blocks) if start is None else start, len(blocks))
+def _is_bold_subject(block: TextBlock, subject: str, following: TextBlock | None) -> bool:
+    """Whether a line is set like the title's subject, and is not the heading of a list."""
+    if not all(run.bold for run in block.runs) or ":" in block.text:
+        return False
+    heads_list = following is not None and following.label[:1] not in ("", "I", "A", "Đ")
+    styled = block.kind == "heading" and not block.text.isupper()
+    return not subject or (block.text.isupper() == subject.isupper() and not (heads_list or styled))
 
 
-def _begins_appendix(block: Block) -> bool:
-    if isinstance(block, Table):
-        return len(block.rows[0]) > 2
-    return block.text[0].isalpha() and bool(_APPENDIX.match(fold_for_matching(block.text)))
+def _closing_end(blocks: Sequence[TextBlock], start: int) -> int:
+    """Returns the index after the recipients and signatures that begin at `start`, if any do.
+
+    Only lines that look like their parts are taken, so that an appendix or a postscript stays.
+    """
+    first = blocks[start]
+    opening = [c.text.split("\n")[0] for c in first.rows[0] if c.text] if first.rows else None
+    lines = opening or [first.labelled_text]
+    sure = any(_RECIPIENTS.match(line) or _ON_BEHALF.match(line) for line in lines)
+    if len(lines) > 2 or not (sure or any(map(_OFFICE.match, lines))):
+        return start
+    listing = named = False
+    for at in range(start, len(blocks)):
+        block, lines = blocks[at], _lines(blocks[at])
+        if at > start and not _continues_closing(block, listing, named):
+            return at if sure or named or first.aside else start  # an office may be a heading
+        signs = any(_ON_BEHALF.match(line) or _OFFICE.match(line) for line in lines)
+        listing = any(map(_RECIPIENTS.match, lines)) or (listing and not signs)
+        named = any(map(_is_name, lines)) or (named and not signs)
+    return len(blocks)
 
 
-def _begins_closing(block: Block) -> bool:
-    if isinstance(block, Line):
-        return bool(_RECIPIENTS_OR_SIGNER.match(block.text))
-    filled = [cell for cell in block.rows[0] if cell]
-    return 0 < len(filled) <= 2 and any(
-        _RECIPIENTS_OR_SIGNER.match(cell.split("\n")[0]) for cell in filled
-    )
+def _continues_closing(block: TextBlock, listing: bool, named: bool) -> bool:
+    """`listing` is set within the recipients, and `named` after the signer's name."""
+    text, folded = block.labelled_text, fold_for_matching(block.labelled_text)
+    if _is_letterhead(block) or any(p.match(text) for p in (_RECIPIENTS, _ON_BEHALF, _OFFICE)):
+        return True
+    if any(sum(bool(cell.text) for cell in row) > 2 for row in block.rows):
+        return False
+    if listing and text[0] in "-–+•":
+        return True
+    if _APPENDIX.match(folded) or _TITLE.match(text) or _NUMBERED.match(text) or len(text) > SHORT:
+        return False
+    recipient = listing and (text[-1] in ",;" or re.match(r"luu\b(?! y)", folded))
+    signer = (text.isupper() and not named) or all(map(_is_name, _lines(block)))
+    return bool(recipient or signer or _SIGNED.match(folded))
+
+
+def _is_name(text: str) -> bool:
+    return text.istitle() and text[0].isalpha() and 2 <= len(text.split()) <= 8

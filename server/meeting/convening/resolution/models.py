@@ -8,6 +8,8 @@ from pydantic import Field
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.base.user_text import ScreenText
+from server.documents.papers.text import Doubt
+from server.meeting.convening.resolution.task_table import ColumnQuestion
 from server.session.law.draft_requests import DraftTextBody
 from server.session.log.resolution import ResolutionText
 
@@ -40,7 +42,10 @@ class ImportedDraft(Model):
     text: ResolutionText
     letterhead: list[str]  # left out
     closing: list[str]  # left out: recipients and signatures
+    task_headings: list[str]  # left out: the heading rows of tables that became tasks
     notes: list[str]  # what to check, as sentences
+    questions: list[ColumnQuestion]
+    doubts: dict[str, list[Doubt]]  # by the id of a part or a task, or "~all"
 
 
 class DraftSource(Model):

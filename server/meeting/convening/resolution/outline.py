@@ -1,124 +1,143 @@
-"""Turns the lines and tables of a typed resolution into sections, points, paragraphs and tasks.
+"""Turns a document into a draft resolution: its title, its tree of parts and its tasks.
 
-Every word reaches the draft or the list of what was left out. Only the marks of sections and
-points are replaced, by computed labels, and a note names each number that changes.
+The result is compared with the document. A word that reached neither the draft nor the lists of
+what was left out becomes a doubt at its place.
 """
 
-import re
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
 
-from server.base.names import fold_for_matching
 from server.base.texts import say
-from server.meeting.convening.resolution.blocks import Block, Line, Table
-from server.meeting.convening.resolution.frame import split_frame
-from server.meeting.convening.resolution.task_table import TaskRow, read_tasks
-from server.session.log.resolution import DraftTask, Part, PartKind, ResolutionText, labels
+from server.documents.papers.comparison import Comparison, SeenWord, tokens
+from server.documents.papers.text import Doubt, PaperText, TextBlock, TextRun
+from server.meeting.convening.resolution import task_table
+from server.meeting.convening.resolution.frame import is_ornament, split_frame
+from server.meeting.convening.resolution.lines import nodes_of
+from server.meeting.convening.resolution.models import WHOLE
+from server.meeting.convening.resolution.nesting import Node, nest
+from server.session.law.refusal import Unlawful
+from server.session.log.resolution import EMPTY, MAX_PARTS, Cell, Part, ResolutionText, table_part
 
-# What follows a mark is a word, so that "1.500 hộ", "2/3 số hộ" and "V/v" keep their beginning.
-_AFTER = r"(?P<stop>\.[/)-]?|[)/:]|\s?[–-])(?:\s+(?=\S)|(?=[^\W\d_]{2}|[“\"]))(?P<text>.+)"
-_ROMAN = re.compile(rf"(?!V/v)(?P<number>(?=[IVX])X{{0,2}}(?:IX|IV|V?I{{0,3}})){_AFTER}", re.S)
-_CAPITAL = re.compile(rf"(?P<number>[A-EĐ])(?!/[Cc]|\.[Cc]\b){_AFTER}", re.S)
-_ARABIC = re.compile(rf"(?P<number>[1-9]\d?)(?!\s?[/:–-]\s?\d){_AFTER}", re.S)
 
-
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Outline:
-    text: ResolutionText  # the persons of its tasks are keys of the roster
-    letterhead: list[str]  # left out
-    closing: list[str]  # left out: recipients and signatures
-    notes: list[str]  # what to check, as sentences
+    """The fields are those of `ImportedDraft`."""
+
+    text: ResolutionText = EMPTY
+    letterhead: list[str] = field(default_factory=list)
+    closing: list[str] = field(default_factory=list)
+    task_headings: list[str] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
+    questions: list[task_table.ColumnQuestion] = field(default_factory=list)
+    doubts: dict[str, list[Doubt]] = field(default_factory=dict)
 
 
-@dataclass(frozen=True, slots=True)
-class _Typed:
-    kind: PartKind
-    text: str
-    number: str = ""  # as typed
-
-
-def read_outline(blocks: Sequence[Block], roster: Mapping[str, str], today: date) -> Outline:
-    """Parses imported lines and tables into a draft resolution's sections, points and tasks.
-
-    `roster` maps member ids to names; `today` is the session's day.
-    """
-    frame = split_frame(blocks)
-    lines: list[Line] = []
-    rows: list[TaskRow] = []
-    notes = []
-    for block in frame.body:
-        if isinstance(block, Line):
-            lines.append(block)
-        elif task_rows := read_tasks(block, roster, today):
-            rows += task_rows
-        else:
-            lines += _table_lines(block)
-            notes.append(say("draft_import.table", begins=_first_words(block.text)))
-    typed = list(_classified(lines))
-    parts = tuple(Part(f"p{n}", part.kind, part.text) for n, part in enumerate(typed, 1))
-    tasks = tuple(
-        DraftTask(f"t{n}", row.person, row.text, row.due.isoformat() if row.due else None)
-        for n, row in enumerate(rows, 1)
+def read_outline(paper: PaperText, roster: Mapping[str, str], today: date) -> Outline:
+    """`roster` maps member ids to names, and `today` is the session's day."""
+    if len(paper.blocks) > 2 * MAX_PARTS:  # with what is left out
+        raise Unlawful("draft_parts_too_many", found=len(paper.blocks), most=MAX_PARTS)
+    frame = split_frame([block for block in paper.blocks if not block.footnote])
+    outline = Outline(
+        text=ResolutionText(frame.title, ()),
+        letterhead=_texts([*frame.letterhead, _paragraph(frame.stamp)]),
+        closing=_texts(frame.closing),
     )
-    notes += _renumbered(typed, parts)
-    for number, row in enumerate(rows, 1):
-        notes += [say("draft_import.task", number=number, note=note) for note in row.notes]
-    text = ResolutionText(frame.title, parts, tasks)
-    return Outline(text, frame.letterhead, frame.closing, notes)
+    builder = _Builder(outline, roster, today)
+    for at, body in enumerate(frame.bodies):
+        builder.add_body([block for block in body if not is_ornament(block)], appendix=at > 0)
+    builder.add_footnotes(block for block in paper.blocks if block.footnote)
+    builder.place_doubts(paper.blocks)
+    builder.mark_missing_words(_texts(paper.blocks))
+    return outline
 
 
-def _table_lines(table: Table) -> list[Line]:
-    """Flattens a table into lines: one per row, or one per paragraph if it has one column."""
-    if all(len(row) == 1 for row in table.rows):
-        return [Line(line) for line in table.text.split("\n") if line]
-    return [Line(line) for line in table.lines]
+class _Builder:
+    def __init__(self, outline: Outline, roster: Mapping[str, str], today: date) -> None:
+        self._outline, self._roster, self._today = outline, roster, today
+        self._rows: dict[int, str] = {}  # by a block's identity, the id of its part or first task
+        self._converted: list[str] = []
+
+    def add_body(self, body: Sequence[TextBlock], *, appendix: bool) -> None:
+        blocks = [kept for block in body for kept in self._take_tasks(block)]
+        nodes = nodes_of(blocks, appendix=appendix)
+        nest(list(dict.fromkeys(nodes)))
+        ids: dict[Node | None, str] = {}
+        for block, node in zip(blocks, nodes, strict=True):
+            if node not in ids:
+                ids[node] = self._add(_part(block, node, ids.get(node.parent)))
+            self._rows[id(block)] = ids[node]
+            if node.ambiguous:
+                self._note("two_lists", block)
+
+    def add_footnotes(self, blocks: Iterable[TextBlock]) -> None:
+        for block in blocks:
+            self._rows[id(block)] = self._add(Part("", "paragraph", block.text, None, block.label))
+
+    def _add(self, part: Part) -> str:
+        text = self._outline.text
+        part = replace(part, id=f"p{len(text.parts) + 1}")
+        self._outline.text = replace(text, parts=(*text.parts, part))
+        return part.id
+
+    def _note(self, code: str, block: TextBlock) -> None:
+        begins = " ".join(block.labelled_text.split()[:5])
+        self._outline.notes.append(say(f"draft_import.{code}", begins=begins))
+
+    def _take_tasks(self, block: TextBlock) -> list[TextBlock]:
+        """Adds the tasks of a block, if it is a table of tasks, and returns what remains of it."""
+        outline, tasks = self._outline, self._outline.text.tasks
+        if task_table.has_short_rows(block.rows):
+            self._note("short_rows", block)
+            return [block]
+        table = task_table.read_tasks(block.rows, self._roster, self._today, len(tasks) + 1)
+        if table is None:
+            if task_table.has_task_headings(block.rows):
+                self._note("table", block)
+            return [block]
+        outline.text = replace(outline.text, tasks=(*tasks, *table.tasks))
+        outline.task_headings.append(table.headings)
+        outline.questions += table.questions
+        outline.notes += [say("draft_import.task", number=n, note=note) for n, note in table.notes]
+        self._converted += table.converted
+        self._rows[id(block)] = table.tasks[0].id
+        return [_paragraph(remark) for remark in table.remarks]
+
+    def place_doubts(self, blocks: Iterable[TextBlock]) -> None:
+        """Puts each doubt at its block's part, or the one before. Emblems and seals raise none."""
+        row = WHOLE
+        for block in blocks:
+            row = self._rows.get(id(block), row)
+            for doubt in block.doubts:
+                if not (block.aside and doubt.kind == "unread"):
+                    self._outline.doubts.setdefault(row, []).append(doubt)
+
+    def mark_missing_words(self, source: Sequence[str]) -> None:
+        outline, text = self._outline, self._outline.text
+        kept = [
+            *((WHOLE, words) for words in (*outline.letterhead, text.title)),
+            *((part.id, f"{part.label} {part.text}") for part in text.parts),
+            *((task.id, task.text) for task in text.tasks),
+            *((WHOLE, w) for w in (*outline.task_headings, *self._converted, *outline.closing)),
+        ]
+        if Counter(tokens(" ".join(source))) <= Counter(tokens(" ".join(w for _, w in kept))):
+            return
+        reading = [[SeenWord(word) for word in line.split()] for line in source]
+        for at, doubt in Comparison([_paragraph(words) for _, words in kept], reading).doubts():
+            outline.doubts.setdefault(kept[at][0], []).append(doubt)
 
 
-def _classified(lines: Sequence[Line]) -> Iterator[_Typed]:
-    """Classifies each line as a section, a point or a paragraph.
-
-    Sections are marked by Roman numerals, else capital letters, else heading styles. A list that
-    restarts at 1 within a point belongs to that point, and keeps its marks.
-    """
-    marks = (mark for mark in (_ROMAN, _CAPITAL) if any(mark.match(line.text) for line in lines))
-    section_mark = next(marks, None)
-    last, stop = 0, ""  # of the section's last point
-    inner, inner_stop = 0, ""  # of the list within it
-    for line in lines:
-        section = section_mark.match(line.text) if section_mark else None
-        point = _ARABIC.match(line.text)
-        if section or (section_mark is None and not point and _is_heading(line)):
-            last = inner = 0
-            number = section["number"] if section else ""
-            yield _Typed("section", section["text"] if section else line.text, number)
-        elif point:
-            n, its_stop = int(point["number"]), point["stop"].strip()
-            goes_on = inner and n == inner + 1 and (its_stop == inner_stop or its_stop != stop)
-            if (n == 1 and last) or goes_on:
-                inner, inner_stop = n, its_stop
-                yield _Typed("paragraph", line.text)
-            else:
-                last, stop, inner = n, its_stop, 0
-                yield _Typed("point", point["text"], point["number"])
-        else:
-            yield _Typed("paragraph", line.text)
+def _part(block: TextBlock, node: Node, parent: str | None) -> Part:
+    if not block.rows:
+        return Part("", node.kind, node.text, parent, node.label)
+    rows = (tuple(Cell(cell.text, cell.columns, cell.rows) for cell in row) for row in block.rows)
+    return table_part("", tuple(rows), parent)
 
 
-def _is_heading(line: Line) -> bool:
-    leads_in = line.text.endswith(":") or fold_for_matching(line.text).endswith("quyet nghi")
-    return line.heading and line.text[0].isupper() and not leads_in
+def _paragraph(text: str) -> TextBlock:
+    return TextBlock(kind="paragraph", runs=[TextRun(text=text)])
 
 
-def _renumbered(typed: Sequence[_Typed], parts: Sequence[Part]) -> list[str]:
-    """Returns a note listing the parts whose computed number differs from the typed one."""
-    changes = [
-        say("draft_import.number", old=part.number, new=label[:-1], begins=_first_words(part.text))
-        for part, label in zip(typed, labels(parts).values(), strict=True)
-        if part.number and label[:-1] != part.number
-    ]
-    return [say("draft_import.renumbered", changes="; ".join(changes))] if changes else []
-
-
-def _first_words(text: str) -> str:
-    return " ".join(text.split()[:4])
+def _texts(blocks: Iterable[TextBlock]) -> list[str]:
+    return [block.labelled_text for block in blocks if not is_ornament(block)]

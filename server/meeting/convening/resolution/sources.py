@@ -1,6 +1,6 @@
 """HTTP handlers that import or suggest a draft resolution's text, without storing it."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 
@@ -13,13 +13,13 @@ from server.base.errors import BadInput
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.documents.papers import office
-from server.documents.papers.text import UnreadableText
+from server.documents.papers.pasted import pasted_text
+from server.documents.papers.text import PaperText, UnreadableText
 from server.http.call import Call
 from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.queries import drafts
 from server.meeting.convening.resolution import models
 from server.meeting.convening.resolution.api import state_of
-from server.meeting.convening.resolution.blocks import Block, paper_blocks, pasted_blocks
 from server.meeting.convening.resolution.circulation import logged_texts, member_ids, with_persons
 from server.meeting.convening.resolution.outline import read_outline
 from server.meeting.convening.resolution.views import draft_people, find_session
@@ -37,7 +37,7 @@ SESSIONS_BACK = 6
 
 async def import_text(call: Call[models.PastedDraftBody]) -> models.ImportedDraft:
     _require_short(len(call.body.text))
-    return await _imported(call, await in_thread_pool(pasted_blocks, call.body.text))
+    return await _imported(call, await in_thread_pool(pasted_text, call.body.text))
 
 
 async def import_file(call: Call) -> models.ImportedDraft:
@@ -56,8 +56,7 @@ async def import_file(call: Call) -> models.ImportedDraft:
         paper = await office.read_document(data, call.services.config.data_dir)
     except UnreadableText:
         raise BadInput("draft_unreadable") from None
-    _require_short(sum(len(block.text) for block in paper.blocks) + paper.cut * MAX_INPUT)
-    return await _imported(call, await in_thread_pool(paper_blocks, paper))
+    return await _imported(call, paper)
 
 
 def _require_short(characters: int) -> None:
@@ -65,10 +64,14 @@ def _require_short(characters: int) -> None:
         raise BadInput("draft_import_too_long", most=MAX_CHARACTERS)
 
 
-async def _imported(call: Call, blocks: Sequence[Block]) -> models.ImportedDraft:
+async def _imported(call: Call, paper: PaperText) -> models.ImportedDraft:
+    _require_short(sum(len(block.text) for block in paper.blocks) + paper.cut * MAX_INPUT)
     session, roster = await _session_and_roster(call)
     day = vietnamese_day(session.starts_at)
-    outline = await in_thread_pool(read_outline, blocks, roster, day)
+    try:
+        outline = await in_thread_pool(read_outline, paper, roster, day)
+    except UnreadableText:  # a table with too many cells
+        raise BadInput("draft_import_too_long", most=MAX_CHARACTERS) from None
     if not outline.text.parts:
         raise BadInput("draft_import_empty")
     text = replace(outline.text, title=outline.text.title or _usual_title(day))
@@ -99,7 +102,7 @@ async def list_sources(call: Call) -> models.DraftSources:
         if any(source.kind == "adopted" for source in sources):
             break
     day = vietnamese_day(session.starts_at)
-    body = read_outline(pasted_blocks(say("draft_template.body")), {}, day).text
+    body = read_outline(pasted_text(say("draft_template.body")), {}, day).text
     template = replace(body, title=_usual_title(day))
     sources.append(
         models.DraftSource(id="template", kind="template", held_at=None, text=template, notes=[])

@@ -1,23 +1,28 @@
 """Parsing a typed resolution into sections, points and tasks without losing words."""
 
-import io
 import random
 import re
 import unicodedata
 from collections import Counter
-from datetime import date
 
 import docx
 import pytest
 
-from server.documents.papers.docx import docx_text
-from server.meeting.convening.resolution.blocks import paper_blocks, pasted_blocks
-from server.meeting.convening.resolution.outline import Outline, read_outline
-from server.session.log.resolution import labels
+from server.documents.papers.comparison import with_doubts
+from server.documents.papers.pasted import pasted_text
+from server.documents.papers.text import Doubt
+from server.meeting.convening.resolution import lines
+from server.meeting.convening.resolution.outline import read_outline
+from tests.server.meeting.convening.outlines import (
+    DAY,
+    HEAD,
+    ROSTER,
+    add_table,
+    read,
+    read_word,
+    shown,
+)
 
-DAY = date(2026, 12, 17)
-ROSTER = {"men": "Hà Thị Mến", "binh": "Cà Văn Bình", "binh2": "Lò Thị Bình", "hoa": "Vi Văn Hòa"}
-HEAD = "TT\tNội dung công việc\tNgười thực hiện\tThời hạn\n"
 TYPED = f"""ĐẢNG BỘ XÃ MƯỜNG THA\tĐẢNG CỘNG SẢN VIỆT NAM
 CHI BỘ BẢN NÀ LÚA
 *
@@ -45,15 +50,6 @@ Lò Văn Chung
 """
 
 
-def read(text: str) -> Outline:
-    return read_outline(pasted_blocks(text), ROSTER, DAY)
-
-
-def shown(outline: Outline) -> list[str]:
-    label = labels(outline.text.parts)
-    return [f"[{label[part.id]}] {part.text}" for part in outline.text.parts]
-
-
 @pytest.mark.parametrize(
     "saved",
     [TYPED, TYPED.replace("\n", "\r\n\r\n", 12), "\ufeff" + unicodedata.normalize("NFD", TYPED)],
@@ -63,14 +59,14 @@ def test_typed_resolution_is_parsed_into_sections_points_and_tasks(saved: str) -
     assert outline.text.title == "Nghị quyết lãnh đạo thực hiện nhiệm vụ tháng 01/2027"
     assert shown(outline) == [
         "[] Sau khi thảo luận, chi bộ quyết nghị:",
-        "[I.] KẾT QUẢ THÁNG 12",
-        "[1.] Nước sạch",
-        "[] a) Khu dưới đã có nước.",
-        "[] - Còn thiếu 400 m ống;",
-        "[] + đã đặt mua 200 m.",
-        "[2.] Sản xuất đạt kế hoạch.",
-        "[II.] NHIỆM VỤ THÁNG 01",
-        "[1.] Mỗi đảng viên góp 500.000 đồng.",
+        "[I-] KẾT QUẢ THÁNG 12",
+        " [1/] Nước sạch",
+        "  [a)] Khu dưới đã có nước.",
+        "   [-] Còn thiếu 400 m ống;",
+        "    [+] đã đặt mua 200 m.",
+        " [2/] Sản xuất đạt kế hoạch.",
+        "[II-] NHIỆM VỤ THÁNG 01",
+        " [1.] Mỗi đảng viên góp 500.000 đồng.",
     ]
     (task,) = outline.text.tasks
     assert (task.text, task.person, task.due) == ("Lắp ống nước", "men", "2027-01-31")
@@ -87,12 +83,12 @@ def test_typed_resolution_is_parsed_into_sections_points_and_tasks(saved: str) -
         "2/3 số hộ đã đóng góp.",
         "3-5 hộ mỗi tổ.",
         "19:30 hằng ngày mở nhà văn hóa.",
-        "1.2. Về sản xuất",
+        "Thứ bảy, cả bản dọn đường.",
         "2027 là năm bản lề.",
         "V/v làm đường ống",
         "Đ/c Mến phụ trách.",
         "V.I. Lênin đã dạy.",
-        "Điều 2. Giao chi ủy thực hiện.",
+        "Điều 2 Quy chế vẫn áp dụng.",
         "Nghị quyết này có hiệu lực từ hôm nay.",
         "Chi bộ giao bí thư ký ban hành.",
     ],
@@ -101,12 +97,78 @@ def test_text_resembling_numbering_or_letterhead_is_kept_verbatim(line: str) -> 
     assert shown(read(f"{line}\n1. Làm đường.")) == [f"[] {line}", "[1.] Làm đường."]
 
 
-def test_parser_keeps_sublist_numbers_and_warns_when_it_renumbers_point() -> None:
-    outline = read(
-        "I. Việc\n1. Làm đường:\n1) đổ đá;\n2) rải nhựa.\n2. Nước\nII. Nữa\n3. Điện lưới"
-    )
-    assert shown(outline)[2:5] == ["[] 1) đổ đá;", "[] 2) rải nhựa.", "[2.] Nước"]
-    assert outline.notes == ["Đã đánh lại số: 3 thành 1 (“Điện lưới…”)."]
+TREES = {
+    "parts": "[A.] KẾT QUẢ| [I.] Lúa| [II.] Ngô|[B.] NHIỆM VỤ| [I.] Lúa|  [1.] Cấy.",
+    "parts in words": "[Phần thứ nhất] KẾT QUẢ| [I.] Lúa|[Phần thứ hai:] Nhiệm vụ| [I.] Ngô",
+    "articles": "[Điều 1.] Lúa| [1.] Cấy.| [2.] Gặt.|[Điều 2.] Ngô| [1.] Gieo.| [2.] Bẻ| [3.] Sấy",
+    "numbers run on": "[I.] Lúa| [1.] Cấy.|[II.] Ngô| [2.] Gieo.| [4.] Bẻ.| [4.] Sấy.",
+    "mixed punctuation": "[1.] Lúa| [-] Cấy.| [–] Gặt.|[2/] Ngô|[3-] Sắn",
+    "inner numbers": "[1.] Làm đường:| [1.] Đổ đá;| [2.] Rải nhựa.|[2.] Nước",
+    "decimals": "[1.] Lúa| [1.1] Cấy|  [1.1.1.] Mạ| [1.2] Gặt|[2.] Ngô| [2.1] Gieo",
+    "letter i": "[1.] Lúa| [g)] Cấy:|  [(i)] Mạ;|  [(ii)] Nước.| [h)] Gặt.| [i)] Sấy.| [k)] Bán.",
+    "lead-ins": "[1.] Rừng| [] Được:|  [-] Lấy củi.| [] Không được:|  [-] Đốt nương.",
+    "lettered lead-ins": "[1.] Rừng| [] Được:|  [a)] Lấy củi| [] Không được:|  [a)] Đốt nương",
+    "numbered lead-ins": "[I.] Rừng| [] Được:|  [1.] Lấy củi| [] Không được:|  [1.] Đốt nương",
+    "stars": "[I.] Lúa| [-] Đạt.| [*] Ưu điểm:|  [1.] Sớm.| [*] Hạn chế:|  [-] Sâu.",
+    "preamble": "[-] Căn cứ Điều lệ;|[-] Xét báo cáo, chi bộ quyết nghị:|[1.] Lúa| [-] Cấy.",
+    "continuation": "[1.] Lúa| [a)] Cấy.|  [] Cấy thưa.| [b)] Gặt.|[2.] Ngô| [-] Bẻ.| [] Xã giúp.",
+    "conclusion": "[I.] Lúa| [1.] Cấy.|[] Nghị quyết này được phổ biến đến các hộ.",
+    "last article": "[Điều 1.] Lúa| [] Cấy.|[Điều 2.] Hiệu lực| [] Nghị quyết này áp dụng ngay.",
+    "words as numbers": "[1.] Lúa| [Một là,] cấy.|  [-] Sớm.| [Hai là,] gặt.",
+    "quotation": "[1.] Sửa như sau:| [] “1. Cấy.| [] 2. Gặt.”|[2.] Ngô",
+    "capitals": "[] KẾT QUẢ| [1.] Cấy.|[] NHIỆM VỤ| [1.] Gặt.",
+    "footnote": "[1.] Có 45[1] hộ góp.|[[1]] Trừ hộ nghèo.",
+}
+
+
+@pytest.mark.parametrize("tree", TREES.values(), ids=TREES)
+def test_parts_are_nested_under_their_authors_labels(tree: str) -> None:
+    typed = (re.sub(r"^ *\[(.*?)\] ", r"\1 ", line) for line in tree.split("|"))
+    outline = read("\n".join(typed))
+    assert (shown(outline), outline.notes, outline.doubts) == (tree.split("|"), [], {})
+
+
+def test_number_that_continues_two_lists_is_noted() -> None:
+    (note,) = read("1. Lúa\n2. Ngô:\n1. Gieo.\n2. Bẻ.\n3. Sắn").notes
+    assert "3. Sắn" in note
+
+
+def test_stamp_is_left_out_and_bold_lines_join_title() -> None:
+    document = docx.Document()
+    for line in ("NGHỊ QUYẾT", "DỰ THẢO", "Lãnh đạo làm đường ở bản", "Nà Lúa", "Nhiệm vụ"):
+        document.add_paragraph().add_run(line).bold = True
+    document.add_paragraph("1. Đổ đá.")
+    outline = read_word(document)
+    assert outline.text.title == "Nghị quyết lãnh đạo làm đường ở bản Nà Lúa"
+    assert (outline.letterhead, shown(outline)) == (["DỰ THẢO"], ["[] Nhiệm vụ", " [1.] Đổ đá."])
+
+
+@pytest.mark.parametrize(
+    ("after", "expected"),
+    [
+        ("Hộ nghèo được miễn.", ["[] Hộ nghèo được miễn."]),
+        ("[1] Trừ hộ nghèo.", ["[[1]] Trừ hộ nghèo."]),
+        ("MỨC GÓP\nHộ\tTiền\nKhá\t200", ["[] MỨC GÓP", " [] Hộ | Tiền\nKhá | 200"]),
+        ("Phụ lục I\nMức góp\n- Hai công.", ["[Phụ lục I] Mức góp", " [-] Hai công."]),
+        ("QUY ƯỚC\nChương I\nRỪNG\nT/M CHI BỘ", ["[] QUY ƯỚC", " [Chương I] RỪNG"]),
+    ],
+)
+def test_text_after_signatures_stays_in_draft(after: str, expected: list[str]) -> None:
+    assert shown(read(TYPED + after)) == [*shown(read(TYPED)), *expected]
+
+
+def test_doubt_of_every_block_is_shown_at_its_part_or_task() -> None:
+    paper = pasted_text(f"NGHỊ QUYẾT\n1. Lúa\n2. Ngô\n{HEAD}1\tGặt\t\t\nT/M CHI BỘ")
+    doubts = [Doubt(kind="lost", original=str(at)) for at in range(5)]
+    outline = read_outline(with_doubts(paper, enumerate(doubts)), ROSTER, DAY)
+    expected = {"~all": doubts[:1], "p1": doubts[1:2], "p2": doubts[2:3], "t1": doubts[3:]}
+    assert outline.doubts == expected
+
+
+def test_word_that_import_drops_is_marked_at_its_part(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(lines, "_labelled", lambda b: (b.label, b.text.replace("không ", "")))
+    doubts = read("1. Các hộ được lấy củi.\n2. Các hộ không được đốt nương.").doubts
+    assert doubts == {"p2": [Doubt(kind="lost", original="2. Các hộ không được đốt nương.")]}
 
 
 def test_draft_in_legacy_font_is_converted_to_unicode() -> None:
@@ -117,83 +179,19 @@ def test_draft_in_legacy_font_is_converted_to_unicode() -> None:
 def test_line_wrapped_sentence_is_joined_into_one_point() -> None:
     begun = "Mỗi đảng viên giúp một hộ khó khăn trong bản làm"
     outline = read(f"1. {begun}\nchuồng trại.\nb) Việc khác")
-    assert shown(outline) == [f"[1.] {begun} chuồng trại.", "[] b) Việc khác"]
-
-
-@pytest.mark.parametrize(
-    ("who", "person", "text", "noted"),
-    [
-        ("đồng chí HÀ THỊ MẾN", "men", "Làm đường", ""),
-        ("Vi Văn Hoà", "hoa", "Làm đường", ""),
-        ("Đ/c Mến", "men", "Làm đường", "được hiểu là đồng chí Hà Thị Mến"),
-        (
-            "Hà Thị Mến (Phó Bí thư)",
-            "men",
-            "Làm đường (Người thực hiện: Hà Thị Mến (Phó Bí thư))",
-            "",
-        ),
-        ("Đ/c Bình", None, "Làm đường (Người thực hiện: Đ/c Bình)", "nhiều người"),
-        ("Đ/c Mến, Hòa", None, "Làm đường (Người thực hiện: Đ/c Mến, Hòa)", "nhiều người"),
-        ("Hà Thị Men", None, "Làm đường (Người thực hiện: Hà Thị Men)", "không khớp"),
-        ("Chi đoàn", None, "Làm đường (Người thực hiện: Chi đoàn)", "không khớp"),
-        ("", None, "Làm đường", ""),
-    ],
-)
-def test_task_assignee_is_set_only_when_one_member_matches(
-    who: str, person: str | None, text: str, noted: str
-) -> None:
-    outline = read(f"1. Việc.\n{HEAD}1\tLàm đường\t{who}\t31/01/2027")
-    assert [(task.person, task.text) for task in outline.text.tasks] == [(person, text)]
-    assert noted in "".join(outline.notes)
-    assert bool(noted) == bool(outline.notes)
-
-
-@pytest.mark.parametrize(
-    ("when", "due", "noted"),
-    [
-        ("Trước ngày 05/01/2027", "2027-01-05", False),
-        ("ngày 5 tháng 1 năm 2027", "2027-01-05", False),
-        ("5.1.2027", "2027-01-05", False),
-        ("15/01", "2027-01-15", True),
-        ("15/12", None, True),
-        ("31/02/2027", None, True),
-        ("Tháng 1/2027", None, True),
-        ("Từ 02/01 đến 15/01/2027", None, True),
-        ("Thường xuyên", None, True),
-    ],
-)
-def test_task_deadline_is_parsed_only_from_single_valid_date(
-    when: str, due: str | None, noted: bool
-) -> None:
-    outline = read(f"1. Việc.\n{HEAD}1\tLàm đường\tHà Thị Mến\t{when}")
-    (task,) = outline.text.tasks
-    assert (task.due, when in task.text, bool(outline.notes)) == (due, due is None, noted)
-
-
-def test_tasks_are_parsed_from_appendix_but_not_results_table() -> None:
-    results = "Nhiệm vụ\tNgười thực hiện\tKết quả thực hiện\nSửa mương\tHà Thị Mến\tXong"
-    outline = read(f"1. Việc.\n{results}\nT/M CHI BỘ\nPHỤ LỤC\n{HEAD}1\tLàm đường\t\t")
-    assert shown(outline)[2:] == ["[] Sửa mương | Hà Thị Mến | Xong", "[] PHỤ LỤC"]
-    assert ([task.text for task in outline.text.tasks], outline.closing) == (
-        ["Làm đường"],
-        ["T/M CHI BỘ"],
-    )
+    assert shown(outline) == [f"[1.] {begun} chuồng trại.", " [b)] Việc khác"]
 
 
 def test_docx_import_keeps_auto_numbers_and_shares_merged_assignee_cell() -> None:
-    document, data = docx.Document(), io.BytesIO()
+    document = docx.Document()
     document.add_heading("Nghị quyết tháng 12", 0)
     document.add_heading("Nhiệm vụ", 1)
     for point in ("Làm đường.", "Sửa mương."):
         document.add_paragraph(point, "List Number")
-    table = document.add_table(3, 2)
-    for at, words in enumerate(("Phụ trách", "Nhiệm vụ", "Hà Thị Mến", "Mua đá", "", "Thuê xe")):
-        table.cell(*divmod(at, 2)).text = words
-    table.cell(1, 0).merge(table.cell(2, 0))
-    document.save(data)
-    outline = read_outline(paper_blocks(docx_text(data.getvalue())), ROSTER, DAY)
+    add_table(document, "Phụ trách|Nhiệm vụ", "Hà Thị Mến|Mua đá", "^|Thuê xe")
+    outline = read_word(document)
     assert outline.text.title == "Nghị quyết tháng 12"
-    assert shown(outline) == ["[I.] Nhiệm vụ", "[1.] Làm đường.", "[2.] Sửa mương."]
+    assert shown(outline) == ["[] Nhiệm vụ", " [1.] Làm đường.", " [2.] Sửa mương."]
     assert [(t.text, t.person) for t in outline.text.tasks] == [
         ("Mua đá", "men"),
         ("Thuê xe", "men"),
@@ -204,10 +202,10 @@ def test_draft_parser_loses_no_words_in_any_line_order() -> None:
     def words(text: str) -> Counter[str]:
         return Counter(re.findall(r"[^\W\d_]{2,}|\d{3,}", re.sub(r"\bII\b", "", text).lower()))
 
-    chance, lines = random.Random(29), TYPED.replace(HEAD, "").splitlines()
+    chance, rows = random.Random(29), TYPED.replace(HEAD, "").splitlines()
     for _ in range(300):
-        typed = "\n".join(chance.sample(lines, chance.randint(1, len(lines))))
+        typed = "\n".join(chance.sample(rows, chance.randint(1, len(rows))))
         outline = read(typed)
         parts = [part.text for part in outline.text.parts]
         kept = " ".join([outline.text.title, *parts, *outline.letterhead, *outline.closing])
-        assert words(kept) == words(typed), typed
+        assert (words(kept), outline.doubts) == (words(typed), {}), typed

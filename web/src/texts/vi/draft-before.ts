@@ -30,6 +30,11 @@ export const t = texts({
   'start.replaces': 'Nội dung mới sẽ thay phần đang soạn.',
   'start.keep': 'Giữ phần đang soạn',
   check: 'Mời đồng chí xem lại',
+  marked: 'Có {n} chỗ cần so với bản gốc, được đánh dấu bên dưới.',
+  'ask.person': 'Việc {numbers}: cột nào ghi người thực hiện?',
+  'ask.due': 'Việc {numbers}: cột nào ghi hạn hoàn thành?',
+  'ask.open': 'Chưa chọn thì để trống.',
+  'ask.note': 'Việc {number}: {note}',
   leftOut: 'Không đưa vào dự thảo',
   leftOutWhy: 'Văn bản ký sẽ tự có phần đầu, nơi nhận và chữ ký.',
 

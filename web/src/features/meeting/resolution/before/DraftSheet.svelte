@@ -13,12 +13,15 @@
   import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { t } from '$texts/vi/draft-before';
+  import DoubtMark from '$features/documents/papers/DoubtMark.svelte';
   import { filled } from '$features/session/draft/editing';
   import Editor from '../Editor.svelte';
   import Comments from './Comments.svelte';
   import { describeChange, edited, keyed, replacing, unplaced } from './drafts';
   import type { PreparedDraft, PreparedDrafts } from './drafts';
-  import StartDraft, { type Start } from './StartDraft.svelte';
+  import { originOf, type Origin, type Start } from './imported';
+  import ImportNotes from './ImportNotes.svelte';
+  import StartDraft from './StartDraft.svelte';
 
   interface Props {
     session: string;
@@ -30,7 +33,6 @@
   }
   let { session, item, convened, listed, onchange }: Props = $props();
   type Stored = Pick<PreparedDraft, 'revision' | 'text'>;
-  type Origin = Omit<Start, 'text'>;
 
   const url = $derived(`/api/sessions/${session}/drafts` as const);
   const back = $derived(`/phien/${session}`);
@@ -65,9 +67,9 @@
     },
   );
 
-  function start({ text, ...from }: Start) {
-    edit.form = keyed(from.continues ? text : replacing(edit.form, text));
-    origin = from;
+  function start(from: Start) {
+    edit.form = keyed(from.continues ? from.text : replacing(edit.form, from.text));
+    origin = originOf(from, edit.form);
     starting = false;
     saving.error = '';
   }
@@ -99,27 +101,14 @@
       <div><Button small onclick={() => (starting = false)}>{t('start.keep')}</Button></div>
     {/if}
   {:else}
-    {#if origin.notes?.length}
-      <section class="check">
-        <h2>{t('check')}</h2>
-        <ul>
-          {#each origin.notes as note, at (at)}<li>{note}</li>{/each}
-        </ul>
-      </section>
-    {/if}
-    {#if origin.leftOut?.length}
-      <section class="left-out">
-        <h2>{t('leftOut')}</h2>
-        <p>{t('leftOutWhy')}</p>
-        <p class="meta">{origin.leftOut.join('\n').replaceAll(/\s*[\n|][\s|]*/g, ' · ')}</p>
-      </section>
-    {/if}
+    <ImportNotes bind:origin bind:text={() => edit.form, (text) => (edit.form = keyed(text))} />
     <div class="paper">
       <Editor
         bind:value={() => edit.form, (text) => (edit.form = keyed(text))}
         people={listed.people.filter((one) => one.summoned)}
       >
         {#snippet beside(row)}
+          {#each origin.doubts?.[row] ?? [] as doubt, at (at)}<DoubtMark {doubt} />{/each}
           <Comments comments={comments.filter((one) => one.part_id === row)} />
         {/snippet}
       </Editor>
@@ -189,22 +178,8 @@
     border-radius: var(--r-card);
     background: var(--surface);
   }
-  .check,
-  .left-out {
-    padding: 12px 18px;
-    border-radius: var(--r-card);
-    background: var(--sunken);
-    font-size: 1rem;
-    overflow-wrap: anywhere;
-  }
-  .check {
-    background: var(--warn-tint);
-  }
   section h2 {
     font-size: 1.125rem;
-  }
-  li {
-    padding-top: 4px;
   }
   .more {
     display: flex;

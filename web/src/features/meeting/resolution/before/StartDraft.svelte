@@ -1,16 +1,4 @@
 <!-- What a draft resolution starts from: a Word file, pasted text, an earlier text or a template. -->
-<script lang="ts" module>
-  import type { EditedText } from '$features/session/draft/editing';
-
-  export interface Start {
-    text: EditedText;
-    notes?: string[];
-    leftOut?: string[];
-    /** The id of an unfinished draft, whose parts keep their ids and their comments. */
-    continues?: string;
-  }
-</script>
-
 <script lang="ts">
   import ClipboardPaste from '@lucide/svelte/icons/clipboard-paste';
   import FileUp from '@lucide/svelte/icons/file-up';
@@ -28,6 +16,7 @@
   import { t } from '$texts/vi/draft-before';
   import { newId } from '$features/session/draft/editing';
   import { edited } from './drafts';
+  import type { Start } from './imported';
 
   let { session, onstart }: { session: string; onstart: (start: Start) => void } = $props();
   const earlier = resource(() => get(`/api/sessions/${session}/draft-sources`));
@@ -36,8 +25,11 @@
   let pasting = $state(false);
   let pasted = $state('');
 
-  const take = ({ text, notes, letterhead, closing }: components['schemas']['ImportedDraft']) =>
-    onstart({ text: edited(text), notes, leftOut: [...letterhead, ...closing] });
+  function take(imported: components['schemas']['ImportedDraft']) {
+    const { text, letterhead, task_headings, closing, ...checks } = imported;
+    const leftOut = [...letterhead, ...task_headings, ...closing];
+    onstart({ ...checks, text: edited(text), leftOut });
+  }
 
   function read(input: HTMLInputElement) {
     const [file] = input.files ?? [];
