@@ -23,7 +23,7 @@ IN_THE_RUNNER = {
     *names("recording", "audio mp3 thumbnail video"),
     *names("server.accounts.people.lists", "workbook"),
     *names("server.documents.papers", "docx docx_numbering extraction_subprocess office_formats"),
-    *names("server.documents.papers", "office_subprocess pdf_pages pdf_text"),
+    *names("server.documents.papers", "office_subprocess page_pictures pdf_pages pdf_text"),
     *names("server.documents.papers", "odf_sheets odf_text"),
     *names("server.documents.signatures", "modifications placement revocation_data signing"),
     *names("server.documents.signatures", "subprocess_main validation visible_text"),

@@ -32,7 +32,7 @@ async def read_docx(data: bytes, listing: str = "") -> PaperText:
 
 
 async def read_pdf(
-    pdf: bytes, docx: bytes | None = None, recognised: Mapping[int, str] | None = None
+    pdf: bytes, docx: bytes | None = None, recognised: Mapping[int, tuple[int, str]] | None = None
 ) -> PaperText:
     """Extracts a PDF's text in the sandbox; the result is empty if it is unreadable."""
     text = await _text({"recognised": recognised or {}}, pdf, docx or b"")

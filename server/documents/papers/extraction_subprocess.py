@@ -38,11 +38,11 @@ def main() -> None:
 
 
 def _draw(data: bytes, request: dict[str, Any]) -> None:
-    import pypdfium2
+    from server.documents.papers.page_pictures import as_pictured
+    from server.documents.papers.pdf_pages import without_typed_text
 
-    pdf = pypdfium2.PdfDocument(data)
-    pdf.init_forms()
-    page = pdf[request["page"] - 1]
+    pdf, number = as_pictured(data), request["page"]
+    page = without_typed_text(pdf, number) if "turn" in request else pdf[number - 1]
     scale = math.sqrt(request["pixels"] / math.prod(page.get_size()))
     drawn = page.render(scale=scale, rotation=request.get("turn", 0), rev_byteorder=True)
     image = drawn.to_pil().convert(request["mode"])

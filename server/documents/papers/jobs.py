@@ -22,7 +22,7 @@ class PaperTextJob:
 
     def __init__(self, services: CoreServices) -> None:
         self._services = services
-        self._recognised: dict[str, dict[int, str]] = {}  # of unfinished attachments, by page
+        self._recognised: dict[str, dict[int, tuple[int, str]]] = {}  # by attachment and page
         self._missing: set[str] = set()  # their file is gone, which the fixity check reports
 
     async def run(self) -> datetime | None:

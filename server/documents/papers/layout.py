@@ -7,10 +7,12 @@ from dataclasses import dataclass, replace
 from itertools import groupby, pairwise
 from statistics import median
 
+from server.documents.papers.formatting import Formatted, written_out
+from server.documents.papers.page_notes import without_notes
 from server.documents.papers.page_words import Line, Page, Word, lines_of
 from server.documents.papers.ruled_tables import Grid, grids_of
 from server.documents.papers.structure import is_frame, label_of, text_block, tidy
-from server.documents.papers.text import TextBlock, TextCell
+from server.documents.papers.text import TextBlock, TextCell, TextRun
 
 EDGE = 0.1  # of the page's height: where headers and footers stand
 _PAGE_NUMBER = re.compile(r"[-–— ]*(?:trang |page )?\d{1,3}(?: ?/ ?\d{1,3})?[-–— ]*", re.IGNORECASE)
@@ -44,15 +46,35 @@ class _Column:
 def blocks_of(pages: Sequence[Page]) -> list[TextBlock]:
     """Converts pages to text blocks, joining a paragraph that spans a page break."""
     blocks: list[TextBlock] = []
-    for page in _without_headers(pages):
+    last, last_note = -1, -1  # the indexes of the blocks that may go on
+    for page, notes in map(without_notes, pages):
         for index, block in enumerate(_page_blocks(page)):
-            if index == 0 and blocks and _goes_on(blocks[-1], block):
-                runs = [*blocks[-1].runs, None, *block.runs]
-                joined = tidy((run.text, run.bold) if run else (" ", False) for run in runs)
-                blocks[-1] = blocks[-1].model_copy(update={"runs": joined})
+            if index == 0 and last >= 0 and _goes_on(blocks[last], block):
+                blocks[last] = _extended(blocks[last], block.runs)
             else:
+                last = len(blocks)
                 blocks.append(block)
+        for note in notes:
+            runs = tidy(_pieces(list(lines_of(note.words))))
+            if not note.label and last_note >= 0:
+                blocks[last_note] = _extended(blocks[last_note], runs)
+            else:
+                last_note = len(blocks)
+                blocks.append(
+                    TextBlock(
+                        kind="paragraph",
+                        label=note.label,
+                        runs=runs,
+                        page=page.number,
+                        footnote=True,
+                    )
+                )
     return blocks
+
+
+def _extended(block: TextBlock, more: list[TextRun]) -> TextBlock:
+    runs = [*block.runs, TextRun(text=" "), *more]
+    return block.model_copy(update={"runs": tidy((run.text, run.bold) for run in runs)})
 
 
 def _goes_on(last: TextBlock, block: TextBlock) -> bool:
@@ -64,7 +86,7 @@ def _goes_on(last: TextBlock, block: TextBlock) -> bool:
     return open_ended or block.text[:1].islower()
 
 
-def _without_headers(pages: Sequence[Page]) -> Iterator[Page]:
+def without_headers(pages: Sequence[Page]) -> Iterator[Page]:
     """Yields the pages without page numbers and running headers or footers."""
 
     def key(line: Line) -> str:
@@ -74,14 +96,15 @@ def _without_headers(pages: Sequence[Page]) -> Iterator[Page]:
     seen = Counter(text for lines in edges for text in set(map(key, lines)))
     for page, lines in zip(pages, edges, strict=True):
         dropped = {
-            id(word)
+            word
             for line in lines
             if _PAGE_NUMBER.fullmatch(line.text)
             or (seen[key(line)] > max(1, len(pages) / 2) and page is not pages[0])
             or (seen[key(line)] > max(1, len(pages) / 2) and line.baseline > page.height / 2)
             for word in line.words
         }
-        yield replace(page, words=[word for word in page.words if id(word) not in dropped])
+        words = [word for word in page.words if word not in dropped]
+        yield replace(page, words=words, omitted=page.omitted + [word.box for word in dropped])
 
 
 def _edge_lines(page: Page) -> Iterator[Line]:
@@ -246,7 +269,9 @@ def _begins_paragraph(before: list[Line], line: Line, column: _Column) -> bool:
 
 def _pieces(lines: list[Line]) -> Iterator[tuple[str, bool]]:
     """Yields (word, bold) pairs, rejoining words split after a hyphen, such as 12-CT/TW."""
+    runs = []
     for line in lines:
-        for word in line.words:
-            broken = word is line.words[-1] and len(word.text) > 1 and word.text.endswith("-")
-            yield word.text + ("" if broken else " "), word.bold
+        for word, after in zip(line.words, [*line.words[1:], None], strict=True):
+            joined = after.attached if after else len(word.text) > 1 and word.text.endswith("-")
+            runs.append(Formatted(word.text + ("" if joined else " "), word.bold, word.struck))
+    return written_out(runs)

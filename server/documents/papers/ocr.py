@@ -26,16 +26,16 @@ def find_tesseract() -> tuple[Path, Path] | None:
     return next(((program, file.parent) for file in files), None)
 
 
-async def recognise(data_dir: Path, pdf: bytes, page: int) -> str:
-    """Runs OCR on a page and returns Tesseract's TSV; empty on failure. Raises NoIsolation.
+async def recognise(data_dir: Path, pdf: bytes, page: int) -> tuple[int, str]:
+    """Returns the page's turn and Tesseract's TSV, which is empty on failure. Raises NoIsolation.
 
     An unreadable page is retried rotated, as it may be scanned sideways or upside down.
     """
     for turn in (0, 90, 270, 180):
         table = await _words(data_dir, await page_for_ocr(pdf, page, turn))
         if not table or not recognised_page(page, table).unread:
-            return table
-    return ""
+            return turn, table
+    return 0, ""
 
 
 async def _words(data_dir: Path, picture: bytes) -> str:

@@ -1,15 +1,64 @@
 """A page as positioned words, from a PDF's text layer or from Tesseract's output."""
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import groupby
 from statistics import mean, median
+from typing import NamedTuple
 
-WIDTH = 595.0  # points: every page is measured as if it were A4
+WIDTH = 595.0  # points: every page is measured as if its shorter side were that of A4
 SURE_LINE, SURE_PAGE = 45, 60  # minimum mean OCR confidence; less is a stamp or handwriting
+SURE_WORD, SURE_NUMBER = 50, 88  # a word with less confidence is also shown as a picture
 
 
-@dataclass(slots=True)
+class Box(NamedTuple):
+    left: float
+    top: float
+    right: float
+    bottom: float
+
+    @classmethod
+    def around(cls, boxes: Iterable["Box"]) -> "Box":
+        lefts, tops, rights, bottoms = zip(*boxes, strict=True)
+        return cls(min(lefts), min(tops), max(rights), max(bottoms))
+
+    @property
+    def width(self) -> float:
+        return self.right - self.left
+
+    @property
+    def height(self) -> float:
+        return self.bottom - self.top
+
+    @property
+    def area(self) -> float:
+        return self.width * self.height
+
+    def grown(self, by: float) -> "Box":
+        return Box(self.left - by, self.top - by, self.right + by, self.bottom + by)
+
+    def meets(self, other: "Box", gap: float = 0) -> bool:
+        level = self.top < other.bottom + gap and other.top < self.bottom + gap
+        return level and self.left < other.right + gap and other.left < self.right + gap
+
+    def holds(self, other: "Box") -> bool:
+        return Box.around([self, other]) == self
+
+
+def merged(boxes: Iterable[Box], gap: float) -> list[Box]:
+    """Replaces boxes that are less than `gap` apart by the box around them."""
+    apart: list[Box] = []
+    for box in boxes:
+        whole = box
+        while near := [other for other in apart if whole.meets(other, gap)]:
+            apart = [other for other in apart if other not in near]
+            whole = Box.around([whole, *near])
+        apart.append(whole)
+    return apart
+
+
+@dataclass(slots=True, eq=False)
 class Word:
     """A word and its position, in points from the page's upper left corner."""
 
@@ -21,6 +70,13 @@ class Word:
     bold: bool = False
     paragraph: int | None = None  # by the page's tags, in reading order
     heading: int = 0  # by the page's tags
+    font: str = ""
+    attached: bool = False  # no space stands before it
+    struck: bool = False
+
+    @property
+    def box(self) -> Box:
+        return Box(self.left, self.baseline - self.size, self.right, self.baseline + self.size / 4)
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +97,23 @@ class Page:
     horizontal: list[Rule] = field(default_factory=list)
     vertical: list[Rule] = field(default_factory=list)
     unread: bool = False  # it shows something, but has no text that can be trusted
+    recognised: bool = False  # read by OCR
+    turn: int = 0  # degrees clockwise by which it was turned for reading
+    seen: list[Word] = field(default_factory=list)  # a second reading, to check the result
+    omitted: list[Box] = field(default_factory=list)  # words that were left out on purpose
+    read: list[Box] = field(default_factory=list)  # the words that can be trusted
+    pictures: list[Box] = field(default_factory=list)
+    fills: list[Box] = field(default_factory=list)  # filled rectangles
+    plots: list[Box] = field(default_factory=list)  # sloping parts of lines, as in a chart
+    areas: dict[Box, int] = field(default_factory=dict)  # that gave no text, with their checksums
+
+    def shares(self, box: Box) -> tuple[float, float, float, float]:
+        """The box as parts of the width and the height of the page, before it was turned."""
+        edges = zip(box, (self.width, self.height) * 2, strict=True)
+        left, top, right, bottom = (min(1, max(0, edge / size)) for edge, size in edges)
+        for _ in range(self.turn // 90):
+            left, top, right, bottom = top, 1 - right, bottom, 1 - left
+        return round(left, 4), round(top, 4), round(right, 4), round(bottom, 4)
 
 
 class Line:
@@ -54,6 +127,10 @@ class Line:
         typical = sorted(words, key=lambda word: word.size)[len(words) // 2]
         self.size, self.baseline = typical.size, typical.baseline
         self.bold = all(word.bold for word in words if any(map(str.isalnum, word.text)))
+
+    @property
+    def box(self) -> Box:
+        return Box(self.left, self.baseline - self.size, self.right, self.baseline + self.size / 4)
 
     def is_beside(self, other: "Line") -> bool:
         return abs(self.baseline - other.baseline) < 0.6 * max(self.size, other.size)
@@ -73,17 +150,42 @@ def lines_of(words: Iterable[Word]) -> Iterator[Line]:
         yield Line(line)
 
 
+def in_blanks(words: list[Word]) -> list[Word]:
+    """Moves words that were added to a finished page, such as its date, into their line."""
+    lines: list[list[Word]] = []
+    for line in lines_of(words):
+        level = [n for n in lines if abs(n[0].baseline - line.baseline) < 0.6 * line.size]
+        rest = []
+        for word in line.words:
+            host = next((n for n in level if len(line.words) < 9 and _fits(word, n)), None)
+            if host:
+                word.baseline, word.paragraph = host[0].baseline, host[0].paragraph
+                word.attached = False
+                host.insert(sum(other.left < word.left for other in host), word)
+            else:
+                rest.append(word)
+        if rest:
+            lines.append(rest)
+    return [word for line in lines for word in line]
+
+
+def _fits(word: Word, line: list[Word]) -> bool:
+    middle, last = (word.left + word.right) / 2, line[-1]
+    if any(w.left < middle < w.right and not re.search(r"\.\.|…|__", w.text) for w in line):
+        return False
+    asks = last.text.endswith((":", "..", "…", "_")) or last.text in ("Số", "ngày", "tháng", "năm")
+    return line[0].left < word.left < last.right + (3 if asks else 0.5) * last.size
+
+
 def recognised_page(number: int, table: str) -> Page:
     """Parses Tesseract's TSV into a page, marked unread if the confidence is low."""
     rows = [row for line in table.splitlines()[1:] if len(row := line.split("\t")) == 12]
-    if not rows:
-        return Page(number, WIDTH, WIDTH, unread=True)
-    scale = WIDTH / int(rows[0][8])
-    page = Page(number, WIDTH, int(rows[0][9]) * scale)
     words = [row for row in rows if row[0] == "5" and row[11].strip(" |_")]
     if not words or mean(float(row[10]) for row in words) < SURE_PAGE:
-        page.unread = True
-        return page
+        return Page(number, WIDTH, WIDTH, unread=True)
+    width, height = float(rows[0][8]), float(rows[0][9])
+    scale = WIDTH / min(width, height)
+    page = Page(number, width * scale, height * scale, recognised=True)
     # Heights vary with the tone marks, so only a line that differs much has a size of its own.
     usual = median(int(row[9]) for row in words)
     for _, group in groupby(words, lambda row: row[2:5]):
@@ -95,5 +197,8 @@ def recognised_page(number: int, table: str) -> Page:
         baseline = median(int(row[7]) + int(row[9]) for row in line) * scale
         for row in line:
             left, width = int(row[6]) * scale, int(row[8]) * scale
-            page.words.append(Word(row[11].strip(" |_"), left, left + width, baseline, size))
+            text, top = row[11].strip(" |_"), int(row[7]) * scale
+            page.words.append(Word(text, left, left + width, baseline, size))
+            if float(row[10]) >= (SURE_NUMBER if re.search(r"\d", text) else SURE_WORD):
+                page.read.append(Box(left, top, left + width, top + int(row[9]) * scale))
     return page

@@ -1,21 +1,34 @@
-"""Reads a PDF's words, table borders and structure tags with PDFium. Sandbox only."""
+"""Reads a PDF's words, borders, tags and unread areas with PDFium. Sandbox only."""
 
 import ctypes
 import math
 import re
-import unicodedata
-from collections.abc import Iterator
+import zlib
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import count, islice, pairwise
 from typing import Any
 
+import numpy as np
 import pypdfium2
 from pypdfium2 import raw
 
-from server.accounts.people.lists.legacy_fonts import detect_font, to_unicode
-from server.accounts.people.lists.syllables import is_syllable
-from server.documents.papers.page_words import Page, Rule, Word, lines_of
+from server.base.symbol_fonts import symbol
+from server.documents.papers import ink
+from server.documents.papers.page_words import (
+    WIDTH,
+    Box,
+    Page,
+    Rule,
+    Word,
+    in_blanks,
+    lines_of,
+    recognised_page,
+)
+from server.documents.papers.typed_words import formulas, is_garbled, second_reading, words_of
 
+LONGEST = 40 * WIDTH  # points
 MAX_PAGE_CHARACTERS = 40_000
 MAX_OBJECTS = 20_000  # of a page, and elements of its tags
 THICKEST_RULE = 3.0  # points
@@ -27,7 +40,9 @@ _BOLD_FONT = re.compile(rb"bold|black|heavy|-medi", re.IGNORECASE)
 class _Style:
     scale: float
     bold: bool
-    invisible: bool
+    font: str
+    angle: float  # degrees clockwise
+    readable: bool  # upright and not invisible
     tag: tuple[int, int] | None  # paragraph and heading level
 
 
@@ -36,77 +51,194 @@ class _Space:
 
     def __init__(self, page: pypdfium2.PdfPage) -> None:
         self._box, self._turns = page.get_bbox(), page.get_rotation() // 90
+        self.scale = min(WIDTH / min(page.get_size()), LONGEST / max(page.get_size()))
+        self.width, self.height = (side * self.scale for side in page.get_size())
 
     def point(self, x: float, y: float) -> tuple[float, float]:
         left, bottom, right, top = self._box
         edges = (x - left, y - bottom, right - x, top - y)
-        return edges[self._turns], edges[self._turns - 1]
+        return edges[self._turns] * self.scale, edges[self._turns - 1] * self.scale
 
-    def box(self, left: float, bottom: float, right: float, top: float) -> tuple[float, ...]:
+    def box(self, left: float, bottom: float, right: float, top: float) -> Box:
         (x0, y0), (x1, y1) = self.point(left, bottom), self.point(right, top)
-        return min(x0, x1), min(y0, y1), max(x0, x1), max(y0, y1)
+        return Box(min(x0, x1), min(y0, y1), max(x0, x1), max(y0, y1))
+
+    def angle(self, matrix: Any) -> float:
+        (x0, y0), (x1, y1) = self.point(0, 0), self.point(matrix.a, matrix.b)
+        return math.degrees(math.atan2(y1 - y0, x1 - x0))
 
 
-def read_page(pdf: pypdfium2.PdfDocument, number: int) -> Page:
-    source = pdf[number - 1]
-    page, space = Page(number, *source.get_size()), _Space(source)
-    page.words = list(_words(source, space, page))
+def read_page(
+    pdf: pypdfium2.PdfDocument, number: int, ocr: tuple[int, str] | None, *, hurried: bool
+) -> Page:
+    """Reads a page, which it changes in memory. `ocr` is the turn and Tesseract's output.
+
+    A hurried reading does not render the page, and takes all its pictures as unread.
+    """
+    source = _flattened(pdf, number)
+    turn = ocr[0] if ocr else _turn(source)
+    source.set_rotation((source.get_rotation() + turn) % 360)
+    page, objects = _typed_page(source, number)
+    page.turn, pixels = turn, None
+    if not hurried and (ocr or page.words or not page.pictures):
+        pixels = _hide(source, page, objects)
+    page.read = [word.box for word in page.words]
+    if ocr:
+        _add_recognised(page, recognised_page(number, ocr[1]))
+    page.words = in_blanks(page.words)
     if all(word.paragraph is not None for word in page.words):
         page.words.sort(key=lambda word: word.paragraph or 0)
-    pictured = drawn = 0.0
-    for shape in islice(source.get_objects(max_depth=1), MAX_OBJECTS):
-        left, top, right, bottom = space.box(*shape.get_bounds())
-        drawn += 1
-        if shape.type in (raw.FPDF_PAGEOBJ_IMAGE, raw.FPDF_PAGEOBJ_FORM):
-            pictured += (right - left) * (bottom - top)
-        elif shape.type == raw.FPDF_PAGEOBJ_PATH:
-            _add_rules(page, shape, space)
-    _convert_legacy_font(page.words)
-    # A scan may bear a few words of real text, such as its digital signature.
-    scanned = pictured > 0.7 * page.width * page.height and len(page.words) < 40
-    landscape = page.width > page.height and bool(page.words)  # a slide with a background
-    page.unread = (scanned and not landscape) or _is_garbled(page.words)
-    page.unread = page.unread or bool(drawn and not page.words)
-    if page.unread:
-        page.words = []
+    if pixels is None:
+        page.unread, page.areas = not page.words, dict.fromkeys(page.pictures[: ink.MAX_AREAS], 0)
+    else:
+        areas = ink.unread_areas(page, pixels)
+        page.unread = not page.recognised and ink.needs_ocr(page, areas)
+        page.areas = {a.box: zlib.crc32(pixels[ink.window(a.box)].tobytes()) for a in areas}
+    page.areas |= dict.fromkeys(formulas(page.words), 0)
     source.close()
     return page
 
 
-def _words(source: pypdfium2.PdfPage, space: _Space, page: Page) -> Iterator[Word]:
+def without_typed_text(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:
+    """The page for OCR. Else an upright stamp would be read, and a sideways scan not turned."""
+    source = _flattened(pdf, number)
+    for shape in _typed_page(source, number)[1]:
+        raw.FPDFPageObj_SetIsActive(shape, False)
+    return source
+
+
+def _flattened(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:
+    """Loads a page with its form fields, signatures and annotations as ordinary content."""
+    source = pdf[number - 1]
+    if not raw.FPDFPage_GetAnnotCount(source):
+        return source
+    box = source.get_bbox()  # flattening forgets a size that the page inherits
+    source.set_mediabox(*box)
+    source.set_cropbox(*box)
+    raw.FPDFPage_Flatten(source, raw.FLAT_NORMALDISPLAY)
+    source.close()
+    return pdf[number - 1]
+
+
+def _turn(source: pypdfium2.PdfPage) -> int:
+    """The degrees clockwise that make most of the page's text upright."""
+    text, space, matrix = source.get_textpage(), _Space(source), raw.FS_MATRIX()
+    turns = Counter({0: 0})
+    for index in range(0, min(text.count_chars(), MAX_PAGE_CHARACTERS), 10):
+        if not raw.FPDFText_IsGenerated(text, index):
+            raw.FPDFText_GetMatrix(text, index, matrix)
+            turns[round(-space.angle(matrix)) % 360] += 1
+    return max((0, 90, 180, 270), key=lambda turn: turns[turn])
+
+
+def _typed_page(source: pypdfium2.PdfPage, number: int) -> tuple[Page, list[Any]]:
+    """The page by its text layer, and the text objects that this accounts for."""
+    space, objects = _Space(source), list[Any]()
+    page = Page(number, space.width, space.height)
+    outer = {0: pypdfium2.PdfMatrix()}  # by depth in nested forms
+    for shape in islice(source.get_objects(max_depth=8), MAX_OBJECTS):
+        matrix = outer[shape.level]
+        if shape.type == raw.FPDF_PAGEOBJ_FORM:
+            outer[shape.level + 1] = shape.get_matrix().multiply(matrix)
+        elif shape.type == raw.FPDF_PAGEOBJ_IMAGE:
+            page.pictures.append(space.box(*matrix.on_rect(*shape.get_bounds())))
+        elif shape.type == raw.FPDF_PAGEOBJ_PATH:
+            _add_path(page, shape, shape.get_matrix().multiply(matrix), space)
+    characters = dict(_characters(source, space, objects))
+    page.seen = second_reading(list(characters), {c for c, guess in characters.items() if guess})
+    words = words_of(list(characters), page.horizontal)
+    if is_garbled(words):
+        page.seen = []
+        return page, []
+    page.words = words
+    return page, objects
+
+
+def _hide(source: pypdfium2.PdfPage, page: Page, objects: list[Any]) -> ink.Pixels:
+    """Renders the page without its typed text, and drops the words that made no difference.
+
+    Those are white, covered, or a scanner's own guess, mostly without Vietnamese letters.
+    """
+    whole = _render(source)
+    if not objects:
+        return whole
+    for shape in objects:
+        raw.FPDFPageObj_SetIsActive(shape, False)
+    rest = _render(source)
+    changed, lines = whole != rest, list(lines_of(page.words))
+    page.words = []
+    for line in lines:
+        seen = {
+            w
+            for w in line.words
+            if changed[ink.window(w.box._replace(top=w.baseline - 0.7 * w.size))].any()
+        }
+        # The machine's fonts may lack a letter or a sign that the file does not embed.
+        page.words += [
+            w for w in line.words if w in seen or (seen and not re.search("[!-~]", w.text))
+        ]
+        page.omitted += [word.box for word in line.words if word not in seen]
+    return rest
+
+
+def _render(source: pypdfium2.PdfPage) -> ink.Pixels:
+    bitmap = source.render(scale=_Space(source).scale * ink.SCALE, rev_byteorder=True)
+    return np.array(bitmap.to_numpy()[..., :3])
+
+
+def _add_recognised(page: Page, scan: Page) -> None:
+    """Puts the typed lines, such as stamps, before or after the words that OCR has read."""
+    if scan.words:
+        top = scan.words[0].box.top
+        above = [word for word in page.words if word.baseline < top]
+        page.words = [*above, *scan.words, *(word for word in page.words if word.baseline >= top)]
+        page.read += scan.read
+        page.recognised = True
+
+
+def _characters(
+    source: pypdfium2.PdfPage, space: _Space, objects: list[Any]
+) -> Iterator[tuple[Word, bool]]:
+    """Yields each upright character, and whether PDFium sees a space before it.
+
+    Adds their text objects, and those of slanted watermarks, to `objects`.
+    """
     text, tags = source.get_textpage(), _tags(source)
-    styles: dict[int | None, _Style] = {}
-    box, x, y = raw.FS_RECTF(), ctypes.c_double(), ctypes.c_double()
-    word: Word | None = None
-    spaced = False
+    styles: dict[bytes, _Style] = {}
+    box, x, y, advance = raw.FS_RECTF(), ctypes.c_double(), ctypes.c_double(), ctypes.c_float()
+    spaced, guessed, handle = False, False, text.raw
     for index in range(min(text.count_chars(), MAX_PAGE_CHARACTERS)):
-        code = raw.FPDFText_GetUnicode(text, index)
+        code = raw.FPDFText_GetUnicode(handle, index)
+        if 0xD800 <= code < 0xDC00:  # the first half of a surrogate pair
+            code = (code - 0xD7C0) << 10 | raw.FPDFText_GetUnicode(handle, index + 1) & 0x3FF
+        elif 0xDC00 <= code < 0xE000:
+            continue
         char = "-" if code == 2 else chr(code) if 0 < code < 0x110000 else "\ufffd"
         if char in " \r\n\t\xa0":
             # PDFium guesses spaces, also within words whose letters come from two fonts.
-            spaced = spaced or not raw.FPDFText_IsGenerated(text, index)
+            spaced = spaced or not raw.FPDFText_IsGenerated(handle, index)
+            guessed = True
             continue
-        owner = raw.FPDFText_GetTextObject(text, index)
-        key = ctypes.cast(owner, ctypes.c_void_p).value
-        if key not in styles:
-            styles[key] = _style(text, index, owner, tags, space)
-        style = styles[key]
-        raw.FPDFText_GetLooseCharBox(text, index, box)
-        raw.FPDFText_GetCharOrigin(text, index, x, y)
-        _, _, right, _ = space.box(box.left, box.bottom, box.right, box.top)
+        owner = raw.FPDFText_GetTextObject(handle, index)
+        if (style := styles.get(bytes(owner))) is None:
+            style = styles[bytes(owner)] = _style(handle, index, owner, tags, space)
+            if abs(style.angle) < 78:
+                objects.append(owner)
+        raw.FPDFText_GetCharOrigin(handle, index, x, y)
         left, baseline = space.point(x.value, y.value)
-        if style.invisible or not (0 <= left <= page.width and 0 <= baseline <= page.height):
+        if not style.readable or not (0 <= left <= space.width and 0 <= baseline <= space.height):
             continue
-        near = word and -word.size < left - word.right < 0.14 * word.size
-        if word and not spaced and near and abs(baseline - word.baseline) < 0.6 * word.size:
-            word.text, word.right = word.text + char, max(word.right, right)
-        else:
-            if word:
-                yield word
-            word = Word(char, left, right, baseline, style.scale, style.bold, *(style.tag or ()))
-        spaced = False
-    if word:
-        yield word
+        raw.FPDFText_GetLooseCharBox(handle, index, box)
+        width = space.box(box.left, box.bottom, box.right, box.top).right - left
+        if code > 0x7F or char == "f":  # the box includes a horn or a hook that overhangs
+            raw.FPDFFont_GetGlyphWidth(raw.FPDFTextObj_GetFont(owner), code, style.scale, advance)
+            width = advance.value if 0 < width - advance.value < 0.2 * style.scale else width
+        if 0xF020 < code <= 0xF0FF:
+            char = symbol(code, re.sub("MT$|-Regular$", "", style.font))
+        paragraph, heading = style.tag or (None, 0)
+        place = left, left + width, baseline, style.scale
+        yield Word(char, *place, style.bold, paragraph, heading, style.font, not spaced), guessed
+        spaced = guessed = False
 
 
 def _style(
@@ -116,13 +248,13 @@ def _style(
     raw.FPDFText_GetMatrix(text, index, matrix)
     raw.FPDFText_GetFontInfo(text, index, name, len(name), None)
     mode = raw.FPDFTextObj_GetTextRenderMode(owner)
-    (x0, y0), (x1, y1) = space.point(0, 0), space.point(matrix.a, matrix.b)
-    slanted = 0.2 < abs(math.atan2(y1 - y0, x1 - x0)) % (math.pi / 2) < 1.37  # a watermark
+    size = abs(raw.FPDFText_GetFontSize(text, index)) * math.hypot(matrix.a, matrix.b)
     return _Style(
-        scale=max(1.0, abs(raw.FPDFText_GetFontSize(text, index)) * math.hypot(matrix.a, matrix.b)),
+        scale=max(1.0, size * space.scale),
         bold=bool(_BOLD_FONT.search(name.value)) or mode == raw.FPDF_TEXTRENDERMODE_FILL_STROKE,
-        # Scanners lay their own guess over the picture, mostly without Vietnamese letters.
-        invisible=slanted or mode == raw.FPDF_TEXTRENDERMODE_INVISIBLE,
+        font=name.value.decode("latin-1").rpartition("+")[2],
+        angle=(angle := space.angle(matrix)),
+        readable=abs(angle) < 12 and mode != raw.FPDF_TEXTRENDERMODE_INVISIBLE,
         tag=tags.get(raw.FPDFPageObj_GetMarkedContentID(owner)),
     )
 
@@ -156,11 +288,11 @@ def _tags(page: pypdfium2.PdfPage) -> dict[int, tuple[int, int]]:
     return tags
 
 
-def _add_rules(page: Page, path: Any, space: _Space) -> None:
-    """Adds a path's straight lines to the page as table borders: strokes or thin boxes."""
+def _add_path(page: Page, path: Any, matrix: pypdfium2.PdfMatrix, space: _Space) -> None:
+    """Adds a path's rules, which are strokes or thin boxes, and its filled rectangles."""
     fill, stroked = ctypes.c_int(), ctypes.c_int()
     raw.FPDFPath_GetDrawMode(path, fill, stroked)
-    x, y, matrix = ctypes.c_float(), ctypes.c_float(), path.get_matrix()
+    x, y = ctypes.c_float(), ctypes.c_float()
     figures: list[list[tuple[float, float]]] = []
     for index in range(min(raw.FPDFPath_CountSegments(path), 2000)):
         segment = raw.FPDFPath_GetPathSegment(path, index)
@@ -169,34 +301,18 @@ def _add_rules(page: Page, path: Any, space: _Space) -> None:
             figures.append([])
         figures[-1].append(space.point(*matrix.on_point(x.value, y.value)))
     for points in figures:
-        for part in pairwise(points) if stroked.value else [points]:
-            xs, ys = [p[0] for p in part], [p[1] for p in part]
-            wide, tall = max(xs) - min(xs), max(ys) - min(ys)
-            if tall <= THICKEST_RULE < wide:
-                page.horizontal.append(Rule(min(ys), min(xs), max(xs)))
-            elif wide <= THICKEST_RULE < tall:
-                page.vertical.append(Rule(min(xs), min(ys), max(ys)))
+        whole = _around(points)
+        corners = len(points) > 3 and len({round(x) for x, _ in points}) == 2
+        if fill.value and corners and min(whole.width, whole.height) > THICKEST_RULE:
+            page.fills.append(whole)
+        for box in map(_around, pairwise(points)) if stroked.value else [whole]:
+            if box.height <= THICKEST_RULE < box.width:
+                page.horizontal.append(Rule(box.top, box.left, box.right))
+            elif box.width <= THICKEST_RULE < box.height:
+                page.vertical.append(Rule(box.left, box.top, box.bottom))
+            elif stroked.value and box.width > 20 and len(points) > 2:
+                page.plots.append(box)
 
 
-def _convert_legacy_font(words: list[Word]) -> None:
-    font = detect_font(line.text.replace("μ", "µ") for line in lines_of(words))
-    if font:
-        for line in lines_of(words):
-            converted = to_unicode(line.text.replace("μ", "µ"), font, names=False).split(" ")
-            for word, text in zip(line.words, converted, strict=False):
-                word.text = text
-
-
-def _is_garbled(words: list[Word]) -> bool:
-    """Whether the extracted text is gibberish, as from a font with a wrong encoding."""
-    texts = [unicodedata.normalize("NFC", word.text) for word in words if len(word.text) > 1]
-    unknown = sum(
-        any(c == "\ufffd" or unicodedata.category(c) in ("Cc", "Co") for c in text[1:])
-        for text in texts
-    )
-    latin = [
-        run for text in texts for run in re.findall(r"[a-zA-Z\xa1-\u024f\u1e00-\u1eff]+", text)
-    ]
-    marked = [run for run in latin if not run.isascii() and not run.isupper()]
-    strange = sum(not is_syllable(run) for run in marked)
-    return unknown > 0.1 * len(texts) or strange > max(5, 0.4 * len(marked), 0.2 * len(latin))
+def _around(points: Iterable[tuple[float, float]]) -> Box:
+    return Box.around(Box(x, y, x, y) for x, y in points)

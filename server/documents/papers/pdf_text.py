@@ -4,62 +4,64 @@ from bisect import bisect
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from itertools import accumulate
+from time import process_time
 
-import pypdfium2
-
-from server.base.user_text import one_line
+from server.documents.papers.comparison import compared
 from server.documents.papers.docx import docx_text
-from server.documents.papers.layout import blocks_of
-from server.documents.papers.page_words import Page, recognised_page
+from server.documents.papers.layout import blocks_of, without_headers
+from server.documents.papers.page_doubts import letters, seen_lines, with_unread_areas
+from server.documents.papers.page_pictures import MAX_PAGES, as_pictured
+from server.documents.papers.page_words import Page
 from server.documents.papers.pdf_pages import read_page
-from server.documents.papers.text import PaperText, UnreadableText, within_limits
+from server.documents.papers.text import PaperText, TextSource, UnreadableText, within_limits
 
-MAX_PAGES = 200
+INK_SECONDS = 35  # of processor time, after which pages are no longer rendered
 OPENING = 30  # letters by which a block is found on a page
 
 
 def pdf_text(
-    data: bytes, docx: bytes = b"", recognised: Mapping[int, str] | None = None
+    data: bytes, docx: bytes = b"", recognised: Mapping[int, tuple[int, str]] | None = None
 ) -> PaperText:
     """Extracts the text from the DOCX, else the PDF. `recognised` is OCR output by page."""
-    pages = _read_pages(data)
+    pages = _read_pages(data, recognised or {})
     with suppress(UnreadableText):
         if docx and (text := docx_text(docx)).blocks:
             return _with_pages(text, pages)
-    by_machine = False
-    for number, table in (recognised or {}).items():
-        pages[number - 1] = recognised_page(number, table)
-        by_machine = by_machine or not pages[number - 1].unread
-    text = within_limits("ocr" if by_machine else "pdf", blocks_of(pages))
+    read = list(without_headers([page for page in pages if not page.unread]))
+    source: TextSource = "ocr" if any(page.recognised for page in read) else "pdf"
+    text = within_limits(source, with_unread_areas(blocks_of(read), read))
+    text = compared(text, (line for page in read for line in seen_lines(page)))
     return text.model_copy(update={"unread": [page.number for page in pages if page.unread]})
 
 
 def located(text: str, data: bytes) -> PaperText:
     """Parses a PaperText from JSON and adds each block's page number in the PDF."""
-    return _with_pages(PaperText.model_validate_json(text), _read_pages(data))
+    return _with_pages(PaperText.model_validate_json(text), _read_pages(data, {}))
 
 
-def _read_pages(data: bytes) -> list[Page]:
-    pdf = pypdfium2.PdfDocument(data)
-    return [read_page(pdf, n) for n in range(1, min(len(pdf), MAX_PAGES) + 1)]
-
-
-def _letters(text: str) -> str:
-    return "".join(filter(str.isalnum, one_line(text).casefold()))
+def _read_pages(data: bytes, recognised: Mapping[int, tuple[int, str]]) -> list[Page]:
+    pdf, end = as_pictured(data), process_time() + INK_SECONDS
+    return [
+        read_page(pdf, number, recognised.get(number), hurried=process_time() > end)
+        for number in range(1, min(len(pdf), MAX_PAGES) + 1)
+    ]
 
 
 def _with_pages(text: PaperText, pages: Sequence[Page]) -> PaperText:
     """Sets each block's page by searching for its first letters; else the previous block's."""
-    letters = [_letters(" ".join(word.text for word in page.words)) for page in pages]
-    whole, ends = "".join(letters), list(accumulate(map(len, letters)))
+    texts = [letters(" ".join(word.text for word in page.words)) for page in pages]
+    whole, ends = "".join(texts), list(accumulate(map(len, texts)))
     blocks, at, missed, page = [], 0, 0, 1
     for block in text.blocks:
-        own = _letters(block.text)
+        own = letters(block.text)
         match = whole.find(own[:OPENING], at, at + missed + 3000) if len(own) > 8 else -1
         if match >= 0 and not (block.aside or block.footnote):
             page, at, missed = bisect(ends, match) + 1, match + len(own) * 3 // 4, 0
         else:
             missed += len(own)
         blocks.append(block.model_copy(update={"page": page}))
-    unread = [page.number for page in pages if page.unread]
+    if text.unread or any(block.page > 1 for block in text.blocks):
+        blocks = text.blocks  # slides know their pages
+    unread = sorted({*text.unread, *(p.number for p in pages if p.unread and not p.words)})
+    blocks = with_unread_areas(blocks, [page for page in pages if page.number not in unread])
     return text.model_copy(update={"blocks": blocks, "unread": unread})

@@ -47,7 +47,7 @@ class Grid:
 
 def grids_of(page: Page) -> Iterator[Grid]:
     """Yields the page's bordered tables that have at least two columns."""
-    horizontal, vertical = _joined(page.horizontal), _joined(page.vertical)
+    horizontal, vertical = joined_rules(page.horizontal), joined_rules(page.vertical)
     if max(len(horizontal), len(vertical)) > MAX_RULES:
         return
     while vertical:
@@ -64,7 +64,7 @@ def grids_of(page: Page) -> Iterator[Grid]:
                 yield grid
 
 
-def _joined(rules: list[Rule]) -> list[Rule]:
+def joined_rules(rules: list[Rule]) -> list[Rule]:
     """Merges touching segments of the same border line."""
     places, joined = _distinct(rule.at for rule in rules), list[Rule]()
     aligned = [Rule(places[bisect(places, r.at) - 1], r.start, r.end) for r in rules]

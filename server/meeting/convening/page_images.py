@@ -3,6 +3,7 @@
 from server.base.confined.frames import pack, unpack
 from server.base.confined.runner import Job, Limits, decode
 from server.base.errors import BadInput, TooLarge
+from server.documents.papers.page_pictures import MAX_PAGES
 from server.meeting.convening import pictures, render_subprocess
 
 MAX_PDF = pictures.MAX_PDF  # bytes, of all files of an attachment
@@ -27,7 +28,7 @@ async def render_attachment(files: list[bytes]) -> tuple[bytes, list[bytes]]:
         raise TooLarge(limit=f"{MAX_PDF // 1024 // 1024} MB")
     answer = await decode(Job([render_subprocess.__name__], LIMITS, pack(files)))
     first, *pages = unpack(answer) or [b""]
-    if not 0 < len(pages) <= pictures.MAX_PAGES:
+    if not 0 < len(pages) <= MAX_PAGES:
         code = next((code for code in _REFUSALS if code.encode() == first), "pdf_broken")
-        raise BadInput(code, most=_MOST.get(code, pictures.MAX_PAGES))
+        raise BadInput(code, most=_MOST.get(code, MAX_PAGES))
     return first or files[0], pages

@@ -7,16 +7,16 @@ import io
 import math
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from itertools import groupby, pairwise
 
 import pillow_heif
 import pypdfium2
 from PIL import ExifTags, Image, ImageChops, ImageCms, ImageOps, UnidentifiedImageError
 
+from server.documents.papers.page_pictures import MAX_PAGES, cut_into_pages
+
 FORMATS = ("JPEG", "PNG", "WEBP", "AVIF", "HEIF", "TIFF", "BMP", "GIF")
 # Further frames of other formats are no pages: an animation, or a phone's preview in an MPO file.
 PAGED_FORMATS = ("TIFF", "HEIF")
-MAX_PAGES = 200
 MAX_PDF = 50 * 1024 * 1024  # bytes
 MAX_PIXELS = 80_000_000  # of one picture as it is decoded
 MAX_TOTAL_PIXELS = 2_000_000_000  # 200 pages of A4 at 300 dots an inch
@@ -207,29 +207,3 @@ def _parts(image: Image.Image) -> Iterator[Image.Image]:
         yield image
         flip = Image.Transpose.TRANSPOSE
         yield from (part.transpose(flip) for part in cut_into_pages(image.transpose(flip), length))
-
-
-def cut_into_pages(image: Image.Image, length: int) -> Iterator[Image.Image]:
-    """Cuts a tall image into pages, at a gap in the text in the last third of each page."""
-    cuts = [0]
-    while image.height - cuts[-1] > length * 1.1:
-        top = cuts[-1] + length * 2 // 3
-        cuts.append(top + _emptiest_row(image.crop((0, top, image.width, cuts[-1] + length))))
-    for top, bottom in pairwise([*cuts, image.height]):
-        yield image.crop((0, top, image.width, bottom))
-
-
-def _emptiest_row(band: Image.Image) -> int:
-    """The middle of the tallest gap between lines of text.
-
-    A row of text has many edges from left to right. A gap has few, whatever its colour, even if
-    a frame or a table's lines cross it. The gap between a letter and its accent is too low to win.
-    """
-    grey = band.convert("L")
-    steps = ImageChops.difference(grey, ImageChops.offset(grey, 1, 0))
-    edges = steps.point(lambda step: step > 24).tobytes()
-    counts = [edges.count(1, at, at + band.width) for at in range(0, len(edges), band.width)]
-    few = min(counts) + 4
-    rows = groupby(range(band.height), lambda row: counts[row] <= few)
-    gap = max((list(run) for empty, run in rows if empty), key=lambda run: (len(run), run[0]))
-    return gap[-1] if len(gap) == band.height else gap[len(gap) // 2]

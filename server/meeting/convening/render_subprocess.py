@@ -15,17 +15,12 @@ import pypdfium2.raw
 from PIL import Image
 
 from server.base.confined.frames import pack, unpack
+from server.documents.papers.page_pictures import MAX_PAGES, pictures_of
 from server.meeting.convening.pictures import (
-    MAX_PAGES,
     RejectedFile,
-    cut_into_pages,
     pictures_to_pdf,
 )
 
-WIDTH = 780  # pixels: a phone's width at twice its density
-TALLEST = 4  # times the width; a longer page is cut, or else drawn smaller
-LONGEST_CUT = 40  # times the width; a longer page would take too much memory
-CUT_LENGTH = 1100  # pixels: about A4's shape
 MAX_BYTES = 60 * 1024  # of a page's picture
 COLOURS = (16, 8, 4)  # for pages of text: sharp letters in half the bytes of a lossy picture
 QUALITIES = (70, 45, 25)  # for scans and photographs
@@ -71,34 +66,14 @@ def photos_to_pdf(files: list[bytes]) -> bytes:
 def render_pages(pdf: pypdfium2.PdfDocument, *, cut: bool) -> Iterator[Image.Image]:
     """Renders each page as an image. With `cut`, very tall pages are split, up to MAX_PAGES."""
     spare = MAX_PAGES - len(pdf) if cut else 0
-    for number in range(len(pdf)):
-        # Each part is at least two thirds of CUT_LENGTH.
-        room = min(LONGEST_CUT, (spare + 1) * (CUT_LENGTH * 2 // 3) / WIDTH)
-        image = render_page(pdf, number, room)
-        if image.height <= TALLEST * WIDTH:
-            yield image
-            continue
-        parts = list(cut_into_pages(image, CUT_LENGTH))
-        spare -= len(parts) - 1
-        yield from parts
-
-
-def render_page(pdf: pypdfium2.PdfDocument, number: int, room: float = TALLEST) -> Image.Image:
-    """Renders a page at phone width; narrower if over `room` times as tall as it is wide."""
     try:
-        page = pdf[number]
-        width, height = page.get_size()
-        if width <= 0 or height <= 0:
-            raise RejectedFile("pdf_broken")
-        scale = WIDTH / width
-        if height / width > max(room, TALLEST):
-            scale = (TALLEST * WIDTH - 1) / height  # the renderer rounds up
-        drawn = page.render(scale=scale, rev_byteorder=True).to_pil()
-        image: Image.Image = drawn.convert("RGB")
-        page.close()
+        for page in pdf:
+            parts = pictures_of(page, spare)
+            page.close()
+            spare -= len(parts) - 1
+            yield from parts
     except (pypdfium2.PdfiumError, ValueError) as error:
         raise RejectedFile("pdf_broken") from error
-    return image
 
 
 class PageCompressor:

@@ -1,0 +1,196 @@
+"""Finds the areas of a page that have ink but gave no text. Pure.
+
+Ink is measured as short upright edges. Letters, charts and photographs have many. Rules, borders,
+shading, dotted lines and pale watermarks have none.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass
+from itertools import pairwise
+
+import numpy as np
+from numpy.typing import NDArray
+
+from server.documents.papers.page_words import Box, Line, Page, lines_of, merged
+
+Pixels = NDArray[np.uint8]  # rows, columns, and red, green and blue
+Mask = NDArray[np.bool_]
+
+SCALE = 1.5  # pixels per point
+CONTRAST = 70  # of 255
+CELL = 3  # pixels: the precision of an area's box
+LEAST_INK = 24  # pixels of edge: a small digit has more, a speck of dust fewer
+BORDER = 36  # pixels: a longer upright edge is not a letter's
+MARGIN = 36  # points
+SEAL = 170  # points: the greatest height of a seal, a signature or an emblem
+MAX_AREAS = 1000
+_SIGNER = re.compile(
+    r"(?:T/?M|K/?T|T/?L|TUQ|Q)\b|(?:PHÓ )?(?:BÍ THƯ|CHỦ T[ỊỌOR]|THƯ K|CHÁNH |NGƯỜI |TRƯỞNG )"
+    r"|(?:\w+ ){0,3}(?:TRƯỞNG|GIÁM ĐỐC|TƯỚNG)$|\((?:Đã k|[Kk])ý"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Area:
+    box: Box
+    writing: float  # the length in points of what looks like lines of text
+    stamped: bool  # mostly red or blue
+
+
+def window(box: Box) -> tuple[slice, slice]:
+    left, top, right, bottom = (max(0, round(edge * SCALE)) for edge in box)
+    return slice(top, bottom + 1), slice(left, right + 1)
+
+
+def unread_areas(page: Page, pixels: Pixels) -> list[Area]:
+    """The inked areas outside the page's words, except those that an ordinary document has."""
+    ink, borders = _edges(pixels[..., 1])
+    for box in page.read:
+        ink[window(box.grown(1.5))] = False
+    upright = [Box(rule.at, rule.start, rule.at, rule.end) for rule in page.vertical]
+    upright += [Box(x, b.top, x, b.bottom) for b in page.fills for x in (b.left, b.right)]
+    for box in upright:
+        ink[window(box.grown(3))] = borders[window(box.grown(3))] = False
+    spots = [b for b in _spots(ink) if b.height > 4 and ink[window(b)].sum() >= LEAST_INK]
+    spots = [box for box in spots[:MAX_AREAS] if not _in_margin(box, page)]
+    rows = [box for box in spots if _is_writing(box, ink[window(box)])]
+    pasted = [box for box in page.pictures if not _is_background(box, page)]
+    pasted = [b for b in pasted if any(map(b.meets, spots)) or borders[window(b.grown(-6))].any()]
+    areas = [
+        Area(box, sum(row.width for row in rows if row.meets(box)), _is_stamped(box, pixels, ink))
+        for box in merged([*spots, *pasted, *(box.grown(20) for box in page.plots[:MAX_AREAS])], 6)
+    ]
+    lines = list(lines_of(page.words))
+    areas = [area for area in areas if not _is_ordinary(area, page, lines)]
+    drawn = [*_bar_charts(page), *(_scanned_tables(page, borders) if page.recognised else ())]
+    return areas + [Area(box, 0, False) for box in drawn]
+
+
+def needs_ocr(page: Page, areas: list[Area]) -> bool:
+    """Whether the page is a scan, or shows far more writing than its text layer has."""
+    if not page.words:
+        return bool(areas or page.pictures)
+    writing = sum(area.writing for area in areas)
+    scanned = sum(box.area for box in page.pictures) > 0.7 * page.width * page.height
+    typed = sum(word.right - word.left for word in page.words)
+    return writing > (100 if scanned else max(2000, 3 * typed))
+
+
+def _edges(grey: Pixels) -> tuple[Mask, Mask]:
+    """The short upright edges, and the long ones."""
+    edges, left, right = np.zeros(grey.shape, np.bool_), grey[:, :-2], grey[:, 2:]
+    edges[:, 1:-1] = np.maximum(left, right) - np.minimum(left, right) > CONTRAST
+    borders = _upright(_widened(edges, 1), BORDER)
+    return _upright(edges & ~_widened(borders, 1), 4), borders
+
+
+def _widened(mask: Mask, by: int) -> Mask:
+    wide = mask.copy()
+    for step in range(1, by + 1):
+        wide[:, step:] |= mask[:, :-step]
+        wide[:, :-step] |= mask[:, step:]
+    return wide
+
+
+def _upright(mask: Mask, length: int) -> Mask:
+    """Keeps the vertical runs of at least `length` pixels."""
+    kept = mask.copy()
+    steps = [min(1 << n, length - (1 << n)) for n in range((length - 1).bit_length())]
+    for step in steps:
+        kept[:-step] &= kept[step:]
+    for step in steps:
+        kept[step:] |= kept[:-step]
+    return kept
+
+
+def _spots(mask: Mask) -> list[Box]:
+    """The boxes of the connected parts, with gaps as wide as a space closed."""
+    height, width = (size // CELL * CELL for size in mask.shape)
+    cells = np.logical_or.reduce(
+        [mask[y:height:CELL, x:width:CELL] for y in range(CELL) for x in range(CELL)]
+    )
+    done: list[Box] = []
+    growing: list[Box] = []
+    for y, row in enumerate(np.diff(_widened(np.pad(cells, ((0, 1), (3, 3))), 2))):
+        runs = [Box(a, y, b - 4, y + 1) for a, b in np.flatnonzero(row).reshape(-1, 2).tolist()]
+        joined: list[Box] = []
+        for box in sorted(growing + runs):
+            touches = joined and box.left <= joined[-1].right + 4
+            joined.append(Box.around([joined.pop(), box]) if touches else box)
+        done += [box for box in joined if box.bottom <= y]
+        growing = [box for box in joined if box.bottom > y]
+    return [Box(*(edge * CELL / SCALE for edge in box)) for box in done]
+
+
+def _is_writing(box: Box, ink: Mask) -> bool:
+    return box.height < 32 and box.width > 4 * box.height and bool(ink.mean() > 0.08)
+
+
+def _is_stamped(box: Box, pixels: Pixels, ink: Mask) -> bool:
+    red, green, blue = pixels[window(box)][ink[window(box)]].astype(np.int16).T
+    return bool((np.maximum(red, blue) - green > 30).sum() > 0.4 * len(green))
+
+
+def _in_margin(box: Box, page: Page) -> bool:
+    return not box.meets(Box(0, 0, page.width, page.height).grown(-MARGIN))
+
+
+def _is_background(picture: Box, page: Page) -> bool:
+    large = picture.area > 0.7 * page.width * page.height
+    return large or sum(picture.meets(word.box) for word in page.words) > 12
+
+
+def _is_ordinary(area: Area, page: Page, lines: list[Line]) -> bool:
+    """Whether the area is a bullet, a decoration, an emblem, a seal or a signature."""
+    box = area.box
+    if max(box.width, box.height) <= 14 and not page.recognised:
+        before = Box(box.left - 40, box.top, box.left, box.bottom)
+        after = Box(box.right, box.top, box.right + 30, box.bottom)
+        return any(after.meets(n.box) for n in lines) and not any(
+            before.meets(n.box) for n in lines
+        )
+    if not area.writing and not page.recognised:
+        pictures = [picture for picture in page.pictures if picture.meets(box)]
+        if pictures and all(_is_background(picture, page) for picture in pictures):
+            return page.width > page.height or box.height > 32
+    if box.height > SEAL or box.width > 2 * SEAL:
+        return False
+    if any(_is_signed_under(line, page) and _signing_space(line).holds(box) for line in lines):
+        return True
+    round_ = box.height > 28 and 0.6 < box.width / box.height < 1.6
+    emblem = box.height < 100 and box.bottom < page.height / 4 and not area.writing
+    return round_ and (emblem or (area.stamped and box.height < 135))
+
+
+def _is_signed_under(line: Line, page: Page) -> bool:
+    return line.right - line.left < page.width / 2 and bool(_SIGNER.match(line.text))
+
+
+def _signing_space(title: Line) -> Box:
+    return Box(title.middle - 200, title.baseline - 60, title.middle + 170, title.baseline + 150)
+
+
+def _bar_charts(page: Page) -> Iterator[Box]:
+    """Separate bars of one thickness and different lengths that start from one axis."""
+    groups: dict[tuple[bool, int, int], set[Box]] = defaultdict(set)
+    for box in page.fills[:MAX_AREAS]:
+        groups[True, round(box.bottom), round(box.width)].add(box)
+        groups[False, round(box.left), round(box.height)].add(box)
+    for group in groups.values():
+        if len({round(max(b.width, b.height) / 4) for b in group}) < 2:
+            continue
+        empty = sorted(b for b in group if not any(b.grown(-2).meets(w.box) for w in page.words))
+        if len(empty) == len(group) and not all(a.meets(b, 2) for a, b in pairwise(empty)):
+            yield Box.around(empty).grown(30)
+
+
+def _scanned_tables(page: Page, borders: Mask) -> Iterator[Box]:
+    """Ruled tables, whose columns and merged cells OCR does not keep apart."""
+    lines = [b for b in _spots(borders)[:MAX_AREAS] if b.height > 5 * b.width]
+    lines = [box for box in lines if not _in_margin(box, page)]
+    for band in merged([Box(0, box.top, page.width, box.bottom) for box in lines], 6):
+        inside = [box for box in lines if band.meets(box)]
+        if len(inside) > 2 and Box.around(inside).width > page.width / 3:
+            yield band

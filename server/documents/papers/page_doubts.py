@@ -1,0 +1,66 @@
+"""Attaches the unread areas of pages to the blocks that they follow in reading order. Pure."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from server.base.user_text import one_line
+from server.documents.papers.comparison import SeenWord
+from server.documents.papers.page_words import Box, Page, lines_of, merged
+from server.documents.papers.text import Doubt, TextBlock
+
+MOST = 6  # areas on a page; more are shown as one
+
+
+def letters(text: str) -> str:
+    return "".join(filter(str.isalnum, one_line(text).casefold()))
+
+
+def seen_lines(page: Page) -> Iterator[list[SeenWord]]:
+    """The page's second reading, without what is hidden or was taken for a header or footer."""
+    for line in lines_of(page.seen):
+        omitted = [box for box in page.omitted if box.meets(line.box)]
+        words = (w for w in line.words if not any(box.meets(w.box, -1) for box in omitted))
+        yield [SeenWord(word.text, page.number, page.shares(word.box)) for word in words]
+
+
+def with_unread_areas(blocks: Sequence[TextBlock], pages: Sequence[Page]) -> list[TextBlock]:
+    """Adds a doubt for each area. One that no text precedes on its page gets an empty block."""
+    marked = list(blocks)
+    seen = Counter(area for page in pages for area in page.areas.items())
+    for page in pages:
+        # The same ink at the same place on most pages is a logo, a frame or a watermark.
+        own = [
+            b for b, ink in page.areas.items() if not ink or seen[b, ink] <= max(1, len(pages) / 2)
+        ]
+        boxes = merged([_with_its_lines(box, page) for box in own], 10)
+        boxes = [Box.around(boxes)] if len(boxes) > MOST else boxes
+        for box in sorted(boxes, key=lambda box: -box.top):
+            at = _block_before(box, page, marked)
+            if at is None:
+                at = next((n for n, b in enumerate(marked) if b.page >= page.number), len(marked))
+                marked.insert(at, TextBlock(kind="paragraph", page=page.number))
+            doubt = Doubt(kind="unread", page=page.number, box=page.shares(box.grown(4)))
+            doubts = sorted([doubt, *marked[at].doubts], key=lambda doubt: doubt.page or 0)
+            marked[at] = marked[at].model_copy(update={"doubts": doubts})
+    return marked
+
+
+def _with_its_lines(box: Box, page: Page) -> Box:
+    """Widens an area by the words beside it, without which a number or a chart says nothing."""
+    reach = Box(box.left - 30, box.top + 2, box.right + 30, box.bottom - 2)
+    return Box.around([box, *(line.box for line in lines_of(page.words) if line.box.meets(reach))])
+
+
+def _block_before(box: Box, page: Page, blocks: Sequence[TextBlock]) -> int | None:
+    """The index of the block with the last line in or above the box."""
+    earlier = [n for n, b in enumerate(blocks) if b.page < page.number and not b.footnote]
+    own = [n for n, block in enumerate(blocks) if block.page == page.number]
+    texts = {n: letters(blocks[n].labelled_text) for n in [*earlier[-1:], *own]}
+    above = [line for line in lines_of(page.words) if line.baseline < box.bottom]
+    above.sort(key=lambda line: (line.baseline, line.left))
+    keys = [key for line in above if (key := letters(line.text)) and not key.isdigit()]
+    for key in reversed(keys):
+        if found := [n for n, text in texts.items() if key in text]:
+            found = [n for n in found if n in own] or found
+            return found[: sum(key in other for other in keys)][-1]
+    return None
