@@ -44,6 +44,7 @@ OTHERWISE_GUARDED = {
     "CommentBody",  # only its author writes a comment
     "VerifiedContactBody",  # typed in whole each time, so no form holds an older value
     "DuesBody",  # each change gives the state that was read, `before`
+    "EffectiveDayBody",  # likewise
     "SignAllBody",  # gives the hash of each document that was shown
     "SummarySignature",  # gives the hash of the draft that was shown
     "TopicChoice",  # one choice from a list, saved at once; the last one holds

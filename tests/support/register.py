@@ -5,6 +5,7 @@ from typing import Any
 
 import httpx
 
+from server.base.times import vietnam_day
 from server.store.accounts import people
 from server.store.database import Connection
 from tests.support.installations import SESSION, Installation, ok, send_once
@@ -27,7 +28,8 @@ async def with_members(side: Installation) -> None:
 
 
 async def change(side: Installation, member_id: str, **values: object) -> None:
-    await side.services.database.write(people.change_member, member_id, values)
+    today = vietnam_day(side.services.clock())
+    await side.services.database.write(people.change_member, member_id, values, today)
 
 
 async def synchronise(side: Installation) -> None:

@@ -61,6 +61,7 @@ const standing: Partial<MemberRecord['standing']> = {
 
 const record = (): MemberRecord => ({
   standing: standing as MemberRecord['standing'],
+  history: [{ field: 'membership', title: 'Vào danh sách chi bộ', day: null, previous: null }],
   attendance: [12, 11, 10].map((month) => ({
     title: title(month),
     starts_at: evening(`2026-${month}-03`),

@@ -4,7 +4,7 @@ from typing import Any, Literal
 
 from server.accounts.identity.queries import approvals
 from server.accounts.people import members
-from server.accounts.people.models import MemberBody
+from server.accounts.people.models import REQUEST_FIELDS, MemberBody
 from server.accounts.people.party_dates import RECORD_FIELDS
 from server.base.errors import Conflict
 from server.base.model import Model
@@ -65,7 +65,7 @@ def apply_listed_change(conn: Connection, actor: Actor, change: ListedChange) ->
 
 
 def _change(conn: Connection, actor: Actor, member: MemberRow, **values: object) -> None:
-    names = MemberBody.model_fields.keys() - {"revision", *RECORD_FIELDS}
+    names = MemberBody.model_fields.keys() - {*REQUEST_FIELDS, *RECORD_FIELDS}
     body = MemberBody.model_validate({name: getattr(member, name) for name in names} | values)
     members.change_member(conn, actor, member.id, body)
 

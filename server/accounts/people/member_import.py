@@ -4,7 +4,7 @@ import base64
 
 from server.accounts.people.lists.rows import ParsedLine, ParsedList, read_list
 from server.accounts.people.members import change_member, create_member
-from server.accounts.people.models import CsvBody, CsvLine, CsvPreview, MemberBody
+from server.accounts.people.models import REQUEST_FIELDS, CsvBody, CsvLine, CsvPreview, MemberBody
 from server.accounts.people.party_dates import RECORD_FIELDS
 from server.base.errors import Refused
 from server.base.names import canonical_spelling, is_generated_number, same_name
@@ -17,7 +17,8 @@ from server.store.database import Connection, Database
 
 # Fields that keep their value if the list omits them: all but those with a rule of their own.
 KEPT = MemberBody.model_fields.keys() - {
-    *("revision", "name", "phone", "email", "kind", "left_at", "left_reason", *RECORD_FIELDS)
+    *REQUEST_FIELDS,
+    *("name", "phone", "email", "kind", "left_at", "left_reason", *RECORD_FIELDS),
 }
 
 

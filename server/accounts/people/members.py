@@ -11,7 +11,8 @@ from server.accounts.identity.models import Role
 from server.accounts.identity.queries import approvals, control
 from server.accounts.messages.queries import invitations
 from server.accounts.messages.queue import resend_to_new_address
-from server.accounts.people.models import MemberBody
+from server.accounts.people import effective_days
+from server.accounts.people.models import REQUEST_FIELDS, MemberBody
 from server.accounts.people.party_dates import RECORD_FIELDS, record_values
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.names import (
@@ -36,7 +37,7 @@ from server.store.tables.people import MemberRow, RoleRow
 
 LEADERS: tuple[Role, ...] = ("secretary", "deputy")
 _AUDITED = ("kind", "exempt", "suspended", "detained", "temporary", "circumstance", "left_at")
-_EDITABLE = sorted(MemberBody.model_fields.keys() - {"revision", *RECORD_FIELDS})
+_EDITABLE = sorted(MemberBody.model_fields.keys() - {*REQUEST_FIELDS, *RECORD_FIELDS})
 
 
 class ReturnNeedsApproval(Conflict):
@@ -86,18 +87,23 @@ def create_member(
     if known is not None:
         if known.left_at is None or not same_name(known.name, values["name"]):
             raise Conflict("phone_in_cell", name=known.name)
-        change_member(conn, actor, known.id, body, approved=approved)
+        # A new entry's empty dates must not erase those of the earlier stay.
+        empty = {name for name in RECORD_FIELDS if not getattr(body, name)}
+        stated = MemberBody.model_validate(body.model_dump(exclude_unset=True, exclude=empty))
+        change_member(conn, actor, known.id, stated, approved=approved)
         return str(known.id)
     values |= record_values(body, None, actor.today, may_empty=True)
+    if body.effective_on:
+        effective_days.require_between(body.effective_on, None, body.left_at or actor.today)
     link = _account_for(conn, actor, cell, values, approved=approved)
     known_id = link["waiting_account_id"]
     returns = known_id is not None and approvals.was_member(conn, known_id, cell_id)
     member_id = actor.new_id()
     ids = {"id": member_id, "cell_id": cell_id}
-    store.create_member(conn, {**values, **ids, **link, "created_at": actor.now})
+    store.create_member(conn, {**values, **ids, **link, "created_at": actor.now}, body.effective_on)
     if known_id:
         consent.enter(conn, actor, member_id, approved_return=approved and returns)
-    actor.audit(conn, "member.create", f"{values['name']} ({cell.name})")
+    actor.audit(conn, "member.create", f"{values['name']} ({cell.name}){_since(body, values)}")
     return member_id
 
 
@@ -136,6 +142,8 @@ def change_member(
     changed = {name: value for name, value in values.items() if getattr(before, name) != value}
     if not changed:
         return False
+    if body.effective_on:
+        effective_days.require_after_last_change(conn, actor, member_id, changed, body.effective_on)
     offices = [r for r in roles_of(conn, before) if r.cell_id == before.cell_id]
     leaves = values["left_at"] is not None
     if offices and not leaves and not may_lead(replace(before, **values)):
@@ -175,7 +183,7 @@ def change_member(
     if returns and account_id and not undoes_departure:
         link = _asking_for(account_id)
     since = {"created_at": actor.now} if returns else {}
-    store.change_member(conn, member_id, changed | link | since)
+    store.change_member(conn, member_id, changed | link | since, body.effective_on or actor.today)
     if leaves and not before.left_at:
         store.record_departure(conn, member_id, actor.now)
     if link.get("waiting_account_id"):
@@ -188,7 +196,7 @@ def change_member(
         if field in changed:
             resend_to_new_address(conn, actor, member_id, way)
     subject = f"{values['name']} ({cell.name}): {_differences(before, changed)}"
-    actor.audit(conn, "member.change", subject)
+    actor.audit(conn, "member.change", subject + _since(body, values))
     return True
 
 
@@ -413,7 +421,7 @@ def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str,
         raise BadInput("honour_too_long")
     if body.left_at is not None and body.left_at > actor.today:
         raise BadInput("left_in_future")
-    values = body.model_dump(exclude={"revision", *RECORD_FIELDS}) | {
+    values = body.model_dump(exclude={*REQUEST_FIELDS, *RECORD_FIELDS}) | {
         "name": name,
         "phone": phone,
         "honour": honour,
@@ -476,6 +484,15 @@ def end_role(conn: Connection, actor: Actor, row: RoleRow, name: str, cell: str)
 
 def _role_subject(role: str, name: str, cell: str) -> str:
     return f"{name} ({cell}): {say(f'role.{role}')}"
+
+
+def _since(body: MemberBody, values: Mapping[str, Any]) -> str:
+    """Describes an explicit effective day for the audit log."""
+    if body.effective_on is None:
+        return ""
+    return "; " + say(
+        "standing_change.since", day=effective_days.audited_day(body.effective_on, values)
+    )
 
 
 def _differences(before: MemberRow, changed: Mapping[str, Any]) -> str:

@@ -10,7 +10,7 @@ from server.accounts.identity.models import Role
 from server.base.account_control import Control
 from server.base.model import Model
 from server.base.revisions import Edit
-from server.store.tables.people import LeftReason, Temporary
+from server.store.tables.people import DatedField, LeftReason, Temporary
 from voting.eligibility import Circumstance, NotCounted
 
 MemberKind = Literal["official", "probationary"]
@@ -98,6 +98,25 @@ class MemberBody(Edit):
     admitted_on: Day | None = None
     official_on: Day | None = None  # kept only for an official member
     transferred_to: str = ""  # kept only with `left_at` and the reason `transferred`
+    # The day of joining, returning or changing the standing. Null: today.
+    effective_on: Day | None = None
+
+
+# The fields of `MemberBody` that describe the request, and are no columns of a member.
+REQUEST_FIELDS = ("revision", "effective_on")
+
+
+class StandingChange(Model):
+    field: DatedField
+    title: str
+    day: Day | None  # null: unknown
+    previous: Day | None  # the day of this field's change before
+
+
+class EffectiveDayBody(Model):
+    field: DatedField
+    before: Day | None  # the change's day as it was read
+    day: Day | None  # null: unknown, so it holds for all earlier days
 
 
 class RolesBody(Edit):

@@ -3,12 +3,14 @@
 import json
 from collections.abc import Collection
 from dataclasses import dataclass, replace
+from datetime import date
 from typing import Literal
 
 from server.base.times import VIETNAM
 from server.meeting.followup import queries
 from server.meeting.followup.models import PetitionListed
 from server.meeting.followup.queries import EndedSessionEntry
+from server.meeting.followup.task_counting import fingerprint
 from server.session.log import events
 from server.store.database import Connection
 from server.store.federation.dispatches import answers_to_petitions
@@ -21,6 +23,7 @@ class GivenTask:
     line: events.TaskLine
     kind: str  # of the session that gave it
     voted: bool  # it follows from a passed motion
+    fingerprint: str  # with the deadline that it was given
     outcome: Literal["open", "done", "dropped"] = "open"
 
 
@@ -37,9 +40,10 @@ def open_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
     return [task for task in given_tasks(conn, cell_id) if task.outcome == "open"]
 
 
-def given_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
-    """Returns all the cell's tasks, including done and dropped ones, earliest deadline first."""
+def given_tasks(conn: Connection, cell_id: str, until: date = date.max) -> list[GivenTask]:
+    """Returns the cell's tasks as of a day, also done and dropped ones, earliest deadline first."""
     rows = queries.log_entries(conn, cell_id, ("task-given", "task-withdrawn", "task-reviewed"))
+    rows = [row for row in rows if _day(row) <= until.isoformat()]
     people = queries.summoned_members(conn, cell_id) if rows else {}
     tasks: dict[str, GivenTask] = {}
     reviews: dict[
@@ -58,7 +62,8 @@ def given_tasks(conn: Connection, cell_id: str) -> list[GivenTask]:
                     due=due,
                     given_on=_day(row),
                 )
-                tasks[line.id] = GivenTask(line, row.kind, voted=motion is not None)
+                key = fingerprint(member_id, text, due)
+                tasks[line.id] = GivenTask(line, row.kind, motion is not None, key)
             case events.TaskWithdrawn(name):
                 tasks.pop(f"{session}:{name}", None)
             case events.TaskReviewed() as review:

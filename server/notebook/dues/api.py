@@ -11,6 +11,7 @@ from server.notebook.dues.ledger import month_of, owing_members, paid_count
 from server.notebook.dues.models import DuesBody, DuesLine, DuesReading, DuesYear
 from server.notebook.dues.tables import DuesMarkRow
 from server.store.accounts import people
+from server.store.accounts.member_periods import cell_histories
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.meeting import convening
@@ -57,12 +58,13 @@ def _last_month(member: MemberRow, year: int) -> int:
 
 
 def _year(conn: Connection, actor: Actor, cell_id: str, year: int) -> DuesYear:
-    members, months = people.members(conn, cell_id), [f"{year}-{n:02d}" for n in range(1, 13)]
+    histories = cell_histories(conn, cell_id)
+    months = [f"{year}-{n:02d}" for n in range(1, 13)]
     rows = queries.marks_of_cell(conn, cell_id, f"{year - 1}-01", months[-1])
     marks = {(row.member_id, row.month): row.mark for row in rows}
     before = {row.member_id: row.mark for row in rows if row.month < months[0]}
     marked = {row.member_id for row in rows if row.month >= months[0]}
-    owing = [owing_members(members, month) for month in months]
+    owing = [owing_members(histories, month) for month in months]
     lines = [
         DuesLine(
             id=member.id,
@@ -72,7 +74,7 @@ def _year(conn: Connection, actor: Actor, cell_id: str, year: int) -> DuesYear:
             last_month=_last_month(member, year),
             exempt_before=before.get(member.id) == "exempt",
         )
-        for member in members
+        for member in (history.member for history in histories)
         if _last_month(member, year) or member.id in marked
     ]
     today = actor.today

@@ -1,15 +1,15 @@
 """Says who owes dues for which month, and counts who has paid."""
 
+from calendar import monthrange
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from server.base.times import VIETNAM
 from server.notebook.dues import queries
 from server.notebook.dues.tables import DuesMarkRow
-from server.store.accounts import people
+from server.store.accounts.member_history import MemberHistory, roster_on
+from server.store.accounts.member_periods import cell_histories
 from server.store.database import Connection
-from server.store.tables.people import MemberRow
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,29 +28,17 @@ def month_of(day: date) -> str:
     return f"{day.year:04d}-{day.month:02d}"
 
 
-def _month_added(member: MemberRow) -> str:
-    return month_of(member.created_at.astimezone(VIETNAM))
-
-
-def owing_members(members: Sequence[MemberRow], month: str) -> set[str]:
+def owing_members(members: Sequence[MemberHistory], month: str) -> set[str]:
     """Returns the ids of the members who owe dues to this cell for the month.
 
-    `members` includes former members. The first roster predates its entry here, so only members
-    added in a later month start owing from that month. Nobody owes for the month of leaving, or
-    before admission. A member who temporarily attends another cell pays there.
+    A member pays where they attend on the month's last day, so never in two cells.
     """
-    first_roster = min(map(_month_added, members), default="")
-    return {
-        member.id
-        for member in members
-        if _month_added(member) <= max(month, first_roster)
-        and (member.admitted_on is None or month_of(member.admitted_on) <= month)
-        and (member.left_at is None or month < month_of(member.left_at))
-        and member.temporary != "elsewhere"
-    }
+    year, number = map(int, month.split("-"))
+    roster = roster_on(members, date(year, number, monthrange(year, number)[1]))
+    return {id_ for id_, standing in roster.items() if standing.temporary != "elsewhere"}
 
 
-def count(members: Sequence[MemberRow], marks: Iterable[DuesMarkRow], month: str) -> DuesCount:
+def count(members: Sequence[MemberHistory], marks: Iterable[DuesMarkRow], month: str) -> DuesCount:
     """Counts the members whose dues for a month are paid, exempt and unpaid.
 
     A recorded payment or exemption counts even if the member owed nothing.
@@ -62,4 +50,4 @@ def count(members: Sequence[MemberRow], marks: Iterable[DuesMarkRow], month: str
 
 def paid_count(conn: Connection, cell_id: str, month: str) -> DuesCount:
     marks = queries.marks_of_cell(conn, cell_id, month, month)
-    return count(people.members(conn, cell_id), marks, month)
+    return count(cell_histories(conn, cell_id), marks, month)

@@ -1,12 +1,14 @@
 """HTTP handlers for a member's record.
 
-Nothing here goes into the audit log, which administrators read.
+Only a corrected day of the roster goes into the audit log, which administrators read.
 """
 
 from collections.abc import Sequence
 
 from server.accounts.identity.access_grants import notify_accounts
 from server.accounts.people.cited_documents import validate_document
+from server.accounts.people.effective_days import correct_day
+from server.accounts.people.models import EffectiveDayBody
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.model import Done
 from server.http.call import Call
@@ -38,6 +40,19 @@ async def _logged_and_read(call: Call, member_ids: Sequence[str]) -> list[models
             queries.log_reading, member_id, call.principal.account_id or "", call.now
         )
     return [await database.read(read_record, member_id, call.actor) for member_id in member_ids]
+
+
+async def correct_history(call: Call[EffectiveDayBody]) -> Done:
+    """Corrects the day of a change in a member's standing, and with it the past figures."""
+
+    def write(conn: Connection) -> None:
+        member = _changeable(conn, call)
+        correct_day(conn, call.actor, member, call.body)
+        if call.body.day != call.body.before:
+            _notify(conn, call, member, "record_changed")
+
+    await call.services.database.write(write)
+    return Done()
 
 
 async def request_correction(call: Call[models.RecordRequestBody]) -> Done:

@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from server.accounts.people.models import StandingChange
 from server.base.model import Model
 from server.base.user_text import OneLine, Paragraphs
 from server.notebook.record.queries import EntryKind
@@ -90,6 +91,7 @@ class MemberRecord(Model):
     """Every list has the newest first."""
 
     standing: RecordStanding
+    history: list[StandingChange]
     attendance: list[RecordAttendance]
     dues: list[RecordDues]
     tasks: list[TaskShown]  # none for a former member

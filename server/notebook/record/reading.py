@@ -2,6 +2,7 @@
 
 from datetime import UTC, date, datetime
 
+from server.accounts.people.effective_days import standing_changes
 from server.accounts.people.party_dates import probation_ends
 from server.base.errors import NotFound
 from server.base.texts import say
@@ -16,6 +17,7 @@ from server.notebook.record.models import RecordAttendance, RecordDecision
 from server.notebook.tasks.listing import cell_tasks
 from server.session.log.events import CountAnnounced, MotionProposed
 from server.store.accounts import people, permissions
+from server.store.accounts.member_periods import history_of
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.tables.people import MemberRow
@@ -40,6 +42,7 @@ def read_record(conn: Connection, member_id: str, reader: Actor) -> models.Membe
     dues = sorted(paid_months(conn, member_id).items(), reverse=True)
     return models.MemberRecord(
         standing=_standing(conn, member),
+        history=standing_changes(history_of(conn, member_id)),
         attendance=[row.model_copy(update={"title": ""}) if former else row for row in attendance],
         dues=[models.RecordDues(month=month, mark=mark) for month, mark in dues],
         tasks=[task for task in reversed(tasks) if task.member_id == member_id],

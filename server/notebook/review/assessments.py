@@ -7,8 +7,11 @@ from server.base.texts import say
 from server.base.times import VIETNAM
 from server.notebook.attention import Attention
 from server.notebook.review import queries
+from server.notebook.review.membership import review_day
 from server.notebook.review.tables import SelfAssessmentRow, YearlyReviewRow
 from server.store.accounts import people
+from server.store.accounts.member_history import roster_on
+from server.store.accounts.member_periods import cell_histories
 from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -24,15 +27,18 @@ def is_barred(conn: Connection, cell_id: str, today: date) -> bool:
     return bool(online_bars([Content.PERSONNEL], rules_of_cell(conn, cell_id, today)))
 
 
-def is_assessed(member: MemberRow) -> bool:
-    """Checks if the member owes a self-assessment. Exempt members and guests do not."""
-    return not member.exempt and member.temporary != "here"
-
-
-def assessed_members(conn: Connection, cell_id: str) -> list[MemberRow]:
-    members = [row for row in people.current_members(conn, cell_id) if is_assessed(row)]
+def assessed_members(conn: Connection, cell_id: str, year: int, today: date) -> list[MemberRow]:
+    """Lists who is assessed for the year. Exempt members and guests are not."""
+    histories = cell_histories(conn, cell_id)
+    roster = roster_on(histories, review_day(year, today))
+    assessed = {id_ for id_, standing in roster.items() if standing.is_own and not standing.exempt}
+    members = [history.member for history in histories if history.member.id in assessed]
     roles = people.roles_of(conn, {member.account_id for member in members if member.account_id})
     return list(in_roster_order(members, roles))
+
+
+def is_assessed(conn: Connection, cell_id: str, member_id: str, year: int, today: date) -> bool:
+    return any(row.id == member_id for row in assessed_members(conn, cell_id, year, today))
 
 
 def is_closed(conn: Connection, cell_id: str, year: int) -> bool:
@@ -54,7 +60,8 @@ def assessments_missing(conn: Connection, cell_id: str, today: date) -> list[Att
     if review is None or not is_collecting(conn, review, today):
         return []
     rows = queries.assessments(conn, cell_id, review.year)
-    missing = sum(not is_handed_in(rows.get(row.id)) for row in assessed_members(conn, cell_id))
+    assessed = assessed_members(conn, cell_id, review.year, today)
+    missing = sum(not row.left_at and not is_handed_in(rows.get(row.id)) for row in assessed)
     title = say("review.missing", count=missing)
     detail = say("review.due_on", day=f"{review.due_on:%d/%m/%Y}")
     link = f"/tong-ket?nam={review.year}"

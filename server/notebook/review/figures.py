@@ -7,20 +7,19 @@ from datetime import date
 
 from server.base.times import VIETNAM
 from server.meeting.followup import queries as followup_queries
-from server.meeting.followup.open_tasks import event_of, list_petitions
+from server.meeting.followup.open_tasks import GivenTask, event_of, given_tasks, list_petitions
 from server.meeting.followup.queries import EndedSessionEntry
 from server.notebook.dues import queries as dues_queries
 from server.notebook.dues.ledger import DuesCount, count
 from server.session.log import events as log_events
-from server.store.accounts import people
+from server.store.accounts.member_history import MemberHistory
+from server.store.accounts.member_periods import cell_histories
 from server.store.database import Connection
-from server.store.tables.people import MemberRow
 
 _SESSION_ENTRIES = (
     *("closed", "score-claimed", "score-agreed"),
     *("motion-proposed", "vote-announced", "count-announced"),
 )
-_TASK_ENTRIES = ("task-given", "task-withdrawn", "task-reviewed")
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,10 +40,10 @@ class YearFigures:
     year: int
     today: date
     sessions: Sequence[HeldSession]
-    tasks: Counter[str]  # given that year, by their latest outcome
+    tasks: Counter[str]  # given that year, by their outcome at its end
     petitions: int
     answered: int
-    members: Sequence[MemberRow]  # all that the cell ever had
+    members: Sequence[MemberHistory]  # all that the cell ever had
     dues: dict[int, DuesCount]  # of the months for which anything is recorded
 
     @property
@@ -54,7 +53,7 @@ class YearFigures:
 
 
 def load_figures(conn: Connection, cell_id: str, year: int, today: date) -> YearFigures:
-    members = people.members(conn, cell_id)
+    members = cell_histories(conn, cell_id)
     marks = dues_queries.marks_of_cell(conn, cell_id, f"{year}-01", f"{year}-12")
     listed = (petition for _, petition in list_petitions(conn, cell_id))
     petitions = [row for row in listed if date.fromisoformat(row.made_on).year == year]
@@ -62,7 +61,7 @@ def load_figures(conn: Connection, cell_id: str, year: int, today: date) -> Year
         year=year,
         today=today,
         sessions=_sessions(followup_queries.log_entries(conn, cell_id, _SESSION_ENTRIES), year),
-        tasks=_tasks(followup_queries.log_entries(conn, cell_id, _TASK_ENTRIES), year),
+        tasks=_tasks(given_tasks(conn, cell_id, until=date(year, 12, 31)), year),
         petitions=len(petitions),
         answered=sum(bool(petition.answer) for petition in petitions),
         members=members,
@@ -110,16 +109,13 @@ def _is_resolution(motion: log_events.MotionProposed) -> bool:
     return motion.decision == "resolution"
 
 
-def _tasks(rows: Iterable[EndedSessionEntry], year: int) -> Counter[str]:
-    outcomes: dict[str, str] = {}
-    for row in rows:
-        match event_of(row):
-            case log_events.TaskGiven(name) if _day(row).year == year:
-                outcomes[f"{row.session_id}:{name}"] = "ongoing"
-            case log_events.TaskWithdrawn(name):
-                outcomes.pop(f"{row.session_id}:{name}", None)
-            case log_events.TaskReviewed(task, outcome) if task in outcomes:
-                outcomes[task] = outcome
-            case _:
-                pass
-    return Counter(outcomes.values())
+def _tasks(tasks: Iterable[GivenTask], year: int) -> Counter[str]:
+    """Counts the year's tasks by outcome. One given twice counts once, and as done if either is."""
+    outcomes = defaultdict[str, set[str]](set)
+    for task in tasks:
+        if date.fromisoformat(task.line.given_on).year == year:
+            outcomes[task.fingerprint].add(task.outcome)
+    return Counter(
+        "done" if "done" in same else "ongoing" if "open" in same else "dropped"
+        for same in outcomes.values()
+    )

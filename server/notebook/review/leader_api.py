@@ -59,7 +59,7 @@ def _review(conn: Connection, call: Call) -> models.YearReview:
             on_paper=member.id in rows and rows[member.id].on_paper,
             handed_at=rows[member.id].handed_at if member.id in rows else None,
         )
-        for member in assessments.assessed_members(conn, cell_id)
+        for member in assessments.assessed_members(conn, cell_id, year, call.actor.today)
     ]
     return models.YearReview(
         year=year,
@@ -100,8 +100,8 @@ async def note_paper(call: Call[models.PaperReceivedBody]) -> models.YearReview:
 
     def note(conn: Connection) -> None:
         people.lock_cell(conn, cell_id)
-        assessed = {member.id for member in assessments.assessed_members(conn, cell_id)}
-        if body.member_id not in assessed or queries.review(conn, cell_id, year) is None:
+        assessed = assessments.is_assessed(conn, cell_id, body.member_id, year, call.actor.today)
+        if not assessed or queries.review(conn, cell_id, year) is None:
             raise NotFound
         row = queries.assessment(conn, body.member_id, year)
         queries.put_assessment(conn, replace(row, on_paper=body.received))
@@ -116,7 +116,9 @@ async def read_assessment(call: Call) -> models.HandedAssessment:
 
     def read(conn: Connection) -> models.HandedAssessment:
         member = people.member_by_id(conn, call.path["member_id"])
-        if member is None or member.cell_id != cell_id or member.left_at:
+        if member is None or member.cell_id != cell_id:
+            raise NotFound
+        if member.left_at and member.left_at.year <= year:
             raise NotFound
         if assessments.is_barred(conn, cell_id, call.actor.today):
             raise Conflict("assessment_barred")

@@ -22,7 +22,7 @@ def _own(conn: Connection, call: Call) -> OwnAssessment | None:
         return None
     today, row = call.actor.today, queries.assessment(conn, member.id, review.year)
     barred = assessments.is_barred(conn, member.cell_id, today)
-    expected = assessments.is_assessed(member)
+    expected = assessments.is_assessed(conn, member.cell_id, member.id, review.year, today)
     owed = expected and not assessments.is_handed_in(row)
     return OwnAssessment(
         year=review.year,

@@ -2,10 +2,12 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import date, datetime
+from datetime import datetime
 
 from server.base.texts import say
+from server.base.times import vietnam_day
 from server.notebook.review.figures import HeldSession, YearFigures
+from server.notebook.review.membership import CHANGES, count_changes, review_day
 from server.notebook.review.models import SectionKey
 from server.session.minutes.document import (
     Block,
@@ -18,6 +20,7 @@ from server.session.minutes.document import (
     place_date,
     superior_of,
 )
+from server.store.accounts.member_history import roster_on
 from voting.kinds import MONTHLY, PARTIAL
 
 
@@ -87,22 +90,14 @@ def _decisions(figures: YearFigures) -> Iterator[str]:
 
 
 def _roster(figures: YearFigures) -> Iterator[str]:
-    def that_year(day: date | None) -> bool:
-        return day is not None and day.year == figures.year
-
-    own = [member for member in figures.members if member.temporary != "here"]
-    current = [member for member in own if member.left_at is None]
-    official = sum(member.kind == "official" for member in current)
-    kinds = {"official": official, "probationary": len(current) - official}
-    yield text("members", day=f"{figures.today:%d/%m/%Y}", count=len(current), **kinds)
-    left = [member.left_reason for member in own if that_year(member.left_at)]
-    changes = {
-        "admitted": sum(that_year(member.admitted_on) for member in own),
-        "official": sum(that_year(member.official_on) for member in own),
-        "transferred": left.count("transferred"),
-        "left": len(left) - left.count("transferred"),
-    }
-    listed = "; ".join(text(f"change.{key}", count=n) for key, n in changes.items() if n)
+    day = review_day(figures.year, figures.today)
+    own = [row.kind for row in roster_on(figures.members, day).values() if row.is_own]
+    kinds = {kind: own.count(kind) for kind in ("official", "probationary")}
+    yield text("members", day=f"{day:%d/%m/%Y}", count=len(own), **kinds)
+    if all(vietnam_day(history.member.created_at) > day for history in figures.members):
+        yield text("entered_later")
+    changes = count_changes(figures.members, figures.year)
+    listed = "; ".join(text(f"change.{key}", count=changes[key]) for key in CHANGES if changes[key])
     yield text("changes", changes=listed) if listed else text("no_changes")
 
 

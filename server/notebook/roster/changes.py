@@ -127,7 +127,9 @@ def _change_member(
     if proposal.kind == "admission":
         if on < body.date:
             raise BadInput("admitted_before_document")
-        new = MemberBody(name=body.name, phone=body.phone, kind="probationary", admitted_on=on)
+        new = MemberBody(
+            name=body.name, phone=body.phone, kind="probationary", admitted_on=on, effective_on=on
+        )
         return members.create_member(conn, actor, cell_id, new)
     official = proposal.kind == "official"
     member_id = (body.member_id if official else None) or proposal.member_id

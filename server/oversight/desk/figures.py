@@ -8,8 +8,9 @@ from pydantic import Field
 from server.base.model import Model
 from server.base.times import from_text
 from server.meeting.followup.session_summary import Roll, roll_of
+from server.meeting.followup.task_counting import CountedTask, fingerprint
 from server.oversight.desk.models import SessionFigures
-from server.session.law.scoring import score_sheet
+from server.session.law.scoring import measured_tasks, score_sheet
 from server.session.log.state import Attendance, State
 from voting.errors import RuleMissing
 from voting.kinds import PARTIAL, least_minutes
@@ -32,6 +33,7 @@ class StoredFigures(Model):
     left: list[datetime] = Field(default=[])  # times at which members left for good
     gaps: list[tuple[datetime, int]] = Field(default=[])  # of the recording, with their seconds
     undiscussed: list[tuple[datetime, int, int]] = Field(default=[])  # vote, item, its seconds
+    tasks: list[CountedTask] = Field(default=[])
 
     def measured_by(self, rules: RuleSet) -> Self:
         """Returns a copy with the minimum duration and attachment lead time of these rules."""
@@ -74,7 +76,17 @@ def compute_figures(state: State) -> StoredFigures:
         left=sorted(row.since for row in own if row.attendance is Attendance.LEFT and row.since),
         gaps=[(gap.start, _seconds(gap.start, gap.end or ended)) for gap in state.recorder.gaps],
         undiscussed=_undiscussed(state),
+        tasks=_tasks(state),
     )
+
+
+def _tasks(state: State) -> list[CountedTask]:
+    done = measured_tasks(state)
+    return [
+        CountedTask(line.id, fingerprint(line.member_id, line.text, line.due), done[line.id])
+        for line in state.convened.tasks
+        if line.id in done
+    ]
 
 
 def _outcome(state: State, ended: datetime) -> dict[str, int]:

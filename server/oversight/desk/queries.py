@@ -155,7 +155,8 @@ def figures_row(peer_id: str, session_id: str, stored: Any) -> dict[str, Any] | 
     if not all(0 <= (number or 0) <= MAX_FIGURE for number in numbers.values()):
         return None
     kind = (stored.get("roll") or {}).get("kind", "")
-    return {"session_id": session_id, "peer_id": peer_id, "kind": kind, **numbers}
+    tasks = stored.get("tasks", [])[:MAX_FIGURE]
+    return {"session_id": session_id, "peer_id": peer_id, "kind": kind, "tasks": tasks, **numbers}
 
 
 def put_figures(conn: Connection, peer_id: str, session_id: str, stored: Any) -> None:

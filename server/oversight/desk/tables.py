@@ -1,7 +1,7 @@
 """Tables for officers' figures and search."""
 
 from dataclasses import dataclass
-from typing import Annotated
+from typing import Annotated, Any
 
 from server.store.columns import Id, Key, Sql, table
 
@@ -17,6 +17,7 @@ class SessionFiguresRow:
     score: int | None
     tasks_due: int | None
     tasks_done: int | None
+    tasks: list[Any] | None  # each a `CountedTask`; null until the session is indexed again
 
 
 session_figures = table("session_figures", SessionFiguresRow)

@@ -1,13 +1,14 @@
 """Builds a month's session and cell rows, and attributes each to a Party body. Pure."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from server.base.times import vietnam_day
 from server.base.tree import Cell, Placements, Tree
 from server.base.user_text import shorten
+from server.meeting.followup.task_counting import count_once
 from server.oversight.monthly_summaries.figures import (
     MAX_NAME,
     CountedSession,
@@ -78,7 +79,7 @@ def session_rows(
     for dispute in disputes:
         disputed[dispute.session_id].append(dispute)
     by_cell = defaultdict[Cell, list[CountedSession]](list)
-    for session in sessions:
+    for session in _with_tasks_counted_once(sessions):
         if progress := _progress(session):
             row = _row(
                 session,
@@ -88,6 +89,18 @@ def session_rows(
             )
             by_cell[session.peer_id, session.cell_id].append(row)
     return by_cell
+
+
+def _with_tasks_counted_once(sessions: Iterable[AnnouncedSession]) -> Iterator[AnnouncedSession]:
+    """Yields the sessions with each of a cell's tasks counted in only one of them."""
+    by_cell = defaultdict[Cell, list[AnnouncedSession]](list)
+    for session in sessions:
+        by_cell[session.peer_id, session.cell_id].append(session)
+    for held in by_cell.values():
+        counts = count_once([session.tasks or () for session in held])
+        for session, (due, done) in zip(held, counts, strict=True):
+            same = not session.tasks or (due, done) == (session.tasks_due, session.tasks_done)
+            yield session if same else replace(session, tasks_due=due, tasks_done=done)
 
 
 def _progress(row: AnnouncedSession) -> Progress | None:

@@ -146,6 +146,7 @@ class AnnouncedSession:
     score: int | None
     tasks_due: int | None
     tasks_done: int | None
+    tasks: list[Any] | None
     marks: list[dict[str, str]] | None
 
 
@@ -213,6 +214,7 @@ def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
             reported.label("reported"),
             case((~reported, followed.c.status)).label("status"),
             *session_figures.c["kind", "expected", "attended", "score", "tasks_due", "tasks_done"],
+            session_figures.c.tasks,
             verdict_summary.c.marks,
         )
         .outerjoin_from(followed, inbox, _same(inbox))

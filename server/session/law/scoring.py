@@ -47,22 +47,23 @@ def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tupl
         for attachment in state.documents
     ]
     minutes = (now - duration_counted_from(state)) // timedelta(minutes=1)
+    tasks = measured_tasks(state)
     measures = {
         "length": Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules)),
         "present": Measure(sum(m.attended for m in expected), len(expected), unexcused),
         "papers": Measure(late.count(False), len(late)),
         "speakers": Measure(len(came & (noted | {turn.person for turn in state.turns})), len(came)),
-        "tasks": _tasks(state),
+        "tasks": Measure(sum(tasks.values()), len(tasks)),
     }
     return tuple(score_lines(state.rules, measures, claimed))
 
 
-def _tasks(state: State) -> Measure:
-    """Measures tasks done out of tasks done or due. Dropping or postponing one earns nothing."""
+def measured_tasks(state: State) -> dict[str, bool]:
+    """Says of each task done or due whether it is done. Dropping or postponing earns nothing."""
     day = state.starts_at.astimezone(VIETNAM).date().isoformat()
     done = {task for task, review in state.work.reviews.items() if review.outcome == "done"}
     due = {line.id for line in state.convened.tasks if line.due <= day}
-    return Measure(len(done), len(done | due))
+    return {task: task in done for task in done | due}
 
 
 def require_votes_over(case: CommandContext) -> None:

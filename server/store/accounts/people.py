@@ -2,13 +2,14 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import asdict, dataclass
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 
 from sqlalchemy import Connection, case, delete, exists, func, insert, select, update
 
 from server.base.names import stored_phone_forms
 from server.store import revocations
+from server.store.accounts import member_periods
 from server.store.columns import tables_tagged
 from server.store.rows import Values, fetch_all, fetch_first, is_referenced
 from server.store.tables.accounts import (
@@ -128,11 +129,17 @@ def _members() -> Any:
     return select(member, confirmed.label("has_factor")).order_by(member.c.created_at, member.c.id)
 
 
-def create_member(conn: Connection, values: Values) -> None:
+def create_member(conn: Connection, values: Values, day: date | None = None) -> None:
+    """Adds a member. `day` is when they joined the cell, if that is known."""
     conn.execute(insert(member).values(**values))
+    member_periods.record_arrivals(conn, [values], day)
 
 
-def change_member(conn: Connection, member_id: str, values: Values) -> None:
+def change_member(
+    conn: Connection, member_id: str, values: Values, day: date | None = None
+) -> None:
+    """Updates a member. A change of standing or a return needs the `day` from which it counts."""
+    member_periods.record_changes(conn, {member_id: values}, day)
     conn.execute(update(member).where(member.c.id == member_id).values(**values))
 
 

@@ -11,6 +11,7 @@ from server.store.columns import Flag, Id, Key, Sql, ref, table
 
 LeftReason = Literal["transferred", "died", "expelled", "unknown"]
 Temporary = Literal["none", "elsewhere", "here"]
+DatedField = Literal["membership", "kind", "temporary", "exempt", "suspended", "detained"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +59,18 @@ class MemberRow:
 
 
 member = table("member", MemberRow, UniqueConstraint("cell_id", "phone"))
+
+
+# A value that a member's field had before `until`. Today's value is in the member's row.
+@dataclass(frozen=True, slots=True)
+class MemberPeriodRow:
+    member_id: Annotated[str, ref("member", index=False, primary_key=True)]
+    field: Annotated[DatedField, Sql(20, primary_key=True)]
+    until: Annotated[dt.date, Sql(primary_key=True)]
+    value: Annotated[str, Sql(20)]
+
+
+member_period = table("member_period", MemberPeriodRow, tag="deleted_with_member")
 
 
 @dataclass(frozen=True, slots=True)

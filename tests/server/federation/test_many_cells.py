@@ -67,7 +67,7 @@ async def test_worker_skips_unchanged_rosters_and_sends_each_member_change(
     changes += [{"kind": "probationary"}, {"temporary": "elsewhere"}]
     flags = [{name: True} for name in ("exempt", "suspended", "detained")]
     for entries, values in enumerate([*changes, *flags, {"left_at": below.clock().date()}], 2):
-        await below.database.write(people.change_member, "7-1", values)
+        await below.database.write(people.change_member, "7-1", values, below.clock().date())
         await outbox.send_due()
         stored = await above.database.read(register.cell, "installation1", f"{7:032}")
         assert stored.entries == entries, values

@@ -11,9 +11,9 @@ from server.notebook.dues.ledger import DuesCount, paid_count
 from server.notebook.dues.queries import paid_months
 from server.notebook.score.queries import score_prepared
 from server.session.law.refusal import Unlawful
+from server.store.accounts import people
 from server.store.meeting import convening, events
 from server.store.tables.meeting import session
-from server.store.tables.people import member
 from tests.support.desk import NOW, Desk
 from tests.support.working import concluded, full_marks
 
@@ -37,7 +37,7 @@ async def cell(desk: Desk, cell_id: str) -> str:
         row = {"cell_id": cell_id, "kind": "official", "created_at": NOW.replace(month=6)}
         for n, (name, more) in enumerate(MEMBERS.items()):
             who = {"id": name, "name": name, "phone": f"091200000{n}"}
-            conn.execute(member.insert(), row | who | more)
+            people.create_member(conn, row | who | more)
         draft = {"id": "s", "title": "Tháng 11", "starts_at": NOW, "mode": "online"}
         conn.execute(session.insert(), row | draft | {"kind": "monthly", "stage": "draft"})
 

@@ -3,7 +3,7 @@
 import io
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 import docx
@@ -14,6 +14,8 @@ from server.notebook.checklist.api import needs_attention
 from server.notebook.dues import queries as dues_queries
 from server.notebook.dues.tables import DuesMarkRow
 from server.notebook.review import assessments
+from server.notebook.review.figures import load_figures
+from server.notebook.review.summary import drafted_sections
 from server.notebook.review.tables import self_assessment
 from server.store.database import Connection
 from server.store.meeting import convening, events
@@ -22,7 +24,8 @@ from server.store.tables.meeting import session
 from server.store.tables.people import member
 from tests.support.convening import SESSION, Cell, cell
 from tests.support.desk import NOW
-from tests.support.working import worked
+from tests.support.meeting import Meeting
+from tests.support.working import TASK, at_work, worked
 
 __all__ = ["cell"]
 
@@ -147,19 +150,39 @@ async def test_self_assessment_text_is_erased_year_after_deadline(cell: Cell) ->
         await own(cell, 4, {"text": TEXT})
 
 
+def enter_session(
+    conn: Connection, cell: Cell, id_: str, day: datetime, meeting: Meeting, stage: str = "closed"
+) -> None:
+    values = {"id": id_, "cell_id": cell.id, "mode": "online", "stage": "draft"}
+    convening.create_session(conn, {**values, "starts_at": day, "created_at": day})
+    log = [replace(entry, session=id_) for entry in meeting.entries]
+    events.append(conn, id_, log, stage, day, day + timedelta(hours=2))
+    summoned = [
+        {"member_id": row.id, "person": f"p{n:02}", "sent_at": day}
+        for n, row in enumerate(cell.members, 1)
+    ]
+    convening.put_summonses(conn, id_, summoned)
+
+
+@pytest.mark.parametrize(("year", "outcome"), [(2025, "đã xong"), (2026, "chưa được ghi nhận")])
+async def test_task_given_again_counts_once_with_outcome_at_year_end(
+    cell: Cell, year: int, outcome: str
+) -> None:
+    def enter(conn: Connection) -> None:
+        day, giving = NOW.replace(year=2025, month=3), at_work().give("p01", "give-task", **TASK)
+        enter_session(conn, cell, "s0", day, giving, "adjourned")
+        enter_session(conn, cell, "again", day + timedelta(days=1), giving, "adjourned")
+        enter_session(conn, cell, "reviewing", day.replace(year=year, month=4), worked())
+
+    await cell.desk.services.database.write(enter)
+    figures = await cell.desk.services.database.read(load_figures, cell.id, 2025, NOW.date())
+    assert f"giao 1 việc: 1 việc {outcome}" in drafted_sections(figures)["decisions"]
+
+
 def enter_year(conn: Connection, cell: Cell) -> None:
     """Stores a session in March of this year and of last year, and dues for March."""
     for year in (2025, 2026):
-        meeting, day = worked(), NOW.replace(year=year, month=3, day=3)
-        values = {"id": f"s{year}", "cell_id": cell.id, "mode": "online", "stage": "draft"}
-        convening.create_session(conn, {**values, "starts_at": day, "created_at": day})
-        log = [replace(entry, session=f"s{year}") for entry in meeting.entries]
-        events.append(conn, f"s{year}", log, "closed", day, day + timedelta(hours=2))
-        summoned = [
-            {"member_id": row.id, "person": f"p{n:02}", "sent_at": day}
-            for n, row in enumerate(cell.members, 1)
-        ]
-        convening.put_summonses(conn, f"s{year}", summoned)
+        enter_session(conn, cell, f"s{year}", NOW.replace(year=year, month=3, day=3), worked())
     for row in cell.members[:5]:
         dues_queries.put_mark(conn, DuesMarkRow(row.id, "2026-03", "paid", row.account_id, NOW))
     left = member.update().filter_by(id=cell.members[5].id).values(left_at=NOW.date())

@@ -18,7 +18,7 @@ from server.store.schema import upgrade
 NOW, DAY = datetime(2025, 3, 3, tzinfo=UTC), date(2025, 3, 3)
 
 
-def put(conn: Connection, name: str, **values: Any) -> None:
+def put(conn: Connection, name: str, /, **values: Any) -> None:
     """Inserts a row using only the given columns, so that it works on an older schema."""
     columns = [column(key, whole_schema().tables[name].c[key].type) for key in values]
     conn.execute(table(name, *columns).insert().values(values))
@@ -131,3 +131,57 @@ async def test_migration_keeps_notices_and_transcripts(bare_database: Database) 
         lambda conn: dict(finished_transcripts(conn, "above", ["s"]))
     )
     assert finished == {"s": "2025-03-03T00:00:00.000Z"}
+
+
+AWAY, BACK = "tại chi bộ → tạm thời ở nơi khác", "tạm thời ở nơi khác → tại chi bộ"
+
+
+def fill_standings(conn: Connection) -> None:
+    def first_of(month: int) -> datetime:
+        return datetime(2025, month, 1, tzinfo=UTC) - timedelta(hours=6)
+
+    put(conn, "cell", id="c", name="Chi bộ (1)", created_at=NOW)
+    put(conn, "account", id="a", phone="a", disabled=False, created_at=NOW)
+    members = {
+        "undated": {"temporary": "elsewhere", "exempt": True},
+        "later": {"created_at": first_of(4)},
+        "admitted": {"created_at": first_of(6), "admitted_on": date(2025, 5, 19)},
+        "was away": {"exempt": True},
+        "returned": {"created_at": first_of(9)},
+        "mistake": {},
+        "contradicted": {},
+        "namesake": {"temporary": "elsewhere"},
+        "other": {"temporary": "elsewhere", "name": "namesake"},
+    }
+    for name, more in members.items():
+        row = {"id": name, "name": name, "phone": name, "created_at": NOW} | more
+        put(conn, "member", cell_id="c", kind="official", **row)
+    confirmed = {"cell_id": "c", "entered_by": "a", "entered_at": NOW, "date": DAY}
+    put(conn, "roster_change", id="r", kind="admission", member_id="admitted", **confirmed)
+    for name, month, text in (
+        ("was away", 5, f"họ tên; nơi sinh hoạt {AWAY}"),
+        ("was away", 7, f"miễn công tác và sinh hoạt không → có; nơi sinh hoạt {BACK}"),
+        ("returned", 9, "ngày thôi sinh hoạt tại chi bộ 10/06/2025 → để trống"),
+        ("mistake", 5, f"nơi sinh hoạt {AWAY}"),
+        ("mistake", 5, f"nơi sinh hoạt {BACK}"),
+        ("contradicted", 5, f"nơi sinh hoạt {AWAY}"),
+        ("namesake", 5, f"nơi sinh hoạt {AWAY}"),
+    ):
+        subject = f"{name} (Chi bộ (1)): {text}"
+        put(conn, "audit", at=first_of(month), action="member.change", subject=subject)
+
+
+async def test_migration_dates_only_periods_with_recorded_days(bare_database: Database) -> None:
+    upgrade(bare_database, "0065")
+    await bare_database.write(fill_standings)
+    upgrade(bare_database)
+    query = select(whole_schema().tables["member_period"])
+    assert await bare_database.read(lambda conn: set(map(tuple, conn.execute(query)))) == {
+        ("later", "membership", date(2025, 4, 1), "not_yet"),
+        ("admitted", "membership", date(2025, 5, 19), "not_yet"),
+        ("was away", "temporary", date(2025, 5, 1), "none"),
+        ("was away", "temporary", date(2025, 7, 1), "elsewhere"),
+        ("was away", "exempt", date(2025, 7, 1), "no"),
+        ("returned", "membership", date(2025, 6, 10), "member"),
+        ("returned", "membership", date(2025, 9, 1), "transferred"),
+    }

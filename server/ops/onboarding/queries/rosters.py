@@ -11,7 +11,9 @@ from sqlalchemy.exc import IntegrityError
 
 from server.accounts.identity.queries import approvals
 from server.base.errors import Conflict
+from server.base.times import vietnam_day
 from server.store import revocations
+from server.store.accounts import member_periods
 from server.store.accounts.people import record_departure
 from server.store.meeting.sessions import GOING_ON
 from server.store.rows import fetch_all
@@ -104,6 +106,7 @@ def write_rosters(conn: Connection, writes: RosterWrites, now: datetime) -> None
 
 
 def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
+    member_periods.record_changes(conn, writes.changed_members, vietnam_day(now))
     for table, changed in ((account, writes.changed_accounts), (member, writes.changed_members)):
         # Phone numbers are unique and may be swapped, so each is first set to its row's id.
         _update(
@@ -133,6 +136,8 @@ def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
     ):
         for part in chunks(rows):
             conn.execute(insert(table), part)
+    for part in chunks(writes.members):
+        member_periods.record_arrivals(conn, part)
 
 
 def _update(conn: Connection, table: Table, changed: Mapping[str, Row]) -> None:

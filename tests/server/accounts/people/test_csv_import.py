@@ -185,6 +185,7 @@ def test_roster_round_trips_in_any_csv_dialect(
         assert line.errors == ()
         assert line.member is not None
         assert line.member.model_dump() == {
+            "effective_on": None,
             "name": person["name"],
             "phone": f"09120000{n:02d}",
             "email": None,

@@ -48,11 +48,15 @@ async def test_passed_vote_proposes_roster_change_that_needs_decision_document(c
         "official",
         date(2026, 11, 20),
     )
+    cell.desk.now += timedelta(days=40)
+    await cell.sign_in(1)
     await confirm(cell, admitted, name="Lò Thị Đào")
     with pytest.raises(Conflict, match="proposal_answered"):
         await confirm(cell, admitted, name="Lò Thị Đào")
     (new,) = [row for row in (await cell("GET", "members")).members if row.name == "Lò Thị Đào"]
     assert (new.kind, new.admitted_on) == ("probationary", TODAY.date())
+    summary = await cell("GET", "reviews/{year}/summary", year="2026")
+    assert "1 đồng chí được kết nạp; 1 đồng chí được công nhận" in summary.sections[2].text
     path, reason = "roster-changes/{proposal_id}/dismiss", {"reason": "Cấp trên không chuẩn y"}
     await cell("POST", path, reason, proposal_id=refused.id)
     after = await cell("GET", "roster-changes")

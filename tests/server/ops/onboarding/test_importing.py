@@ -2,8 +2,12 @@
 
 import pytest
 
+from server.base.times import vietnam_day
 from server.ops.onboarding import importing
 from server.ops.onboarding.jobs import handle_next_list
+from server.store.accounts import people
+from server.store.accounts.member_history import roster_on
+from server.store.accounts.member_periods import cell_histories
 from server.store.tables.people import cell
 from tests.server.ops.onboarding.province import (
     ADMINISTRATOR,
@@ -289,3 +293,21 @@ async def test_import_names_unlisted_cell_whose_secretary_it_moves(province: Pro
     await province.imported(LIST)
     checked = await province.check(f"{HEAD}\nXã Mường Tha;Chi bộ 1;{NAMES[EM]};{EM};;;CT")
     assert findings_of(checked, "note") == [(0, "Chi bộ 1, Đảng ủy xã Nà Tấu: chưa có bí thư.")]
+
+
+async def test_moves_by_list_leave_earlier_rosters_unchanged(province: Province) -> None:
+    def rosters(conn, day) -> dict:
+        by_cell = {
+            row.id: roster_on(cell_histories(conn, row.id), day) for row in people.cells(conn)
+        }
+        return {cell_id: roster for cell_id, roster in by_cell.items() if roster}
+
+    read, then = province.services.database.read, {}
+    to_new_cell = LIST.replace("Chi bộ 1;Cà Văn Dũng", "Chi bộ 2;Cà Văn Dũng")
+    for text in (LIST, to_new_cell, LIST.replace(f"{DUNG};;;DB", f"{DUNG};;;CT")):
+        province.clock.forward(days=40)
+        await province.imported(text, await province.signed_in(ADMINISTRATOR))
+        today = vietnam_day(province.clock())
+        then[today] = await read(rosters, today)
+    assert [sorted(map(len, day.values())) for day in then.values()] == [[4, 5], [1, 3, 5], [4, 5]]
+    assert {day: await read(rosters, day) for day in then} == then

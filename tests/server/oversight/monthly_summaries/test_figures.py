@@ -7,6 +7,8 @@ from types import SimpleNamespace
 import pytest
 
 from server.oversight.confirmations.tables import confirmation, confirmation_answer
+from server.oversight.desk.figures import compute_figures
+from server.oversight.desk.queries import put_figures
 from server.oversight.monthly_summaries import files, views
 from server.oversight.monthly_summaries import queries as monthly_summaries_queries
 from server.oversight.monthly_summaries.drafting import load_draft
@@ -30,6 +32,8 @@ from tests.server.oversight.monthly_summaries.reports import (
     report,
     sheet_of,
 )
+from tests.support.meeting import AGENDA, meeting
+from tests.support.working import BROUGHT
 
 TODAY = date(2025, 4, 10)
 
@@ -271,3 +275,30 @@ def test_petition_topic_is_chosen_by_keyword_majority(text, topic, words):
 
 def test_every_keyword_classifies_to_its_own_topic():
     assert all(classify(word)[0] == topic for word, topic in keywords().items())
+
+
+def test_task_counts_once_in_month_with_several_sessions(conn_test):
+    def hold(conn: Connection, cell: str, day: str, tasks, done=()) -> None:
+        held = meeting(items=AGENDA[:2], tasks=tasks).gather().open().roll_call().to_items()
+        held.item("i1")
+        for task in done:
+            held.give("p03", "review-task", task=task.id, outcome="done", result="Xong")
+        figures = compute_figures(replace(held.state, ended_at=held.state.time))
+        put_figures(conn, PEER, report(conn, cell, day), figures.model_dump(mode="json"))
+
+    def check(conn: Connection) -> None:
+        add_cell(conn, "a", "A")
+        add_cell(conn, "b", "B")
+        due = BROUGHT[:2]
+        hold(conn, "a", "2025-03-03", due)
+        hold(conn, "a", "2025-03-20", (due[0], replace(due[1], due="2026-12-20")), done=due)
+        given_again = replace(due[0], id="s1:t1")
+        hold(conn, "b", "2025-03-03", due)
+        hold(conn, "b", "2025-03-04", (*due, given_again), done=[given_again])
+        hold(conn, "b", "2025-04-03", due, done=due)
+        a, b = figures_of(conn, "A"), figures_of(conn, "B")
+        assert (a.counts.tasks_done, a.counts.tasks_due) == (2, 2)
+        assert behind("tasks", a.cells) == []
+        assert (b.counts.tasks_done, b.counts.tasks_due) == (1, 2)
+
+    conn_test(check)

@@ -8,6 +8,11 @@ export const roster = {
 
   admitted_on: 'Ngày vào Đảng',
   official_on: 'Ngày chính thức',
+  effective_on: 'Tính từ ngày',
+  'effective_on.hint': 'Để trống là từ hôm nay.',
+  'effective_on.undo': 'Để trống là trở lại từ hôm nay. Nếu chưa hề đi, ghi {day}.',
+  joined_on: 'Vào chi bộ từ ngày',
+  'joined_on.hint': 'Không bắt buộc. Kết nạp tại chi bộ thì ghi ngày vào Đảng.',
   transferred_to: 'Chuyển đến',
   'transferred_to.hint': 'Chi bộ, đảng bộ tiếp nhận',
   unreadable: 'Có ngày chưa đọc được. Mời đồng chí ghi như 03/02/1995, hoặc để trống.',

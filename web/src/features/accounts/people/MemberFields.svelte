@@ -11,7 +11,7 @@
   import DateField from '$lib/ui/DateField.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import { dayInWords, localTime } from '$lib/ui/date-input';
+  import { dayInWords, formatDate, localTime } from '$lib/ui/date-input';
   import { convene } from '$texts/vi/convene';
   import { fieldValue } from '$texts/vi/edit';
   import { t as roster } from '$texts/vi/roster';
@@ -48,6 +48,7 @@
     admitted_on: member?.admitted_on ?? '',
     official_on: member?.official_on ?? '',
     transferred_to: member?.transferred_to ?? '',
+    effective_on: '',
   });
   type MemberForm = ReturnType<typeof memberForm>;
 
@@ -63,6 +64,7 @@
     left_at: form.left_at || null,
     admitted_on: form.admitted_on || null,
     official_on: form.official_on || null,
+    effective_on: form.effective_on || null,
   });
 
   const CHOICES = {
@@ -84,7 +86,8 @@
 
   export function describeChange({ path, after }: Change, theirs: MemberForm): string {
     const field = path[0] as keyof MemberForm;
-    if (field === 'transferred_to') return fieldValue(roster(field), after);
+    if (field === 'transferred_to' || field === 'effective_on')
+      return fieldValue(roster(field), after);
     if (field === 'admitted_on' || field === 'official_on') {
       return fieldValue(roster(field), dayInWords(theirs[field]));
     }
@@ -103,11 +106,25 @@
   const form = $derived(edit.form);
   const leads = $derived(self.has('secretary', cell) || self.has('deputy', cell));
   /** A date that cannot be read would be saved as none. */
-  const unreadable = $state({ admitted: false, official: false, left: false });
+  const unreadable = $state({ admitted: false, official: false, left: false, effective: false });
   const leavesLater = $derived(form.left_at > localTime(new Date()));
+  const returnsAfter = $derived(form.left_at ? null : member?.left_at);
+  const startsPeriod = $derived(
+    !member ||
+      !!returnsAfter ||
+      form.temporary !== member.temporary ||
+      (form.kind !== member.kind && !(form.kind === 'official' && form.official_on)) ||
+      STANDINGS.some((standing) => form.standing.includes(standing) !== member[standing]),
+  );
+  $effect(() => {
+    if (!startsPeriod) [form.effective_on, unreadable.effective] = ['', false];
+  });
 
   export const hasUnreadableDate = () =>
-    unreadable.admitted || unreadable.left || (unreadable.official && form.kind === 'official');
+    unreadable.effective ||
+    unreadable.admitted ||
+    unreadable.left ||
+    (unreadable.official && form.kind === 'official');
 </script>
 
 <div class="grid">
@@ -144,7 +161,6 @@
       />
     {/if}
   {/if}
-  <Select label={t('member.temporary')} bind:value={form.temporary} options={CHOICES.temporary} />
   <Select
     label={t('member.circumstance')}
     bind:value={form.circumstance}
@@ -179,7 +195,19 @@
       />
     {/if}
   {/if}
+  <Select label={t('member.temporary')} bind:value={form.temporary} options={CHOICES.temporary} />
   <Checkboxes label={t('member.standing')} options={CHOICES.standing} bind:chosen={form.standing} />
+  {#if startsPeriod}
+    {@const key = member ? 'effective_on' : 'joined_on'}
+    <DateField
+      label={roster(key)}
+      hint={returnsAfter
+        ? roster('effective_on.undo', { day: formatDate(returnsAfter) })
+        : roster(`${key}.hint`)}
+      bind:value={form.effective_on}
+      bind:unreadable={unreadable.effective}
+    />
+  {/if}
 </div>
 
 <style>

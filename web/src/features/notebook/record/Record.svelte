@@ -7,6 +7,7 @@
   import { t } from '$texts/vi/record';
   import TaskRows from '../tasks/TaskRows.svelte';
   import Decisions from './Decisions.svelte';
+  import History from './History.svelte';
   import Requests from './Requests.svelte';
   import Standing from './Standing.svelte';
   import type { MemberRecord } from '$lib/api/types';
@@ -35,6 +36,7 @@
   <div class="column">
     <Standing standing={record.standing} />
     <Requests {record} {own} {onchange} />
+    <History {record} {onchange} />
     <Decisions {record} {onchange} />
     <h3>{t('dues')}</h3>
     {#if years.length}
