@@ -9,10 +9,12 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
 from itertools import pairwise
+from statistics import median
 
 import numpy as np
 from numpy.typing import NDArray
 
+from server.base.search_terms import strip_diacritics
 from server.documents.papers.page_words import Box, Line, Page, lines_of, merged
 
 Pixels = NDArray[np.uint8]  # rows, columns, and red, green and blue
@@ -27,8 +29,8 @@ MARGIN = 36  # points
 SEAL = 170  # points: the greatest height of a seal, a signature or an emblem
 MAX_AREAS = 1000
 _SIGNER = re.compile(
-    r"(?:T/?M|K/?T|T/?L|TUQ|Q)\b|(?:PHÓ )?(?:BÍ THƯ|CHỦ T[ỊỌOR]|THƯ K|CHÁNH |NGƯỜI |TRƯỞNG )"
-    r"|(?:\w+ ){0,3}(?:TRƯỞNG|GIÁM ĐỐC|TƯỚNG)$|\((?:Đã k|[Kk])ý"
+    r"(?:t/?m|k/?t|t/?l|tuq|q)\b|(?:pho )?(?:bi thu|chu t(?:ich|oa|ri)|thu k[iy]|chanh|nguoi)\b"
+    r"|truong (?:ban|phong|thon)\b|(?:\w+ ){0,2}(?:truong|giam doc|thu tuong)$|\((?:da )?ky"
 )
 
 
@@ -44,9 +46,9 @@ def window(box: Box) -> tuple[slice, slice]:
     return slice(top, bottom + 1), slice(left, right + 1)
 
 
-def unread_areas(page: Page, pixels: Pixels) -> list[Area]:
-    """The inked areas outside the page's words, except those that an ordinary document has."""
-    ink, borders = _edges(pixels[..., 1])
+def unread_areas(page: Page, pixels: Pixels) -> tuple[list[Area], list[Box]]:
+    """The inked areas outside the page's words: passages, and apart from them seals and such."""
+    ink, borders = _edges(np.ascontiguousarray(pixels[..., 1]))
     for box in page.read:
         ink[window(box.grown(1.5))] = False
     upright = [Box(rule.at, rule.start, rule.at, rule.end) for rule in page.vertical]
@@ -56,26 +58,33 @@ def unread_areas(page: Page, pixels: Pixels) -> list[Area]:
     spots = [b for b in _spots(ink) if b.height > 4 and ink[window(b)].sum() >= LEAST_INK]
     spots = [box for box in spots[:MAX_AREAS] if not _in_margin(box, page)]
     rows = [box for box in spots if _is_writing(box, ink[window(box)])]
-    pasted = [box for box in page.pictures if not _is_background(box, page)]
+    shapes = [box for box in page.shapes[:MAX_AREAS] if not _in_margin(box, page)]
+    frames = [box for box in shapes if _is_frame(box, page)]
+    pasted = [box for box in page.pictures[:MAX_AREAS] if not _is_background(box, page)]
+    pasted += [box for box in shapes if box not in frames]
     pasted = [b for b in pasted if any(map(b.meets, spots)) or borders[window(b.grown(-6))].any()]
+    spots = [b for b in spots if b in rows or not any(f.grown(4).holds(b) for f in frames)]
     areas = [
         Area(box, sum(row.width for row in rows if row.meets(box)), _is_stamped(box, pixels, ink))
         for box in merged([*spots, *pasted, *(box.grown(20) for box in page.plots[:MAX_AREAS])], 6)
     ]
     lines = list(lines_of(page.words))
-    areas = [area for area in areas if not _is_ordinary(area, page, lines)]
+    ordinary = [area.box for area in areas if _is_ordinary(area, page, lines)]
+    areas = [a for a in areas if a.box not in ordinary and not _is_decoration(a, page, pixels)]
     drawn = [*_bar_charts(page), *(_scanned_tables(page, borders) if page.recognised else ())]
-    return areas + [Area(box, 0, False) for box in drawn]
+    return areas + [Area(box, 0, False) for box in drawn], ordinary
 
 
 def needs_ocr(page: Page, areas: list[Area]) -> bool:
     """Whether the page is a scan, or shows far more writing than its text layer has."""
     if not page.words:
         return bool(areas or page.pictures)
-    writing = sum(area.writing for area in areas)
-    scanned = sum(box.area for box in page.pictures) > 0.7 * page.width * page.height
+    if sum(box.area for box in page.pictures) > 0.7 * page.width * page.height:
+        slide = median(word.size for word in page.words) > 16
+        if not slide and sum(area.box.area for area in areas if not area.stamped) > 1000:
+            return True
     typed = sum(word.right - word.left for word in page.words)
-    return writing > (100 if scanned else max(2000, 3 * typed))
+    return sum(area.writing for area in areas) > max(2000, 3 * typed)
 
 
 def _edges(grey: Pixels) -> tuple[Mask, Mask]:
@@ -111,6 +120,8 @@ def _spots(mask: Mask) -> list[Box]:
     cells = np.logical_or.reduce(
         [mask[y:height:CELL, x:width:CELL] for y in range(CELL) for x in range(CELL)]
     )
+    if not cells.any():
+        return []
     done: list[Box] = []
     growing: list[Box] = []
     for y, row in enumerate(np.diff(_widened(np.pad(cells, ((0, 1), (3, 3))), 2))):
@@ -139,11 +150,28 @@ def _in_margin(box: Box, page: Page) -> bool:
 
 def _is_background(picture: Box, page: Page) -> bool:
     large = picture.area > 0.7 * page.width * page.height
-    return large or sum(picture.meets(word.box) for word in page.words) > 12
+    return sum(map(picture.meets, page.read)) > (0 if large else 12)
+
+
+def _is_frame(shape: Box, page: Page) -> bool:
+    return shape.width > 20 and any(w.text.isalpha() and shape.meets(w.box, -3) for w in page.words)
+
+
+def _is_paper(pixels: Pixels) -> bool:
+    return bool((pixels[::8, ::8].min(axis=2) > 130).mean() > 0.7)
+
+
+def _is_decoration(area: Area, page: Page, pixels: Pixels) -> bool:
+    """Whether the area belongs to a photograph behind typed text, or to a slide's edge."""
+    if area.writing or page.recognised or not page.words:
+        return False
+    if pictures := [picture for picture in page.pictures if picture.meets(area.box)]:
+        return all(_is_background(box, page) for box in pictures) and not _is_paper(pixels)
+    return not Box(0, 0, page.width, page.height).grown(-4).holds(area.box)
 
 
 def _is_ordinary(area: Area, page: Page, lines: list[Line]) -> bool:
-    """Whether the area is a bullet, a decoration, an emblem, a seal or a signature."""
+    """Whether the area is a bullet, an emblem, a seal or a signature."""
     box = area.box
     if max(box.width, box.height) <= 14 and not page.recognised:
         before = Box(box.left - 40, box.top, box.left, box.bottom)
@@ -151,10 +179,6 @@ def _is_ordinary(area: Area, page: Page, lines: list[Line]) -> bool:
         return any(after.meets(n.box) for n in lines) and not any(
             before.meets(n.box) for n in lines
         )
-    if not area.writing and not page.recognised:
-        pictures = [picture for picture in page.pictures if picture.meets(box)]
-        if pictures and all(_is_background(picture, page) for picture in pictures):
-            return page.width > page.height or box.height > 32
     if box.height > SEAL or box.width > 2 * SEAL:
         return False
     if any(_is_signed_under(line, page) and _signing_space(line).holds(box) for line in lines):
@@ -165,7 +189,8 @@ def _is_ordinary(area: Area, page: Page, lines: list[Line]) -> bool:
 
 
 def _is_signed_under(line: Line, page: Page) -> bool:
-    return line.right - line.left < page.width / 2 and bool(_SIGNER.match(line.text))
+    title = (line.text.isupper() or line.text[0] == "(") and line.box.width < page.width / 2
+    return title and bool(_SIGNER.match(strip_diacritics(line.text)))
 
 
 def _signing_space(title: Line) -> Box:
@@ -181,16 +206,17 @@ def _bar_charts(page: Page) -> Iterator[Box]:
     for group in groups.values():
         if len({round(max(b.width, b.height) / 4) for b in group}) < 2:
             continue
-        empty = sorted(b for b in group if not any(b.grown(-2).meets(w.box) for w in page.words))
-        if len(empty) == len(group) and not all(a.meets(b, 2) for a, b in pairwise(empty)):
-            yield Box.around(empty).grown(30)
+        bars = sorted(group)
+        shading = any(any(map(bar.grown(-2).meets, page.read)) for bar in bars)
+        if not shading and not all(a.meets(b, 2) for a, b in pairwise(bars)):
+            yield Box.around(bars).grown(30)
 
 
 def _scanned_tables(page: Page, borders: Mask) -> Iterator[Box]:
     """Ruled tables, whose columns and merged cells OCR does not keep apart."""
-    lines = [b for b in _spots(borders)[:MAX_AREAS] if b.height > 5 * b.width]
+    lines = [b for b in _spots(borders)[:MAX_AREAS] if b.width <= 6 + b.height / 40]
     lines = [box for box in lines if not _in_margin(box, page)]
     for band in merged([Box(0, box.top, page.width, box.bottom) for box in lines], 6):
-        inside = [box for box in lines if band.meets(box)]
+        inside = [box for box in lines if band.meets(box) and box.height > band.height / 2]
         if len(inside) > 2 and Box.around(inside).width > page.width / 3:
             yield band

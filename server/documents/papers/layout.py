@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from itertools import groupby, pairwise
 from statistics import median
 
+from server.base.search_terms import strip_diacritics
 from server.documents.papers.formatting import Formatted, written_out
 from server.documents.papers.page_notes import without_notes
 from server.documents.papers.page_words import Line, Page, Word, lines_of
@@ -15,6 +16,11 @@ from server.documents.papers.structure import is_frame, label_of, text_block, ti
 from server.documents.papers.text import TextBlock, TextCell, TextRun
 
 EDGE = 0.1  # of the page's height: where headers and footers stand
+SMALL_PRINT = 8.5  # points: the size of stamps
+_STAMP = re.compile(
+    r"(?:Người ký|Ký bởi|Cơ quan|Email|Digitally signed)\b.*(?:gian ký|Ngày ký|Date)"
+)
+_MOTTO = ("cong hoa xa hoi chu nghia", "dang cong san viet nam")  # OCR loses tone marks
 _PAGE_NUMBER = re.compile(r"[-–— ]*(?:trang |page )?\d{1,3}(?: ?/ ?\d{1,3})?[-–— ]*", re.IGNORECASE)
 _LAST_OF_LETTERHEAD = re.compile(r"^Số\b|ngày.*tháng.*năm")
 _SENTENCE_END = (".", ":", ";", "!", "?", "…", ".”", ".)", './.')  # fmt: skip
@@ -35,7 +41,8 @@ class _Column:
         usual = sorted(step for step in steps if 0.8 < step < 2.6) or [1.2]
         lefts, rights = sorted(line.left for line in lines), sorted(line.right for line in lines)
         few = len(lines) // 12  # a stamp or a note in the margin
-        size = median(word.size for line in lines for word in line.words)
+        sizes = [word.size for line in lines for word in line.words]
+        size = median([size for size in sizes if size > SMALL_PRINT] or sizes)
         return cls(lefts[few], rights[-1 - few], size, usual[len(usual) // 4])
 
     def centres(self, line: Line) -> bool:
@@ -46,14 +53,21 @@ class _Column:
 def blocks_of(pages: Sequence[Page]) -> list[TextBlock]:
     """Converts pages to text blocks, joining a paragraph that spans a page break."""
     blocks: list[TextBlock] = []
+    previous = 0
     last, last_note = -1, -1  # the indexes of the blocks that may go on
     for page, notes in map(without_notes, pages):
         for index, block in enumerate(_page_blocks(page)):
-            if index == 0 and last >= 0 and _goes_on(blocks[last], block):
+            if (
+                index == 0
+                and page.number == previous + 1
+                and last >= 0
+                and _goes_on(blocks[last], block)
+            ):
                 blocks[last] = _extended(blocks[last], block.runs)
             else:
                 last = len(blocks)
                 blocks.append(block)
+        previous = page.number
         for note in notes:
             runs = tidy(_pieces(list(lines_of(note.words))))
             if not note.label and last_note >= 0:
@@ -90,7 +104,8 @@ def without_headers(pages: Sequence[Page]) -> Iterator[Page]:
     """Yields the pages without page numbers and running headers or footers."""
 
     def key(line: Line) -> str:
-        return re.sub(r"\d+", "0", line.text)
+        """Ignores a page number, but not the number in a heading such as "Phụ lục 2"."""
+        return re.sub(r"(?i)(?:trang|page|\|) ?\d+|\d+ ?/ ?\d{1,3}$", "", line.text)
 
     edges = [list(_edge_lines(page)) for page in pages]
     seen = Counter(text for lines in edges for text in set(map(key, lines)))
@@ -192,7 +207,10 @@ def _frames_apart(lines: list[Line], page: Page) -> Iterator[tuple[list[Line], b
 
 def _is_anchor(line: Line, page: Page) -> bool:
     stands_out = line.text.isupper() or line.text.startswith("Nơi nhận")
-    return stands_out and is_frame([line.text]) and _is_off_centre(line, page)
+    framing = stands_out and (
+        is_frame([line.text]) or strip_diacritics(line.text).startswith(_MOTTO)
+    )
+    return framing and _is_off_centre(line, page)
 
 
 def _is_off_centre(line: Line, page: Page) -> bool:
@@ -235,6 +253,7 @@ def _paragraphs(lines: list[Line], column: _Column, page: int) -> Iterator[TextB
             tidy(_pieces(group)),
             heading=group[0].words[0].heading or int(large),
             centred=any(map(column.centres, group)),
+            aside=bool(_STAMP.match(" ".join(line.text for line in group))),
             page=page,
         )
         if block:

@@ -8,7 +8,7 @@ from server.documents.papers.comparison import SeenWord
 from server.documents.papers.page_words import Box, Page, lines_of, merged
 from server.documents.papers.text import Doubt, TextBlock
 
-MOST = 6  # areas on a page; more are shown as one
+MOST = 12  # areas on a page; more are shown as one
 
 
 def letters(text: str) -> str:
@@ -57,7 +57,7 @@ def _block_before(box: Box, page: Page, blocks: Sequence[TextBlock]) -> int | No
     own = [n for n, block in enumerate(blocks) if block.page == page.number]
     texts = {n: letters(blocks[n].labelled_text) for n in [*earlier[-1:], *own]}
     above = [line for line in lines_of(page.words) if line.baseline < box.bottom]
-    above.sort(key=lambda line: (line.baseline, line.left))
+    above.sort(key=lambda line: (line.box.meets(box), line.baseline, line.left))
     keys = [key for line in above if (key := letters(line.text)) and not key.isdigit()]
     for key in reversed(keys):
         if found := [n for n, text in texts.items() if key in text]:

@@ -7,9 +7,14 @@ from itertools import groupby
 from statistics import mean, median
 from typing import NamedTuple
 
+from server.accounts.people.lists.syllables import is_syllable
+
 WIDTH = 595.0  # points: every page is measured as if its shorter side were that of A4
 SURE_LINE, SURE_PAGE = 45, 60  # minimum mean OCR confidence; less is a stamp or handwriting
-SURE_WORD, SURE_NUMBER = 50, 88  # a word with less confidence is also shown as a picture
+# With less confidence, a Vietnamese word, or a number or anything else, is shown as a picture.
+SURE_WORD, SURE_OTHER = 40, 88
+_BEFORE_BLANK = re.compile(r"(?:[:/…_]|\.\.|số|ngày|tháng|năm)$", re.IGNORECASE)
+_MISREAD_DIGIT = re.compile(r"\b(?:[A-Z]h|[lIO])\d|\d[lIO]\b|\d[lIOo]\d")  # Th10 for 7h10
 
 
 class Box(NamedTuple):
@@ -73,6 +78,7 @@ class Word:
     font: str = ""
     attached: bool = False  # no space stands before it
     struck: bool = False
+    odd: bool = False  # OCR read it, and it is no Vietnamese word
 
     @property
     def box(self) -> Box:
@@ -104,6 +110,7 @@ class Page:
     read: list[Box] = field(default_factory=list)  # the words that can be trusted
     pictures: list[Box] = field(default_factory=list)
     fills: list[Box] = field(default_factory=list)  # filled rectangles
+    shapes: list[Box] = field(default_factory=list)  # with curved outlines
     plots: list[Box] = field(default_factory=list)  # sloping parts of lines, as in a chart
     areas: dict[Box, int] = field(default_factory=dict)  # that gave no text, with their checksums
 
@@ -142,7 +149,8 @@ def lines_of(words: Iterable[Word]) -> Iterator[Line]:
         if line:
             last = line[-1]
             size, gap = max(word.size, last.size), word.left - last.right
-            if abs(word.baseline - last.baseline) > 0.6 * size or not -size < gap < 1.8 * size:
+            widest = 0.8 if word.text in ("CỘNG", "ĐẢNG") else 1.8  # a letterhead's right half
+            if abs(word.baseline - last.baseline) > 0.6 * size or not -1 < gap / size < widest:
                 yield Line(line)
                 line = []
         line.append(word)
@@ -150,15 +158,19 @@ def lines_of(words: Iterable[Word]) -> Iterator[Line]:
         yield Line(line)
 
 
-def in_blanks(words: list[Word]) -> list[Word]:
+def in_blanks(page: Page) -> list[Word]:
     """Moves words that were added to a finished page, such as its date, into their line."""
     lines: list[list[Word]] = []
-    for line in lines_of(words):
+    for line in lines_of(page.words):
         level = [n for n in lines if abs(n[0].baseline - line.baseline) < 0.6 * line.size]
-        rest = []
+        borders = [r.at for r in page.vertical if r.start < line.baseline < r.end] if level else []
+        numbers, rest = all(re.search(r"\d", word.text) for word in line.words), []
         for word in line.words:
-            host = next((n for n in level if len(line.words) < 9 and _fits(word, n)), None)
-            if host:
+            hosts = (n for n in level if _fits(word, n, at_end=numbers))
+            host = next(
+                (n for n in hosts if not any(n[-1].left < x < word.left for x in borders)), None
+            )
+            if host and len(line.words) < 9:
                 word.baseline, word.paragraph = host[0].baseline, host[0].paragraph
                 word.attached = False
                 host.insert(sum(other.left < word.left for other in host), word)
@@ -169,12 +181,12 @@ def in_blanks(words: list[Word]) -> list[Word]:
     return [word for line in lines for word in line]
 
 
-def _fits(word: Word, line: list[Word]) -> bool:
+def _fits(word: Word, line: list[Word], *, at_end: bool) -> bool:
     middle, last = (word.left + word.right) / 2, line[-1]
-    if any(w.left < middle < w.right and not re.search(r"\.\.|…|__", w.text) for w in line):
-        return False
-    asks = last.text.endswith((":", "..", "…", "_")) or last.text in ("Số", "ngày", "tháng", "năm")
-    return line[0].left < word.left < last.right + (3 if asks else 0.5) * last.size
+    reach = 3 if _BEFORE_BLANK.search(last.text) else 0.5
+    return line[0].left < word.left < last.right + at_end * reach * last.size and not any(
+        w.left < middle < w.right and not re.search(r"\.\.|…|__", w.text) for w in line
+    )
 
 
 def recognised_page(number: int, table: str) -> Page:
@@ -198,7 +210,9 @@ def recognised_page(number: int, table: str) -> Page:
         for row in line:
             left, width = int(row[6]) * scale, int(row[8]) * scale
             text, top = row[11].strip(" |_"), int(row[7]) * scale
-            page.words.append(Word(text, left, left + width, baseline, size))
-            if float(row[10]) >= (SURE_NUMBER if re.search(r"\d", text) else SURE_WORD):
+            odd = len(text) < 2 or not is_syllable(text.strip('.,;:()“”"'))
+            page.words.append(Word(text, left, left + width, baseline, size, odd=odd))
+            sure = float(row[10]) >= (SURE_OTHER if odd else SURE_WORD)
+            if sure and not _MISREAD_DIGIT.search(text):
                 page.read.append(Box(left, top, left + width, top + int(row[9]) * scale))
     return page

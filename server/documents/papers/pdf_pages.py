@@ -26,7 +26,14 @@ from server.documents.papers.page_words import (
     lines_of,
     recognised_page,
 )
-from server.documents.papers.typed_words import formulas, is_garbled, second_reading, words_of
+from server.documents.papers.ruled_tables import MAX_RULES, joined_rules
+from server.documents.papers.typed_words import (
+    illegible,
+    is_garbled,
+    mark_struck,
+    second_reading,
+    words_of,
+)
 
 LONGEST = 40 * WIDTH  # points
 MAX_PAGE_CHARACTERS = 40_000
@@ -85,16 +92,17 @@ def read_page(
     page.read = [word.box for word in page.words]
     if ocr:
         _add_recognised(page, recognised_page(number, ocr[1]))
-    page.words = in_blanks(page.words)
+    page.words = in_blanks(page)
     if all(word.paragraph is not None for word in page.words):
         page.words.sort(key=lambda word: word.paragraph or 0)
     if pixels is None:
         page.unread, page.areas = not page.words, dict.fromkeys(page.pictures[: ink.MAX_AREAS], 0)
     else:
-        areas = ink.unread_areas(page, pixels)
-        page.unread = not page.recognised and ink.needs_ocr(page, areas)
+        areas, seals = ink.unread_areas(page, pixels)
+        page.words = [w for w in page.words if not (w.odd and any(map(w.box.meets, seals)))]
+        page.unread = not (ocr and page.words) and ink.needs_ocr(page, areas)
         page.areas = {a.box: zlib.crc32(pixels[ink.window(a.box)].tobytes()) for a in areas}
-    page.areas |= dict.fromkeys(formulas(page.words), 0)
+    page.areas |= dict.fromkeys(illegible([word for word in page.words if word.font]), 0)
     source.close()
     return page
 
@@ -145,8 +153,10 @@ def _typed_page(source: pypdfium2.PdfPage, number: int) -> tuple[Page, list[Any]
         elif shape.type == raw.FPDF_PAGEOBJ_PATH:
             _add_path(page, shape, shape.get_matrix().multiply(matrix), space)
     characters = dict(_characters(source, space, objects))
+    rules = joined_rules(page.horizontal)[:MAX_RULES]
+    mark_struck(list(characters), rules)
     page.seen = second_reading(list(characters), {c for c, guess in characters.items() if guess})
-    words = words_of(list(characters), page.horizontal)
+    words = words_of(list(characters), rules)
     if is_garbled(words):
         page.seen = []
         return page, []
@@ -300,6 +310,8 @@ def _add_path(page: Page, path: Any, matrix: pypdfium2.PdfMatrix, space: _Space)
         if not figures or raw.FPDFPathSegment_GetType(segment) != raw.FPDF_SEGMENT_LINETO:
             figures.append([])
         figures[-1].append(space.point(*matrix.on_point(x.value, y.value)))
+    if sum(len(points) == 1 for points in figures) > 1:  # the control points of curves
+        page.shapes.append(_around(point for points in figures for point in points))
     for points in figures:
         whole = _around(points)
         corners = len(points) > 3 and len({round(x) for x, _ in points}) == 2

@@ -7,32 +7,31 @@ import re
 import unicodedata
 from collections.abc import Iterator
 from dataclasses import replace
-from itertools import pairwise
+from itertools import pairwise, product
 from statistics import median
 
 from server.accounts.people.lists.syllables import is_syllable
 from server.documents.papers.fonts import FontRun, legacy_font, unicode_runs, unnamed_font
 from server.documents.papers.formatting import Formatted, Position, written_out
 from server.documents.papers.page_words import Box, Rule, Word, lines_of
-from server.documents.papers.ruled_tables import MAX_RULES, joined_rules
 
 _TCVN3_CODES = str.maketrans("μ−", "µ\xad")  # as PDF writers rename à and ư
+_MISCODED = re.compile(r"[ƣƢ]|(?<=\b[HT])Õ(?=A\b)|(?<=\bPH)Õ(?=NG)|(?<=[HRX])Ö(?=(?:C|NG|Y)?\b)")
+_MEANT = dict(zip("ƣƢÕÖ", "ưƯÒÚ", strict=True))
 SPACE = 0.12  # of the font size: the least gap between words, beyond that between letters
 # Mathematical letters, and signs whose meaning depends on what stands under or around them.
-_FORMULA = re.compile(r"[∑∏∫\u239b-\u23b3\ufffd\U0001d400-\U0001d7cd]|√.")
+_FORMULA = re.compile(r"[∑∏∫\u239b-\u23b3\ufffd\U0001d400-\U0001d7cd]|√.|\w[\ue000-\uf8ff]")
 
 
-def words_of(characters: list[Word], horizontal: list[Rule]) -> list[Word]:
+def words_of(characters: list[Word], rules: list[Rule]) -> list[Word]:
     """Builds words from characters in drawing order; `attached` is False after a typed space."""
-    rules = joined_rules(horizontal)[:MAX_RULES]
     pieces: list[Word] = []
     for run in _runs(characters):
-        _strike(run, rules)
         pieces += _pieces(run)
     _convert_legacy_fonts(pieces)
     for rule in rules:
         pieces = _with_fraction(pieces, rule)
-    return list(_whole_words(pieces))
+    return _respelled(list(_whole_words(pieces)))
 
 
 def _runs(characters: list[Word]) -> Iterator[list[Word]]:
@@ -47,8 +46,8 @@ def _runs(characters: list[Word]) -> Iterator[list[Word]]:
         yield characters[start:]
 
 
-def _strike(run: list[Word], rules: list[Rule]) -> None:
-    for rule in rules:
+def mark_struck(characters: list[Word], rules: list[Rule]) -> None:
+    for run, rule in product(_runs(characters), rules):
         if 0.14 < (run[0].baseline - rule.at) / run[0].size < 0.5:
             for char in run:
                 char.struck = char.struck or rule.start < (char.left + char.right) / 2 < rule.end
@@ -62,7 +61,10 @@ def _pieces(run: list[Word]) -> Iterator[Word]:
     piece = run[0]
     for char in run[1:]:
         near = char.left - piece.right < (usual + SPACE) * piece.size
-        char.attached = char.attached and near
+        overtyped = (
+            piece.text[-1] + char.text
+        ).isdecimal() and piece.right - char.left > 0.3 * char.size
+        char.attached = char.attached and near and not overtyped
         if char.attached and (char.struck, char.font) == (piece.struck, piece.font):
             piece.text, piece.right = piece.text + char.text, max(piece.right, char.right)
         else:
@@ -82,6 +84,14 @@ def _convert_legacy_fonts(pieces: list[Word]) -> None:
     for line, runs in lines.items():
         for piece, text in zip(line.words, unicode_runs(runs, unnamed), strict=True):
             piece.text = text.strip()
+
+
+def _respelled(words: list[Word]) -> list[Word]:
+    """Corrects the wrong codes that Word 2007 and 2010 write for some letters in Times."""
+    for word in words:
+        if not word.text.isascii():
+            word.text = _MISCODED.sub(lambda match: _MEANT[match[0]], word.text)
+    return words
 
 
 def _with_fraction(pieces: list[Word], bar: Rule) -> list[Word]:
@@ -146,24 +156,39 @@ def second_reading(characters: list[Word], guessed: set[Word]) -> list[Word]:
     words: list[Word] = []
     for last, char in pairwise([*characters[:1], *characters]):
         gap = (char.left - last.right) / last.size
-        level = abs(char.baseline - last.baseline) < 0.05 * last.size or char.text.isalpha()
+        level = (
+            abs(char.baseline - last.baseline) < 0.05 * last.size
+            or (last.text + char.text).isalpha()
+        )
         spaced = not char.attached or not -1 < gap < (0.06 if char in guessed else 0.5)
-        if words and level and not spaced and abs(char.baseline - last.baseline) < 0.2 * last.size:
+        if (
+            words
+            and level
+            and char.struck == last.struck
+            and not spaced
+            and abs(char.baseline - last.baseline) < 0.6 * last.size
+        ):
             words[-1].text, words[-1].right = words[-1].text + char.text, char.right
         else:
             words.append(replace(char, attached=False))
     _convert_legacy_fonts(words)
     return [
         word
-        for line in lines_of(words)
+        for line in lines_of(_respelled(words))
         for word in line.words
         if word.size > 0.87 * max(other.size for other in line.words)
     ]
 
 
-def formulas(words: list[Word]) -> list[Box]:
-    """The places of formulas and of unknown characters, which plain text does not render."""
-    return [word.box.grown(word.size / 2) for word in words if _FORMULA.search(word.text)]
+def illegible(words: list[Word]) -> Iterator[Box]:
+    """The places of formulas, of unknown characters, and of numbers typed over one another."""
+    yield from (word.box.grown(word.size / 2) for word in words if _FORMULA.search(word.text))
+    numbers = sorted((w for w in words if re.search(r"\d", w.text)), key=lambda w: w.baseline)
+    for at, word in enumerate(numbers):
+        for other in numbers[at + 1 : at + 12]:
+            overlap = min(word.right, other.right) - max(word.left, other.left)
+            if other.baseline - word.baseline < word.size / 2 and overlap > word.size / 5:
+                yield word.box
 
 
 def is_garbled(words: list[Word]) -> bool:
