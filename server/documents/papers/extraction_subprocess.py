@@ -24,7 +24,7 @@ def main() -> None:
         from server.documents.papers.pdf_text import pdf_text
 
         recognised = {int(page): table for page, table in request["recognised"].items()}
-        sys.stdout.write(pdf_text(pdf, docx, recognised).model_dump_json(exclude_defaults=True))
+        sys.stdout.write(pdf_text(pdf, recognised).model_dump_json(exclude_defaults=True))
     else:
         from server.documents.papers.docx import docx_text
         from server.documents.papers.docx_listing import docx_listing

@@ -28,6 +28,7 @@ BORDER = 36  # pixels: a longer upright edge is not a letter's
 MARGIN = 36  # points
 SEAL = 170  # points: the greatest height of a seal, a signature or an emblem
 MAX_AREAS = 1000
+_INITIALLED = re.compile(r"\./\.$|^Nơi nhận|^- ?Lưu\b")
 _SIGNER = re.compile(
     r"(?:t/?m|k/?t|t/?l|tuq|q)\b|(?:pho )?(?:bi thu|chu t(?:ich|oa|ri)|thu k[iy]|chanh|nguoi)\b"
     r"|truong (?:ban|phong|thon)\b|(?:\w+ ){0,2}(?:truong|giam doc|thu tuong)$|\((?:da )?ky"
@@ -71,6 +72,8 @@ def unread_areas(page: Page, pixels: Pixels) -> tuple[list[Area], list[Box]]:
     lines = list(lines_of(page.words))
     ordinary = [area.box for area in areas if _is_ordinary(area, page, lines)]
     areas = [a for a in areas if a.box not in ordinary and not _is_decoration(a, page, pixels)]
+    for box in ordinary:
+        borders[window(box.grown(6))] = False
     drawn = [*_bar_charts(page), *(_scanned_tables(page, borders) if page.recognised else ())]
     return areas + [Area(box, 0, False) for box in drawn], ordinary
 
@@ -173,7 +176,11 @@ def _is_decoration(area: Area, page: Page, pixels: Pixels) -> bool:
 def _is_ordinary(area: Area, page: Page, lines: list[Line]) -> bool:
     """Whether the area is a bullet, an emblem, a seal or a signature."""
     box = area.box
-    if max(box.width, box.height) <= 14 and not page.recognised:
+    if box.height < 40 and box.width < 70 and not page.recognised:
+        ends = (line.words[-1].box for line in lines if _INITIALLED.search(line.text))
+        if any(box.meets(end, 20) for end in ends):
+            return True
+    if max(box.width, box.height) <= 10 and not page.recognised:
         before = Box(box.left - 40, box.top, box.left, box.bottom)
         after = Box(box.right, box.top, box.right + 30, box.bottom)
         return any(after.meets(n.box) for n in lines) and not any(
@@ -183,7 +190,8 @@ def _is_ordinary(area: Area, page: Page, lines: list[Line]) -> bool:
         return False
     if any(_is_signed_under(line, page) and _signing_space(line).holds(box) for line in lines):
         return True
-    round_ = box.height > 28 and 0.6 < box.width / box.height < 1.6
+    in_line = any(line.box.meets(box, 6) for line in lines)  # such as a handwritten date
+    round_ = box.height > (50 if in_line else 28) and 0.6 < box.width / box.height < 1.6
     emblem = box.height < 100 and box.bottom < page.height / 4 and not area.writing
     return round_ and (emblem or (area.stamped and box.height < 135))
 
@@ -214,9 +222,9 @@ def _bar_charts(page: Page) -> Iterator[Box]:
 
 def _scanned_tables(page: Page, borders: Mask) -> Iterator[Box]:
     """Ruled tables, whose columns and merged cells OCR does not keep apart."""
-    lines = [b for b in _spots(borders)[:MAX_AREAS] if b.width <= 6 + b.height / 40]
+    lines = [b for b in _spots(borders)[:MAX_AREAS] if b.height > 5 * b.width]
     lines = [box for box in lines if not _in_margin(box, page)]
     for band in merged([Box(0, box.top, page.width, box.bottom) for box in lines], 6):
-        inside = [box for box in lines if band.meets(box) and box.height > band.height / 2]
+        inside = [box for box in lines if band.meets(box)]
         if len(inside) > 2 and Box.around(inside).width > page.width / 3:
             yield band

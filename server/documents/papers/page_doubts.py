@@ -9,6 +9,7 @@ from server.documents.papers.page_words import Box, Page, lines_of, merged
 from server.documents.papers.text import Doubt, TextBlock
 
 MOST = 12  # areas on a page; more are shown as one
+_UNPLACED = Doubt(kind="unread")
 
 
 def letters(text: str) -> str:
@@ -40,9 +41,13 @@ def with_unread_areas(blocks: Sequence[TextBlock], pages: Sequence[Page]) -> lis
                 at = next((n for n, b in enumerate(marked) if b.page >= page.number), len(marked))
                 marked.insert(at, TextBlock(kind="paragraph", page=page.number))
             doubt = Doubt(kind="unread", page=page.number, box=page.shares(box.grown(4)))
-            doubts = sorted([doubt, *marked[at].doubts], key=lambda doubt: doubt.page or 0)
+            # The reader of an Office file may have marked the picture, without knowing its place.
+            near = range(at, min(at + 2, len(marked)))
+            at = next((n for n in near if _UNPLACED in marked[n].doubts), at)
+            others = [other for other in marked[at].doubts if other != _UNPLACED]
+            doubts = sorted([doubt, *others], key=lambda doubt: doubt.page or 0)
             marked[at] = marked[at].model_copy(update={"doubts": doubts})
-    return marked
+    return [block for block in marked if block.runs or block.rows or block.label or block.doubts]
 
 
 def _with_its_lines(box: Box, page: Page) -> Box:

@@ -158,10 +158,10 @@ def lines_of(words: Iterable[Word]) -> Iterator[Line]:
         yield Line(line)
 
 
-def in_blanks(page: Page) -> list[Word]:
+def in_blanks(words: list[Word], page: Page) -> list[Word]:
     """Moves words that were added to a finished page, such as its date, into their line."""
     lines: list[list[Word]] = []
-    for line in lines_of(page.words):
+    for line in lines_of(words):
         level = [n for n in lines if abs(n[0].baseline - line.baseline) < 0.6 * line.size]
         borders = [r.at for r in page.vertical if r.start < line.baseline < r.end] if level else []
         numbers, rest = all(re.search(r"\d", word.text) for word in line.words), []

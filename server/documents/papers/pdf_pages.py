@@ -92,7 +92,7 @@ def read_page(
     page.read = [word.box for word in page.words]
     if ocr:
         _add_recognised(page, recognised_page(number, ocr[1]))
-    page.words = in_blanks(page)
+    page.words, page.seen = in_blanks(page.words, page), in_blanks(page.seen, page)
     if all(word.paragraph is not None for word in page.words):
         page.words.sort(key=lambda word: word.paragraph or 0)
     if pixels is None:

@@ -1,32 +1,25 @@
-"""Extracts an attachment's text from its PDF or its original Word file. Sandbox only."""
+"""Extracts an attachment's text from its PDF, or finds a text's pages in it. Sandbox only."""
 
 from bisect import bisect
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from itertools import accumulate
 from time import process_time
 
 from server.documents.papers.comparison import compared
-from server.documents.papers.docx import docx_text
 from server.documents.papers.layout import blocks_of, without_headers
 from server.documents.papers.page_doubts import letters, seen_lines, with_unread_areas
 from server.documents.papers.page_pictures import MAX_PAGES, as_pictured
 from server.documents.papers.page_words import Page
 from server.documents.papers.pdf_pages import read_page
-from server.documents.papers.text import PaperText, TextSource, UnreadableText, within_limits
+from server.documents.papers.text import PaperText, TextSource, within_limits
 
 INK_SECONDS = 35  # of processor time, after which pages are no longer rendered
 OPENING = 30  # letters by which a block is found on a page
 
 
-def pdf_text(
-    data: bytes, docx: bytes = b"", recognised: Mapping[int, tuple[int, str]] | None = None
-) -> PaperText:
-    """Extracts the text from the DOCX, else the PDF. `recognised` is OCR output by page."""
+def pdf_text(data: bytes, recognised: Mapping[int, tuple[int, str]] | None = None) -> PaperText:
+    """Extracts and checks the text. `recognised` is the turn and the OCR output by page."""
     pages = _read_pages(data, recognised or {})
-    with suppress(UnreadableText):
-        if docx and (text := docx_text(docx)).blocks:
-            return _with_pages(text, pages)
     read = list(without_headers([page for page in pages if not page.unread]))
     source: TextSource = "ocr" if any(page.recognised for page in read) else "pdf"
     text = within_limits(source, with_unread_areas(blocks_of(read), read))
@@ -35,7 +28,7 @@ def pdf_text(
 
 
 def located(text: str, data: bytes) -> PaperText:
-    """Parses a PaperText from JSON and adds each block's page number in the PDF."""
+    """Parses a PaperText from JSON and adds its blocks' pages and the PDF's unread areas."""
     return _with_pages(PaperText.model_validate_json(text), _read_pages(data, {}))
 
 

@@ -166,7 +166,7 @@ def second_reading(characters: list[Word], guessed: set[Word]) -> list[Word]:
             and level
             and char.struck == last.struck
             and not spaced
-            and abs(char.baseline - last.baseline) < 0.6 * last.size
+            and abs(char.baseline - last.baseline) < 0.18 * last.size
         ):
             words[-1].text, words[-1].right = words[-1].text + char.text, char.right
         else:
@@ -181,8 +181,12 @@ def second_reading(characters: list[Word], guessed: set[Word]) -> list[Word]:
 
 
 def illegible(words: list[Word]) -> Iterator[Box]:
-    """The places of formulas, of unknown characters, and of numbers typed over one another."""
-    yield from (word.box.grown(word.size / 2) for word in words if _FORMULA.search(word.text))
+    """The places of formulas, unknown characters, ticked fields and overtyped numbers."""
+    yield from (
+        word.box.grown(word.size / 2)
+        for word in words
+        if _FORMULA.search(word.text) or "Dingbats" in word.font
+    )
     numbers = sorted((w for w in words if re.search(r"\d", w.text)), key=lambda w: w.baseline)
     for at, word in enumerate(numbers):
         for other in numbers[at + 1 : at + 12]:

@@ -21,7 +21,7 @@ PASSAGES = {
     "pie": "#circle(radius: 2cm, fill: olive)",
     "formula": "$ sum_(i=1)^n x_i $",
     "upended": "#rotate(-90deg, reflow: true)[Số hộ]",
-    "overtyped": "#box(place(dx: 1pt)[5])4",
+    "overtyped": "Tháng 5#h(-6pt)4",
 }
 
 

@@ -6,7 +6,8 @@ import docx
 import pytest
 import typst
 
-from server.documents.papers.pdf_text import pdf_text
+from server.documents.papers.docx import docx_text
+from server.documents.papers.pdf_text import located, pdf_text
 from tests.server.documents.papers.report import report_pdf, scanned
 
 OUTLINE = [
@@ -65,5 +66,5 @@ def test_docx_paragraphs_get_page_numbers_from_pdf() -> None:
     for line in ("Chi bộ đã hoàn thành 9 trên 10", "II. PHƯƠNG HƯỚNG", "Hết"):
         document.add_paragraph(line)
     document.save(out)
-    text = pdf_text(report_pdf(), out.getvalue())
+    text = located(docx_text(out.getvalue()).model_dump_json(), report_pdf())
     assert (text.source, [block.page for block in text.blocks]) == ("document", [1, 2, 2])
