@@ -34,9 +34,10 @@ _OPENING_WORDS = re.compile(
 _DIVISION = re.compile(r"(dieu \d+|(phan|chuong) (thu|i|1|mot)|(.* )?quyet nghi)\b")
 _NUMBERED = re.compile(r"(\d{1,2}|[IVX]{1,5}|[A-E])\s?[.)/:–-]")
 _RECIPIENTS = re.compile(r"[*\s]*nơi nhận\s*(:|$)", re.I)
-_ON_BEHALF = re.compile(r"(T/M|TM|K/T|KT|T/L|TL)(\.|\s)")
-_OFFICE = re.compile(r"(PHÓ |Q\. ?)?(BÍ THƯ|THƯ KÝ|CHỦ T(RÌ|ỌA|OẠ|ỊCH)|XÁC NHẬN CỦA)\b[^a-z]*$")
-_SIGNED = re.compile(r"(da ky|ky (ten|va|ghi)|chu ky)\b|(hinh|(pho )?bi thu( chi bo)?)$")
+_ON_BEHALF = re.compile(r"(?i:t/m|k/t|t/l)\b|(TM|KT|TL)\.|TM |(?i:thay mặt chi (bộ|ủy|uỷ))$")
+_OFFICES = r"(PHÓ |Q\. ?)?(BÍ THƯ|THƯ KÝ|CHỦ T(RÌ|ỌA|OẠ|ỊCH)|XÁC NHẬN CỦA)\b"
+_OFFICE = re.compile(rf"{_OFFICES}[^a-z]*$|(?i:{_OFFICES}( chi bộ| hội nghị)? ?)+$")
+_SIGNED = re.compile(r"(da ky|ky (ten|va|ghi)|chu ky)\b|hinh$")
 _APPENDIX = re.compile(r"(phu (luc|bieu)|bang|bieu|phan cong|danh (sach|muc))\b")
 
 
@@ -144,7 +145,7 @@ def _continues_title(block: TextBlock, subject: str, following: TextBlock | None
         return False
     if text[0].islower():
         return text[-1] != ":"
-    if _NUMBERED.match(text) or _DIVISION.match(folded):
+    if _NUMBERED.match(text) or _DIVISION.match(folded) or text[0] == "[":  # or a picture
         return False
     if _is_bold_subject(block, subject, following):
         return True
@@ -156,7 +157,7 @@ def _continues_title(block: TextBlock, subject: str, following: TextBlock | None
         return False
     if not subject:
         return text[-1] != ","
-    return subject[-1] == "," or text.startswith(("Về ", "VỀ ", "(", "Tháng ", "THÁNG "))
+    return subject[-1] == "," or text.lower().startswith(("về ", "(", "tháng ", "nhiệm kỳ "))
 
 
 def _is_bold_subject(block: TextBlock, subject: str, following: TextBlock | None) -> bool:
@@ -183,9 +184,14 @@ def _closing_end(blocks: Sequence[TextBlock], start: int) -> int:
     for at in range(start, len(blocks)):
         block, lines = blocks[at], _lines(blocks[at])
         if at > start and not _continues_closing(block, listing, named):
-            return at if sure or named or first.aside else start  # an office may be a heading
+            goes_on = block.label or not _begins_appendix(block)
+            ends = not (goes_on and any(later.label for later in blocks[at:]))
+            return at if sure or first.aside or (named and ends) else start  # else it is a heading
+        sure = sure or at - start > MAX_LETTERHEAD or any(map(_RECIPIENTS.match, lines))
         signs = any(_ON_BEHALF.match(line) or _OFFICE.match(line) for line in lines)
-        listing = any(map(_RECIPIENTS.match, lines)) or (listing and not signs)
+        listing = any(map(_RECIPIENTS.match, lines)) or (
+            listing and (bool(block.rows) or not signs)
+        )
         named = any(map(_is_name, lines)) or (named and not signs)
     return len(blocks)
 
@@ -199,11 +205,15 @@ def _continues_closing(block: TextBlock, listing: bool, named: bool) -> bool:
         return False
     if listing and text[0] in "-–+•":
         return True
-    if _APPENDIX.match(folded) or _TITLE.match(text) or _NUMBERED.match(text) or len(text) > SHORT:
+    if _begins_appendix(block) or _NUMBERED.match(text) or len(text) > SHORT:
         return False
     recipient = listing and (text[-1] in ",;" or re.match(r"luu\b(?! y)", folded))
     signer = (text.isupper() and not named) or all(map(_is_name, _lines(block)))
     return bool(recipient or signer or _SIGNED.match(folded))
+
+
+def _begins_appendix(block: TextBlock) -> bool:
+    return bool(_APPENDIX.match(fold_for_matching(block.text)) or _TITLE.match(block.text))
 
 
 def _is_name(text: str) -> bool:

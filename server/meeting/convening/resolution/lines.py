@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from server.base.names import fold_for_matching
 from server.documents.papers.structure import LONGEST_HEADING
 from server.documents.papers.text import TextBlock
-from server.meeting.convening.resolution.nesting import Node
+from server.meeting.convening.resolution.nesting import Node, family
 from server.session.log.resolution import MAX_LABEL
-from server.session.log.resolution_labels import parse_label, split_label
+from server.session.log.resolution_labels import follows, parse_label, split_label
 
 # "Chương I", alone or before its title, and "Một là,".
 _WORD_LABEL = re.compile(
@@ -16,20 +16,26 @@ _WORD_LABEL = re.compile(
     r"|\w+ là[,:]|thứ \w+[,:])(?: (?P<text>.+))?",
     re.I,
 )
+# A label only if its number fits those around it: "2 . Lúa", "b, Ngô", "IV NHIỆM VỤ".
+_LOOSE_LABEL = re.compile(
+    r"(?P<label>(?:(?i:phần|chương|mục|điều) (?:thứ )?\w+|\d\d?(?:\.\d\d?)*|[IVX]+|[a-zđA-E])"
+    r"(?P<stop> ?[.,:)/–-])?)(?: |(?<=\W)(?=[^\W\d]{2}))(?P<text>.+)"
+)
+_LOOSE_BULLET = re.compile(r"([-+*][).]|_|[=-]>|[→⇒✓✔➢]) (.+)")
 _ENACTS = re.compile(r"(.* )?quyet (nghi|dinh)( nhu sau)?")
 
 
 def nodes_of(blocks: Sequence[TextBlock], *, appendix: bool) -> list[Node]:
     """Returns a node for each block. A label's line and its title's line share one."""
     nodes: list[Node] = []
-    quoted = set(_quoted(blocks))
+    quoted, labelled = set(_quoted(blocks)), _with_loose_labels(blocks)
     enacting = next((at for at, b in enumerate(blocks) if _enacts(b) and not appendix), -1)
     enumerates = any(block.text.startswith("Thứ nhất") for block in blocks)
     for at, block in enumerate(blocks):
         node = Node("", block.labelled_text, table=bool(block.rows))
         is_weekday = node.text.lower().startswith("thứ ") and not enumerates  # or "secondly"
         if not (block.rows or at in quoted or is_weekday):
-            node = _node(block)
+            node = _node(block, *labelled[at])
         if node.label[:1].isalnum():
             enacting = -1
         if not node.label and (at <= enacting or _enacts(block)):  # the preamble has no headings
@@ -48,8 +54,8 @@ def _enacts(block: TextBlock) -> bool:
     return bool(_ENACTS.fullmatch(fold_for_matching(block.text[-40:])))
 
 
-def _node(block: TextBlock) -> Node:
-    node = Node(*_labelled(block))
+def _node(block: TextBlock, label: str, text: str) -> Node:
+    node = Node(label, text)
     stands_out = node.text.isupper() or all(run.bold for run in block.runs)
     is_title = node.unfinished and len(node.text) <= LONGEST_HEADING and node.text[:1].isupper()
     node.prominent = is_title and stands_out
@@ -62,6 +68,8 @@ def _node(block: TextBlock) -> Node:
 def _labelled(block: TextBlock) -> tuple[str, str]:
     if 0 < len(block.label) <= MAX_LABEL:
         return block.label, block.text
+    if bullet := _LOOSE_BULLET.fullmatch(block.labelled_text):
+        return bullet[1], bullet[2]
     label, text = split_label(block.labelled_text)
     match = None if label else _WORD_LABEL.fullmatch(text)
     if match and text[0].isupper() and parse_label(match["label"]):
@@ -69,6 +77,28 @@ def _labelled(block: TextBlock) -> tuple[str, str]:
         if not words or words.isupper() or match["label"][-1] in ".,:" or block.kind == "heading":
             return match["label"], words
     return label, text
+
+
+def _with_loose_labels(blocks: Sequence[TextBlock]) -> list[tuple[str, str]]:
+    """Divides each block into label and words. A loose label counts within a sequence."""
+    plain = [("", "") if block.rows else _labelled(block) for block in blocks]
+    loose = [(label, text) if label else _loosely_labelled(text) for label, text in plain]
+    last: dict[object, int] = {}  # by style
+    for at, (label, _) in enumerate(loose):
+        if parsed := parse_label(label):
+            before, last[family(parsed.style)] = last.get(family(parsed.style)), at
+            if before is not None and follows(label, loose[before][0]):
+                plain[before], plain[at] = loose[before], loose[at]
+    return plain
+
+
+def _loosely_labelled(text: str) -> tuple[str, str]:
+    match = _LOOSE_LABEL.fullmatch(text)
+    if match is None or re.match("Điều lệ|Quy (chế|định số)|Luật|Nghị (quyết|định)", match["text"]):
+        return "", text  # it cites another document's article
+    initial = match["text"][0]
+    marked = initial.isupper() or (initial.isalpha() and (match["stop"] or "." in match["label"]))
+    return (match["label"], match["text"]) if marked else ("", text)
 
 
 def _quoted(blocks: Sequence[TextBlock]) -> Iterator[int]:

@@ -5,7 +5,7 @@ opens a list, inside the nearest item that ranks at least as high or that ends i
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from enum import IntEnum, auto
 
@@ -58,6 +58,7 @@ class Node:
     rank: Rank = Rank.PARAGRAPH
     style: Style | None = None
     has_paragraphs: bool = False  # it, or an earlier item of its list
+    above_list: bool = False  # a line without a final stop, before the first item of a list
     ambiguous: bool = False  # its number continues two lists
 
     @property
@@ -69,7 +70,7 @@ class Node:
 
     @property
     def introduces(self) -> bool:
-        return not self.table and (self.text.endswith(":") or self.prominent)
+        return not self.table and (self.text.endswith(":") or self.prominent or self.above_list)
 
     @property
     def unfinished(self) -> bool:
@@ -92,6 +93,8 @@ def nest(nodes: Sequence[Node]) -> None:
         elif _is_heading(stack, node, later):
             depth, node.rank = _place_heading(stack, node), Rank.SECTION
         else:
+            opens = any(item.label and _read(item.label).number <= 1 for item in later[:1])
+            node.above_list = opens and node.unfinished and node.text[0].isupper()
             depth = _place_paragraph(stack, nodes[at - 1], node, later)
         del stack[min(depth, MAX_DEPTH - 1) :]
         node.parent = stack[-1] if stack else None
@@ -101,9 +104,23 @@ def nest(nodes: Sequence[Node]) -> None:
             node.parent.has_paragraphs = True
 
 
+def out_of_sequence(nodes: Sequence[Node]) -> Iterator[Node]:
+    """Yields the nodes whose number skips or repeats: a slip, or a label that was not found."""
+    last: dict[object, str] = {}  # by style, since numbers may run through all sections
+    for node in nodes:
+        if node.style is None or not (number := _read(node.label).number):
+            continue
+        style = family(node.style)
+        before = (last.get(style, ""), last.get((style, node.parent), ""))
+        begins = number == 1 and (node.style.depth or not before[1])
+        if not (begins or any(follows(node.label, label) for label in before)):
+            yield node
+        last[style] = last[style, node.parent] = node.label
+
+
 def _read(label: str, after: str = "") -> Label:
     """Parses a label. All dashes are alike, and an unknown label counts as a bullet."""
-    label = re.sub(r"^[–—−]$", "-", label)
+    label = re.sub(r"^[–—−_]$", "-", re.sub(r"^([-+*])[).]$", r"\1", label))
     return parse_label(label, after) or Label(Style("bullet", re.sub(r"\d+", "", label)), 0)
 
 
@@ -165,11 +182,11 @@ def _same_list(old: Node, new: Node) -> bool:
     if old.style is None or not new.label:
         return False
     usual = [label for label in readings(new.label) if label.number < 50][:1]
-    options = {_family(label.style) for label in (*usual, _read(new.label, old.label))}
-    return _family(old.style) in options
+    options = {family(label.style) for label in (*usual, _read(new.label, old.label))}
+    return family(old.style) in options
 
 
-def _family(style: Style) -> tuple[object, ...]:
+def family(style: Style) -> tuple[object, ...]:
     """Like `Style.level`, but equal for all alphabets, and for all labels with the same noun."""
     system, *rest = style.level
     letters = system in ("vietnamese", "latin", "common_letters")
@@ -235,11 +252,13 @@ def _place_paragraph(stack: list[Node], previous: Node, node: Node, later: Seque
             has_lead_in = at > 0 and stack[at - 1].rank == Rank.PARAGRAPH
             stack = stack[:at] if has_lead_in or not stack[at].titles_point else stack
         item = None
+    if item and node.prominent and not _read(item.label).number:  # bullets restart under it
+        item = None
     goes_on = _sibling(stack, item) if item else None
     for depth in range(len(stack), 0, -1):
         old = stack[depth - 1]
         if old.rank == Rank.PARAGRAPH:
-            holds = node.table or (old.prominent and not node.introduces)
+            holds = node.table or (old.prominent and not node.prominent)
         else:
             is_title = old.introduces or (old.rank <= Rank.STAR and old.unfinished)
             holds = old.rank <= Rank.DECIMAL or is_title or old.has_paragraphs

@@ -16,7 +16,7 @@ from server.meeting.convening.resolution import task_table
 from server.meeting.convening.resolution.frame import is_ornament, split_frame
 from server.meeting.convening.resolution.lines import nodes_of
 from server.meeting.convening.resolution.models import WHOLE
-from server.meeting.convening.resolution.nesting import Node, nest
+from server.meeting.convening.resolution.nesting import Node, nest, out_of_sequence
 from server.session.law.refusal import Unlawful
 from server.session.log.resolution import EMPTY, MAX_PARTS, Cell, Part, ResolutionText, table_part
 
@@ -62,7 +62,9 @@ class _Builder:
     def add_body(self, body: Sequence[TextBlock], *, appendix: bool) -> None:
         blocks = [kept for block in body for kept in self._take_tasks(block)]
         nodes = nodes_of(blocks, appendix=appendix)
-        nest(list(dict.fromkeys(nodes)))
+        nest(distinct := list(dict.fromkeys(nodes)))
+        for node in out_of_sequence(distinct):
+            self._note("sequence", blocks[nodes.index(node)])
         ids: dict[Node | None, str] = {}
         for block, node in zip(blocks, nodes, strict=True):
             if node not in ids:
@@ -82,7 +84,7 @@ class _Builder:
         return part.id
 
     def _note(self, code: str, block: TextBlock) -> None:
-        begins = " ".join(block.labelled_text.split()[:5])
+        begins = " ".join(block.labelled_text.split()[:5]).rstrip(".,;:")
         self._outline.notes.append(say(f"draft_import.{code}", begins=begins))
 
     def _take_tasks(self, block: TextBlock) -> list[TextBlock]:

@@ -15,7 +15,7 @@ from server.base.user_text import one_line, shorten
 from server.documents.papers.text import GridCell, TextCell, full_rows
 from server.meeting.convening.resolution.task_cells import CellValue, read_day, read_person
 from server.meeting.convening.resolution.task_columns import Role, column_role
-from server.session.log.resolution import MAX_TASK, MAX_TASKS, DraftTask
+from server.session.log.resolution import MAX_COLUMNS, MAX_TASK, MAX_TASKS, DraftTask
 
 TaskField = Literal["person", "due"]
 Row = list[GridCell]
@@ -67,7 +67,7 @@ def read_tasks(
     captions, head, body = _split_head([row for row in grid if _texts(row)])
     headings = [" ".join(_texts(column)) for column in zip(*head, strict=True)]
     roles = [column_role(heading) for heading in headings]
-    if "text" not in roles or "result" in roles:
+    if "text" not in roles or "result" in roles or len(roles) > MAX_COLUMNS:
         return None
     repeated = [row for row in body if _repeats_head(row, head)]
     grouped, remarks = _grouped([row for row in body if not _repeats_head(row, head)], roles)

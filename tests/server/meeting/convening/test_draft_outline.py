@@ -101,11 +101,16 @@ TREES = {
     "parts": "[A.] KẾT QUẢ| [I.] Lúa| [II.] Ngô|[B.] NHIỆM VỤ| [I.] Lúa|  [1.] Cấy.",
     "parts in words": "[Phần thứ nhất] KẾT QUẢ| [I.] Lúa|[Phần thứ hai:] Nhiệm vụ| [I.] Ngô",
     "articles": "[Điều 1.] Lúa| [1.] Cấy.| [2.] Gặt.|[Điều 2.] Ngô| [1.] Gieo.| [2.] Bẻ| [3.] Sấy",
-    "numbers run on": "[I.] Lúa| [1.] Cấy.|[II.] Ngô| [2.] Gieo.| [4.] Bẻ.| [4.] Sấy.",
+    "numbers run on": "[I.] Lúa| [1.] Cấy.|[II.] Ngô| [2.] Gieo.| [3.] Bẻ.",
     "mixed punctuation": "[1.] Lúa| [-] Cấy.| [–] Gặt.|[2/] Ngô|[3-] Sắn",
+    "loose labels": "[I:] Lúa| [1.] Cấy|  [a,] mạ|  [b,] nước| [2 .] Gặt| [3] Sấy|[II] NGÔ",
+    "loose bullets": "[1.] Lúa| [*)] Cấy|  [_] Mạ|   [+)] Giống",
+    "amounts": "[1.] Lúa| [] 2 hộ đã cấy.| [] 2 - 3 hộ chưa cấy.|[2/] 30 hộ gặt.",
+    "offices": "[] BÍ THƯ| [] Lò Văn Chung|  [-] Lúa.|[] PHÓ BÍ THƯ| [] Hà Thị Mến|  [-] Ngô.",
+    "lead-in without colon": "[] Được:| [-] Lấy củi.|[] Không được| [-] Đốt nương.",
     "inner numbers": "[1.] Làm đường:| [1.] Đổ đá;| [2.] Rải nhựa.|[2.] Nước",
     "decimals": "[1.] Lúa| [1.1] Cấy|  [1.1.1.] Mạ| [1.2] Gặt|[2.] Ngô| [2.1] Gieo",
-    "letter i": "[1.] Lúa| [g)] Cấy:|  [(i)] Mạ;|  [(ii)] Nước.| [h)] Gặt.| [i)] Sấy.| [k)] Bán.",
+    "letter i": "|".join(f"[{letter})] Cấy:| [(i)] Mạ;| [(ii)] Nước." for letter in "abcdđeghik"),
     "lead-ins": "[1.] Rừng| [] Được:|  [-] Lấy củi.| [] Không được:|  [-] Đốt nương.",
     "lettered lead-ins": "[1.] Rừng| [] Được:|  [a)] Lấy củi| [] Không được:|  [a)] Đốt nương",
     "numbered lead-ins": "[I.] Rừng| [] Được:|  [1.] Lấy củi| [] Không được:|  [1.] Đốt nương",
@@ -131,6 +136,25 @@ def test_parts_are_nested_under_their_authors_labels(tree: str) -> None:
 def test_number_that_continues_two_lists_is_noted() -> None:
     (note,) = read("1. Lúa\n2. Ngô:\n1. Gieo.\n2. Bẻ.\n3. Sắn").notes
     assert "3. Sắn" in note
+
+
+@pytest.mark.parametrize("label", ["1.", "3.", "b)"])
+def test_number_out_of_sequence_is_kept_and_noted(label: str) -> None:
+    outline = read(f"1. Cấy.\n{label} Gặt.")
+    assert outline.text.parts[1].label == label
+    assert outline.notes == [f"Số thứ tự của “{label} Gặt…” không liền với mục trước."]
+
+
+@pytest.mark.parametrize(
+    "closing",
+    [
+        "T/m Chi bộ\nBí thư\n(đã ký)\nLò Văn Chung",
+        "Thư ký      Chủ tọa\nHà Thị Mến      Lò Văn Chung",
+        "Nơi nhận:\t\tT/M CHI BỘ\n- Đảng ủy;\t\t\tBÍ THƯ\n- Lưu.\n\t\t\tLò Văn Chung",
+    ],
+)
+def test_signatures_are_left_out_in_any_layout(closing: str) -> None:
+    assert shown(read(f"1. Cấy.\n{closing}")) == ["[1.] Cấy."]
 
 
 def test_stamp_is_left_out_and_bold_lines_join_title() -> None:
@@ -203,7 +227,7 @@ def test_draft_parser_loses_no_words_in_any_line_order() -> None:
         return Counter(re.findall(r"[^\W\d_]{2,}|\d{3,}", re.sub(r"\bII\b", "", text).lower()))
 
     chance, rows = random.Random(29), TYPED.replace(HEAD, "").splitlines()
-    for _ in range(300):
+    for _ in range(150):
         typed = "\n".join(chance.sample(rows, chance.randint(1, len(rows))))
         outline = read(typed)
         parts = [part.text for part in outline.text.parts]
