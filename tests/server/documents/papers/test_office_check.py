@@ -15,6 +15,7 @@ from server.documents.papers.office_check import checked
 from server.documents.papers.printed_check import checked_in_print
 from server.documents.papers.text import Doubt, PaperText, TextBlock, TextRun
 from tests.server.documents.papers import office_samples as samples
+from tests.server.documents.papers import word_samples
 from tests.server.documents.papers.office_samples import SECRET, W
 
 FRACTION = (
@@ -120,3 +121,9 @@ def test_a_wrong_list_number_is_noticed_and_doubts_get_their_part_of_the_page() 
     assert doubts(text) == [(1, "unread", ""), (2, "lost", "7. Sửa cầu treo")]
     places = [(d.page, *d.box[1::2]) for block in text.blocks for d in block.doubts if d.box]
     assert places == [pytest.approx(at, abs=0.01) for at in ((2, 0.11, 0.43), (2, 0.43, 0.44))]
+
+
+@pytest.mark.parametrize("name", word_samples.READABLE)
+def test_what_the_reader_understands_raises_no_doubt(name: str) -> None:
+    data = word_samples.word(word_samples.READABLE[name][0], **word_samples.PARTS)
+    assert doubts(checked(docx.docx_text(data), docx_listing(data))) == []
