@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from itertools import chain, groupby
 from xml.etree.ElementTree import Element
 
-from server.documents.papers.docx_numbering import children, number, value
+from server.documents.papers.docx_numbering import children, is_on, number, value
 from server.documents.papers.formatting import SMALL_PICTURE, unread
 from server.documents.papers.structure import Paragraph, is_frame
 from server.documents.papers.text import TextBlock, TextCell, full_rows
@@ -62,7 +62,7 @@ def plain_text(content: Iterable[Content]) -> str:
 def _rows(table: Element, read: Read) -> Iterator[list[_Cell]]:
     above: dict[int, _Cell] = {}  # by their first column
     for row in children(table, "tr"):
-        if row.find("trPr/del") is not None:
+        if row.find("trPr/del") is not None or is_on(value(row, "trPr/hidden")):
             continue
         column = min(number(value(row, "trPr/gridBefore"), 0), MAX_COLUMNS)
         cells = [_Cell([], 0, column)] if column else []
@@ -72,7 +72,8 @@ def _rows(table: Element, read: Read) -> Iterator[list[_Cell]]:
                 above[column] = before[column]  # Word neither shows nor numbers what it covers
                 above[column].rows += 1
             else:
-                content = [part for source in sources for part in read(source)]
+                kept = (source for source in sources if source.find("tcPr/cellDel") is None)
+                content = [part for source in kept for part in read(source)]
                 above[column] = _Cell(content, column, columns)
                 cells.append(above[column])
             column += columns

@@ -86,7 +86,7 @@ def _in_case(text: str, font: str) -> str:
 
 
 def _legacy_words(words: list[re.Match[str]], font: Font) -> list[re.Match[str]]:
-    """Selects the words to convert. One that reads well both ways follows its nearest neighbour."""
+    """Selects the words to convert. One that reads well both ways follows its neighbours."""
     known = {n: old for n, w in enumerate(words) if (old := _is_legacy(w[0], font)) is not None}
     places = list(known)
     if not places or (
@@ -94,12 +94,14 @@ def _legacy_words(words: list[re.Match[str]], font: Font) -> list[re.Match[str]]
     ):
         return words
 
-    def nearest(n: int) -> int:
+    def is_old(n: int) -> bool:
         after = bisect(places, n)
         around = places[max(after - 1, 0) : after + 1]
-        return min(around, key=lambda place: (abs(place - n), known[place]))
+        if n not in known and words[n][0].islower():  # what is typed in later is mostly a name
+            return any(known[place] for place in around)
+        return known[min(around, key=lambda place: (abs(place - n), known[place]))]
 
-    return [word for n, word in enumerate(words) if known[nearest(n)]]
+    return [word for n, word in enumerate(words) if is_old(n)]
 
 
 @lru_cache(8192)

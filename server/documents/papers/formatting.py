@@ -14,7 +14,7 @@ from server.base.texts import say
 from server.documents.papers.text import Doubt, TextBlock
 
 Position = Literal["normal", "raised", "lowered"]
-Unread = Literal["picture", "equation", "chart", "diagram", "number", "object"]
+Unread = Literal["picture", "equation", "some_equation", "chart", "diagram", "number", "object"]
 SMALL_PICTURE = "\ufffc"  # a logo, a signature or content, depending on where it stands
 _FIGURES = "0123456789+-−=()"
 _RAISED = str.maketrans(_FIGURES, "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁼⁽⁾")

@@ -40,6 +40,12 @@ def find_program(kind: Kind = "text") -> Path | None:
     return folder / "soffice.bin" if complete else None
 
 
+def has_math() -> bool:
+    """Whether LibreOffice Math is installed. Without it, equations vanish from the pages."""
+    program = find_program()
+    return program is not None and (program.parents[1] / "share/registry/math.xcd").is_file()
+
+
 async def convert_file(
     program: Path, source: Path, reader: str, target: str, limits: Limits
 ) -> Path | None:

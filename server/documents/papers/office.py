@@ -20,10 +20,11 @@ from server.base.errors import BadInput, Conflict, Unavailable
 from server.base.scratch import scratch_folder
 from server.documents.papers import libreoffice, office_subprocess
 from server.documents.papers.extraction import locate_blocks, read_docx, read_pdf
+from server.documents.papers.formatting import unread, with_doubts
 from server.documents.papers.odf_cleaning import Omission
 from server.documents.papers.office_formats import FORMATS, Kind, is_office, may_be_docx
 from server.documents.papers.office_subprocess import FINDINGS, Findings
-from server.documents.papers.text import PaperText, UnreadableText
+from server.documents.papers.text import PaperText, TextBlock, TextRun, UnreadableText
 from server.store.blobs import translate_os_errors
 
 LIMITS = Limits(seconds=60, memory=2048 * MB, output=500 * MB)  # of each step
@@ -78,7 +79,11 @@ async def read_document(
     if may_be_docx(data):
         return await read_docx(data)
     async with nullcontext(cleaned) if cleaned else _cleaned(data, data_dir, "text") as document:
-        return await read_docx(await document.export("docx"), document.listing)
+        text = await read_docx(await document.export("docx"), document.listing)
+    if document.loses_equations:
+        notice = TextBlock(kind="paragraph", runs=[TextRun(text=unread("some_equation"))])
+        return text.model_copy(update={"blocks": [*text.blocks, *with_doubts([notice])]})
+    return text
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +94,7 @@ class _Cleaned:
     text: PaperText | None
     listing: str
     omitted: list[Omission]
+    loses_equations: bool
 
     async def export(self, target: str) -> bytes:
         return await _read(await _convert(self.program, self.path, _FLAT[self.kind][1], target))
@@ -103,7 +109,7 @@ async def _cleaned(
     async with _workspace(data_dir) as folder:
         source = folder / "paper"
         await asyncio.to_thread(source.write_bytes, data)
-        recognised = await _step("recognise", source)
+        recognised = await _step("recognise" if libreoffice.has_math() else "no-math", source)
         if (file_format := FORMATS.get(recognised.format)) is None:
             raise BadInput("office_broken")
         if only and file_format.kind != only:
@@ -115,7 +121,15 @@ async def _cleaned(
         source.unlink()
         cleaned = await _step("clean", flat)
         omitted = sorted({*recognised.omitted, *cleaned.omitted})
-        yield _Cleaned(program, file_format.kind, flat, cleaned.text, cleaned.listing, omitted)
+        yield _Cleaned(
+            program,
+            file_format.kind,
+            flat,
+            cleaned.text,
+            cleaned.listing,
+            omitted,
+            recognised.loses_equations,
+        )
 
 
 @asynccontextmanager

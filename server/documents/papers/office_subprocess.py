@@ -1,6 +1,7 @@
 """The sandboxed subprocess that detects an Office file's format or strips hidden content.
 
-`recognise FILE` and `clean FILE` write a `Findings` to `findings.json`.
+`recognise FILE` and `clean FILE` write a `Findings` to `findings.json`. `no-math FILE` is
+`recognise` for a LibreOffice without Math.
 """
 
 import io
@@ -20,6 +21,7 @@ from server.documents.papers.odf_sheets import prepare_sheets, shrink_numbers, s
 from server.documents.papers.odf_text import sheet_blocks, slide_blocks
 from server.documents.papers.office_check import LISTING, checked
 from server.documents.papers.office_formats import RejectedOffice, recognise
+from server.documents.papers.plain_equations import loses_equations, with_plain_equations
 from server.documents.papers.text import PaperText, within_limits
 
 FINDINGS = "findings.json"
@@ -33,18 +35,22 @@ _MEDIA = re.compile(
 class Findings(Model):
     refusal: str = ""
     format: str = ""
+    loses_equations: bool = False
     omitted: list[Omission] = Field(default_factory=list)
     text: PaperText | None = None  # of sheets and slides
     listing: str = ""  # of a text document, as JSON
 
 
-def recognise_file(path: Path) -> Findings:
-    """Detects the file's format and strips media from slides. Raises RejectedOffice."""
+def recognise_file(path: Path, has_math: bool = True) -> Findings:
+    """Detects the format and replaces what LibreOffice cannot take. Raises RejectedOffice."""
     name = recognise(data := path.read_bytes())
+    if name in ("docx", "pptx"):
+        data = with_plain_equations(data, only_fields=has_math and name == "docx")
+        path.write_bytes(data)
     if name in ("pptx", "odp") and (stripped := without_media(data)):
         path.write_bytes(stripped)
         return Findings(format=name, omitted=["links"])
-    return Findings(format=name)
+    return Findings(format=name, loses_equations=loses_equations(data, name, has_math))
 
 
 def clean_file(path: Path) -> Findings:
@@ -77,7 +83,7 @@ def clean_file(path: Path) -> Findings:
 def main() -> None:
     step, path = sys.argv[1], Path(sys.argv[2])
     try:
-        findings = recognise_file(path) if step == "recognise" else clean_file(path)
+        findings = clean_file(path) if step == "clean" else recognise_file(path, step != "no-math")
     except RejectedOffice as refusal:
         findings = Findings(refusal=str(refusal))
     except MemoryError:

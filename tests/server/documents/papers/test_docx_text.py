@@ -98,7 +98,7 @@ def test_hidden_and_deleted_docx_text_is_omitted() -> None:
     struck = p(f"<w:del>{r('MẬT')}</w:del>", numbered(1) + "<w:rPr><w:del/></w:rPr>")
     row = table([p("MẬT"), p("MẬT")]).replace("<w:tr>", "<w:tr><w:trPr><w:del/></w:trPr>")
     data = word(
-        struck + p(changed, numbered(1)) + row,
+        struck + p(changed, numbered(1)) + row + row.replace("w:del", "w:hidden"),
         numbering=NUMBERING,
         styles='<w:style w:styleId="an"><w:rPr><w:vanish/></w:rPr></w:style>',
         comments=f'<w:comment w:id="1">{p("MẬT")}</w:comment>',

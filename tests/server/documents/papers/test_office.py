@@ -17,6 +17,7 @@ from server.documents.papers import libreoffice, office
 from server.documents.papers.office_formats import FORMATS
 from tests.server.documents.papers import office_samples as samples
 from tests.server.documents.papers.office_samples import SECRET
+from tests.server.documents.papers.word_samples import PARTS, READABLE, word
 from tests.support import disks
 
 pytestmark = [pytest.mark.needs("soffice"), pytest.mark.timeout(600)]
@@ -101,6 +102,27 @@ async def test_slide_conversion_omits_notes_and_hidden_slides(suffix: str, tmp_p
         (2, "Xin cảm ơn"),
     ]
     assert output.omitted == ["hidden_slides", "hidden_text", "notes"]
+
+
+@pytest.mark.parametrize("math", [True, False], ids=["with Math", "without Math"])
+async def test_samples_read_the_same_as_a_paper_and_as_a_draft(
+    math: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(libreoffice, "has_math", lambda: math)
+    data = word("".join(body for body, _ in READABLE.values()), **PARTS)
+    paper = await office.convert(data, tmp_path, 10)
+    expected = [(line, []) for _, lines in READABLE.values() for line in lines]
+    for text in (await office.read_document(data, tmp_path), paper.text):
+        assert [(block.labelled_text, block.doubts) for block in text.blocks] == expected
+    page = pages_of(paper)[0]
+    assert ("Ít nhất 2 3 số hộ" if math else "Ít nhất 2/3 số hộ") in page
+    assert "Đạt 1 2/3" in page
+
+
+async def test_equation_that_libreoffice_drops_is_reported(tmp_path: Path) -> None:
+    data = rb"{\rtf1 Thu {\field{\*\fldinst EQ \\f(3,4)}{\fldrslt}} ha.\par}"
+    last = (await office.read_document(data, tmp_path)).blocks[-1]
+    assert ("công thức" in last.text, len(last.doubts)) == (True, 1)
 
 
 async def test_slide_conversion_omits_embedded_video(tmp_path: Path) -> None:

@@ -164,6 +164,7 @@ READABLE: dict[str, tuple[str, list[str]]] = {
         ["Đồng chí Lò Văn An phụ trách"],
     ),
     "Unicode in a legacy font": (p(r("Lò Văn An có ý kiến", TCVN3)), ["Lò Văn An có ý kiến"]),
+    "both in one run": (p(r("Mỗi sè hé gãp, Lò Văn An", TCVN3)), ["Mỗi số hộ góp, Lò Văn An"]),
     "capital fonts": (
         p(r("nhiÖm vô ", font(".VnTimeH")) + r("n¨m tíi", font(".VnArial NarrowH"))),
         ["NHIỆM VỤ NĂM TỚI"],
