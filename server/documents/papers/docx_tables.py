@@ -40,6 +40,7 @@ def table_content(table: Element, read: Read) -> Iterator[Content]:
     widest = max(map(len, rows), default=0)
     filled = [count for row in rows if (count := sum(bool(cell.content) for cell in row))]
     frame = len(filled) <= 4 and max(filled, default=0) <= 3 and is_frame(texts)
+    frame = frame and not (len(filled) > 1 and min(filled) == 3)  # a column headed Nơi nhận
     if frame or len(rows) == 1 or widest == 1:
         yield from _by_column(rows, frame)
     elif any(texts):

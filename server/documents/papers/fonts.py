@@ -63,7 +63,7 @@ def unicode_runs(runs: Sequence[FontRun], unnamed: Font | None = None) -> list[s
     whole = "".join(text for text, _ in runs)
     font_at = [font for (text, _), font in zip(runs, fonts, strict=True) for _ in text]
     letters = list(whole)
-    for font in filter(None, dict.fromkeys(fonts)):
+    for font in sorted({font for font in fonts if font}):
         words = [w for w in _WORD.finditer(whole) if font in font_at[w.start() : w.end()]]
         for word in _legacy_words(words, font):
             for at in range(*word.span()):

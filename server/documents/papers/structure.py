@@ -27,9 +27,10 @@ _LABELS = (
     (re.compile(r"[+○◦](?= |[^\W\d])"), 2),
 )
 _SECTION = re.compile(rf"(?:{_ROMAN}|[A-EĐ]) ?\W")
+# In small letters, these names also begin sentences and fill the cells of ordinary tables.
 _LETTERHEAD = re.compile(
-    r"đảng cộng sản việt nam|cộng h(?:òa|oà) xã hội chủ nghĩa việt nam|đoàn tncs hồ chí minh"
-    r"|nơi nhận ?:?$|t/m |tm\. ",
+    r"ĐẢNG CỘNG SẢN VIỆT NAM|ĐOÀN TNCS HỒ CHÍ MINH|(?i:đảng cộng sản việt nam\W*$"
+    r"|cộng h(?:òa|oà) xã hội chủ nghĩa việt nam|nơi nhận ?:?$|t/m |tm\. )",
 )
 _STAMP = re.compile(
     r"(?:\W*(?:(?:bản )?dự thảo|lần(?: thứ)? \w+|ngày [\d/.-]+|\d[\d/.-]*|(?:hỏa|hoả) tốc"
@@ -95,7 +96,7 @@ def is_stamp(text: str) -> bool:
 
 def is_frame(cells: Iterable[str]) -> bool:
     """Whether these texts side by side are a letterhead or the signatures, not a table."""
-    return any(_LETTERHEAD.match(line.casefold()) for cell in cells for line in cell.split("\n"))
+    return any(_LETTERHEAD.match(line) for cell in cells for line in cell.split("\n"))
 
 
 def label_of(text: str) -> tuple[str, int]:

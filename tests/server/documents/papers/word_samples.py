@@ -175,8 +175,16 @@ READABLE: dict[str, tuple[str, list[str]]] = {
     ),
     "nested table": (
         table([p("Tổ"), p("Quỹ")],
-              [p("-"), table([p("Thu"), p("Chi")], [p(""), p("5")]) + p("")]),
+              [p("-"), table([p("Thu"), p("Chi")], [p(""), p("5")]) + p("")]) + p(""),
         ["Tổ; Quỹ\n-; Thu | Chi\n| 5"],
+    ),
+    "small table that names the youth union": (
+        table([p("Việc"), p("Giao")], [p("Dọn mương"), p("Đoàn TNCS Hồ Chí Minh")]) + p(""),
+        ["Việc; Giao\nDọn mương; Đoàn TNCS Hồ Chí Minh"],
+    ),
+    "small table with a column of recipients": (
+        table([p("Hàng"), p("Tạ"), p("Nơi nhận")], [p("Gạo"), p("4"), p("Tổ hai")]),
+        ["Hàng; Tạ; Nơi nhận\nGạo; 4; Tổ hai"],
     ),
     "notes": (
         p(r("Góp 12") + '<w:r><w:footnoteReference w:id="2"/></w:r>' + r(" công")
