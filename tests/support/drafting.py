@@ -69,6 +69,16 @@ def amend(m: Meeting, person: str = "p04", part: str = "levy", text: str = LABOU
     return m.give(person, "propose-amendment", **seen(m), action="change", part=part, text=text)
 
 
+def proposed(m: Meeting, action: str, part: str | None, by: str = "p04", **body: Any) -> Meeting:
+    return m.give(by, "propose-amendment", **seen(m), action=action, part=part, **body)
+
+
+def taken(m: Meeting, action: str, part: str | None, **body: Any) -> Meeting:
+    """Proposes an amendment, which the chair accepts."""
+    name = proposed(m, action, part, **body).state.drafts["i2"].amendments[-1].id
+    return m.give("p01", "take-amendment", amendment=name)
+
+
 def decide(m: Meeting, passes: bool) -> Meeting:
     """Casts three ballots for or against the open motion, closes the vote and announces it."""
     assert m.state.pending

@@ -4,13 +4,15 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 from typing import Literal
 
-from server.base.texts import wording_before
+from server.base.texts import say, wording_before
 from server.documents.issuing.kinds import SessionHistory, passed_votes, title_of
 from server.documents.issuing.passages import approval_share, text
+from server.documents.issuing.table_layout import document_table
 from server.session.log.decided import AdoptedText, adopted_texts
-from server.session.log.resolution import labels
+from server.session.log.resolution import Rows, labels
 from server.session.minutes.document import (
     Block,
     Heading,
@@ -26,7 +28,7 @@ from server.session.minutes.phrases import places
 from server.session.minutes.vote_facts import VoteFacts
 from voting.decision import DecisionKind
 
-Form = Literal["lines", "paragraph", "heading", "subject"]
+Form = Literal["lines", "item", "paragraph", "heading", "subject"]
 KEY_PREFIX = "decided."  # of a passage's correction among the texts of a version
 
 
@@ -72,6 +74,8 @@ class Passage:
         words = self._cited(texts)
         lines = [words] if self.form == "paragraph" else list(filter(None, words.splitlines()))
         paragraphs = [paragraph(line, "" if n else self.label) for n, line in enumerate(lines)]
+        if self.form == "item" and lines:  # the mark of a sub-item is not bold
+            paragraphs[0] = paragraph(f"{self.label} {lines[0]}")
         if corrected is not None and paragraphs:
             paragraphs[-1] = Paragraph(
                 (*paragraphs[-1].runs, Run(f" {text('later.mark')}", bold=True))
@@ -85,13 +89,30 @@ class TaskTable:
 
     rows: tuple[tuple[Passage, str, str], ...]
 
+    @property
+    def passages(self) -> list[Passage]:
+        return [task for task, _, _ in self.rows]
+
     def blocks(self, texts: Mapping[str, str]) -> list[Block]:
         head = tuple(text(f"adopted.column.{key}") for key in ("n", "task", "who", "due"))
         rows = tuple((task.label, task.marked(texts), *rest) for task, *rest in self.rows)
         return [Table((3, 22, 11, 7), head, rows)]
 
 
-Decided = Passage | TaskTable
+@dataclass(frozen=True, slots=True)
+class VotedTable:
+    """A table of an adopted resolution, with a passage for each cell that has words."""
+
+    rows: Rows
+    passages: tuple[Passage, ...]
+
+    def blocks(self, texts: Mapping[str, str]) -> list[Block]:
+        words = (passage.marked(texts) for passage in self.passages)
+        rows = (tuple(replace(c, text=c.text and next(words)) for c in row) for row in self.rows)
+        return [document_table(tuple(rows))]
+
+
+Decided = Passage | TaskTable | VotedTable
 
 
 def passed_motions(course: SessionHistory, *kinds: str) -> Iterator[Block | Decided]:
@@ -135,7 +156,18 @@ def _adopted_text(course: SessionHistory, adopted: AdoptedText, alone: bool) -> 
     title = _after_kind(voted.title) if alone else voted.title
     yield passage("title", text("name.title"), title, "subject" if alone else "heading")
     for part in voted.parts:
-        form: Form = "heading" if part.kind == "section" else "lines"
+        if part.rows:
+            name = partial(say, "drafts.place.cell", place=names[part.id])
+            cells = (
+                passage(f"part.{part.id}.{y}.{x}", name(row=y, cell=x), cell.text, "lines")
+                for y, row in enumerate(part.rows, 1)
+                for x, cell in enumerate(row, 1)
+                if cell.text
+            )
+            yield VotedTable(part.rows, tuple(cells))
+            continue
+        form: Form = "heading" if part.kind == "section" or not part.text else "lines"
+        form = "item" if form == "lines" and part.kind == "paragraph" and part.label else form
         yield passage(f"part.{part.id}", names[part.id], part.text, form, numbers[part.id])
     rows = tuple(
         (

@@ -12,7 +12,7 @@ from datetime import datetime
 from server.base.texts import say, wording_before
 from server.documents.issuing import decided, later_text, passages
 from server.documents.issuing.corrections import corrections_of
-from server.documents.issuing.decided import Decided, Passage, TaskTable
+from server.documents.issuing.decided import Decided, Passage, TaskTable, VotedTable
 from server.documents.issuing.kinds import (
     ANNEXES,
     IN_SEALED_REPORT,
@@ -113,8 +113,8 @@ def decided_passages(course: SessionHistory, name: str) -> list[Passage]:
     for part in () if name in IN_SEALED_REPORT else _leaves(course, name):
         if isinstance(part, Passage):
             quotes.append(part)
-        elif isinstance(part, TaskTable):
-            quotes += [task for task, _, _ in part.rows]
+        elif isinstance(part, TaskTable | VotedTable):
+            quotes += part.passages
     return quotes
 
 
@@ -239,7 +239,7 @@ def _filled(
     for part in parts:
         if isinstance(part, EditableText):
             yield from fill(part)
-        elif isinstance(part, Passage | TaskTable):
+        elif isinstance(part, Decided):
             yield from part.blocks(corrected or {})
         elif not isinstance(part, Section):
             yield part

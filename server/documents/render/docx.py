@@ -144,10 +144,16 @@ def _block(file: Any, block: Block, heading: str) -> None:
         case Table(weights, head, rows):
             table = _table(file, weights)
             table.style = "Table Grid"
-            _row(table, ([(cell, "Table Head")] for cell in head), "w:tblHeader")
+            if head:
+                _row(table, ([(cell, "Table Head")] for cell in head), "w:tblHeader")
             for row in rows:
                 whole = ["w:cantSplit"] if max(map(len, row)) < SHORT else []
                 _row(table, ([(cell, "Table Text")] for cell in row), *whole)
+            for y, x, height, width in block.merged:
+                last = table.rows[y + height - 1].cells[x + width - 1]
+                merged = table.rows[y].cells[x].merge(last)
+                for empty in merged.paragraphs[1:]:
+                    merged._tc.remove(empty._p)
 
 
 def _table(file: Any, weights: tuple[int, ...]) -> Any:

@@ -74,6 +74,8 @@ def _block(block: Block) -> str:
         case Aside(heading, paragraphs):
             inner = _block(Heading(heading)) + "".join(map(_block, paragraphs))
             return f'<section class="later">{inner}</section>'
+        case Table(_, (), rows):
+            return f"<table>{''.join(_merged_row(block, y) for y in range(len(rows)))}</table>"
         case Table(_, head, rows):
             heads = "".join(f"<th>{escape(cell)}</th>" for cell in head)
             body = "".join(
@@ -81,6 +83,15 @@ def _block(block: Block) -> str:
                 for row in rows
             )
             return f"<table><thead><tr>{heads}</tr></thead><tbody>{body}</tbody></table>"
+
+
+def _merged_row(table: Table, y: int) -> str:
+    cells = (
+        f'<td colspan="{width}" rowspan="{len(rows)}">{_text(table.rows[y][x])}</td>'
+        for x, width, rows in table.cells(y)
+        if y == rows[0]
+    )
+    return f"<tr>{''.join(cells)}</tr>"
 
 
 def _text(words: str) -> str:

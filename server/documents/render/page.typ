@@ -36,6 +36,21 @@
     ..found.rows.map(row => row.zip(widths).map(((cell, width)) => lines(cell, width: width))).flatten(),
   )
 }
+// A cell that is merged downwards only loses its inner rules, so the text is still set row by row.
+#let merged-table(found) = {
+  set text(size: 11pt)
+  set par(justify: false, leading: 0.5em)
+  table(
+    columns: found.weights.map(weight => weight * 1fr),
+    stroke: none,
+    inset: (x: 1.5mm, y: 1.8mm),
+    ..found.cells.map(((words, at, span, first, last)) => table.cell(
+      colspan: span,
+      stroke: (x: 0.5pt, top: if first { 0.5pt }, bottom: if last { 0.5pt }),
+      lines(words, width: 165mm * found.weights.slice(at, count: span).sum() / found.weights.sum() - 2mm),
+    )),
+  )
+}
 #let aside(found) = block(above: 1.2em, below: 1.2em, {
   set text(size: 13pt)
   set par(justify: false, leading: 0.5em)
@@ -51,6 +66,7 @@
 })
 #let shown(part) = {
   if part.type == "aside" { return aside(part) }
+  if part.type == "merged" { return merged-table(part) }
   if part.type == "table" { return block-table(part) }
   par(first-line-indent: (amount: left-margin, all: true), {
     if part.type == "heading" { text(weight: "bold", fit(part.text, 155mm)) } else {

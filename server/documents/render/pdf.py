@@ -87,6 +87,13 @@ def _block(block: Block) -> dict[str, object]:
             return {"type": "paragraph", "runs": [asdict(run) for run in runs]}
         case Heading(words):
             return {"type": "heading", "text": words}
+        case Table(weights, (), rows):
+            cells = [
+                (row[x], x, width, y == span[0], y == span[-1])
+                for y, row in enumerate(rows)
+                for x, width, span in block.cells(y)
+            ]
+            return {"type": "merged", "weights": weights, "cells": cells}
         case Table():
             return {"type": "table", **asdict(block)}
         case Aside():

@@ -44,7 +44,7 @@ from server.session.law.case import (
 )
 from server.session.law.consequences import require_no_warning
 from server.session.law.draft_commands import DRAFT_LAWS
-from server.session.law.draft_comments import require_comments_answered
+from server.session.law.draft_votes import require_no_draft_warning
 from server.session.law.refusal import Unlawful
 from server.session.log import events
 from server.session.log.stages import COUNTED, ENDED, GATHERING, RUNNING, WORKING, Stage
@@ -738,7 +738,7 @@ def decide(command: str, case: CommandContext) -> Events:
         decided = law.decide(secrets.redact_secret_text(command, case))
     if case.body.warn:
         require_no_warning(case, decided)
-        require_comments_answered(case, decided)
+        require_no_draft_warning(case, decided)
     return decided
 
 

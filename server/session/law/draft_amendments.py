@@ -27,6 +27,9 @@ from server.session.log.events import (
     CommentAnswered,
 )
 from server.session.log.fold_drafts import proposed_amendment
+from server.session.log.resolution import ResolutionText, lineages
+from server.session.log.resolution_labels import parse_label, readings, split_label
+from server.session.log.resolution_tree import branch
 from server.session.log.state import State
 
 MAX_OPEN = 5  # of one member, to one draft
@@ -61,7 +64,10 @@ def propose_amendment(case: CommandContext) -> Events:
         part=body.part,
         text="" if body.action == "delete" else body.text,
         comment=body.comment,
+        cell=body.cell if body.action == "change" else None,
     )
+    if body.action == "add" and draft.current.text.is_tree:
+        event = _placed_by_mark(draft.current.text, replace(event, inside=body.inside or None))
     amendment = proposed_amendment(draft, event, case.actor, case.now)
     if amendment.new == amendment.old:
         raise Unlawful("amendment_changes_nothing")
@@ -83,14 +89,36 @@ def _require_part_as_seen(draft: Draft, body: ProposeAmendment) -> None:
         raise Unlawful("draft_part_changed")
     if body.action == "add" and body.part is None:
         return
-    part = draft.current.text.part(body.part)
-    changed = body.action != "add" and part != draft.text_of(body.version).part(body.part)
-    if part is None or changed:
+    text, seen = draft.current.text, draft.text_of(body.version)
+    if (part := text.part(body.part)) is None:
         raise Unlawful("draft_part_changed")
+    compared = {"add": 0, "change": 1, "delete": None}[body.action]
+    now, then = ([row.wording for row in branch(own, part.id)[:compared]] for own in (text, seen))
+    if now != then:
+        raise Unlawful("draft_part_changed")
+    cells = [(y, x) for y, row in enumerate(part.rows or ()) for x in range(len(row))]
+    if body.action == "change" and (cells or body.cell) and body.cell not in cells:
+        raise Unlawful("draft_cell_unknown")
+
+
+def _placed_by_mark(text: ResolutionText, event: AmendmentProposed) -> AmendmentProposed:
+    """Puts words that begin with a mark, "c) …", into the nearest list that has such marks."""
+    mark, words = split_label(event.text)
+    label, line = parse_label(mark), lineages(text.parts).get(event.part or "", ())
+    if label is None or split_label(words)[0]:
+        return event
+    children = [part for part in text.parts if part.parent == event.part][::-1]
+    for part in children if event.inside else (*line[:1], *children, *line[1:]):
+        alike = any(own.style.level == label.style.level for own in readings(part.label or ""))
+        if alike and part.kind != "section" and not part.footnote:
+            return replace(event, part=part.id, text=words, inside=None)
+    return event
 
 
 def _content(amendment: DraftAmendment) -> tuple[object, ...]:
-    return amendment.old, amendment.after, amendment.new and amendment.new.text
+    old, new = amendment.old, amendment.new
+    replaced = [(part.id, part.wording) for part in (old, *amendment.removes) if part]
+    return replaced, amendment.after, new and (new.text, new.parent)
 
 
 def withdraw_amendment(case: CommandContext) -> Events:
@@ -163,8 +191,14 @@ def restore_part(case: CommandContext) -> Events:
     return _restoring(case.state, draft, body.part, origin.number - 1)
 
 
+def restored_text(draft: Draft, part: str, version: int) -> ResolutionText:
+    if not draft.restorable(part, version):
+        raise Unlawful("draft_not_restorable")
+    return draft.restored(part, version)
+
+
 def _restoring(state: State, draft: Draft, part: str, version: int) -> Events:
-    if (text := draft.restored(part, version)) == draft.current.text:
+    if (text := restored_text(draft, part, version)) == draft.current.text:
         return []
     return [replace(checked_revision(state, draft.item, text, "restored"), part=part)]
 

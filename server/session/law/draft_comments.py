@@ -5,8 +5,7 @@ from collections.abc import Sequence
 from server.base.texts import say
 from server.base.user_text import shorten
 from server.session.law.case import CommandContext, CommentFact, Events
-from server.session.law.refusal import Unlawful
-from server.session.log.events import AmendmentProposed, CommentsReceived, Event, MotionProposed
+from server.session.log.events import AmendmentProposed, CommentsReceived, Event
 
 MAX_QUOTED_COMMENTS = 3
 MAX_QUOTED_CHARACTERS = 120
@@ -21,18 +20,12 @@ def received_comments(case: CommandContext) -> Events:
     return [CommentsReceived(item, tuple(keys)) for item, keys in by_item.items()]
 
 
-def require_comments_answered(case: CommandContext, events: Events) -> None:
-    """Raises a warning if the events put a whole draft to the vote despite unanswered comments."""
-    for event in events:
-        if not (isinstance(event, MotionProposed) and event.draft and event.draft.whole):
-            continue
-        if waiting := [
-            key for key, fate in case.state.drafts[event.item].comments if fate == "open"
-        ]:
-            known = [case.facts.comments[key] for key in waiting if key in case.facts.comments]
-            quotes = map(_quote, known[:MAX_QUOTED_COMMENTS])
-            text = " ".join((say("drafts.warning.comments", count=len(waiting)), *quotes))
-            raise Unlawful("warning", text=text)
+def unanswered_comments(case: CommandContext, item: str) -> list[str]:
+    """Returns the sentences of a warning on a draft's unanswered comments, if it has any."""
+    waiting = [key for key, fate in case.state.drafts[item].comments if fate == "open"]
+    known = [case.facts.comments[key] for key in waiting if key in case.facts.comments]
+    quotes = map(_quote, known[:MAX_QUOTED_COMMENTS])
+    return [say("drafts.warning.comments", count=len(waiting)), *quotes] if waiting else []
 
 
 def _quote(comment: CommentFact) -> str:

@@ -19,7 +19,7 @@ MAX_BODY_BYTES = 256 * 1024
 RowId = Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,40}$")]  # chosen by whoever adds the row
 
 
-class CellBody(Model):
+class DraftCellBody(Model):
     text: Paragraphs = Field(max_length=MAX_CHARACTERS)
     columns: int = Field(default=1, ge=1, le=resolution.MAX_COLUMNS)
     rows: int = Field(default=1, ge=1, le=resolution.MAX_CELLS)
@@ -33,12 +33,12 @@ class PartBody(Model):
     text: Paragraphs = Field(max_length=MAX_CHARACTERS)
     parent: RowId | None = None
     label: OneLine | None = Field(default=None, max_length=resolution.MAX_LABEL)
-    rows: list[list[CellBody]] | None = None
+    rows: list[list[DraftCellBody]] | None = None
 
     def to_part(self) -> Part:
         if not self.rows:
             return Part(self.id, self.kind, self.text, self.parent, self.label)
-        rows = (tuple(resolution.Cell(**dict(cell)) for cell in row) for row in self.rows)
+        rows = (tuple(resolution.DraftCell(**dict(cell)) for cell in row) for row in self.rows)
         return resolution.table_part(self.id, tuple(rows), self.parent)
 
 
@@ -87,6 +87,7 @@ class RestorePart(DraftCommand):
 class ProposeAmendment(DraftCommand):
     """`part` is changed or deleted; a new point follows it, or comes first if it is left out.
 
+    With `inside` the new one is its last sub-item. A change of a table names a `cell`.
     Chair and session secretary name the `person` whose spoken proposal they enter, or whose
     `comment` it is made from. The author of a comment need not be present.
     """
@@ -96,6 +97,8 @@ class ProposeAmendment(DraftCommand):
     text: Paragraphs = Field(default="", max_length=MAX_CHARACTERS)
     person: str | None = None
     comment: str | None = None
+    inside: bool | None = None
+    cell: tuple[int, int] | None = None
 
 
 class AnswerComment(ItemCommand):

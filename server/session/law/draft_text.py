@@ -21,6 +21,30 @@ QUOTED = 60  # characters of a row that an error message quotes
 
 def require_fit_text(text: ResolutionText) -> None:
     """Raises Unlawful for the first limit that a draft resolution's text violates."""
+    require_fit_size(text)
+    path: list[str | None] = [None]
+    for part in text.parts:
+        words = shorten(part.text, QUOTED)
+        if part.rows and _overlaps(part.rows):
+            raise Unlawful("draft_cells_overlap", words=words)
+        if part.parent not in path:
+            raise Unlawful("draft_part_misplaced", words=words)
+        path[path.index(part.parent) + 1 :] = [part.id]
+        if len(path) > resolution.MAX_DEPTH + 1:
+            raise Unlawful("draft_too_deep", words=words, most=resolution.MAX_DEPTH)
+
+
+def _overlaps(rows: resolution.Rows) -> bool:
+    free_from = [0] * resolution.MAX_COLUMNS
+    for row, column, cell in resolution.placed_cells(rows):
+        if max(free_from[column : column + cell.columns]) > row:
+            return True
+        free_from[column : column + cell.columns] = [row + cell.rows] * cell.columns
+    return False
+
+
+def require_fit_size(text: ResolutionText) -> None:
+    """The limits that also hold for a text that is not yet nested."""
     if not text.title or not text.parts:
         raise Unlawful("draft_empty")
     for count, limit, code in (
@@ -30,9 +54,16 @@ def require_fit_text(text: ResolutionText) -> None:
     ):
         if count > limit:
             raise Unlawful(code, found=count, most=limit)
+    cells = [placed for part in text.parts for placed in resolution.placed_cells(part.rows or ())]
+    rows = sum(len(part.rows or ()) for part in text.parts)
+    width = max((column + cell.columns for _, column, cell in cells), default=0)
+    if max(rows, len(cells)) > resolution.MAX_CELLS or width > resolution.MAX_COLUMNS:
+        limits = {"columns": resolution.MAX_COLUMNS, "cells": resolution.MAX_CELLS}
+        raise Unlawful("draft_table_too_large", **limits)
     for words, limit in (
+        *((cell.text, resolution.MAX_PART) for _, _, cell in cells if cell.text),
         (text.title, resolution.MAX_TITLE),
-        *((part.text, resolution.MAX_PART) for part in text.parts if part.text and not part.rows),
+        *((part.text or part.label, resolution.MAX_PART) for part in text.parts if not part.rows),
         *((task.text, resolution.MAX_TASK) for task in text.tasks),
     ):
         if not words:

@@ -10,7 +10,9 @@ from server.base.texts import say
 from server.session.law import votes
 from server.session.law.agenda import proposal
 from server.session.law.case import CommandContext, Events, require_no_pending_vote
-from server.session.law.draft_amendments import require_applicable
+from server.session.law.draft_amendments import require_applicable, restored_text
+from server.session.law.draft_comments import unanswered_comments
+from server.session.law.draft_references import question_warnings
 from server.session.law.draft_requests import Put, PutAmendment, PutDraft, PutPoint
 from server.session.law.draft_text import require_fit_text
 from server.session.law.drafts import (
@@ -23,7 +25,7 @@ from server.session.law.refusal import Unlawful
 from server.session.log.drafts import Draft, DraftAmendment
 from server.session.log.events import DraftQuestion, MotionProposed
 from server.session.log.fold_votes import proposed_motion
-from server.session.log.resolution import without_part
+from server.session.log.resolution_tree import branch, quotation, without_branch
 from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.phrases import place_of
 from voting.decision import DecisionKind
@@ -50,9 +52,10 @@ def put_point(case: CommandContext) -> Events:
     text = draft.current.text
     if (part := text.part(body.part)) is None:
         raise Unlawful("draft_part_changed")
-    if not without_part(text, part.id).parts:
+    if not without_branch(text, part.id).parts:
         raise Unlawful("draft_only_part")
-    question = say("drafts.motion.point", place=place_of(text, part.id), text=part.text)
+    place, words = place_of(text, part.id, whole=True), quotation(branch(text, part.id))
+    question = say("drafts.motion.point", place=place, text=words)
     return _put(case, _proposal(case.state, draft, question, part=part.id))
 
 
@@ -66,15 +69,14 @@ def put_amendment(case: CommandContext) -> Events:
 
 def _amendment_proposal(state: State, draft: Draft, amendment: DraftAmendment) -> MotionProposed:
     if amendment.fate == "taken" and amendment.taken_in and draft.contains(amendment):
-        before, after = draft.restored(amendment.part, amendment.taken_in - 1), draft.current.text
+        before = restored_text(draft, amendment.part, amendment.taken_in - 1)
+        after = draft.current.text
         require_fit_text(before)
     else:
         require_applicable(draft, amendment)
         before, after = draft.current.text, draft.amended(amendment)
-    part = amendment.new or amendment.old
-    assert part is not None
-    place = place_of(after if amendment.new else before, part.id)
-    question = say(f"drafts.motion.{amendment.action}", place=place, text=part.text)
+    place = place_of(after if amendment.new else before, amendment.part, whole=not amendment.new)
+    question = say(f"drafts.motion.{amendment.action}", place=place, text=amendment.words)
     return _proposal(state, draft, question, amendment=amendment.id)
 
 
@@ -112,6 +114,16 @@ def _put(case: CommandContext, proposed: MotionProposed) -> Events:
         return [proposed]
     votes.require_openable(case, motion)
     return [proposed, votes.opening(case, motion, motion.id)]
+
+
+def require_no_draft_warning(case: CommandContext, events: Events) -> None:
+    """Warns before a vote on a draft of stale references and of unanswered comments."""
+    for event in events:
+        if isinstance(event, MotionProposed) and event.draft:
+            sentences = question_warnings(case.state.drafts[event.item], event.draft)
+            sentences += unanswered_comments(case, event.item) if event.draft.whole else []
+            if sentences:
+                raise Unlawful("warning", text=" ".join(sentences))
 
 
 def whole_motion(state: State, draft: Draft) -> Motion:

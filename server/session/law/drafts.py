@@ -16,7 +16,9 @@ from server.session.law.refusal import Unlawful
 from server.session.law.requests import ItemCommand
 from server.session.log import events
 from server.session.log.drafts import Draft, DraftAmendment
-from server.session.log.resolution import EMPTY, ResolutionText, text_hash, without_part
+from server.session.log.resolution import EMPTY, ResolutionText, text_hash
+from server.session.log.resolution_nesting import flattened, nested
+from server.session.log.resolution_tree import branch, without_branch
 from server.session.log.state import ItemStage, Motion, State
 from server.session.minutes.phrases import place_at, place_of
 from voting.decision import DecisionKind
@@ -32,6 +34,7 @@ def circulate(state: State, actor: str, item: str, text: ResolutionText | None) 
     require_leader(state, actor)
     require_before_opening(state)
     draft = state.draft_of(item)
+    text = text and _in_form_of_law(state, draft, text)
     if text == (draft and draft.current.text):
         return []
     if text is None:
@@ -41,11 +44,20 @@ def circulate(state: State, actor: str, item: str, text: ResolutionText | None) 
     return [checked_revision(state, item, text, "circulated")]
 
 
+def _in_form_of_law(state: State, draft: Draft | None, text: ResolutionText) -> ResolutionText:
+    """Every text enters the log through here: as a tree from law 3, and flat before."""
+    draft_text.require_fit_size(text)
+    if not state.convened.under_law(3):
+        return flattened(text)
+    return nested(text, draft.current.text if draft else EMPTY)
+
+
 def edit_draft(case: CommandContext) -> Events:
     body: EditDraft = case.body
-    state, text = case.state, body.text.to_text()
+    state = case.state
     require_draftable(state, body.item)
     draft = state.draft_of(body.item)
+    text = _in_form_of_law(state, draft, body.text.to_text())
     if draft and draft.current.text == text:
         return []
     if draft or body.version:
@@ -147,12 +159,19 @@ def require_revisable(draft: Draft | None, text: ResolutionText) -> None:
         raise Unlawful("draft_versions_too_many", most=MAX_VERSIONS)
     before = draft.current.text
     for part in sorted(draft.settled):
-        if text.part(part) != before.part(part):
+        if _meaning(text, part) != _meaning(before, part):
             place = place_of(before if before.part(part) else text, part)
             raise Unlawful("draft_part_settled", place=place)
     for change in draft.amendments:
         if change.fate == "rejected" and _reads_as(change, text) and not _reads_as(change, before):
             raise Unlawful("draft_part_settled", place=place_at(change.position))
+
+
+def _meaning(text: ResolutionText, part_id: str) -> object:
+    """A part's words, and the point that they complete. Its section may change."""
+    part = text.part(part_id)
+    above = text.part(part.parent) if part else None
+    return text.wording(part_id), above.id if above and above.kind != "section" else None
 
 
 def _reads_as(amendment: DraftAmendment, text: ResolutionText) -> bool:
@@ -202,8 +221,8 @@ def wording_warning(state: State, item: str, question: events.DraftQuestion) -> 
     text = draft.text_of(question.version)
     if not question.whole:
         amendment = draft.amendment(question.amendment)
-        part = amendment.new if amendment else text.part(question.part)
-        text = ResolutionText("", (part,) if part else ())
+        added = (amendment.new,) if amendment and amendment.new else ()
+        text = ResolutionText("", added or branch(text, question.part or ""))
     return draft_text.wording_warning(state, text)
 
 
@@ -218,7 +237,7 @@ def result_events(state: State, motion: Motion, passed: bool) -> Events:
     draft = state.drafts[motion.item]
     text, amendment = draft.current.text, draft.amendment(question.amendment)
     if amendment is None:
-        text = text if passed else without_part(text, question.part or "")
+        text = text if passed else without_branch(text, question.part or "")
     elif passed and not draft.contains(amendment):
         event = revision(state, draft.item, draft.amended(amendment), "voted")
         return [replace(event, asked_by=amendment.person, amendment=amendment.id)]

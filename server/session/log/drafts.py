@@ -6,14 +6,13 @@ from itertools import pairwise
 from typing import Literal
 
 from server.session.log.events import AmendmentAction, DraftQuestion, DraftRevised, RevisionCause
-from server.session.log.resolution import (
-    EMPTY,
-    Part,
-    Position,
-    ResolutionText,
-    ids_up_to,
-    with_part,
-    without_part,
+from server.session.log.resolution import EMPTY, Part, Position, ResolutionText
+from server.session.log.resolution_tree import (
+    branch,
+    quotation,
+    subtree,
+    with_branch,
+    without_branch,
 )
 
 # reworded: taken in with the editor's words. adopted, rejected: by a vote of its own.
@@ -51,9 +50,16 @@ class DraftAmendment:
     old: Part | None
     new: Part | None
     position: Position  # in that version; of a new point, the one that it would get there
+    proposed: ResolutionText = field(compare=False)  # that version with the amendment in it
+    removes: tuple[Part, ...] = ()  # of a deletion: `old` and all that goes with it
     fate: Fate = "open"
     taken_in: int | None = None  # the version; it stays when the amendment is taken out again
     from_comment: bool = False
+
+    @property
+    def words(self) -> str:
+        """The proposed words, or all those to be deleted."""
+        return self.new.text if self.new else quotation(self.removes)
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,45 +95,66 @@ class Draft:
         return tuple(change for change in self.amendments if change.fate == "open")
 
     def applies(self, amendment: DraftAmendment) -> bool:
-        """Whether the paragraph that the amendment targets is unchanged since it was proposed."""
-        return self.current.text.part(amendment.part) == amendment.old
+        """Whether all that the amendment replaces is unchanged, and a new part's parent stands."""
+        text = self.current.text
+        if amendment.new is None:
+            now, then = branch(text, amendment.part), amendment.removes
+            return [part.wording for part in now] == [part.wording for part in then]
+        if amendment.old is None:
+            return text.part(amendment.part) is None and self.has_parent(amendment.new)
+        return text.wording(amendment.part) == amendment.old.wording
+
+    def has_parent(self, part: Part) -> bool:
+        return part.parent is None or self.current.text.part(part.parent) is not None
 
     def contains(self, amendment: DraftAmendment) -> bool:
         """Whether the amendment was accepted and its part has not changed since."""
         if amendment.taken_in is None or amendment.fate not in IN_TEXT:
             return False
         part = amendment.part
-        return self.text_of(amendment.taken_in).part(part) == self.current.text.part(part)
+        return self.text_of(amendment.taken_in).wording(part) == self.current.text.wording(part)
 
     def amended(self, amendment: DraftAmendment) -> ResolutionText:
         """The current text with the amendment in it."""
+        if amendment.version == self.current.number:
+            return amendment.proposed
         if amendment.new is None:
-            return without_part(self.current.text, amendment.part)
-        after = ids_up_to(self.text_of(amendment.version), amendment.after)
-        return with_part(self.current.text, amendment.new, after)
+            return without_branch(self.current.text, amendment.part)
+        return with_branch(self.current.text, amendment.proposed, amendment.new)
+
+    def restorable(self, part_id: str, version: int) -> bool:
+        """Whether `restored` would neither misplace the part nor take other parts with it."""
+        earlier, text = self.text_of(version), self.current.text
+        if (part := earlier.part(part_id)) is None:
+            added = self.text_of(version + 1)
+            below = subtree(text.parts, part_id)[1:]
+            return all(added.part(row.id) and not earlier.part(row.id) for row in below)
+        left = any(text.part(row.id) for row in subtree(earlier.parts, part_id))
+        return text.part(part_id) is not None or (self.has_parent(part) and not left)
 
     def restored(self, part_id: str, version: int) -> ResolutionText:
         """The current text with one part as that version had it."""
         earlier = self.text_of(version)
         if (part := earlier.part(part_id)) is None:
-            return without_part(self.current.text, part_id)
-        return with_part(self.current.text, part, ids_up_to(earlier, part_id))
+            return without_branch(self.current.text, part_id)
+        return with_branch(self.current.text, earlier, part)
 
     def origin(self, part_id: str) -> DraftVersion | None:
         """Returns the version that last changed a paragraph; None if it is as sent to members.
 
         A change that was undone does not count, nor does the version that undid it.
         """
-        changes: list[tuple[DraftVersion, Part | None]] = []
+        changes: list[tuple[DraftVersion, object]] = []
         for before, version in pairwise(self.versions[self.circulated - 1 :]):
             if part_id not in version.touched:
                 continue
-            old, new = before.text.part(part_id), version.text.part(part_id)
+            old, new = before.text.wording(part_id), version.text.wording(part_id)
             if changes and new == changes[-1][1]:
                 changes.pop()
             else:
                 changes.append((version, old))
-        unchanged = self.text_of(self.circulated).part(part_id) == self.current.text.part(part_id)
+        sent = self.text_of(self.circulated)
+        unchanged = sent.wording(part_id) == self.current.text.wording(part_id)
         return None if unchanged or not changes else changes[-1][0]
 
     def may_be_asked(self, question: DraftQuestion) -> bool:

@@ -1,9 +1,9 @@
 """Log events for draft resolutions and the amendments to them."""
 
 from dataclasses import dataclass
-from typing import ClassVar, Literal
+from typing import Annotated, ClassVar, Literal
 
-from server.session.log.resolution import DraftTask, Part
+from server.session.log.resolution import OMITTED_IF_NONE, DraftTask, Part
 
 AmendmentAction = Literal["change", "delete", "add"]
 CommentAnswer = Literal["answered", "declined"]
@@ -64,6 +64,8 @@ class AmendmentProposed:
     part: str | None
     text: str
     comment: str | None = None  # the member's comment that it was made from
+    inside: Annotated[bool | None, OMITTED_IF_NONE] = None  # true: added as the part's last child
+    cell: Annotated[tuple[int, int] | None, OMITTED_IF_NONE] = None  # in `rows`, that gets `text`
 
 
 @dataclass(frozen=True, slots=True)

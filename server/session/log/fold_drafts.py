@@ -7,7 +7,8 @@ from typing import Any
 from server.session.log import events
 from server.session.log.drafts import CommentFate, Draft, DraftAmendment, DraftVersion, revised_text
 from server.session.log.events import LoggedEvent
-from server.session.log.resolution import EMPTY, Part, ids_up_to, positions, with_part
+from server.session.log.resolution import EMPTY, Part, positions, with_cell, with_part
+from server.session.log.resolution_tree import branch, with_addition, without_branch
 from server.session.log.state import State
 from voting.decision import DecisionKind
 
@@ -50,9 +51,11 @@ def with_vote_result(state: State, motion_id: str) -> State:
     draft, passed = state.drafts[motion.item], motion.result.passed
     if amendment := draft.amendment(question.amendment):
         draft = _amendment(draft, amendment.id, fate="adopted" if passed else "rejected")
-        draft = replace(draft, settled=draft.settled | {amendment.part}) if passed else draft
+        decided = {amendment.part, *(part.id for part in amendment.removes)}
+        draft = replace(draft, settled=draft.settled | decided) if passed else draft
     elif question.part is not None:
-        draft = replace(draft, settled=draft.settled | {question.part})
+        decided = {part.id for part in branch(draft.current.text, question.part)}
+        draft = replace(draft, settled=draft.settled | decided)
     elif passed:
         draft = replace(draft, adopted_by=motion_id)
     else:
@@ -93,11 +96,12 @@ def _comment(draft: Draft, comment: str | None, fate: CommentFate) -> Draft:
 def _revised(before: Draft | None, event: events.DraftRevised, logged: LoggedEvent) -> Draft:
     old = before.current.text if before else EMPTY
     text = revised_text(old, event)
+    was, now = ({(part.id, part.wording) for part in own.parts} for own in (old, text))
     version = DraftVersion(
         event.version,
         event.hash,
         text,
-        frozenset(part.id for part in set(old.parts) ^ set(text.parts)),
+        frozenset(name for name, _ in was ^ now),
         event.cause,
         logged.actor,
         logged.time,
@@ -111,7 +115,7 @@ def _revised(before: Draft | None, event: events.DraftRevised, logged: LoggedEve
     if before.withdrawn or event.cause == "circulated":
         draft = replace(draft, circulated=len(draft.versions))
     if amendment := draft.amendment(event.amendment):
-        as_proposed = version.text.part(amendment.part) == amendment.new
+        as_proposed = text.wording(amendment.part) == amendment.proposed.wording(amendment.part)
         fate = "adopted" if event.cause == "voted" else "taken" if as_proposed else "reworded"
         draft = _amendment(draft, amendment.id, fate=fate, taken_in=len(draft.versions))
     return draft
@@ -123,9 +127,14 @@ def proposed_amendment(
     who = (event.id, event.person, actor, at, len(draft.versions), event.action)
     text = draft.current.text
     if event.action == "add":
-        added = Part(f"added-{event.id}", "point", event.text)
-        parts = with_part(text, added, ids_up_to(text, event.part)).parts
-        return DraftAmendment(*who, added.id, event.part, None, added, positions(parts)[added.id])
+        name = f"added-{event.id}"
+        text = with_addition(text, Part(name, "point", event.text), event.part, bool(event.inside))
+        position = positions(text.parts)[name]
+        return DraftAmendment(*who, name, event.part, None, text.part(name), position, text)
     old = {part.id: part for part in text.parts}[event.part or ""]
-    new = replace(old, text=event.text) if event.action == "change" else None
-    return DraftAmendment(*who, old.id, None, old, new, positions(text.parts)[old.id])
+    target, position = (old.id, None, old), positions(text.parts)[old.id]
+    if event.action == "delete":
+        rest = without_branch(text, old.id)
+        return DraftAmendment(*who, *target, None, position, rest, branch(text, old.id))
+    new = with_cell(old, event.cell, event.text) if event.cell else replace(old, text=event.text)
+    return DraftAmendment(*who, *target, new, position, with_part(text, new))

@@ -11,7 +11,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field, TypeAdapter
 
-from server.session.log.resolution_labels import roman
+from server.session.log.resolution_labels import parse_label, roman
 from voting.signing import statement_hash
 
 MAX_TITLE = 300  # characters
@@ -30,7 +30,7 @@ OMITTED_IF_NONE = Field(exclude_if=lambda value: value is None)  # as earlier re
 
 
 @dataclass(frozen=True, slots=True)
-class Cell:
+class DraftCell:
     """As in HTML, the places that a merged cell covers are left out of their rows."""
 
     text: str
@@ -38,7 +38,7 @@ class Cell:
     rows: int = 1
 
 
-Rows = tuple[tuple[Cell, ...], ...]
+Rows = tuple[tuple[DraftCell, ...], ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +57,11 @@ class Part:
     rows: Annotated[Rows | None, OMITTED_IF_NONE] = None
 
     @property
+    def wording(self) -> tuple[object, ...]:
+        """What an amendment compares: a part that was only renumbered or moved is unchanged."""
+        return self.kind, self.text, self.rows
+
+    @property
     def footnote(self) -> bool:
         return bool(self.label and re.fullmatch(r"\[\S+\]", self.label))
 
@@ -65,7 +70,16 @@ def table_part(part_id: str, rows: Rows, parent: str | None = None) -> Part:
     return Part(part_id, "paragraph", table_text(rows), parent, "", rows)
 
 
-def placed_cells(rows: Rows) -> Iterator[tuple[int, int, Cell]]:
+def with_cell(table: Part, at: tuple[int, int], words: str) -> Part:
+    """The table with other words in one cell, given by its indexes in `rows`."""
+    rows = tuple(
+        tuple(replace(cell, text=words) if (y, x) == at else cell for x, cell in enumerate(row))
+        for y, row in enumerate(table.rows or ())
+    )
+    return table_part(table.id, rows, table.parent)
+
+
+def placed_cells(rows: Rows) -> Iterator[tuple[int, int, DraftCell]]:
     """Yields each cell after the row and the column in which it begins, both from 0."""
     free_from: dict[int, int] = {}  # by column, the first row that no cell covers
     for row, cells in enumerate(rows):
@@ -106,6 +120,14 @@ class ResolutionText:
     def part(self, part_id: str | None) -> Part | None:
         return next((part for part in self.parts if part.id == part_id), None)
 
+    def wording(self, part_id: str) -> tuple[object, ...] | None:
+        part = self.part(part_id)
+        return part.wording if part else None
+
+    @property
+    def is_tree(self) -> bool:
+        return any(part.label is not None for part in self.parts)
+
     @property
     def characters(self) -> int:
         texts = (self.title, *(row.text for row in self.parts), *(row.text for row in self.tasks))
@@ -134,10 +156,51 @@ class Position:
     kind: PartKind
     number: str
     section: str
+    path: tuple[tuple[str, str], ...] = ()  # in a tree: noun and number, from the part outwards
 
 
-def positions(parts: Iterable[Part]) -> dict[str, Position]:
-    """Returns each part's number and section by id. Numbering restarts in each section."""
+def lineages(parts: Iterable[Part]) -> dict[str, tuple[Part, ...]]:
+    """Returns by id each part followed by its ancestors, innermost first."""
+    lines: dict[str, tuple[Part, ...]] = {}
+    for part in parts:
+        lines[part.id] = (part, *lines.get(part.parent or "", ()))
+    return lines
+
+
+def positions(parts: Sequence[Part]) -> dict[str, Position]:
+    by_id, counted = _flat_positions(parts), Counter[object]()
+    for part in parts:
+        if part.label is not None:
+            outer = by_id[part.parent].path if part.parent in by_id else ()
+            if outer and outer[0][0] == "paragraph" and any(map(str.isdigit, part.label)):
+                outer = outer[1:]  # the sentence that introduces numbered points is not cited
+            noun, number = _name(part, outer[0][0] if outer else "")
+            counted[part.parent, noun] += 1
+            own = (noun, number or str(counted[part.parent, noun]))
+            by_id[part.id] = replace(by_id[part.id], path=(own, *outer))
+    return by_id
+
+
+def _name(part: Part, outer: str) -> tuple[str, str]:
+    """Returns a key of `drafts.place`, and the author's number if there is one."""
+    label = parse_label(part.label or "")
+    number = label.numeral if label else ""
+    if label and label.style.noun:
+        noun = "article" if label.style.noun == "điều" else "named"
+        return noun, label.style.before.capitalize() + number
+    if part.kind == "section":
+        return "subdivision" if outer else "division", number
+    if part.rows or part.footnote:
+        return "table" if part.rows else "footnote", number
+    if not number:
+        return "bullet" if label else "paragraph", ""
+    if outer == "article" and number.isdigit():
+        return "clause", number
+    return "item" if outer in ("point", "item") else "point", number
+
+
+def _flat_positions(parts: Iterable[Part]) -> dict[str, Position]:
+    """Counts sections, and points and paragraphs anew in each section."""
     by_id, counted, section = {}, Counter[PartKind](), ""
     for part in parts:
         counted[part.kind] += 1
@@ -149,15 +212,14 @@ def positions(parts: Iterable[Part]) -> dict[str, Position]:
     return by_id
 
 
+def counted_labels(parts: Sequence[Part]) -> dict[str, str]:
+    """The labels of a flat text, by id: `I.` for a section, `1.` for a point, else ""."""
+    pairs = _flat_positions(parts).items()
+    return {name: "" if at.kind == "paragraph" else f"{at.number}." for name, at in pairs}
+
+
 def labels(parts: Sequence[Part]) -> dict[str, str]:
-    """Returns each part's label by id. In a flat text, sections get `I.` and points `1.`."""
-    pairs = positions(parts).items()
-    counted = {name: "" if at.kind == "paragraph" else f"{at.number}." for name, at in pairs}
-    return counted | {part.id: part.label for part in parts if part.label is not None}
-
-
-def without_part(text: ResolutionText, part_id: str) -> ResolutionText:
-    return replace(text, parts=tuple(part for part in text.parts if part.id != part_id))
+    return counted_labels(parts) | {part.id: part.label for part in parts if part.label is not None}
 
 
 def with_part(text: ResolutionText, part: Part, after: Iterable[str] = ()) -> ResolutionText:

@@ -73,8 +73,12 @@ def _rows(old: Sequence[Row], new: Sequence[Row]) -> Iterator[RowChange[Row]]:
             yield RowChange(row, None, "inserted", False, word_runs("", row.text))
             continue
         was = old[place]
-        change: ChangeKind = "kept" if was == row else "changed"
-        yield RowChange(row, was, change, place not in unmoved, word_runs(was.text, row.text))
+        same, moved = was == row, place not in unmoved
+        if isinstance(row, Part):
+            same, moved = was.wording == row.wording, moved or was.parent != row.parent
+        yield RowChange(
+            row, was, "kept" if same else "changed", moved, word_runs(was.text, row.text)
+        )
         if place in unmoved:
             yield from deleted_after(place)
 

@@ -117,6 +117,7 @@ def follows(label: str, previous: str) -> bool:
     return _next_reading(label, previous) is not None
 
 
+@lru_cache(maxsize=4096)
 def _next_reading(label: str, previous: str) -> Label | None:
     expected = {(old.style.level, old.number and old.number + 1) for old in readings(previous)}
     return next((new for new in readings(label) if (new.style.level, new.number) in expected), None)

@@ -4,6 +4,7 @@ It also formats dates and times in Vietnamese.
 """
 
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from typing import TypeVar
@@ -40,6 +41,18 @@ class Table:
     weights: tuple[int, ...]
     head: tuple[str, ...]
     rows: tuple[tuple[str, ...], ...]
+    # Only without `head`: row, column, height and width of each merged cell. Its text stands in
+    # its first place, and the others are empty.
+    merged: tuple[tuple[int, int, int, int], ...] = ()
+
+    def cells(self, row: int) -> Iterator[tuple[int, int, range]]:
+        """Yields the column, width and rows of each cell that begins in or crosses this row."""
+        spans = {x: (w, range(y, y + h)) for y, x, h, w in self.merged if y <= row < y + h}
+        column = 0
+        while column < len(self.rows[row]):
+            width, rows = spans.get(column, (1, range(row, row + 1)))
+            yield column, width, rows
+            column += width
 
 
 @dataclass(frozen=True, slots=True)

@@ -180,14 +180,13 @@ def _draft(state: State, draft: Draft) -> DraftFacts:
 
 
 def _amendment_facts(state: State, draft: Draft, change: DraftAmendment) -> AmendmentFacts:
-    part = change.new or change.old
     return AmendmentFacts(
         name=state.name(change.person),
         entered_by="" if change.entered_by == change.person else state.name(change.entered_by),
         version=change.version,
         action=change.action,
-        place=place_at(change.position),
-        text=TypedText(part.text if part else "", Origin.PROPOSED),
+        place=place_at(change.position, whole=not change.new),
+        text=TypedText(change.words, Origin.PROPOSED),
         from_comment=change.from_comment,
         fate=change.fate,
         taken_in=change.taken_in,

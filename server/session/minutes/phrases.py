@@ -53,7 +53,12 @@ def without_stop(title: TypedText) -> TypedText:
     return title.map(lambda words: words.rstrip("."))
 
 
-def place_at(position: Position) -> str:
+def place_at(position: Position, whole: bool = False) -> str:
+    """Names a part; of a section only the heading, unless `whole`."""
+    if position.path:
+        path = " ".join(say(f"drafts.place.{noun}", number=own) for noun, own in position.path)
+        heading = position.kind == "section" and not whole
+        return say("drafts.place.heading", place=path) if heading else path
     place = say(f"drafts.place.{position.kind}", number=position.number)
     if not position.section:
         return place
@@ -65,9 +70,9 @@ def places(text: ResolutionText) -> dict[str, str]:
     return {name: place_at(position) for name, position in positions(text.parts).items()}
 
 
-def place_of(text: ResolutionText, part_id: str) -> str:
+def place_of(text: ResolutionText, part_id: str, whole: bool = False) -> str:
     """Returns a part's reference in words, such as "điểm 2 phần II". Raises KeyError."""
-    return place_at(positions(text.parts)[part_id])
+    return place_at(positions(text.parts)[part_id], whole)
 
 
 def listed_name(state: State, person: str) -> str:

@@ -8,7 +8,7 @@ from pydantic import Field
 from server.base.model import Model
 from server.session.log.drafts import CommentFate, Fate
 from server.session.log.events import AmendmentAction, RevisionCause
-from server.session.log.resolution import PartKind
+from server.session.log.resolution import PartKind, Rows
 from server.session.log.resolution_difference import ChangeKind, WordRun
 
 
@@ -24,6 +24,10 @@ class PartShown(Model):
     runs: list[WordRun]  # empty when it is kept
     changed_in: int | None = None  # the version that made it so; `restore-part` undoes that
     settled: bool = False  # by a vote of its own: only another vote changes it
+    parent: str | None = None
+    rows: Rows | None = None
+    old_label: str | None = None  # if it was renumbered or deleted
+    old_rows: Rows | None = None  # if they were changed
 
 
 class DraftTaskShown(Model):
@@ -65,6 +69,7 @@ class DraftTextShown(Model):
     title_runs: list[WordRun]  # empty when it is kept
     parts: list[PartShown]
     tasks: list[DraftTaskShown]
+    tree: bool = False  # whether `hash` covers labels, parents and rows
 
 
 class AmendmentShown(Model):
@@ -80,6 +85,10 @@ class AmendmentShown(Model):
     runs: list[WordRun]  # from the part as its proposer saw it
     fate: Fate
     outdated: bool  # its part has changed, so it cannot be taken in, taken out or voted on
+    label: str = ""  # that a new part would get
+    rows: Rows | None = None  # of the changed table
+    old_rows: Rows | None = None
+    warnings: list[str] = Field(default_factory=list)  # on references that it would break
 
 
 class DraftShown(DraftTextShown):
@@ -91,3 +100,5 @@ class DraftShown(DraftTextShown):
     versions: list[DraftVersionShown]  # oldest first
     amendments: list[AmendmentShown]
     comments: dict[str, CommentFate] = Field(default_factory=dict)  # by id
+    warnings: dict[str, list[str]] = Field(default_factory=dict)  # on references, by citing row
+    vote_warnings: list[str] = Field(default_factory=list)  # those that concern the open vote

@@ -4,7 +4,9 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
 
+from server.session.law import draft_references
 from server.session.log.drafts import Draft, DraftAmendment, DraftVersion
+from server.session.log.events import DraftQuestion
 from server.session.log.resolution import DraftTask, Part, ids_up_to, labels
 from server.session.log.resolution_difference import RowChange, difference, word_runs
 from server.session.log.state import State
@@ -17,8 +19,8 @@ def drafts_view(state: State) -> list[draft_models.DraftShown]:
     """Returns the views of all draft resolutions, in agenda order."""
     drafts = [draft for item in state.items if (draft := state.draft_of(item))]
     pending = state.pending
-    voted = pending.item if pending and pending.draft else None
-    return [_draft(draft, _names(state), draft.item == voted) for draft in drafts]
+    voted = {pending.item: pending.draft} if pending else {}
+    return [_draft(draft, _names(state), voted.get(draft.item)) for draft in drafts]
 
 
 def version_view(state: State, draft: Draft, version: int) -> draft_models.DraftTextShown:
@@ -33,14 +35,19 @@ def _names(state: State) -> tuple[tuple[str, str], ...]:
 
 @lru_cache(maxsize=64)
 def _draft(
-    draft: Draft, people: tuple[tuple[str, str], ...], voting: bool
+    draft: Draft, people: tuple[tuple[str, str], ...], voting: DraftQuestion | None
 ) -> draft_models.DraftShown:
     names: Names = dict(people)
     text = _text(draft, draft.current.number, draft.circulated, names)
     text["parts"] = [_with_origin(draft, part) for part in text["parts"]]
     undecided: Any = "rejected" if draft.rejected == draft.current.number else "open"
+    warnings: dict[str, list[str]] = {}
+    for row, sentence in draft_references.standing_warnings(draft):
+        warnings.setdefault(row, []).append(sentence)
     return draft_models.DraftShown(
         **text,
+        warnings=warnings,
+        vote_warnings=draft_references.question_warnings(draft, voting) if voting else [],
         id=draft.item,
         state="voting" if voting else "adopted" if draft.adopted_by else undecided,
         motion=draft.adopted_by,
@@ -57,6 +64,7 @@ def _text(draft: Draft, version: int, since: int, names: Names) -> dict[str, Any
         "version": version,
         "hash": draft.versions[version - 1].hash,
         "since": since,
+        "tree": new.is_tree,
         "title": new.title,
         "title_runs": [] if new.title == old.title else list(diff.title),
         "parts": [_part(change, numbers.get(change.row.id, "")) for change in diff.parts],
@@ -70,13 +78,19 @@ def _change(diff: RowChange[Any]) -> dict[str, Any]:
 
 
 def _part(diff: RowChange[Part], label: str) -> draft_models.PartShown:
-    part = diff.row
-    return draft_models.PartShown(
-        id=part.id, kind=part.kind, label=label, text=part.text, **_change(diff)
+    part, old = diff.row, diff.old or diff.row
+    return draft_models.PartShown.from_row(
+        part,
+        label=label,
+        old_label=None if old.label == label else old.label,
+        old_rows=None if old.rows == part.rows else old.rows,
+        **_change(diff),
     )
 
 
 def _with_origin(draft: Draft, part: draft_models.PartShown) -> draft_models.PartShown:
+    if part.parent and not draft.current.text.part(part.parent):
+        return part  # it went with its parent, and comes back with it
     origin = None if part.change == "kept" else draft.origin(part.id)
     known = {"changed_in": origin and origin.number, "settled": part.id in draft.settled}
     return part.model_copy(update=known)
@@ -103,12 +117,17 @@ def _version(version: DraftVersion, names: Names) -> draft_models.DraftVersionSh
 
 def _amendment(draft: Draft, change: DraftAmendment, names: Names) -> draft_models.AmendmentShown:
     old, new = (part.text if part else "" for part in (change.old, change.new))
-    before = ids_up_to(draft.text_of(change.version), change.after)
+    before = ids_up_to(change.proposed, change.part)[1:] if change.action == "add" else []
+    waits = change.action == "add" and change.fate == "open" and draft.applies(change)
     return draft_models.AmendmentShown.from_row(
         change,
         name=names.get(change.person, ""),
         after=next((name for name in before if draft.current.text.part(name)), None),
         text=new,
-        runs=list(word_runs(old, new)),
+        runs=list(word_runs(old if change.new else change.words, new)),
+        label=labels(draft.amended(change).parts)[change.part] if waits else "",
+        rows=change.new.rows if change.new else None,
+        old_rows=change.old.rows if change.old and change.new else None,
+        warnings=draft_references.amendment_warnings(draft, change),
         outdated=not (draft.applies(change) or draft.contains(change)),
     )

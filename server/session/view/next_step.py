@@ -355,7 +355,7 @@ def _about_amendment(state: State, draft: Draft, amendment: DraftAmendment) -> l
     def act(command: str) -> Act:
         params: dict[str, str | int | None] = {
             "name": state.name(amendment.person),
-            "place": place_at(amendment.position),
+            "place": place_at(amendment.position, whole=not amendment.new),
             "count": len(draft.open_amendments),
         }
         body = {"amendment": amendment.id}

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from server.verify.chain import VerifiedEntry
+from server.verify.log.draft_tree import changed_besides, is_well_formed
 from voting.signing import statement_hash
 
 DRAFT_ENTRY_TYPES = frozenset(
@@ -28,8 +29,12 @@ class Version:
     hash: str
     text: Data
 
-    def words(self, part: str) -> str | None:
-        return next((row["text"] for row in self.text["parts"] if row["id"] == part), None)
+    def words(self, part: str, cell: Any = None) -> str | None:
+        row = next((row for row in self.text["parts"] if row["id"] == part), None)
+        if row and cell:
+            rows = enumerate(row.get("rows", ()))
+            row = {(y, x): own for y, cells in rows for x, own in enumerate(cells)}.get((*cell,))
+        return str(row["text"]) if row else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +52,7 @@ class _PartResult:
     part: str
     words: str | None
     has_them: bool
+    cell: Sequence[int] | None = None
 
 
 def adoptions(log: Sequence[VerifiedEntry]) -> list[Adoption]:
@@ -107,7 +113,9 @@ class DraftChecker:
     def _carried_out(self, result: _PartResult, line: VerifiedEntry, data: Data) -> bool:
         by_vote = line.type == "draft-revised" and data["cause"] == "voted"
         version = self._revised(data) if by_vote else self.versions[result.item]
-        return (version.words(result.part) == result.words) == result.has_them
+        if changed_besides(self.versions[result.item].text["parts"], version.text, result.part):
+            return False
+        return (version.words(result.part, result.cell) == result.words) == result.has_them
 
     def _about_draft(self, line: VerifiedEntry, data: Data) -> str:
         name = data.get("amendment")
@@ -127,6 +135,8 @@ class DraftChecker:
                 return "đánh số bản không liên tục"
             case "draft-revised" if statement_hash(self._revised(data).text) != data["hash"]:
                 return "ghi dự thảo không khớp với mã của nó" + self._where(line, data)
+            case "draft-revised" if not is_well_formed(self._revised(data).text["parts"]):
+                return "ghi dự thảo có ý nhỏ đặt sai chỗ hoặc bảng khác với lời của nó"
             case "draft-revised" if data["cause"] == "voted" and self.result is None:
                 return "sửa dự thảo theo một lần biểu quyết không có"
             case "draft-withdrawn" | "amendment-proposed" | "comments-received" if (
@@ -214,7 +224,9 @@ class DraftChecker:
             self.open.discard(question["amendment"])
             change = self.amendments[question["amendment"]]
             part = f"added-{change['id']}" if change["action"] == "add" else change["part"]
-            self.result = _PartResult(item, part, change["text"] or None, has_them=passed)
+            self.result = _PartResult(
+                item, part, change["text"] or None, passed, change.get("cell")
+            )
         elif question["part"] is not None:
             self.result = _PartResult(item, question["part"], None, has_them=not passed)
         elif passed:
@@ -247,7 +259,9 @@ def _places(text: Data) -> Iterator[tuple[Data, str]]:
             yield row, f"tên phần thứ {sections}"
         else:
             counts[row["kind"]] += 1
+            usual = ("", f"{counts['point']}.")
             name = f"{'điểm' if row['kind'] == 'point' else 'đoạn'} {counts[row['kind']]}"
+            name = f"“{row['label']}”" if row.get("label", "") not in usual else name
             yield row, f"{name} phần thứ {sections}" if sections else name
 
 

@@ -16,7 +16,7 @@ NOT_TEXT = frozenset(
     """amendment asked_by ballot code command_id comment decision guest id item key_id minutes_hash
     motion names note of part people person petition photo revision signature statement task
     without add-item.before claim-score.points photograph-sheet.jpeg show-paper.document
-    show-paper.mark""".split()  # noqa: SIM905
+    show-paper.mark edit-draft.text.parts.parent""".split()  # noqa: SIM905
 )
 DUE = "2026-12-20"
 # The law asks why a vote on these words is an ordinary one; for the second, it insists.
@@ -119,11 +119,14 @@ def _motions(m: MarkedMeeting) -> None:
 
 def _draft(m: MarkedMeeting, typist: str) -> None:
     point, task = (marker(f"edit-draft.text.{rows}.text") for rows in ("parts", "tasks"))
+    label, cell = (marker(f"edit-draft.text.parts.{name}") for name in ("label", "rows.text"))
     text = {
         "title": marker("edit-draft.text.title"),
         "parts": [
             {"id": "a", "kind": "point", "text": f"{SANCTION} {point}"},
             {"id": "b", "kind": "point", "text": f"{SANCTION} {marker('deleted point')}"},
+            {"id": "c", "kind": "point", "text": "", "label": label},
+            {"id": "d", "kind": "paragraph", "text": "", "rows": [[{"text": cell}]]},
         ],
         "tasks": [{"id": "t", "person": MEMBER, "text": task, "due": DUE}],
     }

@@ -57,6 +57,8 @@ FIELDS: dict[str, tuple[str, set[str]]] = {
     },
     "edit-draft.text.title": (VOTED, VOTES | {"resolution", "notice"}),
     "edit-draft.text.parts.text": (VOTED, RECORD | {"resolution"}),
+    "edit-draft.text.parts.label": (VOTED, RECORD | {"resolution"}),
+    "edit-draft.text.parts.rows.text": (VOTED, RECORD | {"resolution"}),
     "edit-draft.text.tasks.text": (VOTED, TASKS | {"resolution"}),
     "edit-draft.reason": (NOTED + UNVOTED, RECORD),
     "propose-amendment.text": (PROPOSED, VOTES),

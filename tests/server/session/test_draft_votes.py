@@ -13,6 +13,7 @@ from server.documents.search.log_passages import passages_of
 from server.session.law.refusal import Unlawful
 from server.session.log.decided import adopted_texts
 from server.session.log.resolution import Part, text_hash
+from server.session.log.resolution_nesting import nested
 from server.session.minutes.document import Paragraph, plain
 from server.session.minutes.facts import fold_ended_log
 from tests.server.session.amending import amendment
@@ -49,13 +50,16 @@ def test_ballots_on_draft_sign_hash_of_its_text() -> None:
     act = m.view("p01").next.act
     motion = m.give("p01", act.command, **act.body).view("p05").motion
     assert (motion.state, motion.text) == ("open", "Thông qua Nghị quyết tháng 12, bản số 1")
-    assert motion.hash == hashlib.sha256(f"{motion.text}\n{text_hash(TEXT)}".encode()).hexdigest()
+    assert (
+        motion.hash
+        == hashlib.sha256(f"{motion.text}\n{text_hash(nested(TEXT))}".encode()).hexdigest()
+    )
     of_text_alone = m.ballot(
         "p05", "approve", motion_hash=hashlib.sha256(motion.text.encode()).hexdigest()
     )
     assert m.refused("p05", "cast-ballot", **of_text_alone).code == "ballot_wrong_motion_text"
     [adopted] = adopted_texts(decide(m, passes=True).state)
-    assert (adopted.text, adopted.version, adopted.motion) == (TEXT, 1, "m1")
+    assert (adopted.text, adopted.version, adopted.motion) == (nested(TEXT), 1, "m1")
     assert bar(m) == ["finish_item"]
     holds(m)
 

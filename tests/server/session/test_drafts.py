@@ -71,7 +71,7 @@ def test_pasted_draft_is_cleaned_and_empty_rows_dropped() -> None:
     ]
     m.give("p03", "edit-draft", item="i2", version=0, text={"title": "Nghị\nquyết", "parts": parts})
     assert current(m) == resolution.ResolutionText(
-        "Nghị quyết", (Part("a", "point", "Họp dân <b>"),)
+        "Nghị quyết", (Part("a", "point", "Họp dân <b>", label="1."),)
     )
     holds(m)
 

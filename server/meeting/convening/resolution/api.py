@@ -18,7 +18,9 @@ from server.meeting.convening.resolution.views import (
     quote_of,
 )
 from server.session.law.case import Events
-from server.session.law.draft_text import require_fit_text
+from server.session.law.draft_text import require_fit_size, require_fit_text
+from server.session.log.resolution import EMPTY
+from server.session.log.resolution_nesting import nested
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
 from server.store.database import Connection
@@ -41,7 +43,7 @@ async def list_drafts(call: Call) -> PreparedDrafts:
 async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
     """Saves a draft resolution. After the convening, each changed text logs a new version."""
     session_id, body, text = call.path["session_id"], call.body, call.body.text.to_text()
-    require_fit_text(text)
+    require_fit_size(text)
     item_id = ""
 
     def in_row(conn: Connection) -> None:
@@ -52,7 +54,9 @@ async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
         if stray := stray_tasks(text, {row.id for row in prepared.summoned}):
             raise BadInput("draft_task_person", number=stray[0])
         item_id = chosen or agenda_tie.add_item(conn, prepared, call.services.new_id)
-        drafts.put_texts(conn, session_id, {**prepared.drafts, item_id: text})
+        tree = nested(text, prepared.drafts.get(item_id, EMPTY))
+        require_fit_text(tree)
+        drafts.put_texts(conn, session_id, {**prepared.drafts, item_id: tree})
 
     def in_log(state: State, actor: str) -> Events:
         nonlocal item_id

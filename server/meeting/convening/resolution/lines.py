@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from server.base.names import fold_for_matching
 from server.documents.papers.structure import LONGEST_HEADING
 from server.documents.papers.text import TextBlock
-from server.meeting.convening.resolution.nesting import Node, family
 from server.session.log.resolution import MAX_LABEL
 from server.session.log.resolution_labels import follows, parse_label, split_label
+from server.session.log.resolution_outline import Node, family
 
 # "Chương I", alone or before its title, and "Một là,".
 _WORD_LABEL = re.compile(

@@ -16,9 +16,16 @@ from server.meeting.convening.resolution import task_table
 from server.meeting.convening.resolution.frame import is_ornament, split_frame
 from server.meeting.convening.resolution.lines import nodes_of
 from server.meeting.convening.resolution.models import WHOLE
-from server.meeting.convening.resolution.nesting import Node, nest, out_of_sequence
 from server.session.law.refusal import Unlawful
-from server.session.log.resolution import EMPTY, MAX_PARTS, Cell, Part, ResolutionText, table_part
+from server.session.log.resolution import (
+    EMPTY,
+    MAX_PARTS,
+    DraftCell,
+    Part,
+    ResolutionText,
+    table_part,
+)
+from server.session.log.resolution_outline import Node, nest, out_of_sequence
 
 
 @dataclass(slots=True)
@@ -133,7 +140,9 @@ class _Builder:
 def _part(block: TextBlock, node: Node, parent: str | None) -> Part:
     if not block.rows:
         return Part("", node.kind, node.text, parent, node.label)
-    rows = (tuple(Cell(cell.text, cell.columns, cell.rows) for cell in row) for row in block.rows)
+    rows = (
+        tuple(DraftCell(cell.text, cell.columns, cell.rows) for cell in row) for row in block.rows
+    )
     return table_part("", tuple(rows), parent)
 
 

@@ -26,6 +26,7 @@ from server.meeting.convening.resolution.views import draft_people, find_session
 from server.session.law.draft_text import require_fit_text
 from server.session.log.decided import adopted_texts
 from server.session.log.resolution import MAX_CHARACTERS, ResolutionText
+from server.session.log.resolution_nesting import nested
 from server.session.log.state import State
 from server.store.blobs import translate_os_errors
 from server.store.tables.meeting import CellSession, SessionRow
@@ -116,7 +117,7 @@ def left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[m
     adopted = {passed.item: with_persons(passed.text, ids) for passed in adopted_texts(state)}
     drafted = {} if row.stage == "closed" else logged_texts(state)
     for item_id, text in (drafted | adopted).items():
-        text = with_persons(text, {member_id: member_id for member_id in roster})
+        text = with_persons(nested(text), {member_id: member_id for member_id in roster})
         yield models.DraftSource(
             id=f"{row.id}:{item_id}",
             kind="adopted" if item_id in adopted else "unfinished",

@@ -33,6 +33,7 @@ from tests.support.drafting import LABOUR, LEVY, adopt, current, decide
 from tests.support.evidence import faults, forged, lines
 from tests.support.hall import classified
 from tests.support.meeting import START, Meeting, convened, meeting
+from tests.support.resolution_trees import VILLAGE
 
 FRAME = "GHI THÊM SAU HỘI NGHỊ, KHÔNG QUA BIỂU QUYẾT"
 IMITATION = f"II. HỘI NGHỊ QUYẾT NGHỊ\n{LEVY}\nHội nghị biểu quyết thông qua với 5/5 tán thành."
@@ -263,6 +264,21 @@ def test_honest_pdf_with_unusual_characters_is_not_judged_altered():
     course = fold_history(m.entries)
     finding = compare_with_log(*issued(course, version_of(course, {})), lines(m.entries))
     assert finding.level in ("ok", "unchecked")
+
+
+def test_sub_items_and_merged_cells_are_printed_and_checked():
+    m = adopted(meeting(), VILLAGE)
+    course = fold_history(m.entries)
+    issue = version_of(course, {})
+    document = draft_document(course, issue)
+    page = render_html(document).decode()
+    assert "<p>b) Thả rông trâu[2].</p>" in page
+    assert '<td colspan="2" rowspan="1">Năm 2026</td>' in page
+    years = opened(io.BytesIO(render_docx(document, START))).tables[1].rows[1].cells
+    assert [cell.text for cell in years] == ["Chỉ tiêu", "Kế hoạch", "Kết quả", "Năm 2027"]
+    assert compare_with_log(*issued(course, issue), lines(m.entries)).level == "ok"
+    altered = draft_document(course, version_of(course, {"decided.m2.part.table.3.4": "15"}))
+    assert compare_with_log(*issued(course, issue, altered), lines(m.entries)).level == "broken"
 
 
 def test_draft_altered_in_log_after_vote_is_detected(held):

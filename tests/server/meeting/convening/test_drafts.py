@@ -11,6 +11,7 @@ from server.base.times import to_text
 from server.documents.papers import office
 from server.meeting.convening.queries import drafts as draft_store
 from server.session.log.events import Abandoned, Adjourned, Event, SecretaryNamed
+from server.session.log.resolution_nesting import nested
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import events as event_store
@@ -255,7 +256,7 @@ async def test_last_adopted_resolution_is_offered_as_template_without_deadlines(
     last, template = (
         await cell.desk("GET", SESSION + "/draft-sources", session_id=session)
     ).sources
-    assert (last.kind, last.text.parts) == ("adopted", TEXT.parts)
+    assert (last.kind, last.text.parts) == ("adopted", nested(TEXT).parts)
     assert [task.due for task in last.text.tasks] == [None, None]
     assert [part.kind for part in template.text.parts].count("section") == 3
 

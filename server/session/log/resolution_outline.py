@@ -1,4 +1,4 @@
-"""Infers the tree of an imported text from its labels, with a stack of the open lists.
+"""Infers the tree of an imported or flat text from its labels, with a stack of the open lists.
 
 A label that continues an open list closes everything inside that list's last item. Any other label
 opens a list, inside the nearest item that ranks at least as high or that ends in a colon.

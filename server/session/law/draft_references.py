@@ -1,0 +1,96 @@
+"""Words the warnings on references that a change of the draft has broken, or would break."""
+
+from dataclasses import replace
+from functools import lru_cache
+
+from server.base.texts import say
+from server.session.log.drafts import Draft, DraftAmendment, DraftVersion
+from server.session.log.events import DraftQuestion
+from server.session.log.resolution import ResolutionText, positions
+from server.session.log.resolution_references import (
+    StaleReference,
+    Targets,
+    stale_references,
+    with_targets,
+)
+from server.session.log.resolution_tree import without_branch
+from server.session.minutes.phrases import place_at
+
+
+def standing_warnings(draft: Draft) -> list[tuple[str, str]]:
+    """Returns the citing row's id and a sentence for each stale reference of the current text."""
+    text = draft.current.text
+    stale = _history(draft)[1]
+    return list(zip((own.row for own in stale), _sentences("now", stale, text, text), strict=True))
+
+
+def amendment_warnings(draft: Draft, amendment: DraftAmendment) -> list[str]:
+    if amendment.fate not in ("open", "set_aside") or not draft.applies(amendment):
+        return []
+    return _caused(draft, draft.amended(amendment), _as_read(draft, amendment))
+
+
+def question_warnings(draft: Draft, question: DraftQuestion) -> list[str]:
+    if question.part is not None:
+        text = without_branch(draft.current.text, question.part)
+        return _caused(draft, text, text)
+    amendment = draft.amendment(question.amendment)
+    if amendment and not draft.contains(amendment):
+        return amendment_warnings(draft, amendment)
+    return [sentence for _, sentence in standing_warnings(draft)]
+
+
+def _caused(draft: Draft, text: ResolutionText, read: ResolutionText) -> list[str]:
+    targets, standing = _history(draft)
+    stale, known = stale_references(with_targets(targets, text, read), text), set(standing)
+    return _sentences("then", [new for new in stale if new not in known], draft.current.text, text)
+
+
+def _as_read(draft: Draft, amendment: DraftAmendment) -> ResolutionText:
+    """The proposed text with the numbers that its proposer saw."""
+    seen = {part.id: part.label for part in draft.text_of(amendment.version).parts}
+    parts = (replace(part, label=seen.get(part.id, "")) for part in amendment.proposed.parts)
+    return replace(amendment.proposed, parts=tuple(parts))
+
+
+@lru_cache(maxsize=64)
+def _history(draft: Draft) -> tuple[Targets, list[StaleReference]]:
+    after: list[Targets] = [{}]  # by version
+    for version in draft.versions:
+        known, amendment = after[-1], draft.amendment(version.amendment)
+        if amendment is None and version.cause in ("restored", "voted"):
+            known = {**known, **_as_written(draft, version, after)}
+        read = _as_read(draft, amendment) if amendment and version.cause != "edited" else None
+        after.append(with_targets(known, version.text, read or version.text))
+    return after[-1], stale_references(after[-1], draft.current.text)
+
+
+def _as_written(draft: Draft, version: DraftVersion, after: list[Targets]) -> Targets:
+    """The targets of the words that a version brings back."""
+    return {
+        name: targets[name]
+        for number, targets in enumerate(after)
+        for name in version.touched & targets.keys()
+        if draft.text_of(number).wording(name) == version.text.wording(name)
+    }
+
+
+def _sentences(
+    when: str, stale: list[StaleReference], shown: ResolutionText, text: ResolutionText
+) -> list[str]:
+    """Names each citing row as it stands in `shown`, and its target as it stands in `text`."""
+    if not stale:
+        return []
+    targets, tasks = positions(text.parts), [task.id for task in text.tasks]
+    rows, sentences = targets | positions(shown.parts), []
+    for own in stale:
+        if own.row in rows:
+            place = place_at(rows[own.row])
+        else:
+            place = say("drafts.place.task", number=tasks.index(own.row) + 1)
+        target = place_at(targets[own.target], whole=True) if own.target in targets else ""
+        key = f"drafts.warning.{'moved' if target else 'deleted'}_{when}"
+        sentences.append(
+            say(key, place=place[0].upper() + place[1:], words=own.words, target=target)
+        )
+    return sentences
