@@ -4,6 +4,7 @@ import asyncio
 import io
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from typing import Any
 
 import docx
@@ -12,9 +13,12 @@ import pytest
 from playwright.async_api import Locator, expect
 
 from server.demo.headless import Account, HeadlessMember
+from server.demo.seed import put
+from server.session.log.resolution import text_data
 from tests.e2e.meeting import CHAIR, SECRETARY, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.support.drive import press_next, step
+from tests.support.resolution_trees import VILLAGE
 from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
@@ -28,6 +32,7 @@ MORE_VISITS = VISITS.replace("6", "8")
 LONGER_PIPE = PIPE.replace("400", "450")
 TASK = "Vận động các hộ góp công"
 COMMENT = "Nhiều hộ không có tiền, xin góp ngày công."
+RENUMBERED = "nội dung đó sẽ là điểm 2 phần I"
 ITEM = {"kind": "vote", "title": "Nghị quyết", "motion": "Thông qua nghị quyết", "minutes": 30}
 
 
@@ -235,19 +240,23 @@ FORMS = (".pdf", ".docx")
 BYTES = "async url => [...new Uint8Array(await (await fetch(url)).arrayBuffer())]"
 
 
+async def planned(account: Account) -> str:
+    created = await account.post(
+        f"/api/cells/{account.me['cell_id']}/sessions",
+        title="Sinh hoạt thường kỳ",
+        starts_at=(datetime.now(UTC) + timedelta(minutes=10)).isoformat(),
+        place="Nhà văn hóa",
+        mode="in_room",
+        items=[ITEM | {"decision": "resolution"}],
+    )
+    return str(created["id"])
+
+
 async def test_signed_resolution_matches_text_shown_on_ballot(stack: Stack) -> None:
     async with AsyncExitStack() as leaving:
         account = await stack.account(CHAIR)
         leaving.push_async_callback(account.close)
-        created = await account.post(
-            f"/api/cells/{account.me['cell_id']}/sessions",
-            title="Sinh hoạt thường kỳ",
-            starts_at=(datetime.now(UTC) + timedelta(minutes=10)).isoformat(),
-            place="Nhà văn hóa",
-            mode="in_room",
-            items=[ITEM | {"decision": "resolution"}],
-        )
-        session = created["id"]
+        session = await planned(account)
         browser = await leaving.enter_async_context(chromium())
         screens = chair, scribe, sen = [
             await Screen.open(stack, browser, CHAIR, DESKTOP, f"/phien/{session}/chuan-bi"),
@@ -274,3 +283,75 @@ async def test_signed_resolution_matches_text_shown_on_ballot(stack: Stack) -> N
             assert "500.000" not in words
             assert TRIP not in words
         assert [line for screen in screens for line in (*screen.troubles, *screen.complaints)] == []
+
+
+async def edit_tree(chair: Screen) -> None:
+    field = partial(chair.page.get_by_role, "textbox", exact=True)
+    await chair.press("Sửa dự thảo")
+    await field(name="Điểm 1 phần I").click()
+    await chair.press("Xóa")
+    await chair.sees("Điểm 3 phần I nay là Điểm 2 phần I")
+    await chair.look("tree-removed")
+    await chair.press("Lấy lại")
+    await field(name="Điểm 2 phần I").click()
+    await chair.press("Thêm ý nhỏ")
+    await field(name="Ý c điểm 2 phần I").fill("Chặt cây.")
+    await chair.look("tree-sub-item")
+    await field(name="Bảng 1 điểm 3 phần II, hàng 3, ô 4").fill("15")
+    await chair.look("tree-cell")
+    await chair.press("Lưu dự thảo")
+    await chair.sees("Đã lưu dự thảo")
+
+
+async def amend_tree(chair: Screen, sen: Screen, leader: HeadlessMember) -> None:
+    await draft(sen).get_by_role("cell", name="Kế hoạch").tap()
+    await sen.look("tree-choose-cell")
+    await sen.press("15")
+    await sen.page.get_by_label("Sửa thành").fill("18")
+    await sen.press("Gửi đề nghị")
+    await draft(chair).get_by_role("button", name="Tiếp thu", exact=True).click()
+    await sen.sees("Bản số 2")
+    await expect(draft(sen).get_by_role("table").get_by_role("insertion")).to_contain_text("18")
+    await sen.look("tree-table")
+    await draft(sen).get_by_text("Các hộ không được làm:").tap()
+    await sen.page.get_by_role("radio", name="Bỏ").check()
+    await expect(sen.page.get_by_role("dialog")).to_contain_text("c) Chặt cây.")
+    await sen.press("Gửi đề nghị")
+    await sen.sees(RENUMBERED)
+    await sen.look("tree-proposed")
+    proposal = draft(chair).locator("[data-amendment]")
+    await proposal.get_by_role("button", name="Biểu quyết riêng").click()
+    await expect(chair.page.get_by_role("dialog")).to_contain_text(RENUMBERED)
+    await chair.page.get_by_role("dialog").get_by_role("button", name="Bắt đầu").click()
+    for words in ("c) Chặt cây.", RENUMBERED):
+        await expect(sen.page.get_by_role("dialog")).to_contain_text(words)
+    await sen.look("tree-ballot")
+    await go(chair, f"/phien/{leader.view['id']}/may-chieu")
+    await chair.sees("c) Chặt cây.")
+    await chair.picture("tree-projector")
+    await choose(sen, "Tán thành")
+    await count_hands(leader, "approve")
+    await expect(draft(sen).get_by_role("deletion")).to_contain_text(["Đốt nương", "Chặt cây"])
+    await sen.press("Các bản trước")
+    await sen.look("tree-versions")
+
+
+async def test_sub_items_and_tables_are_edited_and_amended_on_phones(stack: Stack) -> None:
+    async with AsyncExitStack() as leaving:
+        account = await stack.account(CHAIR)
+        leaving.push_async_callback(account.close)
+        session = await planned(account)
+        await put(account, f"/api/sessions/{session}/drafts", text=text_data(VILLAGE))
+        browser = await leaving.enter_async_context(chromium())
+        chair = await Screen.open(stack, browser, CHAIR, PHONE, f"/phien/{session}/chuan-bi")
+        sen = await Screen.open(stack, browser, SEN, PHONE)
+        await asyncio.gather(chair.sign_in(), sen.sign_in())
+        await edit_tree(chair)
+        await account.post(f"/api/sessions/{session}/convene")
+        leader = await HeadlessMember(account, session).join()
+        leaving.push_async_callback(leader.leave)
+        await open_the_item(leader, sen)
+        await chair.page.set_viewport_size(DESKTOP)
+        await go(chair, f"/phien/{session}/chu-tri")
+        await amend_tree(chair, sen, leader)
+        assert [*chair.troubles, *chair.complaints, *sen.troubles, *sen.complaints] == []

@@ -27,13 +27,14 @@ const taken = [
   run('kept', ' làm đường ống.'),
 ];
 const made = { hash, by: 'Lò Văn Chung', asked_by: '', reason: '', amendment: null };
-const proposed = { action: 'change' as const, after: null, outdated: false };
+const proposed = { action: 'change' as const, after: null, outdated: false, label: '' };
 
 export const draft = (): S['DraftShown'] => ({
   id: 'm5',
   version: 2,
   hash,
   since: 1,
+  tree: false,
   state: 'open',
   motion: null,
   title,

@@ -25,6 +25,7 @@ type Row = Fields & { key: string };
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isRows = (value: unknown): value is Row[] => Array.isArray(value) && value.every(isFields);
+const isTable = (value: unknown) => Array.isArray(value) && value.some(Array.isArray);
 
 export const equal = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
@@ -43,6 +44,7 @@ function interleave(order: string[], more: string[]): string[] {
 
 /**
  * Objects merge by field, lists of objects by each row's `key`, and lists of strings as sets.
+ * A list of lists is taken whole.
  * `changes` lists what `theirs` changed and `mine` does not have already.
  */
 export function merge<Form>(
@@ -78,7 +80,7 @@ export function merge<Form>(
   }
 
   function mergeAny(path: string[], before: unknown, own: unknown, after: unknown): unknown {
-    if (equal(after, before) || whole.includes(path.join('.'))) {
+    if (equal(after, before) || isTable(after) || whole.includes(path.join('.'))) {
       return choose(path, before, own, after);
     }
     if (isFields(before) && isFields(own) && isFields(after)) {

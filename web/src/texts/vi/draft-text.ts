@@ -10,6 +10,7 @@ const draftText = {
   taskPlace: 'Việc {number}',
   taskPerson: 'Đồng chí {name}.',
   taskDue: 'Hạn {day}.',
+  table: 'Bảng',
   moved: 'Đã đổi vị trí.',
   struck: 'Đã bỏ',
   version: 'Bản số {version}',

@@ -14,7 +14,7 @@
   import { t } from '$texts/vi/draft-stage';
   import PersonSelect from '$features/session/console/PersonSelect.svelte';
   import { describeChange, keyed } from './before/drafts';
-  import { filled } from '$features/session/draft/editing';
+  import { filled } from './restructuring';
   import Editor from './Editor.svelte';
   import { readOf, unsavedOf, type Read } from './unsaved.svelte';
 
@@ -62,9 +62,14 @@
       const open = draft?.amendments.find(
         ({ id, fate }) => id === begun.amendment && fate === 'open',
       );
-      await edit.save(async (form, { version }) => {
+      await edit.save(async (form, { version, text }) => {
         const whose = { asked_by: askedBy || null, amendment: open?.id ?? null };
-        await live.give('edit-draft', { item, version, text: filled(form), ...whose });
+        await live.give('edit-draft', {
+          item,
+          version,
+          text: filled(form, keyed(text).parts),
+          ...whose,
+        });
       });
       await close();
     });

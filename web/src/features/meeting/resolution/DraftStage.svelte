@@ -71,10 +71,11 @@
 
   const propose = (part: string) => (proposing = { part, place: places.get(part)! });
 
-  /** A comment on a task, a deleted part or the whole draft becomes a point after the last part. */
+  /** A comment on a task, a deleted part or the whole draft becomes a point after the last one. */
   function proposeFrom(comment: DraftComment) {
     const { parts } = textOf(draft!);
-    const { id } = parts.find((part) => part.id === comment.part_id) ?? parts.at(-1)!;
+    const last = parts.filter((part) => part.kind === 'point').at(-1) ?? parts.at(-1)!;
+    const { id } = parts.find((part) => part.id === comment.part_id) ?? last;
     proposing = { part: id, place: places.get(id)!, comment };
   }
 

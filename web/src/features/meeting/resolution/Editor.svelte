@@ -6,13 +6,17 @@
   import Plus from '@lucide/svelte/icons/plus';
   import Trash from '@lucide/svelte/icons/trash-2';
   import Undo from '@lucide/svelte/icons/undo-2';
-  import { tick, type Snippet } from 'svelte';
+  import { tick, untrack, type Snippet } from 'svelte';
   import ToolButton from '$lib/ui/ToolButton.svelte';
   import { t } from '$texts/vi/draft-editor';
-  import { moved } from '$features/session/agenda';
-  import { MOST, newId, numbered, split } from '$features/session/draft/editing';
-  import type { EditedPart, EditedText, PartKind } from '$features/session/draft/editing';
+  import { MOST } from '$features/session/draft/editing';
+  import type { EditedPart, EditedText, PartKind, Rows } from '$features/session/draft/editing';
+  import { branch, indents, isFootnote, namesOf } from '$features/session/draft/tree';
+  import Warnings from '$features/session/draft/Warnings.svelte';
   import GrowingText from './GrowingText.svelte';
+  import { citationNotes } from './numbering';
+  import * as tree from './restructuring';
+  import TableEditor from './TableEditor.svelte';
   import TaskEditor from './TaskEditor.svelte';
 
   interface Props {
@@ -25,13 +29,21 @@
   let { value = $bindable(), people, beside }: Props = $props();
   const uid = $props.id();
   const KINDS: PartKind[] = ['section', 'point', 'paragraph'];
-  const names = $derived(numbered(value.parts));
+  const names = $derived(namesOf(value.parts));
+  const indent = $derived(indents(value.parts));
+  const begun = untrack(() => $state.snapshot(value));
   /** The part whose tools are shown. */
   let current = $state('');
   let announcement = $state('');
-  let removed = $state.raw<{ list: 'parts' | 'tasks'; at: number; row: { text: string } } | null>(
-    null,
-  );
+  /** The last removal, with the text before it and the parts that it left. */
+  let removed = $state.raw<{
+    list: 'parts' | 'tasks';
+    at: number;
+    n: number;
+    before: EditedText;
+    left: string;
+  } | null>(null);
+  const outline = $derived(value.parts.map(({ id, parent, kind }) => [id, parent, kind]).join());
 
   const setParts = (parts: EditedPart[]) => (value = { ...value, parts });
   const change = (id: string, to: Partial<EditedPart>) =>
@@ -45,40 +57,55 @@
     area.setSelectionRange(cursor, cursor);
   }
 
-  function add(kind: PartKind, at = value.parts.length) {
-    const { parts } = value;
-    setParts([...parts.slice(0, at), { id: newId(), kind, text: '' }, ...parts.slice(at)]);
-    void focus(at);
+  const changeTable = (id: string, rows: Rows) =>
+    change(id, {
+      rows,
+      text: rows.map((row) => row.map((cell) => cell.text).join(' | ')).join('\n'),
+    });
+
+  function add(parts: EditedPart[], from = 0) {
+    const at = parts.findIndex((part, place) => part.id !== value.parts[place]?.id);
+    setParts(parts);
+    void focus(Math.max(at, from));
   }
 
-  async function move(at: number, by: number) {
+  async function move(part: EditedPart, by: 1 | -1) {
     const pressed = document.activeElement;
-    setParts(moved(value.parts, at, by));
+    setParts(tree.moved(value.parts, part, by));
     await tick();
-    announcement = t('moved', { name: (names[at + by] ?? names[at])!.name });
+    announcement = t('moved', { name: names[value.parts.findIndex(({ id }) => id === part.id)]! });
     if (pressed instanceof HTMLElement) pressed.focus();
   }
 
   function remove(list: 'parts' | 'tasks', at: number) {
-    const row = value[list][at]!;
-    if (row.text.trim()) removed = { list, at, row };
-    value = { ...value, [list]: value[list].filter((_, place) => place !== at) };
+    const before = $state.snapshot(value);
+    const row = before[list][at]!;
+    const gone = list === 'parts' ? branch(before, row.id) : [];
+    const tasks = before.tasks.filter((task) => task !== row);
+    value = { ...before, parts: tree.without(before.parts, gone), tasks };
+    const n = gone.slice(1).length;
+    if (n || row.text.trim()) removed = { list, at, n, before, left: outline };
   }
 
+  /** Keeps the words that were typed since. */
   function restore() {
-    const { list, at, row } = removed!;
-    value = { ...value, [list]: [...value[list].slice(0, at), row, ...value[list].slice(at)] };
+    const { list, at, before } = removed!;
+    const { parts, tasks } = value;
+    const now = (old: EditedPart) => parts.find(({ id }) => id === old.id) ?? old;
+    if (list === 'parts') setParts(before.parts.map((old) => ({ ...now(old), label: old.label })));
+    else
+      value = { ...value, tasks: [...tasks.slice(0, at), before.tasks[at]!, ...tasks.slice(at)] };
     removed = null;
   }
 
-  /** Enter begins the next part, and Backspace in an empty one removes it. */
+  /** Enter begins the next part, and Backspace in an empty one without sub-items removes it. */
   function typed(event: KeyboardEvent & { currentTarget: HTMLTextAreaElement }, at: number) {
-    const area = event.currentTarget;
+    const [area, part] = [event.currentTarget, value.parts[at]!];
     if (event.isComposing || event.shiftKey) return;
+    const empty = !area.value && value.parts[at + 1]?.parent !== part.id;
     if (event.key === 'Enter') {
-      setParts(split(value.parts, at, area.selectionEnd));
-      void focus(at + 1);
-    } else if (event.key === 'Backspace' && !area.value && at) {
+      add(tree.split(value.parts, part, area.selectionEnd), at + 1);
+    } else if (event.key === 'Backspace' && empty && at) {
       remove('parts', at);
       void focus(at - 1, value.parts[at - 1]!.text.length);
     } else return;
@@ -87,10 +114,19 @@
 </script>
 
 {#snippet undo()}
-  <div class="removed" role="status">
-    <span>{t('removed', { text: removed!.row.text.split(/\s+/, 6).join(' ') })}</span>
-    <ToolButton onclick={restore}><Undo size={20} />{t('restore')}</ToolButton>
-  </div>
+  {#if removed?.left === outline}
+    {@const { list, at, n, before } = removed}
+    {@const text = before[list][at]!.text.split(/\s+/, 6).join(' ')}
+    <div class="removed" role="status">
+      <span>{t(n ? 'removedWith' : 'removed', { text, n })}</span>
+      <ToolButton onclick={restore}><Undo size={20} />{t('restore')}</ToolButton>
+    </div>
+  {/if}
+{/snippet}
+
+{#snippet notes(id: string)}
+  <div class="notes"><Warnings sentences={citationNotes(id, begun, value)} /></div>
+  {@render beside?.(id)}
 {/snippet}
 
 <div class="sheet">
@@ -104,49 +140,73 @@
   </div>
   {#each value.parts as part, at (part.id)}
     {#if removed?.list === 'parts' && removed.at === at}{@render undo()}{/if}
-    <div class={['part', { current: current === part.id }]} onfocusin={() => (current = part.id)}>
-      <div class={['line', part.kind]}>
-        {#if names[at]?.label}<b aria-hidden="true">{names[at].label}</b>{/if}
-        <GrowingText
+    <div
+      class={['part', { current: current === part.id }]}
+      style:--indent={indent.get(part.id)}
+      onfocusin={() => (current = part.id)}
+    >
+      {#if part.rows}
+        <TableEditor
           id="{uid}-{part.id}"
-          label={names[at]?.name ?? ''}
-          placeholder={t(`empty.${part.kind}`)}
-          most={MOST.part}
-          bind:value={() => part.text, (text) => change(part.id, { text })}
-          onkeydown={(event) => typed(event, at)}
+          name={names[at] ?? ''}
+          rows={part.rows}
+          tools={current === part.id}
+          onchange={(rows) => changeTable(part.id, rows)}
         />
-      </div>
+      {:else}
+        <div class={['line', part.kind]}>
+          {#if part.label}<b aria-hidden="true">{part.label}</b>{/if}
+          <GrowingText
+            id="{uid}-{part.id}"
+            label={names[at] ?? ''}
+            placeholder={t(`empty.${part.kind}`)}
+            most={MOST.part}
+            bind:value={() => part.text, (text) => change(part.id, { text })}
+            onkeydown={(event) => typed(event, at)}
+          />
+        </div>
+      {/if}
       {#if current === part.id}
         <div class="tools">
-          <select
-            aria-label={t('kind')}
-            value={part.kind}
-            onchange={(event) => change(part.id, { kind: event.currentTarget.value as PartKind })}
-          >
-            {#each KINDS as kind (kind)}<option value={kind}>{t(`kind.${kind}`)}</option>{/each}
-          </select>
-          <ToolButton onclick={() => add('point', at + 1)}>
+          {#if !part.rows && !isFootnote(part)}
+            <select
+              aria-label={t('kind')}
+              value={part.kind}
+              onchange={(event) =>
+                setParts(tree.withKind(value.parts, part, event.currentTarget.value as PartKind))}
+            >
+              {#each KINDS as kind (kind)}<option value={kind}>{t(`kind.${kind}`)}</option>{/each}
+            </select>
+            <ToolButton onclick={() => add(tree.withChild(value.parts, part))}
+              ><Plus size={20} />{t('addChild')}</ToolButton
+            >
+          {/if}
+          <ToolButton onclick={() => add(tree.withNext(value.parts, part))}>
             <Plus size={20} />{t('addBelow')}
           </ToolButton>
-          <ToolButton onclick={() => move(at, -1)}><ArrowUp size={20} />{t('up')}</ToolButton>
-          <ToolButton onclick={() => move(at, 1)}><ArrowDown size={20} />{t('down')}</ToolButton>
+          <ToolButton onclick={() => move(part, -1)}><ArrowUp size={20} />{t('up')}</ToolButton>
+          <ToolButton onclick={() => move(part, 1)}><ArrowDown size={20} />{t('down')}</ToolButton>
           <ToolButton onclick={() => remove('parts', at)}>
             <Trash size={20} />{t('remove')}
           </ToolButton>
         </div>
       {/if}
-      {@render beside?.(part.id)}
+      {@render notes(part.id)}
     </div>
   {/each}
   {#if removed?.list === 'parts' && removed.at >= value.parts.length}{@render undo()}{/if}
   <div class="tools">
-    <ToolButton onclick={() => add('point')}><Plus size={20} />{t('addPoint')}</ToolButton>
-    <ToolButton onclick={() => add('section')}><Plus size={20} />{t('addSection')}</ToolButton>
+    <ToolButton onclick={() => add(tree.withLast(value.parts, 'point'))}
+      ><Plus size={20} />{t('addPoint')}</ToolButton
+    >
+    <ToolButton onclick={() => add(tree.withLast(value.parts, 'section'))}
+      ><Plus size={20} />{t('addSection')}</ToolButton
+    >
   </div>
   <TaskEditor
     tasks={value.tasks}
     {people}
-    {beside}
+    beside={notes}
     onchange={(tasks) => (value = { ...value, tasks })}
     onremove={(at) => remove('tasks', at)}
   />
@@ -165,7 +225,11 @@
     font-size: 1.375rem;
     font-weight: 700;
   }
+  .notes {
+    padding: 0 8px;
+  }
   .part {
+    margin-left: calc(var(--indent) * 0.8em);
     border-radius: var(--r-control);
   }
   .current {
@@ -176,6 +240,7 @@
   }
   .line > b {
     min-width: 1.7em;
+    max-width: 40%;
     padding: 10px 0 0 8px;
     font-weight: 700;
   }

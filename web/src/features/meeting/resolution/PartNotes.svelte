@@ -11,7 +11,8 @@
   import PutButton from './PutButton.svelte';
   import { anchorOf } from '$features/session/draft/shown';
   import { originOf } from '$features/session/draft/versions';
-  import Words from '$features/session/draft/Words.svelte';
+  import AmendmentWords from '$features/session/draft/AmendmentWords.svelte';
+  import Warnings from '$features/session/draft/Warnings.svelte';
 
   interface Props {
     live: LiveSession;
@@ -57,6 +58,7 @@
   {/if}
 {/snippet}
 
+<Warnings sentences={draft.warnings?.[id ?? '']} />
 {#if part && (origin || part.settled)}
   <div class="note">
     <p>{origin ? originOf(origin) : t('settled')}</p>
@@ -79,7 +81,8 @@
 {#each waiting as one (one.id)}
   {@const proposal = t(`proposed.${one.action}`, { name: one.name, time: clock(one.at) })}
   <div class="amendment" role="group" aria-label={proposal} data-amendment={one.id}>
-    <p class="words"><Words runs={one.runs} /></p>
+    <AmendmentWords amendment={one} />
+    <Warnings sentences={one.warnings} />
     <div class="note">
       <p>
         {proposal}.
@@ -101,7 +104,7 @@
   <details>
     <summary>{t(one.fate === 'rejected' ? 'rejected' : 'setAside', one)}</summary>
     <div class="note">
-      <p class="words"><Words runs={one.runs} /></p>
+      <AmendmentWords amendment={one} />
       {#if one.fate === 'set_aside' && !one.outdated}{@render act('put', one.id)}{/if}
     </div>
   </details>
@@ -135,8 +138,5 @@
     border: 2px dashed var(--line-strong);
     border-radius: var(--r-control);
     background: var(--surface);
-  }
-  .words {
-    white-space: pre-line;
   }
 </style>

@@ -3,13 +3,16 @@
   import { untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
   import { Unsent } from '$lib/state/unsent.svelte';
-  import type { Amendment, Draft } from '$features/session/protocol/draft';
+  import { textOf, type Draft } from '$features/session/protocol/draft';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import Button from '$lib/ui/Button.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import { t } from '$texts/vi/draft-stage';
   import PersonSelect from '$features/session/console/PersonSelect.svelte';
+  import DraftTable from '$features/session/draft/DraftTable.svelte';
+  import { branch, isFootnote } from '$features/session/draft/tree';
   import { MOST } from '$features/session/draft/editing';
   import type { DraftComment } from './before/drafts';
 
@@ -22,22 +25,28 @@
     onclose: () => void;
   }
   let { live, draft, part, place, comment, onclose }: Props = $props();
-  const ACTIONS: Amendment['action'][] = ['change', 'add', 'delete'];
+  const ACTIONS = ['change', 'add', 'inside', 'delete'] as const;
   const name = $props.id();
   const { stands, kept } = untrack(() => {
     const text = draft.parts.find((one) => one.id === part)?.text ?? '';
     const key = `amendment/${live.session}/${draft.id}/${comment?.id ?? part}`;
     const blank = {
       // A comment is seldom a whole new wording, so it replaces the part only on request.
-      action: ACTIONS[comment ? 1 : 0]!,
+      action: ACTIONS.at(comment ? 1 : 0)!,
       change: comment?.text ?? null,
       add: comment?.text ?? '',
+      cell: null as [number, number] | null,
     };
     return { stands: text, kept: new Unsent(key, blank) };
   });
   /** Shown above the field if it changes while the member types. */
   const now = $derived(draft.parts.find((one) => one.id === part)?.text ?? '');
-  const action = $derived(kept.value.action);
+  const touched = $derived(branch(textOf(draft), part));
+  const rows = $derived(touched[0]?.rows);
+  const nests = $derived(
+    touched[0]?.label && touched[0].kind !== 'section' && !isFootnote(touched[0]),
+  );
+  const action = $derived(kept.value.action === 'inside' ? 'add' : kept.value.action);
   const text = $derived(action === 'delete' ? '' : (kept.value[action] ?? stands));
   const present = $derived(
     live.view?.people.filter((one) => one.attendance === 'present' && one.id !== live.view?.me),
@@ -53,6 +62,8 @@
       action,
       part,
       text,
+      inside: kept.value.action === 'inside',
+      cell: kept.value.cell ?? null,
       person: person || null,
       comment: comment?.id ?? null,
     };
@@ -71,12 +82,12 @@
   {onclose}
 >
   <div role="radiogroup" aria-label={t('how')}>
-    {#each ACTIONS as one (one)}
+    {#each ACTIONS.filter((one) => nests || one !== 'inside') as one (one)}
       <label>
         <input
           type="radio"
           {name}
-          checked={action === one}
+          checked={kept.value.action === one}
           onchange={() => (kept.value = { ...kept.value, action: one })}
         />
         {t(`how.${one}`)}
@@ -85,7 +96,20 @@
   </div>
   {#if now !== stands}<p role="alert"><b>{t('changedMeanwhile')}</b> {now}</p>{/if}
   {#if action === 'delete'}
-    <p><del>{now}</del></p>
+    {#each touched as one (one.id)}<p><del>{one.label} {one.text}</del></p>{/each}
+  {:else if rows && action === 'change' && !kept.value.cell}
+    <p>{t('chooseCell')}</p>
+    <section>
+      <DraftTable {rows}>
+        {#snippet cell(words, y, x)}
+          <button
+            type="button"
+            onclick={() => (kept.value = { ...kept.value, cell: [y, x], change: words })}
+            >{words || '…'}</button
+          >
+        {/snippet}
+      </DraftTable>
+    </section>
   {:else}
     {#if comment && action === 'change'}<p class="second">{t('comment.replaces', { now })}</p>{/if}
     <Field
@@ -95,6 +119,11 @@
       bind:value={() => text, (words) => (kept.value = { ...kept.value, [action]: words })}
     />
     <CharacterNotice {text} />
+    {#if rows && action === 'change'}
+      <Button kind="quiet" small onclick={() => (kept.value = { ...kept.value, cell: null })}
+        >{t('otherCell')}</Button
+      >
+    {/if}
   {/if}
   {#if comment}
     <p class="second">{t('comment.public', { name: comment.name })}</p>
@@ -120,6 +149,14 @@
     height: 22px;
     margin: 0;
     accent-color: var(--ink);
+  }
+  button {
+    width: 100%;
+    min-height: 48px;
+    padding: 4px 8px;
+    border: 0;
+    background: none;
+    text-align: left;
   }
   p {
     white-space: pre-line;

@@ -18,28 +18,36 @@
   const action = new Action();
   const reasons = $state({ why_ordinary: '', why_unheard: '' });
   let wanted = $state<keyof typeof reasons | null>(null);
+  let warned = $state(false);
+  const close = () => ([wanted, warned] = [null, false]);
 
   async function put() {
-    await live.give(command, { ...body, ...reasons });
-    wanted = null;
+    await live.give(command, { ...body, ...reasons, warn: !warned });
+    close();
   }
 
   $effect(() => {
     if (action.code.startsWith('wording_')) wanted = 'why_ordinary';
     else if (action.code.includes('unheard')) wanted = 'why_unheard';
+    else if (action.code === 'warning') warned = true;
   });
 </script>
 
 <Button kind="quiet" small busy={action.busy} onclick={() => action.run(put)}>{label}</Button>
-{#if wanted}
+{#if wanted || warned}
   <FormDialog
     title={label}
     act={t('putAnyway')}
     cancel={t('cancel')}
     {action}
     onact={put}
-    onclose={() => (wanted = null)}
+    onclose={close}
   >
-    <Field label={t(wanted)} rows={2} maxlength={500} bind:value={reasons[wanted]} />
+    {#if wanted}<Field
+        label={t(wanted)}
+        rows={2}
+        maxlength={500}
+        bind:value={reasons[wanted]}
+      />{/if}
   </FormDialog>
 {:else}<ErrorText text={action.error} />{/if}

@@ -43,7 +43,7 @@ export function readOf(view: LiveSession['view'], item: string): Read {
 export function beginEditing(live: LiveSession, item: string, amendment?: Amendment) {
   const read = readOf(live.view, item);
   const parts = read.text.parts.map((part) =>
-    part.id === amendment?.part ? { ...part, text: amendment.text } : part,
+    part.id === amendment?.part ? { ...part, text: amendment.text, rows: amendment.rows } : part,
   );
   unsavedOf(live).value ??= {
     item,

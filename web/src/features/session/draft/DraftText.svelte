@@ -4,8 +4,10 @@
   import { runsOf } from '../protocol/draft';
   import { textSize } from '$lib/browser/text-size.svelte';
   import { t } from '$texts/vi/draft-text';
-  import { changed, type Run, type ShownPart, type ShownTask } from './shown';
+  import DraftTable from './DraftTable.svelte';
+  import { changed, replaced, type Run, type ShownPart, type ShownTask } from './shown';
   import TaskWords from './TaskWords.svelte';
+  import { indents, isFootnote } from './tree';
   import Words from './Words.svelte';
 
   interface Props {
@@ -23,6 +25,7 @@
     handle?: Snippet<[ShownPart]>;
   }
   let { title = '', titleRuns, parts, tasks = [], badge, first, beside, handle }: Props = $props();
+  const indent = $derived(indents(parts));
 
   function tapped({ target, currentTarget }: MouseEvent) {
     const button = (currentTarget as Element).querySelector('button');
@@ -39,15 +42,21 @@
   {/if}
   {@render first?.()}
   {#each parts as part (part.id)}
-    <div class={['part', { changed: changed(part) }]} data-part={part.id}>
+    <div
+      class={['part', { changed: changed(part) }]}
+      data-part={part.id}
+      style:--indent={indent.get(part.id)}
+    >
       <!-- The keyboard has the button itself. -->
       <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-      <div class={['line', part.kind]} onclick={tapped}>
+      <div class={['line', { footnote: isFootnote(part) }]} onclick={tapped}>
         {#snippet words()}
-          {#if part.label}<b>{part.label}</b>{/if}
+          {#if part.old_label}<Words runs={replaced(part.old_label, part.label ?? '')} />
+          {:else if part.label}<b>{part.label}</b>{/if}
           <Words runs={runsOf(part)} />
         {/snippet}
-        {#if part.kind === 'section'}<h3 class="words">{@render words()}</h3>
+        {#if part.rows}<DraftTable rows={part.rows} old={part.old_rows} change={part.change} />
+        {:else if part.kind === 'section'}<h3 class="words">{@render words()}</h3>
         {:else}<p class="words">{@render words()}</p>{/if}
         {@render handle?.(part)}
       </div>
@@ -90,7 +99,11 @@
     font-size: 1em;
     font-weight: 700;
   }
+  .footnote {
+    font-size: max(1rem, 0.85em);
+  }
   .part {
+    margin-left: calc(var(--indent, 0) * 0.9em);
     padding: 6px 10px;
     border-radius: var(--r-control);
   }
@@ -104,18 +117,10 @@
   b {
     font-weight: 700;
   }
-  /* Room for larger type, and for numbers that stand out of the text. */
+  /* Room for larger type. */
   @media (min-width: 62em) {
     article {
       font-size: calc(1.15 * var(--size));
-    }
-    .point {
-      position: relative;
-      padding-left: 1.7em;
-    }
-    .point b {
-      position: absolute;
-      left: 0;
     }
   }
 </style>

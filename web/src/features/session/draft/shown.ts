@@ -1,7 +1,8 @@
 /** A draft resolution as it is drawn. Labels and runs come from the server. */
-import type { Amendment, Draft, Run, VersionText } from '../protocol/draft';
+import { textOf, type Amendment, type Draft, type Run, type VersionText } from '../protocol/draft';
 import { t } from '$texts/vi/draft-text';
-import { numbered } from './editing';
+import type { EditedPart, Rows } from './editing';
+import { namesOf } from './tree';
 
 export type { Run };
 
@@ -14,9 +15,9 @@ interface Row {
   moved?: boolean;
 }
 
-export interface ShownPart extends Row {
-  kind: 'section' | 'paragraph' | 'point';
-  label: string;
+export interface ShownPart extends Row, EditedPart {
+  old_label?: string | null;
+  old_rows?: Rows | null;
 }
 
 export interface ShownTask extends Row {
@@ -40,11 +41,10 @@ export function replaced(old: string, now: string): Run[] {
 }
 
 /** By id, how a sentence names each part and task, such as `Điểm 2 phần I`. */
-export function placesOf(text: Pick<VersionText, 'parts' | 'tasks'>): Map<string, string> {
-  const parts = text.parts.filter((part) => part.change !== 'deleted');
-  const tasks = text.tasks.filter((task) => task.change !== 'deleted');
+export function placesOf(text: VersionText): Map<string, string> {
+  const { parts, tasks } = textOf(text);
   return new Map([
-    ...numbered(parts).map(({ name }, at) => [parts[at]!.id, name] as const),
+    ...namesOf(parts).map((name, at) => [parts[at]!.id, name] as const),
     ...tasks.map(({ id }, at) => [id, t('taskPlace', { number: at + 1 })] as const),
   ]);
 }

@@ -6,7 +6,9 @@ import { sha256, statementHash } from '$lib/api/canonical';
 type S = components['schemas'];
 export type Draft = S['DraftShown'];
 export type DraftVersion = S['DraftVersionShown'];
-export type VersionText = Pick<Draft, 'title' | 'title_runs' | 'parts' | 'tasks'>;
+export type VersionText = Pick<Draft, 'title' | 'title_runs' | 'parts' | 'tasks'> & {
+  tree?: boolean;
+};
 export type Amendment = S['AmendmentShown'];
 export type Run = S['WordRun'];
 
@@ -20,15 +22,32 @@ export const runsOf = ({ text, runs }: { text: string; runs?: readonly Run[] }):
 const stands = ({ change }: { change: string }) => change !== 'deleted';
 
 /** The text itself, with the fields that its hash covers. */
-export const textOf = ({ title, parts, tasks }: VersionText) => ({
+export const textOf = ({ title, parts, tasks, tree }: VersionText) => ({
   title,
-  parts: parts.filter(stands).map(({ id, kind, text }) => ({ id, kind, text })),
+  parts: parts.filter(stands).map(({ id, kind, text, parent, label, rows }) => ({
+    id,
+    kind,
+    text,
+    ...(tree && { label }),
+    ...(parent ? { parent } : {}),
+    ...(rows && { rows }),
+  })),
   tasks: tasks.filter(stands).map(({ id, person, text, due }) => ({ id, person, text, due })),
 });
 
 /** The words that are not struck out. */
 const read = (runs: readonly Run[]) =>
   runs.map((run) => (run.kind === 'deleted' ? '' : run.text)).join('');
+
+const wordsOf = (text: string) => text.match(/[^\s|]+/g)?.join(' ');
+
+/** Whether the motion quotes the amendment as it is drawn. */
+function quotes(motion: Motion, { runs, rows }: Amendment) {
+  const cells = rows?.flat().map((cell) => cell.text);
+  return (
+    motion.text.endsWith(read(runs)) && (!cells || wordsOf(cells.join(' ')) === wordsOf(read(runs)))
+  );
+}
 
 /**
  * Whether the words that this device draws are those that a ballot on `motion` signs: the motion's
@@ -44,6 +63,6 @@ export async function showsVotedText(view: SessionView, motion: Motion): Promise
     (await statementHash(textOf(draft))) === asked.hash &&
     read(runsOf({ text: draft.title, runs: draft.title_runs })) === draft.title &&
     rows.every((row) => read(runsOf(row)) === (stands(row) ? row.text : '')) &&
-    (!asked.amendment || (!!amendment && motion.text.endsWith(read(amendment.runs))))
+    (!asked.amendment || (!!amendment && quotes(motion, amendment)))
   );
 }

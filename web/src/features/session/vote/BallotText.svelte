@@ -13,9 +13,12 @@
   import TextSize from '$lib/ui/TextSize.svelte';
   import { t } from '$texts/vi/draft-text';
   import { vote } from '$texts/vi/vote';
+  import AmendmentWords from '../draft/AmendmentWords.svelte';
+  import DraftTable from '../draft/DraftTable.svelte';
   import DraftText from '../draft/DraftText.svelte';
   import { changed, placesOf } from '../draft/shown';
   import TaskWords from '../draft/TaskWords.svelte';
+  import Warnings from '../draft/Warnings.svelte';
   import Words from '../draft/Words.svelte';
 
   interface Props {
@@ -51,16 +54,18 @@
   {@const parts = draft.parts.filter(changed)}
   {@const tasks = draft.tasks.filter(changed)}
   <div class="card">
+    <Warnings sentences={draft.vote_warnings} />
     {#if amendment}
-      <p><Words runs={amendment.runs} /></p>
+      {#if amendment.action !== 'delete'}<AmendmentWords {amendment} />{/if}
     {:else if whole}
       {#if draft.title_runs.length}<p><Words runs={draft.title_runs} /></p>{/if}
       {#each parts as part (part.id)}
         <p>
           <span class="meta">{places.get(part.id) ?? t('struck')}:</span>
-          <Words runs={runsOf(part)} />
+          {#if !part.rows}<Words runs={runsOf(part)} />{/if}
           {#if part.moved}<span class="meta">{t('moved')}</span>{/if}
         </p>
+        {#if part.rows}<DraftTable rows={part.rows} old={part.old_rows} change={part.change} />{/if}
       {/each}
       {#each tasks as task (task.id)}<div><TaskWords {task} /></div>{/each}
       {#if !parts.length && !tasks.length && !draft.title_runs.length}

@@ -14,7 +14,7 @@
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { t } from '$texts/vi/draft-before';
   import DoubtMark from '$features/documents/papers/DoubtMark.svelte';
-  import { filled } from '$features/session/draft/editing';
+  import { filled } from '../restructuring';
   import Editor from '../Editor.svelte';
   import Comments from './Comments.svelte';
   import { describeChange, edited, keyed, replacing, unplaced } from './drafts';
@@ -76,8 +76,15 @@
 
   const save = () =>
     saving.run(async () => {
-      await edit.save(async (form, { revision }) => {
-        const body = { text: filled(form), item_id: item, continues: origin.continues, revision };
+      const read = draft?.revision ?? '';
+      await edit.save(async (form, { revision, text }) => {
+        const merged = revision === read ? undefined : keyed(edited(text)).parts;
+        const body = {
+          text: filled(form, merged),
+          item_id: item,
+          continues: origin.continues,
+          revision,
+        };
         return storedOf(await put(url, body));
       });
       origin = {};

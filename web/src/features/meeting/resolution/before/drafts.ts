@@ -4,7 +4,8 @@ import type { Change } from '$lib/state/merge';
 import { t as before } from '$texts/vi/draft-before';
 import { t } from '$texts/vi/draft-editor';
 import { fieldValue, t as edit } from '$texts/vi/edit';
-import { newId, numbered, type EditedText } from '$features/session/draft/editing';
+import { newId, type EditedText } from '$features/session/draft/editing';
+import { labelled, namesOf } from '$features/session/draft/tree';
 
 type S = components['schemas'];
 export type PreparedDrafts = S['PreparedDrafts'];
@@ -23,16 +24,24 @@ export const edited = (text: PreparedDraft['text']): EditedText => ({
 /** With the `key` by which `merge` knows a row, and with the fields in one order. */
 export const keyed = ({ title, parts, tasks }: EditedText) => ({
   title,
-  parts: parts.map(({ id, kind, text }) => ({ key: id, id, kind, text })),
+  parts: labelled(parts).map(({ id, kind, text, parent = null, label, rows = null }) => ({
+    key: id,
+    id,
+    kind,
+    text,
+    parent,
+    label,
+    rows,
+  })),
   tasks: tasks.map(({ id, person, text, due }) => ({ key: id, id, person, text, due })),
 });
 
 /** What a comment can be about, by id, in the order of the text. */
 export function places({ parts, tasks }: EditedText): { id: string; name: string; text: string }[] {
-  const names = numbered(parts);
+  const names = namesOf(parts);
   return [
     { id: WHOLE, name: before('comment.whole'), text: '' },
-    ...parts.map(({ id, text }, at) => ({ id, name: names[at]!.name, text })),
+    ...parts.map(({ id, text }, at) => ({ id, name: names[at]!, text })),
     ...tasks.map(({ id, text }, at) => ({ id, name: t('task', { number: at + 1 }), text })),
   ];
 }
@@ -61,9 +70,11 @@ export function replacing(old: EditedText, imported: EditedText): EditedText {
       id: same[at] ?? take((one) => begin(one) === begin(row), true) ?? newId(),
     }));
   }
+  const parts = withIds(old.parts, imported.parts);
+  const ids = new Map(imported.parts.map(({ id }, at) => [id, parts[at]!.id]));
   return {
     title: imported.title,
-    parts: withIds(old.parts, imported.parts),
+    parts: parts.map((part) => (part.parent ? { ...part, parent: ids.get(part.parent) } : part)),
     tasks: withIds(old.tasks, imported.tasks),
   };
 }
