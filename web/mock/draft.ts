@@ -27,7 +27,14 @@ const taken = [
   run('kept', ' làm đường ống.'),
 ];
 const made = { hash, by: 'Lò Văn Chung', asked_by: '', reason: '', amendment: null };
-const proposed = { action: 'change' as const, after: null, outdated: false, label: '' };
+const proposed = {
+  action: 'change' as const,
+  after: null,
+  outdated: false,
+  label: '',
+  rows: null,
+  old_rows: null,
+};
 
 export const draft = (): S['DraftShown'] => ({
   id: 'm5',
@@ -43,6 +50,10 @@ export const draft = (): S['DraftShown'] => ({
     ...part,
     ...kept,
     label: `${place + 1}.`,
+    parent: null,
+    rows: null,
+    old_label: null,
+    old_rows: null,
     changed_in: null,
     settled: false,
     ...(part.id === 'p2' && { change: 'changed', runs: taken, changed_in: 2 }),
@@ -144,7 +155,7 @@ export const preparedDrafts = (): S['PreparedDrafts'] => ({
       item_number: 5,
       version: 2,
       revision: '2',
-      text: { title, parts, tasks },
+      text: { title, parts: draft().parts, tasks },
       labels: Object.fromEntries(draft().parts.map(({ id, label }) => [id, label])),
       comments: [
         {

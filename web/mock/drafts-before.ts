@@ -9,7 +9,14 @@ function text(): S['ResolutionText'] {
   const due = '2027-01-31';
   return {
     title,
-    parts: parts.map(({ id, kind, text }) => ({ id, kind, text })),
+    parts: parts.map(({ id, kind, text, parent, label, rows }) => ({
+      id,
+      kind,
+      text,
+      parent,
+      label,
+      rows,
+    })),
     tasks: [{ id: 't1', person: 'mem1', text: 'Lắp xong đường ống nước khu Nà Lúa trên', due }],
   };
 }
