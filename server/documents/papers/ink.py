@@ -190,6 +190,8 @@ def _is_ordinary(area: Area, page: Page, lines: list[Line]) -> bool:
         return False
     if any(_is_signed_under(line, page) and _signing_space(line).holds(box) for line in lines):
         return True
+    if area.stamped and box.height > 60 and (box.left > page.width - 100 or box.right < 100):
+        return True  # part of a seal across the edges of the sheets
     in_line = any(line.box.meets(box, 6) for line in lines)  # such as a handwritten date
     round_ = box.height > (50 if in_line else 28) and 0.6 < box.width / box.height < 1.6
     emblem = box.height < 100 and box.bottom < page.height / 4 and not area.writing

@@ -83,7 +83,35 @@ def blocks_of(pages: Sequence[Page]) -> list[TextBlock]:
                         footnote=True,
                     )
                 )
-    return blocks
+    return _with_whole_rows(blocks)
+
+
+def _with_whole_rows(blocks: list[TextBlock]) -> list[TextBlock]:
+    """Rejoins the table rows that a page break cuts in the middle of a sentence."""
+    whole: list[TextBlock] = []
+    for block in blocks:
+        above, rows = whole[-1].rows if whole and whole[-1].page < block.page else [], block.rows
+        at = next((n for n, row in enumerate(rows) if row not in above[:3]), None)  # after headings
+        if not above or at is None or not _is_rest_of(above[-1], rows[at]):
+            whole.append(block)
+            continue
+        row = [
+            cell.model_copy(update={"text": f"{cell.text} {rest.text}".strip()})
+            for cell, rest in zip(above[-1], rows[at], strict=True)
+        ]
+        whole[-1] = whole[-1].model_copy(update={"rows": [*above[:-1], row]})
+        if left := rows[:at] + rows[at + 1 :]:
+            whole.append(block.model_copy(update={"rows": left}))
+    return whole
+
+
+def _is_rest_of(row: list[TextCell], rest: list[TextCell]) -> bool:
+    if not row or [(c.columns, 1) for c in row] != [(c.columns, c.rows) for c in rest]:
+        return False
+    texts = [cell.text for cell in rest if cell.text]
+    if rest[0].text or not texts or not all(any(map(str.isalpha, text)) for text in texts):
+        return False
+    return texts[0][0].islower() and not label_of(texts[0])[0]
 
 
 def _extended(block: TextBlock, more: list[TextRun]) -> TextBlock:
@@ -278,7 +306,7 @@ def _begins_paragraph(before: list[Line], line: Line, column: _Column) -> bool:
     if line.text[0].islower():
         return False
     if step < 0:
-        return ended
+        return ended or len(before) == 1 or last.bold != line.bold  # the next column
     if column.centres(last) and column.centres(line) and not ended:
         return last.bold != line.bold or step > 1.2 * column.leading
     indented = line.left > (last.left if len(before) > 1 else column.left) + line.size

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from server.documents.papers.page_words import Line, Page, Word, lines_of
 
 _MARK = re.compile(r"[⁽\[]?([⁰¹²³⁴-⁹]{1,3})[⁾\]]?")
-_NUMBER = re.compile(r"[(\[⁽]?([⁰¹²³⁴-⁹]{1,3}|\d{1,3}(?=[.)\]]?$))[.)\]⁾]?")
+_NUMBER = re.compile(r"[(\[⁽]?([⁰¹²³⁴-⁹]{1,3}|\d{1,3}(?=[)\]]?$|[A-ZĐ]))[.)\]⁾]?")
 _UNIT = re.compile(r"(?<![^\W\d])[kcdm]?m[²³]")
 
 
@@ -60,13 +60,14 @@ def _opening(
         return None
     if any(n.baseline > line.baseline and n.size > line.size + 1.5 for n in lines):
         return None
-    set_apart = line.size < mark.size - 1 and _separator(line, lines, page)
-    return number if set_apart or not number[1].isascii() else None
+    return number if _separator(line, lines, page) or not number[1].isascii() else None
 
 
 def _separator(note: Line, lines: list[Line], page: Page) -> float | None:
-    """The height of the rule between the page's text and the small print that holds the note."""
+    """The height of the rule over the footnotes, which is neither an underline nor a border."""
     larger = [n.baseline for n in lines if n.size > note.size + 1 and n.baseline < note.baseline]
-    start = max([*larger, *(rule.end for rule in page.vertical)], default=note.baseline) + 4
-    rules = (r for r in page.horizontal if r.start < note.left + 2 and r.end - r.start > 60)
-    return max((rule.at for rule in rules if start < rule.at < note.baseline), default=None)
+    start = max([*larger, *(rule.end + 4 for rule in page.vertical), page.height / 3])
+    margin = min(line.left for line in lines) + 20
+    rules = (r for r in page.horizontal if r.start < margin and r.end - r.start > 60)
+    free = (r.at for r in rules if not any(-n.size / 2 < r.at - n.baseline < 3 for n in lines))
+    return max((at for at in free if start < at < note.baseline), default=None)

@@ -10,6 +10,7 @@ from dataclasses import replace
 from itertools import pairwise, product
 from statistics import median
 
+from server.accounts.people.lists.legacy_fonts import tcvn3_letters
 from server.accounts.people.lists.syllables import is_syllable
 from server.documents.papers.fonts import FontRun, legacy_font, unicode_runs, unnamed_font
 from server.documents.papers.formatting import Formatted, Position, written_out
@@ -77,6 +78,13 @@ def _convert_legacy_fonts(pieces: list[Word]) -> None:
     def run(piece: Word) -> FontRun:
         renamed = legacy_font(piece.font) or re.search(r"[^\W\d][μ−](?!\d)", piece.text)
         text = piece.text.translate(_TCVN3_CODES) if renamed else piece.text
+        if legacy_font(piece.font) == "TCVN3":  # its ư has the code of a soft hyphen
+            horned = text.replace("-", "\xad")
+            text = (
+                horned
+                if len(text) > 1 and is_syllable(tcvn3_letters(horned).strip(".,;:()"))
+                else text
+            )
         return text if piece.attached else f" {text}", piece.font
 
     lines = {line: list(map(run, line.words)) for line in lines_of(pieces)}

@@ -50,14 +50,25 @@ def test_words_without_space_characters_are_separated_at_any_spacing(tracking: f
 
 
 def test_each_part_of_a_line_is_converted_by_its_font() -> None:
-    parts = "/V 14 Tf (Giao ®ång chÝ ) Tj /T 14 Tf (Hà ) Tj /H 14 Tf (kiÓm tra) Tj"
-    assert lines(drawn(f"BT 80 700 Td {parts} ET")) == ["Giao đồng chí Hà KIỂM TRA"]
+    parts = "/V 14 Tf (Giao ®ång chÝ bÝ th- ) Tj /T 14 Tf (Hà ) Tj /H 14 Tf (kiÓm tra) Tj"
+    assert lines(drawn(f"BT 80 700 Td {parts} ET")) == ["Giao đồng chí bí thư Hà KIỂM TRA"]
 
 
 def test_numbers_added_to_a_finished_page_stand_in_their_blanks() -> None:
     page = "BT /T 14 Tf 80 700 Td (Ngày) Tj 60 0 Td (tháng) Tj 60 0 Td (này.) Tj -120 -60 Td"
     pdf = drawn(f"{page} (Xong.) Tj 38 61 Td (15) Tj ET", "/V(12)/Rect[178 696 198 714]")
     assert lines(pdf) == ["Ngày 15 tháng 12 này.", "Xong."]
+
+
+def test_row_cut_by_a_page_break_is_rejoined() -> None:
+    table = "#table(columns: 2)[TT][Việc]"
+    pdf = typeset(f"{table}[1][Các hộ không] #pagebreak() {table}[][được thả trâu][2][Họp bản]")
+    assert lines(pdf) == ["TT; Việc\n1; Các hộ không được thả trâu", "TT; Việc\n2; Họp bản"]
+
+
+def test_second_column_does_not_continue_a_list_item() -> None:
+    pdf = drawn("BT /T 14 Tf 80 700 Td (Thu:) Tj 0 -20 Td (- Lúa) Tj 250 20 Td (Chi:) Tj ET")
+    assert lines(pdf) == ["Thu:", "- Lúa", "Chi:"]
 
 
 def test_page_typed_sideways_is_read() -> None:
