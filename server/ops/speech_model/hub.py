@@ -81,7 +81,7 @@ class Hub:
         try:
             with self._get(api) as answer:
                 model = HubModel.model_validate_json(answer.read())
-            with self._get(f"{api}/tree/{model.sha}/{folder}".rstrip("/")) as answer:
+            with self._get(f"{api}/tree/{model.sha}/{folder}".rstrip("/"), folder=folder) as answer:
                 files = TypeAdapter(list[HubFile]).validate_json(answer.read())
         except ValidationError:
             raise FetchFailed(say("model.no_hub", url=self._endpoint)) from None
@@ -108,7 +108,7 @@ class Hub:
             raise FetchFailed(say("model.damaged", file=file.path))
 
     @contextmanager
-    def _get(self, url: str, start: int = 0) -> Iterator[httpx.Response]:
+    def _get(self, url: str, start: int = 0, folder: str = "") -> Iterator[httpx.Response]:
         headers = self._headers | ({"range": f"bytes={start}-"} if start else {})
         trusted = ssl.create_default_context() if url.startswith("https:") else True
         try:
@@ -117,7 +117,8 @@ class Hub:
             ) as answer:
                 if answer.status_code in (401, 403, 404):
                     params = {"status": answer.status_code, "setting": self._setting}
-                    raise FetchFailed(say("model.refused", page=self.page, **params))
+                    page = f"{self.page}/tree/main/{folder}" if folder else self.page
+                    raise FetchFailed(say("model.refused", page=page, **params))
                 if not answer.is_success:
                     raise FetchFailed(self._interrupted(f"HTTP {answer.status_code}"))
                 yield answer

@@ -203,3 +203,8 @@ def test_download_from_real_hugging_face_resumes_and_verifies(
     assert (tmp_path / "config.json").read_bytes() == whole
     with pytest.raises(FetchFailed, match="CHIBO_SCRIBE_URL"):
         fetch.fetch_model(hub, tmp_path / "current")
+
+
+def test_missing_voice_is_named_instead_of_its_repository(hub: Any) -> None:
+    with pytest.raises(FetchFailed, match="a/voices/tree/main/vi/missing "):
+        Hub("a/voices", os.environ).describe("vi/missing")
