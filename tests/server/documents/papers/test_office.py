@@ -111,10 +111,14 @@ async def test_samples_read_the_same_as_a_paper_and_as_a_draft(
     monkeypatch.setattr(libreoffice, "has_math", lambda: math)
     data = word("".join(body for body, _ in READABLE.values()), **PARTS)
     paper = await office.convert(data, tmp_path, 10)
-    expected = [(line, []) for _, lines in READABLE.values() for line in lines]
-    for text in (await office.read_document(data, tmp_path), paper.text):
-        assert [(block.labelled_text, block.doubts) for block in text.blocks] == expected
-    page = pages_of(paper)[0]
+    draft = await office.read_document(data, tmp_path)
+    expected = [line for _, lines in READABLE.values() for line in lines]
+    for text in (draft, paper.text):
+        assert [block.labelled_text for block in text.blocks] == expected
+    # The check of a paper's pages also marks root signs and drawn check boxes.
+    fraction = paper.text.blocks[expected.index("Ít nhất 2/3 số hộ")]
+    assert not any(block.doubts for block in (*draft.blocks, fraction))
+    page = " ".join(pypdfium2.PdfDocument(paper.pdf)[0].get_textpage().get_text_range().split())
     assert ("Ít nhất 2 3 số hộ" if math else "Ít nhất 2/3 số hộ") in page
     assert "Đạt 1 2/3" in page
 

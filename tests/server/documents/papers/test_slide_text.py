@@ -1,9 +1,14 @@
-"""The reading order, list labels and objects of slides."""
+"""The reading order, list labels and objects of slides, and shapes on sheets."""
+
+import io
+import zipfile
 
 import pytest
 from lxml import etree
 
-from server.documents.papers.odf_text import slide_blocks
+from server.documents.papers.odf_sheets import prepare_sheets
+from server.documents.papers.odf_text import sheet_blocks, slide_blocks
+from server.documents.papers.plain_equations import with_plain_equations
 from server.documents.papers.text import TextBlock
 from tests.server.documents.papers.office_samples import flat
 
@@ -79,3 +84,22 @@ def test_formula_is_read_and_chart_and_large_picture_are_flagged() -> None:
         ("[chưa đọc được biểu đồ]", 1),
         ("[chưa đọc được hình]", 1),
     ]
+
+
+def test_powerpoint_equation_becomes_text_in_its_line() -> None:
+    line = "<r><t>Góp 1</t></r><m><oMath><f><num><t>2</t></num><den><t>3</t></den></f></oMath></m>"
+    choices = f'<Choice Requires="a14"><sp><p>{line}</p></sp></Choice><Fallback><pic/></Fallback>'
+    with zipfile.ZipFile(file := io.BytesIO(), "w") as archive:
+        archive.writestr("slide.xml", f"<sld><AlternateContent>{choices}</AlternateContent></sld>")
+    plain = zipfile.ZipFile(io.BytesIO(with_plain_equations(file.getvalue(), only_fields=False)))
+    assert etree.fromstring(plain.read("slide.xml")).xpath("sp/p/r/t/text()") == ["Góp 1", " 2/3"]
+
+
+def test_text_box_on_a_sheet_is_read_unless_its_row_is_hidden() -> None:
+    rows = "".join(
+        f'<table:table-row table:visibility="{shown}">'
+        f"<table:table-cell>{shape(text)}</table:table-cell></table:table-row>"
+        for text, shown in (("Trừ hộ nghèo", "visible"), ("KÍN", "collapse"))
+    )
+    root = etree.fromstring(flat("spreadsheet", f"<table:table>{rows}</table:table>"))
+    assert [block.text for block in sheet_blocks(prepare_sheets(root)[0])] == ["Trừ hộ nghèo"]
