@@ -1,14 +1,16 @@
-"""Browser test of uploading Office files, which are previewed before publishing."""
+"""Browser tests of uploads that are previewed first: Office files, and PDFs with doubts."""
 
 import re
 import shutil
 from collections.abc import Iterator
 
 import pytest
-from playwright.async_api import expect
+import typst
+from playwright.async_api import Browser, expect
 
 from tests.e2e.screens import ARTEFACTS, PHONE, Screen, chromium
 from tests.server.documents.papers.office_samples import SECRET, ole_file, word_file, workbook
+from tests.server.documents.papers.report import report_pdf
 from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
@@ -25,20 +27,25 @@ def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     running.stop()
 
 
-async def offer(screen: Screen, name: str, data: bytes) -> None:
+async def drafting(stack: Stack, browser: Browser) -> Screen:
+    chung = await Screen.open(stack, browser, "Lò Văn Chung", PHONE)
+    await chung.sign_in()
+    await chung.go_to("Buổi họp")
+    await chung.press("Soạn buổi họp mới")
+    await chung.page.get_by_label("Địa điểm").fill("Nhà văn hóa bản Nà Lúa")
+    await chung.press("Lưu bản nháp")
+    return chung
+
+
+async def offer(screen: Screen, name: str, data: bytes, button: str = "Xem trước") -> None:
     chooser = screen.page.locator("section[aria-labelledby=documents-title] input[type=file]")
     await chooser.set_input_files({"name": name, "mimeType": "", "buffer": data})
-    await screen.press("Xem trước")
+    await screen.press(button)
 
 
 async def test_office_files_are_previewed_then_published_or_discarded(stack: Stack) -> None:
     async with chromium() as browser:
-        chung = await Screen.open(stack, browser, "Lò Văn Chung", PHONE)
-        await chung.sign_in()
-        await chung.go_to("Buổi họp")
-        await chung.press("Soạn buổi họp mới")
-        await chung.page.get_by_label("Địa điểm").fill("Nhà văn hóa bản Nà Lúa")
-        await chung.press("Lưu bản nháp")
+        chung = await drafting(stack, browser)
         preview = chung.page.get_by_role("dialog")
 
         await offer(chung, "Khóa.docx", ole_file({"EncryptedPackage": b""}))
@@ -73,4 +80,42 @@ async def test_office_files_are_previewed_then_published_or_discarded(stack: Sta
         await expect(chung.button("Đảng phí")).to_have_count(0)
         await chung.press("Báo cáo tháng mười")
         await chung.sees("Đảng viên gương mẫu")
+        assert chung.complaints == []
+
+
+def pdf_with_pictured_passage() -> bytes:
+    """Builds a typed page in which one paragraph is drawn as outlines, without any text."""
+    passage = "Hộ nghèo và hộ có người ốm đau dài ngày được miễn khoản đóng góp làm đường. " * 3
+    size = "#set text(size: 14pt)\n#set super(typographic: false)\n"
+    page = "#set page(width: 16cm, height: auto, margin: 4pt)\n"
+    drawn = typst.compile((size + page + passage).encode(), format="svg")
+    assert isinstance(drawn, bytes)
+    typed = "Mỗi hộ góp năm ngày công để làm xong đường vào bản trước mùa mưa năm nay. " * 8
+    source = f"{size}{typed}\n\n#image(bytes(sys.inputs.drawn))\n\nGiao chi ủy thực hiện."
+    source += "#footnote[Báo cáo chi bộ hằng tháng.]"
+    return typst.compile(source.encode(), sys_inputs={"drawn": drawn.decode()})
+
+
+async def test_pdf_is_previewed_only_if_it_has_a_doubt_which_readers_see_too(stack: Stack) -> None:
+    async with chromium() as browser:
+        chung = await drafting(stack, browser)
+        await offer(chung, "Báo cáo.pdf", report_pdf(), "Gửi tài liệu")
+        listed = chung.page.get_by_role("link", name="Báo cáo", exact=True)
+        await expect(listed).to_be_visible(timeout=CONVERSION)
+
+        await offer(chung, "Làm đường.pdf", pdf_with_pictured_passage(), "Gửi tài liệu")
+        preview, picture = chung.page.get_by_role("dialog"), chung.page.locator("[data-doubt] img")
+        await expect(preview).to_contain_text("1 chỗ cần đối chiếu", timeout=CONVERSION)
+        await chung.press("Xem chỗ 1")
+        await expect(picture).to_have_js_property("naturalWidth", 780)
+        await expect(picture).to_be_in_viewport()
+        await chung.look("doubt-preview")
+        await preview.get_by_role("button", name="Gửi tài liệu").click()
+        await expect(preview).to_have_count(0)
+        await chung.press("Làm đường")
+        await chung.page.get_by_role("note").scroll_into_view_if_needed()
+        await expect(picture).to_have_js_property("naturalWidth", 780)
+        await chung.page.get_by_text("Báo cáo chi bộ hằng tháng.").scroll_into_view_if_needed()
+        await chung.sees("Chú thích")
+        await chung.look("doubt-reader")
         assert chung.complaints == []

@@ -35,7 +35,7 @@
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="passage" tabindex="0" role="img" aria-label={t('passage', { page })} {@attach watch}>
-    <div style:--share={crop.width} style:aspect-ratio={(shape * crop.width) / crop.height}>
+    <div style:--share={crop.width} style:--ratio={(shape * crop.width) / crop.height}>
       {#if address.value}
         <img
           src={address.value}
@@ -58,8 +58,13 @@
   .passage > div {
     position: relative;
     width: clamp(var(--share) * 36em, 100%, var(--share) * 56em);
+    aspect-ratio: var(--ratio);
     overflow: hidden;
     background: var(--page);
+  }
+  /* Nobody scrolls the projector. */
+  :global(.passive) .passage > div {
+    max-width: min(100%, 55vh * var(--ratio));
   }
   img {
     position: absolute;

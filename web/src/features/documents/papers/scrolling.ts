@@ -6,10 +6,9 @@ const blockAt = (area: HTMLElement, index: number) =>
 export function scrollToBlock(area: HTMLElement, index: number) {
   const block = blockAt(area, index);
   if (!block) return;
-  const above = Math.max(
-    8,
-    Math.min(area.clientHeight / 4, area.clientHeight - block.offsetHeight - 8),
-  );
+  const next = block.nextElementSibling;
+  const height = block.offsetHeight + (next?.matches('[data-doubt]') ? next.clientHeight : 0);
+  const above = Math.max(8, Math.min(area.clientHeight / 4, area.clientHeight - height - 8));
   const top = block.getBoundingClientRect().top - area.getBoundingClientRect().top;
   area.scrollTop = index ? area.scrollTop + top - above : 0;
 }
