@@ -15,7 +15,7 @@ from server.base.confined.runner import Job, Limits, decode
 from server.base.threads import in_thread_pool
 from server.documents.papers.text import PaperText, UnreadableText
 
-LIMITS = Limits(seconds=60, waiting=300)  # a page of text takes about 0.04 s
+LIMITS = Limits(seconds=60, waiting=300)  # a page of text takes about 0.18 s
 SCREEN_PIXELS = 1_700_000
 OCR_PIXELS = 8_700_000  # A4 at 300 dpi
 _turns: WeakKeyDictionary[asyncio.AbstractEventLoop, asyncio.Lock] = WeakKeyDictionary()

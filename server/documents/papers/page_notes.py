@@ -27,7 +27,7 @@ def without_notes(page: Page) -> tuple[Page, list[Note]]:
                 label = _label(match)
                 if label not in marks or _UNIT.search(marks[label].text):
                     marks[label] = word
-    starts = {line: match for line in lines if (match := _opening(line, marks, lines, page))}
+    starts = {line: found for line in lines if (found := _opening(line, marks, lines, page))}
     if not starts:
         return page, []
     first = min(starts, key=lambda line: line.baseline)

@@ -80,12 +80,12 @@ def read_page(
 ) -> Page:
     """Reads a page, which it changes in memory. `ocr` is the turn and Tesseract's output.
 
-    A hurried reading does not render the page, and takes all its pictures as unread.
+    A hurried reading is not checked, and takes all its pictures as unread.
     """
     source = _flattened(pdf, number)
     turn = ocr[0] if ocr else _turn(source)
     source.set_rotation((source.get_rotation() + turn) % 360)
-    page, objects = _typed_page(source, number)
+    page, objects = _typed_page(source, number, twice=not hurried)
     page.turn, pixels = turn, None
     if not hurried and (ocr or page.words or not page.pictures):
         pixels = _hide(source, page, objects)
@@ -110,7 +110,7 @@ def read_page(
 def without_typed_text(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:
     """The page for OCR. Else an upright stamp would be read, and a sideways scan not turned."""
     source = _flattened(pdf, number)
-    for shape in _typed_page(source, number)[1]:
+    for shape in _typed_page(source, number, twice=False)[1]:
         raw.FPDFPageObj_SetIsActive(shape, False)
     return source
 
@@ -139,7 +139,7 @@ def _turn(source: pypdfium2.PdfPage) -> int:
     return max((0, 90, 180, 270), key=lambda turn: turns[turn])
 
 
-def _typed_page(source: pypdfium2.PdfPage, number: int) -> tuple[Page, list[Any]]:
+def _typed_page(source: pypdfium2.PdfPage, number: int, *, twice: bool) -> tuple[Page, list[Any]]:
     """The page by its text layer, and the text objects that this accounts for."""
     space, objects = _Space(source), list[Any]()
     page = Page(number, space.width, space.height)
@@ -155,7 +155,10 @@ def _typed_page(source: pypdfium2.PdfPage, number: int) -> tuple[Page, list[Any]
     characters = dict(_characters(source, space, objects))
     rules = joined_rules(page.horizontal)[:MAX_RULES]
     mark_struck(list(characters), rules)
-    page.seen = second_reading(list(characters), {c for c, guess in characters.items() if guess})
+    if twice:
+        page.seen = second_reading(
+            list(characters), {c for c, guess in characters.items() if guess}
+        )
     words = words_of(list(characters), rules)
     if is_garbled(words):
         page.seen = []

@@ -13,7 +13,7 @@ from server.documents.papers.page_words import Page
 from server.documents.papers.pdf_pages import read_page
 from server.documents.papers.text import PaperText, TextSource, within_limits
 
-INK_SECONDS = 35  # of processor time, after which pages are no longer rendered
+INK_SECONDS = 35  # of processor time, after which pages are no longer checked
 OPENING = 30  # letters by which a block is found on a page
 
 
