@@ -57,9 +57,9 @@ def _span(element: Element, path: str) -> int:
 
 def _format(element: Element, path: str = "rPr/*") -> _Format:
     return {
-        setting.tag: value
+        setting.tag: value or ""
         for setting in element.iterfind(path)
-        if (value := setting.get("val") or setting.get("hAnsi") or setting.get("ascii", ""))
+        if (value := setting.get("val") or setting.get("hAnsi") or setting.get("ascii"))
         or setting.tag != "rFonts"
     }
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from server.base.symbol_fonts import symbols
 from server.documents.papers.formatting import Formatted, Position, written_out
 from server.documents.papers.odf import PARAGRAPHS, Element, Styles, find, name
 from server.documents.papers.odf_sheets import Sheet
@@ -53,13 +54,14 @@ def _runs(element: Element, styles: Styles) -> Iterator[Formatted]:
     shift = styles.inherited(element, "style:text-position") or "0"
     moved: Position = "lowered" if shift.startswith(("sub", "-")) else "raised"
     position: Position = "normal" if shift.startswith("0") else moved
-    yield Formatted(element.text or "", False, struck, position)
+    font = styles.font(element)
+    yield Formatted(symbols(element.text or "", font), False, struck, position)
     for child in element:
         if child.tag in _SPACES or child.tag in _UNLISTED:
             yield Formatted(" ", struck=struck)
         elif not child.tag.startswith(name("draw:")):
             yield from _runs(child, styles)
-        yield Formatted(child.tail or "", False, struck, position)
+        yield Formatted(symbols(child.tail or "", font), False, struck, position)
 
 
 def _places(root: Element) -> Iterator[tuple[Element, CellPlace]]:

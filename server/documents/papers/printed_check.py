@@ -28,11 +28,20 @@ def checked_in_print(text: PaperText, pdf: bytes) -> PaperText:
     """Adds doubts for wrong list numbers, and gives each doubt its page and box."""
     printed = _Printed(text.blocks, list(_lines(pdf)))
     text = with_doubts(text, printed.wrong_numbers())
-    blocks = [
-        block.model_copy(update={"doubts": [printed.placed(at, d) for d in block.doubts]})
-        for at, block in enumerate(text.blocks)
-    ]
+    blocks = []
+    for at, block in enumerate(text.blocks):
+        following = [doubt for later in text.blocks[at + 1 : at + 2] for doubt in later.doubts]
+        placed = ((doubt, printed.placed(at, doubt)) for doubt in block.doubts)
+        kept = [new for old, new in placed if old.box or not any(_shows(new, d) for d in following)]
+        blocks.append(block.model_copy(update={"doubts": kept}))
     return text.model_copy(update={"blocks": blocks})
+
+
+def _shows(strip: Doubt, area: Doubt) -> bool:
+    """Whether the reader's doubt is about an area that the ink check has marked as well."""
+    if not (strip.box and area.box and strip.kind == area.kind == "unread"):
+        return False
+    return strip.page == area.page and strip.box[1] < area.box[1] + 0.01 < strip.box[3]
 
 
 def _lines(pdf: bytes) -> Iterator[list[SeenWord]]:

@@ -122,6 +122,11 @@ def test_a_wrong_list_number_is_noticed_and_doubts_get_their_part_of_the_page() 
     places = [(d.page, *d.box[1::2]) for block in text.blocks for d in block.doubts if d.box]
     assert places == [pytest.approx(at, abs=0.01) for at in ((2, 0.11, 0.43), (2, 0.43, 0.44))]
 
+    inked = Doubt(kind="unread", page=2, box=(0.1, 0.12, 0.3, 0.42))
+    blocks.insert(2, TextBlock(kind="paragraph", doubts=[inked]))
+    text = checked_in_print(PaperText(source="document", blocks=blocks), pdf)
+    assert [doubt for block in text.blocks[:3] for doubt in block.doubts] == [inked]
+
 
 @pytest.mark.parametrize("name", word_samples.READABLE)
 def test_what_the_reader_understands_raises_no_doubt(name: str) -> None:
