@@ -37,7 +37,7 @@ _RECIPIENTS = re.compile(r"[*\s]*nơi nhận\s*(:|$)", re.I)
 _ON_BEHALF = re.compile(r"(?i:t/m|k/t|t/l)\b|(TM|KT|TL)\.|TM |(?i:thay mặt chi (bộ|ủy|uỷ))$")
 _OFFICES = r"(PHÓ |Q\. ?)?(BÍ THƯ|THƯ KÝ|CHỦ T(RÌ|ỌA|OẠ|ỊCH)|XÁC NHẬN CỦA)\b"
 _OFFICE = re.compile(rf"{_OFFICES}[^a-z]*$|(?i:{_OFFICES}( chi bộ| hội nghị)? ?)+$")
-_SIGNED = re.compile(r"(da ky|ky (ten|va|ghi)|chu ky)\b|hinh$")
+_SIGNED = re.compile(r"(da ky|ky (ten|va|ghi)|chu ky)\b")
 _APPENDIX = re.compile(r"(phu (luc|bieu)|bang|bieu|phan cong|danh (sach|muc))\b")
 
 
@@ -208,7 +208,8 @@ def _continues_closing(block: TextBlock, listing: bool, named: bool) -> bool:
     if _begins_appendix(block) or _NUMBERED.match(text) or len(text) > SHORT:
         return False
     recipient = listing and (text[-1] in ",;" or re.match(r"luu\b(?! y)", folded))
-    signer = (text.isupper() and not named) or all(map(_is_name, _lines(block)))
+    picture = text[0] == "["  # of the signature or the seal
+    signer = ((text.isupper() or picture) and not named) or all(map(_is_name, _lines(block)))
     return bool(recipient or signer or _SIGNED.match(folded))
 
 

@@ -149,6 +149,7 @@ def test_number_out_of_sequence_is_kept_and_noted(label: str) -> None:
     "closing",
     [
         "T/m Chi bộ\nBí thư\n(đã ký)\nLò Văn Chung",
+        "T/M CHI BỘ\n[chưa đọc được hình]\nLò Văn Chung",
         "Thư ký      Chủ tọa\nHà Thị Mến      Lò Văn Chung",
         "Nơi nhận:\t\tT/M CHI BỘ\n- Đảng ủy;\t\t\tBÍ THƯ\n- Lưu.\n\t\t\tLò Văn Chung",
     ],
