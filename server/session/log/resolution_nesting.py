@@ -23,6 +23,7 @@ def nested(text: ResolutionText, before: ResolutionText = EMPTY) -> ResolutionTe
     ]
     path: list[str | None] = [None]  # the last part and its ancestors, outermost first
     same_order = [(part.id, part.kind) for part in parts] == list(known)
+    deleted = {name for name, kind in known if kind != "section" and not text.part(name)}
     inferred = _parents_by_marks(parts)
     for at, (sent, part) in enumerate(zip(text.parts, parts, strict=True)):
         parent = sent.parent
@@ -32,6 +33,8 @@ def nested(text: ResolutionText, before: ResolutionText = EMPTY) -> ResolutionTe
             parent = old.parent if old and stays else inferred.get(part.id)
             while parent not in path:
                 parent = inferred.get(parent)
+            if old and old.label and old.text == sent.text and old.parent in deleted:
+                parent = old.parent  # to be refused: it must not pass to the point above
         parts[at] = replace(part, parent=parent)
         path[path.index(parent) + 1 if parent in path else 1 :] = [part.id]
     return replace(text, parts=tuple(parts))

@@ -167,6 +167,12 @@ def test_released_editor_keeps_labels_parents_and_tables() -> None:
         assert nested(as_released_editor_sends(text), VILLAGE) == text
 
 
+def test_released_editor_cannot_leave_sub_items_under_another_point() -> None:
+    m, parts = at_draft(VILLAGE), tuple(part for part in VILLAGE.parts if part.id != "not")
+    text = text_data(as_released_editor_sends(replace(VILLAGE, parts=parts)))
+    assert "Đốt nương" in m.refused("p03", "edit-draft", **seen(m), text=text).reason
+
+
 def test_flat_articles_and_closing_words_do_not_fall_under_a_point() -> None:
     text = tree(
         "a: Điều 1. Thu\n  b: 1. Thu quỹ.\nc: Điều 2. Chi\n  d: 1. Mua ống.\ne: Trên đây là hết."
