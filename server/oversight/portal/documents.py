@@ -222,7 +222,7 @@ def _resolutions(state: State) -> ReceivedResolutions:
 
 
 def _changed_rows(text: DraftTextShown) -> DraftTextShown:
-    parts = [row for row in text.parts if row.change != "kept" or row.moved]
+    parts = [row for row in text.parts if row.change != "kept" or row.moved or row.old_label]
     tasks = [row for row in text.tasks if row.change != "kept" or row.moved]
     return text.model_copy(update={"parts": parts, "tasks": tasks})
 

@@ -19,7 +19,14 @@
   const standing = <Row extends Draft['parts' | 'tasks'][number]>(rows: Row[]): Row[] =>
     rows
       .filter((row) => row.change !== 'deleted')
-      .map((row) => ({ ...row, change: 'kept', moved: false, runs: [] }));
+      .map((row) => ({
+        ...row,
+        change: 'kept',
+        moved: false,
+        runs: [],
+        old_label: null,
+        old_rows: null,
+      }));
 </script>
 
 {#if all.value?.resolutions.length || all.outage}

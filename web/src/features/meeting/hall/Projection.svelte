@@ -36,7 +36,7 @@
   {#if motion}
     <section class="card" aria-label={t('vote')}>
       <h3>{t(motion.state === 'open' ? 'voting' : 'counting')}</h3>
-      <p class="matter">{motion.text}</p>
+      <p class={['matter', { quoted: motion.draft }]}>{motion.text}</p>
       {#if !motion.paper}<p>{t('cast', { cast: motion.cast, base: motion.base })}</p>{/if}
       {#each ['approve', 'disapprove', 'abstain'] as const as choice (choice)}
         {#if namesOf(choice)}<p class="names"><b>{t(choice)}</b> {namesOf(choice)}.</p>{/if}
@@ -89,6 +89,14 @@
     font-size: 1.2em;
     font-weight: 700;
     white-space: pre-line;
+  }
+  /* A deleted section can fill pages. The draft below shows it too. */
+  .quoted {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 7;
+    line-clamp: 7;
+    overflow: hidden;
   }
   .names {
     margin-top: 0.4em;
