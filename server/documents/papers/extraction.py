@@ -50,12 +50,12 @@ async def locate_blocks(pdf: bytes, text: PaperText, *, original: bool = True) -
 
 async def page_for_screen(pdf: bytes, page: int) -> bytes:
     """Renders a PDF page as WebP; empty on failure."""
-    return await _ask({"page": page, "pixels": SCREEN_PIXELS, "mode": "RGB", "format": "WEBP"}, pdf)
+    return await _ask({"page": page, "pixels": SCREEN_PIXELS, "format": "WEBP"}, pdf)
 
 
 async def page_for_ocr(pdf: bytes, page: int, turn: int) -> bytes:
     """Renders a PDF page as PGM, rotated clockwise by `turn` degrees; empty on failure."""
-    request = {"page": page, "pixels": OCR_PIXELS, "mode": "L", "format": "PPM", "turn": turn}
+    request = {"page": page, "pixels": OCR_PIXELS, "format": "PPM", "turn": turn}
     return await _ask(request, pdf)
 
 

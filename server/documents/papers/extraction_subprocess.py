@@ -38,6 +38,7 @@ def main() -> None:
 
 
 def _draw(data: bytes, request: dict[str, Any]) -> None:
+    from server.documents.papers.ocr_picture import for_ocr
     from server.documents.papers.page_pictures import as_pictured
     from server.documents.papers.pdf_pages import without_typed_text
 
@@ -45,5 +46,5 @@ def _draw(data: bytes, request: dict[str, Any]) -> None:
     page = without_typed_text(pdf, number) if "turn" in request else pdf[number - 1]
     scale = math.sqrt(request["pixels"] / math.prod(page.get_size()))
     drawn = page.render(scale=scale, rotation=request.get("turn", 0), rev_byteorder=True)
-    image = drawn.to_pil().convert(request["mode"])
-    image.save(sys.stdout.buffer, request["format"])
+    image = drawn.to_pil().convert("RGB")
+    (for_ocr(image) if "turn" in request else image).save(sys.stdout.buffer, request["format"])

@@ -56,7 +56,7 @@ def unread_areas(page: Page, pixels: Pixels) -> tuple[list[Area], list[Box]]:
     upright += [Box(x, b.top, x, b.bottom) for b in page.fills for x in (b.left, b.right)]
     for box in upright:
         ink[window(box.grown(3))] = borders[window(box.grown(3))] = False
-    spots = [b for b in _spots(ink) if b.height > 4 and ink[window(b)].sum() >= LEAST_INK]
+    spots = [b for b in spots_of(ink) if b.height > 4 and ink[window(b)].sum() >= LEAST_INK]
     spots = [box for box in spots[:MAX_AREAS] if not _in_margin(box, page)]
     rows = [box for box in spots if _is_writing(box, ink[window(box)])]
     shapes = [box for box in page.shapes[:MAX_AREAS] if not _in_margin(box, page)]
@@ -117,7 +117,7 @@ def _upright(mask: Mask, length: int) -> Mask:
     return kept
 
 
-def _spots(mask: Mask) -> list[Box]:
+def spots_of(mask: Mask) -> list[Box]:
     """The boxes of the connected parts, with gaps as wide as a space closed."""
     height, width = (size // CELL * CELL for size in mask.shape)
     cells = np.logical_or.reduce(
@@ -224,7 +224,7 @@ def _bar_charts(page: Page) -> Iterator[Box]:
 
 def _scanned_tables(page: Page, borders: Mask) -> Iterator[Box]:
     """Ruled tables, whose columns and merged cells OCR does not keep apart."""
-    lines = [b for b in _spots(borders)[:MAX_AREAS] if b.height > 5 * b.width]
+    lines = [b for b in spots_of(borders)[:MAX_AREAS] if b.height > 5 * b.width]
     lines = [box for box in lines if not _in_margin(box, page)]
     for band in merged([Box(0, box.top, page.width, box.bottom) for box in lines], 6):
         inside = [box for box in lines if band.meets(box)]

@@ -1,0 +1,45 @@
+"""Prepares a page's picture at 300 dpi for Tesseract. Pure."""
+
+import numpy as np
+from PIL import Image
+
+from server.documents.papers.ink import SCALE, SEAL, Pixels, spots_of, window
+from server.documents.papers.page_words import WIDTH
+
+MARK_GAP = 4  # pixels between a tone mark and its letter
+
+
+def for_ocr(page: Image.Image) -> Image.Image:
+    return Image.fromarray(_with_marks_joined(np.asarray(_without_seals(page))))
+
+
+def _without_seals(page: Image.Image) -> Image.Image:
+    """The page in grey. Red seals turn white, which uncovers the words below; red text stays."""
+    grey, zoom = page.convert("L"), min(page.size) / WIDTH
+    small = page.resize((round(page.width * SCALE / zoom), round(page.height * SCALE / zoom)))
+    colours = np.asarray(small, np.int16)
+    red = colours[..., 0] - colours[..., 1] > 50
+    for box in spots_of(red):
+        if (
+            70 < box.height < SEAL
+            and box.width < 1.3 * box.height
+            and red[window(box)].mean() < 0.6
+        ):
+            left, top, right, bottom = (round(edge * zoom) for edge in box.grown(3))
+            seal = page.crop((left, top, right, bottom)).getchannel("R")
+            paper = int(np.median(np.asarray(seal)))
+            grey.paste(seal.point([min(paper, n * 3 // 2) for n in range(256)]), (left, top))
+    return grey
+
+
+def _with_marks_joined(grey: Pixels) -> Pixels:
+    """Fills small vertical gaps with grey.
+
+    Else Tesseract leaves a letter's upper mark out of its line, and reads "thuế" as "thuê".
+    """
+    closed = grey.copy()
+    for _ in range(MARK_GAP):
+        closed[:-1] = np.minimum(closed[:-1], closed[1:])
+    for _ in range(MARK_GAP):
+        closed[1:] = np.maximum(closed[1:], closed[:-1])
+    return grey // 2 + closed // 2
