@@ -10,7 +10,7 @@ from statistics import median
 from server.base.search_terms import strip_diacritics
 from server.documents.papers.formatting import Formatted, written_out
 from server.documents.papers.page_notes import without_notes
-from server.documents.papers.page_words import Line, Page, Word, lines_of
+from server.documents.papers.page_words import Line, Page, Word, lines_of, wrapped_addresses
 from server.documents.papers.ruled_tables import Grid, grids_of
 from server.documents.papers.structure import is_frame, label_of, text_block, tidy
 from server.documents.papers.text import TextBlock, TextCell, TextRun
@@ -23,6 +23,7 @@ _STAMP = re.compile(
 _MOTTO = ("cong hoa xa hoi chu nghia", "dang cong san viet nam")  # OCR loses tone marks
 _PAGE_NUMBER = re.compile(r"[-–— ]*(?:trang |page )?\d{1,3}(?: ?/ ?\d{1,3})?[-–— ]*", re.IGNORECASE)
 _LAST_OF_LETTERHEAD = re.compile(r"^Số\b|ngày.*tháng.*năm")
+_SUBJECT = re.compile(r"V/v|Về\b")
 _SENTENCE_END = (".", ":", ";", "!", "?", "…", ".”", ".)", './.')  # fmt: skip
 
 
@@ -159,7 +160,8 @@ def _edge_lines(page: Page) -> Iterator[Line]:
     for line in lines:
         outer = not EDGE < line.baseline / page.height < 1 - EDGE
         free = not any(grid.cell_of(line.words[0]) for grid in grids)
-        if outer and free and any(map(line.is_beside, ends)):
+        motto = strip_diacritics(line.text).startswith(_MOTTO)  # begins an enclosed form
+        if outer and free and not motto and any(map(line.is_beside, ends)):
             yield line
 
 
@@ -225,7 +227,16 @@ def _frames_apart(lines: list[Line], page: Page) -> Iterator[tuple[list[Line], b
                 zone.append(line)
         ends = [line for line in zone[:12] if _LAST_OF_LETTERHEAD.search(line.text)]
         if ends and anchor.baseline < page.height / 4:
-            zone = [n for n in zone if n.baseline < ends[-1].baseline + n.size or n is anchor]
+            subject = next((n.baseline for n in zone if _SUBJECT.match(n.text)), page.height)
+            zone = [
+                n
+                for n in zone
+                if n is anchor
+                or (
+                    n.baseline < ends[-1].baseline + n.size
+                    and (n.baseline < subject or n.middle > page.width / 2)
+                )
+            ]
         first = min(map(lines.index, zone))
         yield lines[:first], False
         yield sorted(zone, key=lambda line: (line.middle > page.width / 2, line.baseline)), True
@@ -315,10 +326,12 @@ def _begins_paragraph(before: list[Line], line: Line, column: _Column) -> bool:
 
 
 def _pieces(lines: list[Line]) -> Iterator[tuple[str, bool]]:
-    """Yields (word, bold) pairs, rejoining words split after a hyphen, such as 12-CT/TW."""
+    """Yields (word, bold) pairs, rejoining web addresses and words split after a hyphen."""
     runs = []
+    wrapped = wrapped_addresses(lines)
     for line in lines:
         for word, after in zip(line.words, [*line.words[1:], None], strict=True):
             joined = after.attached if after else len(word.text) > 1 and word.text.endswith("-")
+            joined = joined or word in wrapped
             runs.append(Formatted(word.text + ("" if joined else " "), word.bold, word.struck))
     return written_out(runs)

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from server.base.user_text import one_line
 from server.documents.papers.comparison import SeenWord
-from server.documents.papers.page_words import Box, Page, lines_of, merged
+from server.documents.papers.page_words import Box, Page, lines_of, merged, wrapped_addresses
 from server.documents.papers.text import Doubt, TextBlock
 
 MOST = 12  # areas on a page; more are shown as one
@@ -17,9 +17,11 @@ def letters(text: str) -> str:
 
 
 def seen_lines(page: Page) -> Iterator[list[SeenWord]]:
-    """The page's second reading, without what is hidden or was taken for a header or footer."""
-    for line in lines_of(page.seen):
-        omitted = [box for box in page.omitted if box.meets(line.box)]
+    """The page's second reading, without hidden words, headers, footers and wrapped addresses."""
+    lines = list(lines_of(page.seen))
+    rejoined = [word.box for parts in wrapped_addresses(lines).items() for word in parts]
+    for line in lines:
+        omitted = [box for box in page.omitted + rejoined if box.meets(line.box)]
         words = (w for w in line.words if not any(box.meets(w.box, -1) for box in omitted))
         yield [SeenWord(word.text, page.number, page.shares(word.box)) for word in words]
 
@@ -67,5 +69,5 @@ def _block_before(box: Box, page: Page, blocks: Sequence[TextBlock]) -> int | No
     for key in reversed(keys):
         if found := [n for n, text in texts.items() if key in text]:
             found = [n for n in found if n in own] or found
-            return found[: sum(key in other for other in keys)][-1]
+            return found[: "".join(keys).count(key)][-1]
     return None

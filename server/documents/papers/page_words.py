@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from itertools import groupby
+from itertools import groupby, pairwise
 from statistics import mean, median
 from typing import NamedTuple
 
@@ -14,6 +14,7 @@ SURE_LINE, SURE_PAGE = 45, 60  # minimum mean OCR confidence; less is a stamp or
 # With less confidence, a Vietnamese word, or a number or anything else, is shown as a picture.
 SURE_WORD, SURE_OTHER = 40, 88
 _BEFORE_BLANK = re.compile(r"(?:[:/…_]|\.\.|số|ngày|tháng|năm)$", re.IGNORECASE)
+_ADDRESS_REST = re.compile(r"(?!.*(?:://|@))[!-~]*(?:[a-z][/?=_&.]\w|[a-z][A-Z\d])[!-~]*")
 _MISREAD_DIGIT = re.compile(r"\b(?:[A-Z]h|[lIO])\d|\d[lIO]\b|\d[lIOo]\d")  # Th10 for 7h10
 
 
@@ -78,7 +79,7 @@ class Word:
     font: str = ""
     attached: bool = False  # no space stands before it
     struck: bool = False
-    odd: bool = False  # OCR read it, and it is no Vietnamese word
+    guessed: bool = False  # OCR read it with little confidence
 
     @property
     def box(self) -> Box:
@@ -158,6 +159,17 @@ def lines_of(words: Iterable[Word]) -> Iterator[Line]:
         yield Line(line)
 
 
+def wrapped_addresses(lines: Iterable[Line]) -> dict[Word, Word]:
+    """Maps each part of a web address that ends a line to the part that begins the next."""
+    rests: dict[Word, Word] = {}
+    for line, below in pairwise(lines):
+        end, rest = line.words[-1], below.words[0]
+        address = "://" in end.text or end in rests.values()
+        if address and not line.is_beside(below) and _ADDRESS_REST.fullmatch(rest.text[:200]):
+            rests[end] = rest
+    return rests
+
+
 def in_blanks(words: list[Word], page: Page) -> list[Word]:
     """Moves words that were added to a finished page, such as its date, into their line."""
     lines: list[list[Word]] = []
@@ -211,8 +223,9 @@ def recognised_page(number: int, table: str) -> Page:
             left, width = int(row[6]) * scale, int(row[8]) * scale
             text, top = row[11].strip(" |_"), int(row[7]) * scale
             odd = len(text) < 2 or not is_syllable(text.strip('.,;:()“”"'))
-            page.words.append(Word(text, left, left + width, baseline, size, odd=odd))
             sure = float(row[10]) >= (SURE_OTHER if odd else SURE_WORD)
+            if sure or re.search(r"[\w%+=<>/–-]", text):  # else a speck
+                page.words.append(Word(text, left, left + width, baseline, size, guessed=not sure))
             if sure and not _MISREAD_DIGIT.search(text):
                 page.read.append(Box(left, top, left + width, top + int(row[9]) * scale))
     return page

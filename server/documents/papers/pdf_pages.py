@@ -99,12 +99,22 @@ def read_page(
         page.unread, page.areas = not page.words, dict.fromkeys(page.pictures[: ink.MAX_AREAS], 0)
     else:
         areas, seals = ink.unread_areas(page, pixels)
-        page.words = [w for w in page.words if not (w.odd and any(map(w.box.meets, seals)))]
         page.unread = not (ocr and page.words) and ink.needs_ocr(page, areas)
         page.areas = {a.box: zlib.crc32(pixels[ink.window(a.box)].tobytes()) for a in areas}
+        _settle_guesses(page, seals)
     page.areas |= dict.fromkeys(illegible([word for word in page.words if word.font]), 0)
     source.close()
     return page
+
+
+def _settle_guesses(page: Page, seals: list[Box]) -> None:
+    """Doubts what OCR guessed at a seal or signature if it is in a line of text, else drops it."""
+    for line in list(lines_of(page.words)):
+        covered = [w for w in line.words if w.guessed and any(map(w.box.meets, seals))]
+        if sum(len(word.text) > 1 and not word.guessed for word in line.words) > 1:
+            page.areas |= {word.box: 0 for word in covered}
+        elif covered:
+            page.words = [word for word in page.words if word not in covered]
 
 
 def without_typed_text(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:

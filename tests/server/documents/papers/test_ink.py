@@ -108,10 +108,28 @@ def test_doubt_on_a_tall_page_refers_to_its_page_picture() -> None:
     assert doubt.box
     shown = list(render_pages(open_pdf(pdf), cut=True))[doubt.page - 1]
     left, top, right, bottom = doubt.box
-    middle = (left + right) / 2 * shown.width, (top + bottom) / 2 * shown.height
+    middle = int((left + right) / 2 * shown.width), int((top + bottom) / 2 * shown.height)
     assert shown.getpixel(middle) == (61, 153, 112)
 
 
 def test_pictures_are_doubted_when_no_time_is_left(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reader, "INK_SECONDS", -1)
     assert doubted(pdf_text(around(f"#{picture(TABLE)}"))) == [BEFORE]
+
+
+@pytest.mark.parametrize("confidence", [96, 50])
+def test_number_beside_a_seal_is_kept_and_a_speck_is_not(confidence: int) -> None:
+    pdf = typeset(
+        "#set page(margin: 0pt)\n"
+        "#place(dx: 300pt, dy: 390pt, circle(radius: 18mm, stroke: 2pt + red))"
+    )
+    words = [(180, 9, "¬"), (230, 96, "cho"), (260, 96, "lớp"), (290, confidence, "9")]
+    rows = ["", "1 1 0 0 0 0 0 0 595 842 -1 "]
+    rows += [f"5 1 1 1 1 1 {left} 400 24 14 {sure} {text}" for left, sure, text in words]
+    (block,) = pdf_text(pdf, recognised={1: (0, "\n".join(rows).replace(" ", "\t"))}).blocks
+    assert (block.text, bool(block.doubts)) == ("cho lớp 9", confidence == 50)
+
+
+def test_doubt_follows_its_own_paragraph_when_an_earlier_one_has_the_same_words() -> None:
+    pdf = around(f"Theo Nghị định \\ số 116.\n\nNghị định số 116.\n\n#{picture(TABLE)}")
+    assert doubted(pdf_text(pdf)) == ["Nghị định số 116."]

@@ -96,3 +96,21 @@ def test_second_reading_notices_lost_and_joined_words(
     (doubt,) = pdf_text(typeset(page)).blocks[0].doubts
     assert original in doubt.original
     assert (doubt.page, doubt.box is None) == (1, False)
+
+
+def test_wrapped_web_address_is_rejoined() -> None:
+    pdf = typeset(
+        '#"https://a.example/1Xu" \\ wX0/edit \\ cho xã\n\n#"https://a.example" \\ cho xã'
+    )
+    assert lines(pdf) == ["https://a.example/1XuwX0/edit cho xã", "https://a.example cho xã"]
+
+
+def test_letter_keeps_its_subject_whole_and_the_motto_of_its_enclosure() -> None:
+    motto, day = "ĐẢNG CỘNG SẢN VIỆT NAM", "Nà Lúa, ngày 3 tháng 2 năm 2026"
+    pdf = typeset(
+        "#set page(margin: 2cm)\n#grid(columns: (1fr, 1fr), align: center)"
+        f"[CHI BỘ \\ V/v rà soát \\ hộ nghèo][{motto} \\ {day}]"
+        f"\n\nKính gửi Đảng ủy.#pagebreak() {motto}"
+    )
+    subject = "V/v rà soát hộ nghèo"
+    assert lines(pdf) == ["CHI BỘ", motto, day, subject, "Kính gửi Đảng ủy.", motto]
