@@ -8,7 +8,7 @@ MAX_MARKS = 30  # on one letter
 _LETTERS = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 _MARKS = "\u0306\u0302\u031b"  # breve, circumflex, horn: they make another letter
 _TONES = "\u0300\u0309\u0303\u0301\u0323"  # huyền, hỏi, ngã, sắc, nặng: in dictionary order
-_ETH = str.maketrans("ÐðƉɖ", "ĐđĐđ")  # letters of other languages that look like đ
+ETH = str.maketrans("ÐðƉɖ", "ĐđĐđ")  # letters of other languages that look like đ
 _QUOTES = "'’‘ʼʻ`´′"  # H' Hen, H’Hen, H‘Hen: whichever the keyboard or Word has made
 # Unicode has no single character for some letters, as the ô̆ of Ê Đê: marks follow them.
 _WORD = r"(?:[^\W\d_ʼʻ][\u0300-\u036f]*)+"
@@ -47,7 +47,7 @@ def normalized(form: Literal["NFC", "NFD", "NFKC"], text: str) -> str:
 
 def normalise_name(text: str) -> str | None:
     """Returns a person's name in NFC with single spaces, or None if it is invalid."""
-    name = " ".join(_HIDDEN.sub("", normalized("NFC", text)).translate(_ETH).split())
+    name = " ".join(_HIDDEN.sub("", normalized("NFC", text)).translate(ETH).split())
     return name if 2 <= len(name) <= 80 and _NAME.fullmatch(name) else None
 
 
@@ -80,7 +80,7 @@ def is_respelling(first: str, second: str) -> bool:
 
 def canonical_spelling(name: str) -> str:
     """Normalises a name for comparison: lower case, with each word's tone after its letters."""
-    words = _QUOTE.sub("'", normalized("NFC", name).translate(_ETH).casefold()).split()
+    words = _QUOTE.sub("'", normalized("NFC", name).translate(ETH).casefold()).split()
     return " ".join(_tone_last(word) for word in words)
 
 
@@ -160,7 +160,7 @@ def _tone_last(word: str) -> str:
 
 
 def _folded(name: str) -> str:
-    return " ".join(normalized("NFC", name).translate(_ETH).casefold().split())
+    return " ".join(normalized("NFC", name).translate(ETH).casefold().split())
 
 
 def _word_order(word: str) -> tuple[tuple[int, ...], tuple[int, ...]]:

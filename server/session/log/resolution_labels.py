@@ -4,6 +4,8 @@ import re
 from dataclasses import dataclass
 from functools import lru_cache
 
+from server.base.names import ETH
+
 BULLETS = "-–—+*•●○◦▪■·"
 _ONES = ("", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX")
 _TENS = ("", "X", "XX", "XXX", "XL", "L", "LX", "LXX", "LXXX", "XC")
@@ -30,7 +32,7 @@ NUMERALS = {
     "ordinal": ("nhất", "hai", "ba", "tư", *_WORDS[4:]),
     "cardinal": _WORDS,
 }
-_NOUN = r"(?:phần|chương|tiểu mục|mục|điều|khoản|điểm|phụ lục)"
+_NOUN = r"(?:phần|chương|tiểu mục|mục|[đð]iều|khoản|điểm|phụ lục)"
 _LABEL = re.compile(
     rf"(?P<before>{_NOUN} (?:thứ |số )?|thứ |[(\[]|)(?P<outer>(?:(?:\d\d?|[IVX]+|[a-zđ])\.)*)"
     r"(?P<numeral>\d+|(?:mười (?!là))?[^\W\d_]+)(?P<after>(?: là)? ?[.)\]/:,–-]{0,2})",
@@ -41,7 +43,7 @@ _ENDING = r"(?:\.[/)-]?|[)/]| ?[–-](?= ))"
 _MARK = re.compile(
     rf"(?:[{BULLETS}]|\[\d+\]|\(\w{{1,3}}\)|(?i:{_NOUN} (?:thứ )?)\w+(?:[.:]| ?[–-])"
     rf"|\d\d?(?:\.\d\d?)+(?:{_ENDING}|(?= (?P<initial>\w)))"
-    rf"|(?!\d+(?: [/–-] ?|[/–-])\d)(?:\d\d?|[IVX]+|[ivx]+|[a-zđA-ZĐ]){_ENDING})"
+    rf"|(?!\d+(?: [/–-] ?|[/–-])\d)(?:\d\d?|[IVX]+|[ivx]+|[a-zđðA-ZĐÐ]){_ENDING})"
     r"(?=\s+\S|[^\W\d_]{2})"
 )
 
@@ -95,7 +97,7 @@ def readings(label: str) -> tuple[Label, ...]:
     """Returns each way to read a label, lowest number first: `I.` is 1, or a later letter."""
     if len(label) == 1 and label in BULLETS:
         return (Label(Style("bullet", label), 0),)
-    if not (match := _LABEL.fullmatch(label)):
+    if not (match := _LABEL.fullmatch(label.translate(ETH))):
         return ()
     before, outer, numeral, after = match.groups()
     case = "upper" if numeral.isupper() else "title" if numeral[0].isupper() else "lower"

@@ -12,7 +12,11 @@ from enum import IntEnum, auto
 from server.session.log.resolution import MAX_DEPTH, PartKind
 from server.session.log.resolution_labels import Label, Style, follows, parse_label, readings
 
-_CONCLUSION = re.compile(r"(Trên đây là|Nghị quyết (này|(đã )?được|có hiệu lực))\b")
+_CONCLUSION = re.compile(r"(Trên đây là|Trân trọng|Nghị quyết (này|(đã )?được|có hiệu lực))\b")
+# These conclude the whole text too, unless it has articles: then they belong to the last one.
+_FINAL_PROVISION = re.compile(
+    r"Trong quá trình (\w+ ){0,4}thực hiện.*vướng mắc|(Báo cáo|Kế hoạch|Thông báo) (\w+ ){0,2}này "
+)
 
 
 class Rank(IntEnum):
@@ -238,11 +242,18 @@ def _place_heading(stack: list[Node], node: Node) -> int:
     return max(above, default=0)
 
 
+def _concludes(stack: list[Node], node: Node) -> bool:
+    in_article = any(old.style and old.style.noun == "điều" for old in stack)
+    return bool(
+        _CONCLUSION.match(node.text) or (not in_article and _FINAL_PROVISION.match(node.text))
+    )
+
+
 def _place_paragraph(stack: list[Node], previous: Node, node: Node, later: Sequence[Node]) -> int:
     """A paragraph continues the last item, unless it follows the end of a list of sub-items."""
     item = next((other for other in later if other.label), None)
     is_first = stack and stack[-1].titles_point and stack[-1] is previous
-    if item is None and _CONCLUSION.match(node.text) and not is_first:
+    if item is None and _concludes(stack, node) and not is_first:
         return 0
     introduced = later[0] if node.introduces and later and later[0].label else None
     if introduced and _read(introduced.label).number <= 1:  # it stands above a list that restarts
@@ -252,8 +263,9 @@ def _place_paragraph(stack: list[Node], previous: Node, node: Node, later: Seque
             has_lead_in = at > 0 and stack[at - 1].rank == Rank.PARAGRAPH
             stack = stack[:at] if has_lead_in or not stack[at].titles_point else stack
         item = None
-    if item and node.prominent and not _read(item.label).number:  # bullets restart under it
-        item = None
+    if item and not _read(item.label).number:  # bullets restart under a heading or a lead-in
+        lead_in = [node, *later][later.index(item)]
+        item = None if node.prominent or lead_in.introduces else item
     goes_on = _sibling(stack, item) if item else None
     for depth in range(len(stack), 0, -1):
         old = stack[depth - 1]

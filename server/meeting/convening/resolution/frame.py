@@ -32,7 +32,7 @@ _OPENING_WORDS = re.compile(
     r"|thoi gian|dia diem)\b"
 )
 _DIVISION = re.compile(r"(dieu \d+|(phan|chuong) (thu|i|1|mot)|(.* )?quyet nghi)\b")
-_NUMBERED = re.compile(r"(\d{1,2}|[IVX]{1,5}|[A-E])\s?[.)/:–-]")
+_NUMBERED = re.compile(r"(?!V/[vV]\b)(\d{1,2}|[IVX]{1,5}|[A-E])\s?[.)/:–-]")
 _RECIPIENTS = re.compile(r"[*\s]*nơi nhận\s*(:|$)", re.I)
 _ON_BEHALF = re.compile(r"(?i:t/m|k/t|t/l)\b|(TM|KT|TL)\.|TM |(?i:thay mặt chi (bộ|ủy|uỷ))$")
 _OFFICES = r"(PHÓ |Q\. ?)?(BÍ THƯ|THƯ KÝ|CHỦ T(RÌ|ỌA|OẠ|ỊCH)|XÁC NHẬN CỦA)\b"

@@ -12,21 +12,22 @@ from server.session.log.resolution_outline import Node, family
 
 # "Chương I", alone or before its title, and "Một là,".
 _WORD_LABEL = re.compile(
-    r"(?P<label>(?:phần|chương|(?:tiểu )?mục|điều|phụ lục) (?:thứ |số )?\w+[.:]?"
+    r"(?P<label>(?:phần|chương|(?:tiểu )?mục|[đð]iều|phụ lục) (?:thứ |số )?\w+[.:]?"
     r"|\w+ là[,:]|thứ \w+[,:])(?: (?P<text>.+))?",
     re.I,
 )
 # A label only if its number fits those around it: "2 . Lúa", "b, Ngô", "IV NHIỆM VỤ".
 _LOOSE_LABEL = re.compile(
-    r"(?P<label>(?:(?i:phần|chương|mục|điều) (?:thứ )?\w+|\d\d?(?:\.\d\d?)*|[IVX]+|[a-zđA-E])"
+    r"(?P<label>(?:(?i:phần|chương|mục|[đð]iều) (?:thứ )?\w+|\d\d?(?:\.\d\d?)*|[IVX]+|[a-zđA-E])"
     r"(?P<stop> ?[.,:)/–-])?)(?: |(?<=\W)(?=[^\W\d]{2}))(?P<text>.+)"
 )
 _LOOSE_BULLET = re.compile(r"([-+*][).]|_|[=-]>|[→⇒✓✔➢]) (.+)")
+_SALUTATION = re.compile("kính g[ửở]i", re.I)
 _ENACTS = re.compile(r"(.* )?quyet (nghi|dinh)( nhu sau)?")
 
 
 def nodes_of(blocks: Sequence[TextBlock], *, appendix: bool) -> list[Node]:
-    """Returns a node for each block. A label's line and its title's line share one."""
+    """Returns a node for each block. The lines of one heading share one."""
     nodes: list[Node] = []
     quoted, labelled = set(_quoted(blocks)), _with_loose_labels(blocks)
     enacting = next((at for at, b in enumerate(blocks) if _enacts(b) and not appendix), -1)
@@ -38,16 +39,30 @@ def nodes_of(blocks: Sequence[TextBlock], *, appendix: bool) -> list[Node]:
             node = _node(block, *labelled[at])
         if node.label[:1].isalnum():
             enacting = -1
-        if not node.label and (at <= enacting or _enacts(block)):  # the preamble has no headings
+        is_preamble = at <= enacting or _enacts(block) or _SALUTATION.match(node.text)
+        if is_preamble and not node.label:
             node.heading, node.prominent = 0, False
         is_title = not (node.label or node.table) and node.unfinished
-        if is_title and nodes and not nodes[-1].text:
-            nodes[-1].text, node = node.text, nodes[-1]
+        if is_title and nodes and _continues_heading(nodes[-1], node, blocks[at + 1 : at + 2]):
+            nodes[-1].text, node = f"{nodes[-1].text} {node.text}".strip(), nodes[-1]
         elif is_title:
             opens = appendix and not nodes and (node.prominent or node.heading > 0)
             node.appendix = opens or node.text.startswith("PHỤ LỤC") or node.text == "Phụ lục"
         nodes.append(node)
     return nodes
+
+
+def _continues_heading(heading: Node, line: Node, following: Sequence[TextBlock]) -> bool:
+    """Whether a line is the title of a bare label, or the next line of a title in capitals."""
+    if not heading.text:
+        return True
+    capitals = all(n.text.isupper() and ":" not in n.text and n.unfinished for n in (heading, line))
+    heads_list = any(0 < len(_labelled(block)[0]) <= 2 for block in following)
+    if not capitals or heads_list or heading.appendix or line.text.startswith("PHỤ LỤC"):
+        return False
+    if heading.label:
+        return bool(_WORD_LABEL.fullmatch(heading.label))
+    return heading.heading == line.heading > 0
 
 
 def _enacts(block: TextBlock) -> bool:
@@ -105,9 +120,10 @@ def _quoted(blocks: Sequence[TextBlock]) -> Iterator[int]:
     """Yields the places within quotations of several paragraphs, whose numbers are not ours."""
     start = None
     for at, block in enumerate(blocks):
-        opened = block.text.count("“") - block.text.count("”")
+        text = re.sub(r'(?<![^\s(])["”](?=[\w(])', "“", block.text).replace('"', "”")
+        opened = text.count("“") - text.count("”")
         if opened > 0:
-            start = at if block.text.startswith("“") else None
+            start = at if text.startswith("“") else None
         elif opened < 0 and start is not None:
             yield from range(start + 1, at + 1)
             start = None

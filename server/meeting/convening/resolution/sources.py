@@ -76,6 +76,8 @@ async def _imported(call: Call, paper: PaperText) -> models.ImportedDraft:
     if not outline.text.parts:
         raise BadInput("draft_import_empty")
     text = replace(outline.text, title=outline.text.title or _usual_title(day))
+    if not outline.text.title:
+        outline.notes.append(say("draft_import.no_title", title=text.title))
     require_fit_text(text)
     return models.ImportedDraft.from_row(outline, text=text)
 

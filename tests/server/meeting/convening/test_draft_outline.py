@@ -121,6 +121,12 @@ TREES = {
     "last article": "[Điều 1.] Lúa| [] Cấy.|[Điều 2.] Hiệu lực| [] Nghị quyết này áp dụng ngay.",
     "words as numbers": "[1.] Lúa| [Một là,] cấy.|  [-] Sớm.| [Hai là,] gặt.",
     "quotation": "[1.] Sửa như sau:| [] “1. Cấy.| [] 2. Gặt.”|[2.] Ngô",
+    "straight quotes": '[1.] Sửa:| [] "b) Cấy "thưa".| [] c) Gặt.".|[2.] Ngô',
+    "eth for đ": "[Điều 1.] Lúa| [1.] Cấy.|[\xd0iều 2.] Ngô| [1.] Gieo.|[Điều 3.] Sắn",
+    "second list": "[] Gửi:| [-] Tổ 1.|[] Trời rét.|[] Đề nghị:| [-] Che mạ.|[] Xã giúp.",
+    "final provision": "[1.] Cấy.|[] Trong quá trình thực hiện, có vướng mắc thì báo chi ủy.",
+    "provision of an article": "[Điều 1.] Cấy.| [] Kế hoạch này áp dụng ngay.",
+    "heading in a chapter": "[Chương I] SẢN XUẤT| [] LÚA|  [1.] Cấy.",
     "capitals": "[] KẾT QUẢ| [1.] Cấy.|[] NHIỆM VỤ| [1.] Gặt.",
     "footnote": "[1.] Có 45[1] hộ góp.|[[1]] Trừ hộ nghèo.",
 }
@@ -131,6 +137,23 @@ def test_parts_are_nested_under_their_authors_labels(tree: str) -> None:
     typed = (re.sub(r"^ *\[(.*?)\] ", r"\1 ", line) for line in tree.split("|"))
     outline = read("\n".join(typed))
     assert (shown(outline), outline.notes, outline.doubts) == (tree.split("|"), [], {})
+
+
+def test_heading_typed_on_several_lines_is_one_part() -> None:
+    outline = read("Chương I\nTRÁCH NHIỆM TRONG VIỆC\nGIỮ RỪNG\nĐiều 1. Tuần tra.")
+    assert shown(outline) == ["[Chương I] TRÁCH NHIỆM TRONG VIỆC GIỮ RỪNG", " [Điều 1.] Tuần tra."]
+
+
+def test_letter_has_its_subject_as_title_and_its_text_outside_the_salutation() -> None:
+    document = docx.Document()
+    document.add_paragraph("THÔNG BÁO")
+    document.add_paragraph("V/v che mạ")
+    document.add_heading("Kính gửi:")
+    document.add_paragraph("- Tổ 1.")
+    document.add_paragraph("Trời rét.")
+    outline = read_word(document)
+    assert outline.text.title == "Thông báo V/v che mạ"
+    assert shown(outline) == ["[] Kính gửi:", " [-] Tổ 1.", "[] Trời rét."]
 
 
 def test_number_that_continues_two_lists_is_noted() -> None:

@@ -71,6 +71,7 @@ async def test_resolution_text_import_saves_nothing_and_refuses_empty_or_long_te
     table = f"Nhiệm vụ\tPhụ trách\nMua ống\t{cell.members[4].name}"
     preview = await imported(f"1. {LEVY}\n{table}\nNơi nhận:\n- Lưu.")
     assert preview.text.title == f"Nghị quyết sinh hoạt tháng {STARTS.month} năm {STARTS.year}"
+    assert f"tạm đặt là “{preview.text.title}”" in preview.notes[-1]
     assert (preview.text.tasks[0].person, preview.closing[1]) == (cell.members[4].id, "- Lưu.")
     assert (await listed(cell, session)).drafts == []
     for words, expected in (
