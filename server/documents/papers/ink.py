@@ -94,11 +94,11 @@ def _edges(grey: Pixels) -> tuple[Mask, Mask]:
     """The short upright edges, and the long ones."""
     edges, left, right = np.zeros(grey.shape, np.bool_), grey[:, :-2], grey[:, 2:]
     edges[:, 1:-1] = np.maximum(left, right) - np.minimum(left, right) > CONTRAST
-    borders = _upright(_widened(edges, 1), BORDER)
-    return _upright(edges & ~_widened(borders, 1), 4), borders
+    borders = upright_runs(widened(edges, 1), BORDER)
+    return upright_runs(edges & ~widened(borders, 1), 4), borders
 
 
-def _widened(mask: Mask, by: int) -> Mask:
+def widened(mask: Mask, by: int) -> Mask:
     wide = mask.copy()
     for step in range(1, by + 1):
         wide[:, step:] |= mask[:, :-step]
@@ -106,7 +106,7 @@ def _widened(mask: Mask, by: int) -> Mask:
     return wide
 
 
-def _upright(mask: Mask, length: int) -> Mask:
+def upright_runs(mask: Mask, length: int) -> Mask:
     """Keeps the vertical runs of at least `length` pixels."""
     kept = mask.copy()
     steps = [min(1 << n, length - (1 << n)) for n in range((length - 1).bit_length())]
@@ -127,7 +127,7 @@ def spots_of(mask: Mask) -> list[Box]:
         return []
     done: list[Box] = []
     growing: list[Box] = []
-    for y, row in enumerate(np.diff(_widened(np.pad(cells, ((0, 1), (3, 3))), 2))):
+    for y, row in enumerate(np.diff(widened(np.pad(cells, ((0, 1), (3, 3))), 2))):
         runs = [Box(a, y, b - 4, y + 1) for a, b in np.flatnonzero(row).reshape(-1, 2).tolist()]
         joined: list[Box] = []
         for box in sorted(growing + runs):

@@ -3,14 +3,16 @@
 import numpy as np
 from PIL import Image
 
-from server.documents.papers.ink import SCALE, SEAL, Pixels, spots_of, window
+from server.documents.papers.ink import SCALE, SEAL, Pixels, spots_of, upright_runs, widened, window
 from server.documents.papers.page_words import WIDTH
 
 MARK_GAP = 4  # pixels between a tone mark and its letter
+RULE_WIDTH, RULE_LENGTH = 8, 150  # pixels
 
 
 def for_ocr(page: Image.Image) -> Image.Image:
-    return Image.fromarray(_with_marks_joined(np.asarray(_without_seals(page))))
+    grey = _without_upright_rules(np.asarray(_without_seals(page)))
+    return Image.fromarray(_with_marks_joined(grey))
 
 
 def _without_seals(page: Image.Image) -> Image.Image:
@@ -32,14 +34,26 @@ def _without_seals(page: Image.Image) -> Image.Image:
     return grey
 
 
+def _without_upright_rules(grey: Pixels) -> Pixels:
+    """Tesseract skips the rows of a table that has them."""
+    paper = ~_closed(~grey.T, RULE_WIDTH).T
+    rules = upright_runs(widened(paper.astype(np.int16) - grey > 40, 1), RULE_LENGTH)
+    return np.where(widened(rules, 2), paper, grey)
+
+
 def _with_marks_joined(grey: Pixels) -> Pixels:
     """Fills small vertical gaps with grey.
 
     Else Tesseract leaves a letter's upper mark out of its line, and reads "thuế" as "thuê".
     """
+    return grey // 2 + _closed(grey, MARK_GAP) // 2
+
+
+def _closed(grey: Pixels, gap: int) -> Pixels:
+    """Darkens the light vertical runs of at most `gap` pixels."""
     closed = grey.copy()
-    for _ in range(MARK_GAP):
+    for _ in range(gap):
         closed[:-1] = np.minimum(closed[:-1], closed[1:])
-    for _ in range(MARK_GAP):
+    for _ in range(gap):
         closed[1:] = np.maximum(closed[1:], closed[:-1])
-    return grey // 2 + closed // 2
+    return closed

@@ -25,3 +25,8 @@ def test_tone_mark_is_joined_to_its_letter_but_not_to_the_line_above() -> None:
     for top, bottom in ((10, 30), (40, 45), (48, 70)):
         page.paste("black", (40, top, 60, bottom))
     assert [for_ocr(page).getpixel((50, y)) for y in (35, 42, 46, 70)] == [254, 0, 127, 254]
+
+
+def test_upright_rule_is_removed_but_not_a_large_letter() -> None:
+    assert dark_pixels("#line(angle: 89.7deg, length: 8cm)") == 0
+    assert dark_pixels("#text(30pt)[I]") > 100
