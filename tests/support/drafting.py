@@ -7,7 +7,7 @@ from server.session.law.case import CommentFact
 from server.session.law.drafts import circulate
 from server.session.log.resolution import DraftTask, Part, ResolutionText, with_part
 from tests.support.hall import Hall
-from tests.support.meeting import Meeting, meeting
+from tests.support.meeting import Meeting, convened, meeting
 
 LEVY = "Mỗi đảng viên góp 500.000 đồng làm đường ống."
 LABOUR = "Mỗi đảng viên góp 2 ngày công làm đường ống."
@@ -34,6 +34,13 @@ def circulated(text: ResolutionText = TEXT, **settings: Any) -> Meeting:
 def at_draft(text: ResolutionText = TEXT, **settings: Any) -> Meeting:
     """Returns a session with everybody present, at item 2 and version 1 of its draft."""
     return circulated(text, **settings).gather().open().roll_call().to_items().to_vote()
+
+
+def at_flat_draft(text: ResolutionText) -> Meeting:
+    """Like `at_draft`, in a session convened under law 2."""
+    m = Meeting(replace(convened(), law=2))
+    m.append(circulate(m.state, "p01", "i2", text), "p01")
+    return m.gather().open().roll_call().to_items().to_vote()
 
 
 def current(m: Meeting) -> ResolutionText:

@@ -7,7 +7,7 @@ other parts' words.
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
-from server.session.log.resolution import Part
+from server.session.log.resolution import Part, counted_labels
 from server.session.log.resolution_labels import Label, follows, parse_label, readings
 
 NumberedList = dict[str, Label]  # by part id, in reading order
@@ -89,6 +89,27 @@ def insert_numbered(
         for name, own in later.items()
     }
     return _relabelled(result, changed | {part.id: Label(style, number, label.outer)})
+
+
+def renumbered(parts: Sequence[Part], before: Sequence[Part]) -> tuple[Part, ...]:
+    """Numbers the author's lists again after an edit by an editor that knows no labels."""
+    old, counted = {part.id: part for part in before}, counted_labels(before)
+    changed: dict[str, Label] = {}
+    for items in {id(items): items for items in numbered_lists(before).values()}.values():
+        if all(old[name].label == counted[name] for name in items):
+            continue  # such an editor counts these itself
+        places = {(old[name].parent, old[name].kind) for name in items}
+        first = next(iter(items.values()))
+        now = [
+            part.id
+            for part in parts
+            if (part.parent, part.kind) in places and part.id not in changed
+            if part.id in items or part.id not in old or old[part.id].parent != part.parent
+            if part.kind != "paragraph" or first.style.level in _levels(part)
+        ]
+        anew = {name: replace(first, number=n) for n, name in enumerate(now, first.number)}
+        changed |= items if now == list(items) else anew
+    return follow_parents(_relabelled(parts, changed), before)
 
 
 def _relabelled(parts: Sequence[Part], changed: Mapping[str, Label]) -> tuple[Part, ...]:
