@@ -4,9 +4,11 @@ from dataclasses import replace
 from functools import lru_cache
 
 from server.base.texts import say
+from server.session.law.draft_sub_items import separated_by, separated_now
 from server.session.log.drafts import Draft, DraftAmendment, DraftVersion
 from server.session.log.events import DraftQuestion
 from server.session.log.resolution import ResolutionText, positions
+from server.session.log.resolution_nesting import implied_tree
 from server.session.log.resolution_references import (
     StaleReference,
     Targets,
@@ -18,10 +20,11 @@ from server.session.minutes.phrases import place_at
 
 
 def standing_warnings(draft: Draft) -> list[tuple[str, str]]:
-    """Returns the citing row's id and a sentence for each stale reference of the current text."""
+    """Returns a row's id and a sentence for each stale reference and separated sub-item."""
     text = draft.current.text
     stale = _history(draft)[1]
-    return list(zip((own.row for own in stale), _sentences("now", stale, text, text), strict=True))
+    cited = zip((own.row for own in stale), _sentences("now", stale, text, text), strict=True)
+    return [*separated_now(draft), *cited]
 
 
 def amendment_warnings(draft: Draft, amendment: DraftAmendment) -> list[str]:
@@ -43,14 +46,16 @@ def question_warnings(draft: Draft, question: DraftQuestion) -> list[str]:
 def _caused(draft: Draft, text: ResolutionText, read: ResolutionText) -> list[str]:
     targets, standing = _history(draft)
     stale, known = stale_references(with_targets(targets, text, read), text), set(standing)
-    return _sentences("then", [new for new in stale if new not in known], draft.current.text, text)
+    new = [own for own in stale if own not in known]
+    return separated_by(draft, text) + _sentences("then", new, draft.current.text, text)
 
 
 def _as_read(draft: Draft, amendment: DraftAmendment) -> ResolutionText:
     """The proposed text with the numbers that its proposer saw."""
-    seen = {part.id: part.label for part in draft.text_of(amendment.version).parts}
-    parts = (replace(part, label=seen.get(part.id, "")) for part in amendment.proposed.parts)
-    return replace(amendment.proposed, parts=tuple(parts))
+    seen = {part.id: part.label for part in implied_tree(draft.text_of(amendment.version)).parts}
+    proposed = implied_tree(amendment.proposed)
+    parts = (replace(part, label=seen.get(part.id, "")) for part in proposed.parts)
+    return replace(proposed, parts=tuple(parts))
 
 
 @lru_cache(maxsize=64)

@@ -11,6 +11,7 @@ from itertools import pairwise
 
 from server.session.log.resolution import Part, ResolutionText, labels, lineages
 from server.session.log.resolution_labels import readings
+from server.session.log.resolution_nesting import implied_tree
 
 _NOUNS = ("ý", "tiết", "điểm", "khoản", "điều", "tiểu mục", "mục", "chương", "phần", "phụ lục")
 _NOUN = f"(?i:{'|'.join(_NOUNS)})"
@@ -19,7 +20,10 @@ _NUMERAL = (
     r"|(?i:thứ (?:nhất|hai|ba|tư|năm|sáu|bảy|tám|chín|mười|\d+))|Một|Hai|Ba|Bốn|này)"
     r"(?![\w%]|[.,/]\d| (?:triệu|nghìn|ngàn|tỷ)\b)"
 )
-_AND = r"\)?(?:, ?| và | hoặc | đến )"
+_AND = r"\)?(?:, ?|[-–]| và | hoặc | đến (?:hết )?)\(?"
+# "khoản 1,2 Điều 3" is a list, and "khoản 1,2 triệu" an amount.
+_LIST_SEPARATOR = re.compile(rf"(?<=\d)[,;] ?(?=\d\d?(?:[,;] ?\d\d?){{0,20}} (?:và|{_NOUN})\b)")
+_BRACKETED_ITEM = re.compile(r"(?<=\d) ?\(([a-zđ])\)")  # "điểm 2(b)"
 _STEP = rf"({_NOUN}) (?:số )?\(?({_NUMERAL}(?:{_AND}{_NUMERAL})*)"
 # "thời điểm 3" is a time, and "tài khoản 2" an account.
 _COMPOUND = r"(?i:(?:thời|địa|ưu|khuyết|kiểm|thí|đạt|thang|cao|trọng|tài|hạng|danh|thành|góp) )"
@@ -29,8 +33,9 @@ _PHRASE = re.compile(
 _OTHER_DOCUMENT = re.compile(
     r"\)?,? \(?(?:(?:của|trong|tại|thuộc) )?(?:bản )?(?:điều lệ|(?:bộ )?luật|hiến pháp|pháp lệnh"
     r"|nghị (?:quyết|định)|quy (?:định|chế|ước)|quyết định|hướng dẫn|chỉ thị|thông (?:tư|báo)"
-    r"|kế hoạch|kết luận|công văn|báo cáo|hương ước|đề án|tờ trình|chương trình|NQ|QĐ|NĐ|HD)\b"
-    r"(?! này)",
+    r"|kế hoạch|kết luận|công văn|báo cáo|hương ước|đề án|tờ trình|chương trình|văn bản"
+    r"|NQ|QĐ|NĐ|HD)\b"
+    r"(?!(?<!luật)(?<!điều lệ) này|(?<=nghị quyết)(?:[.,;:)]|$| (?:được|phải|thì|là|để)\b))",
     re.I,
 )
 Step = tuple[str, str]  # noun and numeral
@@ -55,11 +60,12 @@ Targets = Mapping[str, Sequence[tuple[Reference, Sequence[str]]]]
 
 @lru_cache(maxsize=2048)
 def references(words: str) -> tuple[Reference, ...]:
-    words = " ".join(words.split())
     found = [Reference((("", mark),), mark) for mark in re.findall(r"\[\w+\]", words)]
-    for phrase in _PHRASE.finditer(words):
-        if not phrase["compound"] and not _of_other_document(words, phrase.end()):
-            found += _phrase_references(phrase[0])
+    for typed in words.splitlines():
+        line = _BRACKETED_ITEM.sub(r"\1", _LIST_SEPARATOR.sub(", ", " ".join(typed.split())))
+        for phrase in _PHRASE.finditer(line):
+            if not phrase["compound"] and not _of_other_document(line, phrase.end()):
+                found += _phrase_references(phrase[0])
     return tuple(found)
 
 
@@ -68,7 +74,7 @@ def _of_other_document(words: str, end: int) -> bool:
     if not (match := _OTHER_DOCUMENT.match(words, end)):
         return False
     named = re.search("của|trong|tại|thuộc|điều lệ|luật|ước", match[0]) or not match[0].islower()
-    return bool(named or re.match(r" (?:số )?\d", words[match.end() :]))
+    return bool(named or re.match(r" (?:(?:số )?\d|đó|(?:nêu|nói) trên)", words[match.end() :]))
 
 
 def _phrase_references(phrase: str) -> Iterator[Reference]:
@@ -97,7 +103,8 @@ class _Index:
     """Looks references up in one version."""
 
     def __init__(self, text: ResolutionText) -> None:
-        self.lines, self.labels = lineages(text.parts), labels(text.parts)
+        parts = implied_tree(text).parts
+        self.lines, self.labels = lineages(parts), labels(parts)
         self._found: dict[tuple[Step, ...], list[str]] = {}
 
     def resolve(self, reference: Reference, row: str) -> list[str]:

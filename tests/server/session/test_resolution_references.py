@@ -8,7 +8,7 @@ from server.session.log.resolution import DraftTask, text_data
 from server.session.log.resolution_references import with_targets
 from server.session.log.resolution_tree import without_branch
 from server.session.minutes.phrases import place_of
-from tests.support.drafting import at_draft, proposed, seen, taken
+from tests.support.drafting import at_draft, at_flat_draft, proposed, seen, taken
 from tests.support.meeting import Meeting
 from tests.support.resolution_trees import VILLAGE, tree
 
@@ -45,6 +45,16 @@ def flagged(m: Meeting) -> dict[str, list[str]]:
         ("mục I phần B", "BI"),
         ("mục A.I", "AI"),
         ("điểm 2b", "b"),
+        ("điểm 2(b)", "b"),
+        ("điểm (a), (b) khoản 2 Điều 1", "a b"),
+        ("khoản 1-2 Điều 1", "k1 k2"),
+        ("khoản 1,2 Điều 1", "k1 k2"),
+        ("khoản 1; 2 Điều 1", "k1 k2"),
+        ("Điều 1 của Nghị quyết.", "d1"),
+        ("Điều 1 của văn bản này", "d1"),
+        ("theo Điều 1\nBáo cáo chi ủy", "d1"),
+        ("Điều 1 của Luật này; Điều 1 của văn bản đó; Điều 1 quy định nêu trên", ""),
+        ("khoản 1,2 triệu đồng; Điều 1 của Nghị quyết số 21", ""),
         ("làm theo Điều 1, báo cáo chi ủy", "d1"),
         ("khoản 2 Điều 1 Điều lệ Đảng", ""),
         ("Điều 1 của Quy định số 24-QĐ/TW", ""),
@@ -100,3 +110,22 @@ def test_waiting_amendment_means_the_numbers_that_its_proposer_saw() -> None:
     m.give("p03", "edit-draft", **seen(m), text=text_data(without_branch(VILLAGE, "may")))
     (warning,) = flagged(m.give("p01", "take-amendment", amendment="a1"))["added-a1"]
     assert warning.endswith("“điểm 4”, nhưng nội dung đó nay là điểm 3 phần I.")
+
+
+def test_reference_in_flat_draft_means_its_own_section() -> None:
+    m = taken(at_flat_draft(VILLAGE), "delete", "school")
+    assert not flagged(m)
+    assert flagged(taken(m, "delete", "levy")).keys() == {"poor", "table"}
+
+
+@pytest.mark.parametrize("action", ["delete", "add"])
+def test_flat_draft_warns_of_sub_items_separated_from_their_point(action: str) -> None:
+    m = proposed(at_flat_draft(VILLAGE), action, "visit", text="Phê bình các hộ:")
+    (warning,) = m.view("p01").drafts[0].amendments[0].warnings
+    assert "“- Hộ liệt sĩ.” vẫn còn, nhưng không nằm dưới “Thăm các hộ:”" in warning
+    assert warning in m.refused("p01", "put-amendment", amendment="a1", warn=True).reason
+    assert warning in m.refused("p01", "put-point", **seen(m), part="visit", warn=True).reason
+    m.give("p01", "take-amendment", amendment="a1")
+    assert "Hộ liệt sĩ" in m.refused("p01", "put-draft", **seen(m), warn=True).reason
+    assert flagged(taken(m, "delete", "fallen")).keys() == {"alone"}
+    assert not flagged(taken(m, "change", "alone", text="Thăm hộ neo đơn."))
