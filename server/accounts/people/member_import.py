@@ -14,6 +14,7 @@ from server.store.accounts import people as store
 from server.store.accounts.people import MemberWithFactor
 from server.store.caller import Actor
 from server.store.database import Connection, Database
+from server.store.tables.people import MemberRow
 
 # Fields that keep their value if the list omits them: all but those with a rule of their own.
 KEPT = MemberBody.model_fields.keys() - {
@@ -46,6 +47,17 @@ def _read(body: CsvBody, actor: Actor, cell_name: str) -> ParsedList:
         except ValueError:  # not base64, or not even ASCII
             source = ""
     return read_list(source, actor.today, body.kind, cell_name, body.only_cell)
+
+
+def _reversals(known: MemberRow | None, body: MemberBody) -> tuple[str, ...]:
+    """Names the changes of standing that a line undoes, as an outdated list would."""
+    notes = []
+    if known and known.left_at:
+        reason = say(f"left_reason.{known.left_reason}")
+        notes.append(say("csv.returns", day=f"{known.left_at:%d/%m/%Y}", reason=reason))
+    if known and (known.kind, body.kind) == ("official", "probationary"):
+        notes.append(say("csv.probationary_again"))
+    return tuple(notes)
 
 
 class _RolledBack(Exception):
@@ -130,8 +142,9 @@ class _Import:
             notes = (say("csv.phone_new", name=known.name),) if body.phone else ()
             body = body.model_copy(update={"phone": body.phone or known.phone})
         elif known is None or known.left_at or not same_name(known.name, body.name):
+            former = known or self._former(conn, body)
             self._matched.add(create_member(conn, self._actor, self._cell_id, body))
-            return True, notes
+            return True, notes + _reversals(former, body)
         # Fields without a column in the file stay unchanged.
         unchanged = {
             field: getattr(known, field) for field in KEPT if field not in body.model_fields_set
@@ -139,7 +152,15 @@ class _Import:
         stated = body.model_dump(exclude_unset=True)
         merged = MemberBody.model_validate({**stated, **unchanged, "name": known.name})
         changed = change_member(conn, self._actor, known.id, merged)
-        return changed, notes
+        return changed, notes + _reversals(known, body)
+
+    def _former(self, conn: Connection, body: MemberBody) -> MemberRow | None:
+        """Finds a former member of that name, for a line that has no phone to match by."""
+        name = canonical_spelling(body.name)
+        rows = () if body.phone else store.members(conn, self._cell_id)
+        return next(
+            (row for row in rows if row.left_at and canonical_spelling(row.name) == name), None
+        )
 
     def _without_phone(self, conn: Connection, body: MemberBody) -> MemberWithFactor | None:
         """Finds the cell's member of that name who has no phone and matches no other line."""

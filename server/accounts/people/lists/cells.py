@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from datetime import date, timedelta
 
 from server.accounts.people.models import MemberKind
+from server.accounts.people.party_dates import PARTY_FOUNDED
 from server.base.names import fold_for_matching, normalise_phone, same_name
 from server.store.tables.people import Temporary
 from voting.eligibility import Circumstance
@@ -78,11 +79,12 @@ _NOTHING = (
 _ROUNDED = re.compile(r"\d([.,]\d+)?E\+?\d+", re.I)  # 9,00E+08: the column was too narrow
 _BETWEEN = re.compile(r"[/;,\n]|\s[-–]\s|\s(?:và|hoặc)\s|\s{2,}")
 _DAY = re.compile(
-    r"\b(\d{1,2})[/.\-](\d{1,2})[/.\-](\d{4})\b|\b(\d{4})[/.\-](\d{1,2})[/.\-](\d{1,2})\b"
+    r"\b(\d{1,2})(?:[/.\-]| tháng )(\d{1,2})(?:[/.\-]| năm )(\d{4})\b"
+    r"|\b(\d{4})[/.\-](\d{1,2})[/.\-](\d{1,2})(?:\b|T)"
 )
 _SERIAL = re.compile(r"\s*([1-5]\d{4})(?:[.,]\d+)?\s*")  # a date cell that lost its format
 _SERIAL_ZERO = date(1899, 12, 30)
-_YEAR = re.compile(r"\b(?:\d{1,2}[/.\-])?(19\d\d|20\d\d)\b")
+_YEAR = re.compile(r"\b(?:(0?[1-9]|1[0-2])(?:[/.\-]| năm ))?(19\d\d|20\d\d)\b")
 _ANY_DATE = re.compile(r"\d+(?:[/.\-]\d+){1,2}|\d{4,}")
 _COMRADE = re.compile(r"^(?:đ/c|đc\.|đồng chí)\s*", re.I)
 
@@ -122,8 +124,12 @@ def is_mark(text: str) -> bool:
 
 
 def days(text: str) -> list[date]:
-    """Returns the dates in a spreadsheet cell. A month or year alone gives 1 January."""
-    return exact_days(text) or [date(int(year), 1, 1) for year in _YEAR.findall(text)]
+    """Returns the dates in a spreadsheet cell. A month or year alone gives its first day.
+
+    Omits those before the Party existed: Excel shows an empty date as 00/01/1900.
+    """
+    partial = [date(int(year), int(month or 1), 1) for month, year in _YEAR.findall(text)]
+    return [day for day in exact_days(text) or partial if day >= PARTY_FOUNDED]
 
 
 def written_dates(text: str) -> int:

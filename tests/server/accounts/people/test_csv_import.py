@@ -223,3 +223,36 @@ def test_arbitrary_rows_after_valid_header_yield_either_member_or_errors(first: 
     for line in parse(f"{HEADER}\n{first}\n{second}"):
         assert (line.member is None) == bool(line.errors)
         assert line.line >= 1
+
+
+@pytest.mark.parametrize(
+    ("official", "expected"),
+    [
+        ("00/01/1900", None),
+        ("30/12/1899", None),
+        ("12/2026", ("probationary", "None")),
+        ("ngày 3 tháng 12 năm 2026", ("probationary", "None")),
+        ("ngày 3 tháng 10 năm 2026", ("official", "2026-10-03")),
+        ("2026-10-03T00:00:00", ("official", "2026-10-03")),
+    ],
+)
+def test_only_a_real_past_day_makes_a_member_official(official: str, expected: object) -> None:
+    head = "Họ tên;SĐT;Ngày vào Đảng;Ngày chính thức\nLò Văn An;0912000001;1/2/2000;1/2/2001"
+    member = parse(f"{head}\nVi Thị Bình;0912000002;3/10/2025;{official}")[1].member
+    assert (member and (member.kind, str(member.official_on))) == expected
+
+
+@pytest.mark.parametrize("phone", ["0912000001", ""])
+async def test_preview_names_what_an_old_list_undoes(desk: Desk, cell_id: str, phone: str) -> None:
+    path = "/api/cells/{cell_id}/members/csv"
+    old = {"text": f"họ tên;sđt;loại\nLò Văn An;{phone};dự bị", "notes_shown": True}
+    await desk("POST", path, old, cell_id=cell_id)
+    (member,) = await roster(desk, cell_id)
+    for change, note in (
+        ({"kind": "official"}, "Đang là đảng viên chính thức"),
+        ({"left_at": TODAY, "left_reason": "died"}, "từ 02/11/2026 (lý do: từ trần)"),
+    ):
+        body = member.model_dump(include={"name", "phone", "kind"}) | change
+        await desk("PUT", "/api/members/{member_id}", body, member_id=member.id)
+        (line,) = (await desk("POST", f"{path}/preview", old, cell_id=cell_id)).lines
+        assert note in line.notes[-1]
