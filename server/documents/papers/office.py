@@ -9,7 +9,7 @@ import re
 import shutil
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, nullcontext, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import structlog
@@ -28,6 +28,7 @@ from server.documents.papers.text import PaperText, TextBlock, TextRun, Unreadab
 from server.store.blobs import translate_os_errors
 
 LIMITS = Limits(seconds=60, memory=2048 * MB, output=500 * MB)  # of each step
+CLEANING_LIMITS = replace(LIMITS, seconds=120)  # this step also reads and checks a workbook
 MAX_RESULT = 50 * MB  # bytes, of each file that is read back
 MAX_WAIT = 300  # seconds, for other conversions to end
 _FLAT: dict[Kind, tuple[str, str]] = {  # suffix and filter
@@ -119,7 +120,7 @@ async def _cleaned(
         source = source.rename(source.with_suffix(f".{recognised.format}"))
         flat = await _convert(program, source, file_format.filter, _FLAT[file_format.kind][0])
         source.unlink()
-        cleaned = await _step("clean", flat)
+        cleaned = await _step("clean", flat, CLEANING_LIMITS)
         omitted = sorted({*recognised.omitted, *cleaned.omitted})
         yield _Cleaned(
             program,
@@ -154,9 +155,9 @@ async def _workspace(data_dir: Path) -> AsyncIterator[Path]:
         _one_at_a_time.release()
 
 
-async def _step(step: str, path: Path) -> Findings:
+async def _step(step: str, path: Path, limits: Limits = LIMITS) -> Findings:
     command = [office_subprocess.__name__, step, path.name]
-    if (await run(Job(command, LIMITS, folder=path.parent, isolation="required"))).status != 0:
+    if (await run(Job(command, limits, folder=path.parent, isolation="required"))).status != 0:
         raise _failure(step, path.parent)
     try:
         findings = Findings.model_validate_json(await _read(path.with_name(FINDINGS)))

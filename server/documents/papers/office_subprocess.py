@@ -73,8 +73,10 @@ def clean_file(path: Path) -> Findings:
         text = text.model_copy(update={"unread": sorted(unread)})
     if text and not text.blocks and not find(root, "office:body//draw:*"):
         raise RejectedOffice("office_empty")
-    listing = odf_listing(root, sheets if omitted & {"hidden_cells", "unprinted_cells"} else None)
     tree.write(path, encoding="UTF-8", xml_declaration=True)
+    if text and text.cut:  # it is not compared
+        return Findings(omitted=sorted(omitted), text=text)
+    listing = odf_listing(root, sheets if omitted & {"hidden_cells", "unprinted_cells"} else None)
     if text is None:
         return Findings(omitted=sorted(omitted), listing=LISTING.dump_json(listing).decode())
     return Findings(omitted=sorted(omitted), text=checked(text, listing))
