@@ -14,6 +14,7 @@ from server.documents.papers.pdf_pages import read_page
 from server.documents.papers.text import PaperText, TextSource, within_limits
 
 INK_SECONDS = 35  # of processor time, after which pages are no longer checked
+TICK = 14  # points: the greatest size of the cross in a form's check box
 OPENING = 30  # letters by which a block is found on a page
 
 
@@ -29,7 +30,24 @@ def pdf_text(data: bytes, recognised: Mapping[int, tuple[int, str]] | None = Non
 
 def located(text: str, data: bytes) -> PaperText:
     """Parses a PaperText from JSON and adds its blocks' pages and the PDF's unread areas."""
-    return _with_pages(PaperText.model_validate_json(text), _read_pages(data, {}))
+    paper, pages = PaperText.model_validate_json(text), _read_pages(data, {})
+    _drop_read_signs(" ".join(block.labelled_text for block in paper.blocks), pages)
+    return _with_pages(paper, pages)
+
+
+def _drop_read_signs(text: str, pages: Sequence[Page]) -> None:
+    """Removes the areas of roots and of drawn ticks, if the text accounts for all of them."""
+    printed = "".join(word.text for page in pages for word in page.words)
+    small = [(p, box) for p in pages for box in p.areas if max(box.width, box.height) <= TICK]
+    if len(small) <= text.count("☒") - printed.count("☒"):
+        for page, box in small:
+            del page.areas[box]
+    if 0 < printed.count("√") <= text.count("√"):
+        for page in pages:
+            roots = [word.box for word in page.words if "√" in word.text]
+            for box, ink in list(page.areas.items()):
+                if not ink and box not in page.pictures and any(map(box.meets, roots)):
+                    del page.areas[box]
 
 
 def _read_pages(data: bytes, recognised: Mapping[int, tuple[int, str]]) -> list[Page]:

@@ -133,3 +133,15 @@ def test_number_beside_a_seal_is_kept_and_a_speck_is_not(confidence: int) -> Non
 def test_doubt_follows_its_own_paragraph_when_an_earlier_one_has_the_same_words() -> None:
     pdf = around(f"Theo Nghị định \\ số 116.\n\nNghị định số 116.\n\n#{picture(TABLE)}")
     assert doubted(pdf_text(pdf)) == ["Nghị định số 116."]
+
+
+@pytest.mark.parametrize(
+    ("printed", "sign"),
+    [("√2", "√2"), ("#box(circle(radius: 4.5pt, circle(radius: 2pt), inset: 0pt))", "☒")],
+)
+def test_sign_is_doubted_only_if_the_office_text_lacks_it(printed: str, sign: str) -> None:
+    pdf = around(f"Đồng ý #h(3mm) {printed}")
+    for read in (sign, ""):
+        block = TextBlock(kind="paragraph", runs=[TextRun(text=f"{BEFORE} Đồng ý {read}")])
+        text = located(PaperText(source="document", blocks=[block]).model_dump_json(), pdf)
+        assert bool(doubted(text)) == (not read)
