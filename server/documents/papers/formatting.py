@@ -6,7 +6,7 @@ Without it, a sum that was struck through would read as valid, and 10³ as 103.
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
-from itertools import groupby
+from itertools import groupby, pairwise
 from typing import Literal, get_args
 
 from server.base.symbol_fonts import UNREADABLE
@@ -49,12 +49,22 @@ def with_doubts(blocks: Iterable[TextBlock]) -> Iterator[TextBlock]:
 def written_out(runs: Iterable[Formatted]) -> Iterator[tuple[str, bool]]:
     """Yields (text, bold) pairs, with strikethrough and superscripts shown in plain text."""
     for struck, group in groupby(_joined(runs), lambda run: run.struck and run.text != "\n"):
-        pieces = [(shifted(run.text, run.position), run.bold) for run in group]
+        pairs = pairwise([Formatted(""), *group])
+        pieces = [(_written(run, before.text), run.bold) for before, run in pairs]
         whole = "".join(text for text, _ in pieces)
         if struck and (words := whole.strip()):
             yield whole.replace(words, say("paper_text.struck", words=words), 1), pieces[0][1]
         else:
             yield from pieces
+
+
+def _written(run: Formatted, before: str) -> str:
+    """Keeps raised or lowered words apart from the word that they are attached to."""
+    text = shifted(run.text, run.position)
+    if run.position == "normal" or not touch(before, text):
+        return text
+    mark, words = "^" if run.position == "raised" else "_", text.rstrip()
+    return text.replace(words, f"{mark}({words})", 1)
 
 
 def _joined(runs: Iterable[Formatted]) -> list[Formatted]:
