@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from enum import IntEnum, auto
+from itertools import takewhile
 
 from server.session.log.resolution import MAX_DEPTH, PartKind
 from server.session.log.resolution_labels import Label, Style, follows, parse_label, readings
@@ -120,6 +121,33 @@ def out_of_sequence(nodes: Sequence[Node]) -> Iterator[Node]:
         if not (begins or any(follows(node.label, label) for label in before)):
             yield node
         last[style] = last[style, node.parent] = node.label
+
+
+def uncertain_paragraphs(nodes: Sequence[Node]) -> Iterator[Node]:
+    """Yields the paragraphs that end a list's last item, but may be about the whole list.
+
+    They are taken as the item's own if an earlier item ends likewise, unless they end the text.
+    """
+    children: dict[Node | None, list[Node]] = {}
+    for node in nodes:
+        children.setdefault(node.parent, []).append(node)
+    for siblings in children.values():
+        items = [node for node in siblings if node.label and node.rank > Rank.SECTION]
+        if len(items) > 1 and items[-1] is siblings[-1]:
+            *earlier, last = (_added_paragraphs(item, children.get(item, [])) for item in items)
+            if last and not any(earlier):
+                yield last[0]
+            elif nodes[-1] in last:
+                yield nodes[-1]
+
+
+def _added_paragraphs(item: Node, children: list[Node]) -> list[Node]:
+    """The paragraphs at the end of an item that would be complete without them."""
+    if children and children[0].text.startswith(("“", '"')):  # a quotation
+        return []
+    rest = children[1:] if item.unfinished else children
+    plain = takewhile(lambda node: not (node.label or node.table or node.introduces), rest[::-1])
+    return list(plain)[::-1]
 
 
 def _read(label: str, after: str = "") -> Label:

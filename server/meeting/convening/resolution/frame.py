@@ -178,7 +178,10 @@ def _closing_end(blocks: Sequence[TextBlock], start: int) -> int:
     opening = [c.text.split("\n")[0] for c in first.rows[0] if c.text] if first.rows else None
     lines = opening or [first.labelled_text]
     sure = any(_RECIPIENTS.match(line) or _ON_BEHALF.match(line) for line in lines)
-    if len(lines) > 2 or not (sure or any(map(_OFFICE.match, lines))):
+    after_end = start > 0 and blocks[start - 1].text.endswith("./.") and not _begins_appendix(first)
+    above_name = any(_is_name(block.labelled_text) for block in blocks[start + 1 : start + 2])
+    any_office = after_end and above_name and first.text.isupper() and not first.label
+    if len(lines) > 2 or not (sure or any_office or any(map(_OFFICE.match, lines))):
         return start
     listing = named = False
     for at in range(start, len(blocks)):

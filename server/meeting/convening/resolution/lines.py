@@ -42,7 +42,7 @@ def nodes_of(blocks: Sequence[TextBlock], *, appendix: bool) -> list[Node]:
         is_preamble = at <= enacting or _enacts(block) or _SALUTATION.match(node.text)
         if is_preamble and not node.label:
             node.heading, node.prominent = 0, False
-        is_title = not (node.label or node.table) and node.unfinished
+        is_title = not (node.label or node.table) and _may_be_title(node)
         if is_title and nodes and _continues_heading(nodes[-1], node, blocks[at + 1 : at + 2]):
             nodes[-1].text, node = f"{nodes[-1].text} {node.text}".strip(), nodes[-1]
         elif is_title:
@@ -52,11 +52,18 @@ def nodes_of(blocks: Sequence[TextBlock], *, appendix: bool) -> list[Node]:
     return nodes
 
 
+def _may_be_title(line: Node) -> bool:
+    return line.unfinished or (line.text.isupper() and line.text.endswith(","))
+
+
 def _continues_heading(heading: Node, line: Node, following: Sequence[TextBlock]) -> bool:
-    """Whether a line is the title of a bare label, or the next line of a title in capitals."""
-    if not heading.text:
+    """Whether a line is the title of a bare label, or the next line of a title."""
+    wraps = heading.prominent and not heading.label and line.text[:1].islower()
+    if wraps or not heading.text:
         return True
-    capitals = all(n.text.isupper() and ":" not in n.text and n.unfinished for n in (heading, line))
+    capitals = all(
+        n.text.isupper() and ":" not in n.text and _may_be_title(n) for n in (heading, line)
+    )
     heads_list = any(0 < len(_labelled(block)[0]) <= 2 for block in following)
     if not capitals or heads_list or heading.appendix or line.text.startswith("PHỤ LỤC"):
         return False

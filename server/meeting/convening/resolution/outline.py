@@ -25,7 +25,7 @@ from server.session.log.resolution import (
     ResolutionText,
     table_part,
 )
-from server.session.log.resolution_outline import Node, nest, out_of_sequence
+from server.session.log.resolution_outline import Node, nest, out_of_sequence, uncertain_paragraphs
 
 
 @dataclass(slots=True)
@@ -72,6 +72,8 @@ class _Builder:
         nest(distinct := list(dict.fromkeys(nodes)))
         for node in out_of_sequence(distinct):
             self._note("sequence", blocks[nodes.index(node)])
+        for node in uncertain_paragraphs(distinct):
+            self._note("last_item", blocks[nodes.index(node)])
         ids: dict[Node | None, str] = {}
         for block, node in zip(blocks, nodes, strict=True):
             if node not in ids:

@@ -116,7 +116,8 @@ TREES = {
     "numbered lead-ins": "[I.] Rừng| [] Được:|  [1.] Lấy củi| [] Không được:|  [1.] Đốt nương",
     "stars": "[I.] Lúa| [-] Đạt.| [*] Ưu điểm:|  [1.] Sớm.| [*] Hạn chế:|  [-] Sâu.",
     "preamble": "[-] Căn cứ Điều lệ;|[-] Xét báo cáo, chi bộ quyết nghị:|[1.] Lúa| [-] Cấy.",
-    "continuation": "[1.] Lúa| [a)] Cấy.|  [] Cấy thưa.| [b)] Gặt.|[2.] Ngô| [-] Bẻ.| [] Xã giúp.",
+    "continuation": "[1.] Lúa| [a)] Cấy.|  [] Cấy thưa.| [b)] Gặt.|[2.] Ngô| [-] Bẻ.| [] Xã giúp."
+    "|[3.] Sắn",
     "conclusion": "[I.] Lúa| [1.] Cấy.|[] Nghị quyết này được phổ biến đến các hộ.",
     "last article": "[Điều 1.] Lúa| [] Cấy.|[Điều 2.] Hiệu lực| [] Nghị quyết này áp dụng ngay.",
     "words as numbers": "[1.] Lúa| [Một là,] cấy.|  [-] Sớm.| [Hai là,] gặt.",
@@ -257,3 +258,30 @@ def test_draft_parser_loses_no_words_in_any_line_order() -> None:
         parts = [part.text for part in outline.text.parts]
         kept = " ".join([outline.text.title, *parts, *outline.letterhead, *outline.closing])
         assert (words(kept), outline.doubts) == (words(typed), {}), typed
+
+
+@pytest.mark.parametrize(
+    ("typed", "noted"),
+    [
+        ("Điều 1. Giá\n1. Lúa.\n2. Ngô.\nĐã có thuế.\nĐiều 2. Thi hành.", True),
+        ("1. Lúa:\n- Giống.\n2. Ngô:\n- Phân.\nĐã có thuế.", True),
+        ("1. Lúa.\nMiễn phí.\n2. Ngô.\nĐã có thuế.", True),
+        ("Điều 1. Giá\n1. Lúa.\nMiễn phí.\n2. Ngô.\nĐã có thuế.\nĐiều 2. Thi hành.", False),
+        ("1. Lúa.\n2. Ngô:\nĐã có thuế.", False),
+        ("Điều 1. Lúa.\nĐiều 2. Ngô.\nĐã có thuế.", False),
+    ],
+)
+def test_paragraph_that_may_be_about_the_whole_list_gets_a_note(typed: str, noted: bool) -> None:
+    assert ["Đã có thuế" in note for note in read(typed).notes] == [True] * noted
+
+
+def test_heading_continues_after_a_comma_and_any_office_may_sign() -> None:
+    outline = read("Chương I\nTHU,\nCHI\nĐiều 1. Góp quỹ./.\nTRƯỞNG BẢN\nCà Văn Bình")
+    assert shown(outline) == ["[Chương I] THU, CHI", " [Điều 1.] Góp quỹ./."]
+    assert outline.closing == ["TRƯỞNG BẢN", "Cà Văn Bình"]
+
+
+def test_lowered_words_do_not_join_the_word_before() -> None:
+    document = docx.Document()
+    document.add_paragraph("Điểm giá").add_run("đang xét").font.subscript = True
+    assert shown(read_word(document)) == ["[] Điểm giá_(đang xét)"]
