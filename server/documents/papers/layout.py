@@ -57,7 +57,8 @@ def blocks_of(pages: Sequence[Page]) -> list[TextBlock]:
     previous = 0
     last, last_note = -1, -1  # the indexes of the blocks that may go on
     for page, notes in map(without_notes, pages):
-        for index, block in enumerate(_page_blocks(page)):
+        body, stamps = _without_stamp(page)
+        for index, block in enumerate(_page_blocks(body)):
             if (
                 index == 0
                 and page.number == previous + 1
@@ -68,6 +69,7 @@ def blocks_of(pages: Sequence[Page]) -> list[TextBlock]:
             else:
                 last = len(blocks)
                 blocks.append(block)
+        blocks += stamps
         previous = page.number
         for note in notes:
             runs = tidy(_pieces(list(lines_of(note.words))))
@@ -85,6 +87,16 @@ def blocks_of(pages: Sequence[Page]) -> list[TextBlock]:
                     )
                 )
     return _with_whole_rows(blocks)
+
+
+def _without_stamp(page: Page) -> tuple[Page, list[TextBlock]]:
+    """Takes a digital signature's typed words out of a scan, where they may stand anywhere."""
+    typed = [n for n in lines_of(page.words) if page.recognised and all(w.font for w in n.words)]
+    if not _STAMP.match(" ".join(line.text for line in typed)):
+        return page, []
+    taken = {word for line in typed for word in line.words}
+    stamp = TextBlock(kind="paragraph", runs=tidy(_pieces(typed)), page=page.number, aside=True)
+    return replace(page, words=[word for word in page.words if word not in taken]), [stamp]
 
 
 def _with_whole_rows(blocks: list[TextBlock]) -> list[TextBlock]:
@@ -310,7 +322,8 @@ def _begins_paragraph(before: list[Line], line: Line, column: _Column) -> bool:
     ended = last.text.endswith(_SENTENCE_END)
     if step > 1.6 * column.leading or not 0.75 < line.size / last.size < 1.33:
         return True
-    if label_of(line.text)[0] and (ended or short or last.bold or last.text.isupper()):
+    sibling = first.text == before[0].words[0].text and abs(line.left - before[0].left) < 2
+    if label_of(line.text)[0] and (ended or short or sibling or last.bold or last.text.isupper()):
         return True
     if last.text.isupper() != line.text.isupper() and short:
         return True

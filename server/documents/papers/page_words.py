@@ -144,13 +144,14 @@ class Line:
         return abs(self.baseline - other.baseline) < 0.6 * max(self.size, other.size)
 
 
-def lines_of(words: Iterable[Word]) -> Iterator[Line]:
+def lines_of(words: Iterable[Word], widest_gap: float = 1.8) -> Iterator[Line]:
     line: list[Word] = []
     for word in words:
         if line:
             last = line[-1]
             size, gap = max(word.size, last.size), word.left - last.right
-            widest = 0.8 if word.text in ("CỘNG", "ĐẢNG") else 1.8  # a letterhead's right half
+            motto = word.text in ("CỘNG", "ĐẢNG")  # a letterhead's right half
+            widest = min(0.8, widest_gap) if motto else widest_gap
             if abs(word.baseline - last.baseline) > 0.6 * size or not -1 < gap / size < widest:
                 yield Line(line)
                 line = []
@@ -194,6 +195,10 @@ def in_blanks(words: list[Word], page: Page) -> list[Word]:
 
 
 def _fits(word: Word, line: list[Word], *, at_end: bool) -> bool:
+    at = sum(other.left < word.left for other in line)
+    neighbours = line[max(0, at - 1) : at + 1]
+    if any(abs(w.baseline - word.baseline) > 0.8 * max(w.size, word.size) for w in neighbours):
+        return False  # vertically centred cells form a line whose baseline changes
     middle, last = (word.left + word.right) / 2, line[-1]
     reach = 3 if _BEFORE_BLANK.search(last.text) else 0.5
     return line[0].left < word.left < last.right + at_end * reach * last.size and not any(
@@ -224,7 +229,7 @@ def recognised_page(number: int, table: str) -> Page:
             text, top = row[11].strip(" |_"), int(row[7]) * scale
             odd = len(text) < 2 or not is_syllable(text.strip('.,;:()“”"'))
             sure = float(row[10]) >= (SURE_OTHER if odd else SURE_WORD)
-            if sure or re.search(r"[\w%+=<>/–-]", text):  # else a speck
+            if sure or re.search(r"[\w%+=<>/–-]|^—$", text):  # else a speck
                 page.words.append(Word(text, left, left + width, baseline, size, guessed=not sure))
             if sure and not _MISREAD_DIGIT.search(text):
                 page.read.append(Box(left, top, left + width, top + int(row[9]) * scale))

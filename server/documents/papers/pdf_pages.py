@@ -259,9 +259,22 @@ def _characters(
         if 0xF020 < code <= 0xF0FF:
             char = symbol(code, re.sub("MT$|-Regular$", "", style.font))
         paragraph, heading = style.tag or (None, 0)
-        place = left, left + width, baseline, style.scale
+        rise = (
+            _glyph_rise(space.box(*text.get_charbox(index)), baseline, style.scale)
+            if "0" <= char <= "9"
+            else 0
+        )
+        place = left, left + width, baseline - rise, style.scale * (0.65 if rise else 1)
         yield Word(char, *place, style.bold, paragraph, heading, style.font, not spaced), guessed
         spaced = guessed = False
+
+
+def _glyph_rise(outline: Box, baseline: float, size: float) -> float:
+    """How far a digit is raised or lowered by its shape alone, as OpenType superscripts are."""
+    if not 0.2 < outline.height / size < 0.52:
+        return 0
+    rise = (baseline - outline.bottom) / size
+    return size * (0.35 if rise > 0.2 else -0.15 if rise < -0.06 else 0)
 
 
 def _style(

@@ -20,6 +20,7 @@ _TCVN3_CODES = str.maketrans("μ−", "µ\xad")  # as PDF writers rename à and 
 _MISCODED = re.compile(r"[ƣƢ]|(?<=\b[HT])Õ(?=A\b)|(?<=\bPH)Õ(?=NG)|(?<=[HRX])Ö(?=(?:C|NG|Y)?\b)")
 _MEANT = dict(zip("ƣƢÕÖ", "ưƯÒÚ", strict=True))
 SPACE = 0.12  # of the font size: the least gap between words, beyond that between letters
+CELL_GAP = 0.7  # of the font size: text that is further away may be in another cell
 # Mathematical letters, and signs whose meaning depends on what stands under or around them.
 _FORMULA = re.compile(r"[∑∏∫\u239b-\u23b3\ufffd\U0001d400-\U0001d7cd]|√.|\w[\ue000-\uf8ff]")
 
@@ -132,14 +133,14 @@ def _with_fraction(pieces: list[Word], bar: Rule) -> list[Word]:
 
 
 def _whole_words(pieces: list[Word]) -> Iterator[Word]:
-    for line in lines_of(pieces):
+    for line in lines_of(pieces, CELL_GAP):
         words: list[Word] = []
         for at, piece in enumerate(line.words):
-            if (position := _position(piece, line.words[max(0, at - 3) : at + 3])) != "normal":
-                piece.text = next(written_out([Formatted(piece.text, position=position)]))[0]
             last = words[-1] if words else None
             touches = last is not None and piece.left - last.right < 0.2 * last.size
             piece.attached = piece.attached and touches
+            if (position := _position(piece, line.words[max(0, at - 3) : at + 3])) != "normal":
+                piece.text = next(written_out([Formatted(piece.text, position=position)]))[0]
             if last and piece.attached and last.struck == piece.struck:
                 last.text, last.right = last.text + piece.text, max(last.right, piece.right)
                 last.size, last.baseline = max((w.size, w.baseline) for w in (last, piece))

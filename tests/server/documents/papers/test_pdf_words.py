@@ -114,3 +114,24 @@ def test_letter_keeps_its_subject_whole_and_the_motto_of_its_enclosure() -> None
     )
     subject = "V/v rà soát hộ nghèo"
     assert lines(pdf) == ["CHI BỘ", motto, day, subject, "Kính gửi Đảng ủy.", motto]
+
+
+def test_vertically_centred_cells_are_neither_raised_nor_mixed() -> None:
+    rules = "75 680 22 45 re 97 680 100 45 re 75 650 22 30 re 97 650 100 30 re S"
+    first = "80 700 Td (12) Tj 22 8 Td (Bà) Tj 35 0 Td (Hà) Tj -35 -16 Td (có ba con) Tj"
+    second = "-22 -32 Td (13) Tj /T 10 Tf 25 4 Td (25) Tj"
+    pdf = drawn(f"{rules} BT /T 14 Tf {first} {second} ET")
+    assert lines(pdf) == ["12; Bà Hà có ba con\n13; 25"]
+
+
+def test_opentype_superscripts_are_raised_and_old_style_digits_are_not() -> None:
+    pdf = typeset(
+        '#set text(font: "Libertinus Serif")\n#set super(typographic: true)\n'
+        'Có 12#footnote[Theo xã.] lít CO#sub[2] và #text(number-type: "old-style")[1234567890].'
+    )
+    assert lines(pdf) == ["Có 12[1] lít CO₂ và 1234567890.", "[1] Theo xã."]
+
+
+def test_item_that_fills_its_line_does_not_take_in_the_next() -> None:
+    pdf = drawn("BT /T 14 Tf 80 700 Td (- Thu lúa mùa) Tj 0 -17 Td (- Bán ngô) Tj ET")
+    assert lines(pdf) == ["- Thu lúa mùa", "- Bán ngô"]
