@@ -9,6 +9,7 @@ from server.documents.papers.page_words import Box, Page, lines_of, merged, wrap
 from server.documents.papers.text import Doubt, TextBlock
 
 MOST = 12  # areas on a page; more are shown as one
+MOST_ON_SCAN = 3  # with more, only those at numbers are shown apart from the whole page
 _UNPLACED = Doubt(kind="unread")
 
 
@@ -36,6 +37,10 @@ def with_unread_areas(blocks: Sequence[TextBlock], pages: Sequence[Page]) -> lis
             b for b, ink in page.areas.items() if not ink or seen[b, ink] <= max(1, len(pages) / 2)
         ]
         boxes = merged([_with_its_lines(box, page) for box in own], 10)
+        if page.recognised and len(boxes) > MOST_ON_SCAN:
+            numbers = [word.box for word in page.words if any(map(str.isdigit, word.text))]
+            at_numbers = [area for area in own if any(area.meets(n, -2) for n in numbers)]
+            boxes = [box for box in boxes if any(map(box.holds, at_numbers))]
         boxes = [Box.around(boxes)] if len(boxes) > MOST else boxes
         for box in sorted(boxes, key=lambda box: -box.top):
             at = _block_before(box, page, marked)
@@ -50,6 +55,20 @@ def with_unread_areas(blocks: Sequence[TextBlock], pages: Sequence[Page]) -> lis
             doubts = sorted([doubt, *others], key=lambda doubt: doubt.page or 0)
             marked[at] = marked[at].model_copy(update={"doubts": doubts})
     return [block for block in marked if block.runs or block.rows or block.label or block.doubts]
+
+
+def with_scanned_pages(blocks: Sequence[TextBlock], pages: Sequence[Page]) -> list[TextBlock]:
+    """Doubts each page that OCR read as a whole, after its last block.
+
+    Most of OCR's errors are valid words, such as "thuê" for "thuế", which no check finds.
+    """
+    marked = list(blocks)
+    for page in pages:
+        if page.recognised and marked:
+            at = max((n for n, block in enumerate(marked) if block.page <= page.number), default=0)
+            doubts = [*marked[at].doubts, Doubt(kind="lost", page=page.number)]
+            marked[at] = marked[at].model_copy(update={"doubts": doubts})
+    return marked
 
 
 def _with_its_lines(box: Box, page: Page) -> Box:

@@ -7,7 +7,12 @@ from time import process_time
 
 from server.documents.papers.comparison import compared
 from server.documents.papers.layout import blocks_of, without_headers
-from server.documents.papers.page_doubts import letters, seen_lines, with_unread_areas
+from server.documents.papers.page_doubts import (
+    letters,
+    seen_lines,
+    with_scanned_pages,
+    with_unread_areas,
+)
 from server.documents.papers.page_pictures import MAX_PAGES, as_pictured
 from server.documents.papers.page_words import Page
 from server.documents.papers.pdf_pages import read_page
@@ -23,7 +28,7 @@ def pdf_text(data: bytes, recognised: Mapping[int, tuple[int, str]] | None = Non
     pages = _read_pages(data, recognised or {})
     read = list(without_headers([page for page in pages if not page.unread]))
     source: TextSource = "ocr" if any(page.recognised for page in read) else "pdf"
-    text = within_limits(source, with_unread_areas(blocks_of(read), read))
+    text = within_limits(source, with_scanned_pages(with_unread_areas(blocks_of(read), read), read))
     text = compared(text, (line for page in read for line in seen_lines(page)))
     return text.model_copy(update={"unread": [page.number for page in pages if page.unread]})
 

@@ -7,7 +7,7 @@ import pytest
 from server.documents.papers import pdf_text as reader
 from server.documents.papers.ocr import recognise
 from server.documents.papers.pdf_text import located, pdf_text
-from server.documents.papers.text import PaperText, TextBlock, TextRun
+from server.documents.papers.text import Doubt, PaperText, TextBlock, TextRun
 from server.meeting.convening.render_subprocess import open_pdf, render_pages
 from tests.server.documents.papers.small_pdfs import drawn, picture, typeset
 
@@ -93,7 +93,7 @@ def test_number_that_ocr_skipped_or_guessed_is_doubted(confidence: int | None, d
     rows += [f"5 1 1 1 1 2 134 398 32 16 {confidence} 150"] if confidence else []
     (block,) = pdf_text(pdf, recognised={1: (180, "\n".join(rows).replace(" ", "\t"))}).blocks
     upside_down = pytest.approx((0.72, 0.5, 0.84, 0.53), abs=0.02)
-    assert [doubt.box for doubt in block.doubts] == [upside_down] * doubts
+    assert [doubt.box for doubt in block.doubts] == [*[upside_down] * doubts, None]
 
 
 def test_page_of_outlined_letters_needs_ocr() -> None:
@@ -127,7 +127,7 @@ def test_number_beside_a_seal_is_kept_and_a_speck_is_not(confidence: int) -> Non
     rows = ["", "1 1 0 0 0 0 0 0 595 842 -1 "]
     rows += [f"5 1 1 1 1 1 {left} 400 24 14 {sure} {text}" for left, sure, text in words]
     (block,) = pdf_text(pdf, recognised={1: (0, "\n".join(rows).replace(" ", "\t"))}).blocks
-    assert (block.text, bool(block.doubts)) == ("cho lớp 9", confidence == 50)
+    assert (block.text, len(block.doubts) > 1) == ("cho lớp 9", confidence == 50)
 
 
 def test_doubt_follows_its_own_paragraph_when_an_earlier_one_has_the_same_words() -> None:
@@ -145,3 +145,28 @@ def test_sign_is_doubted_only_if_the_office_text_lacks_it(printed: str, sign: st
         block = TextBlock(kind="paragraph", runs=[TextRun(text=f"{BEFORE} Đồng ý {read}")])
         text = located(PaperText(source="document", blocks=[block]).model_dump_json(), pdf)
         assert bool(doubted(text)) == (not read)
+
+
+def ocr_of(*lines: str, confidence: int = 96) -> tuple[int, str]:
+    rows = ["", "1 1 0 0 0 0 0 0 595 842 -1 "]
+    rows += [
+        f"5 1 1 1 {n} 1 100 {398 + 50 * n} 30 16 {confidence} {w}" for n, w in enumerate(lines)
+    ]
+    return 0, "\n".join(rows).replace(" ", "\t")
+
+
+def test_scanned_page_is_shown_whole_and_of_many_guesses_only_the_numbers() -> None:
+    words = ["UBND", "150", "CCB", "MTTQ", "họp"]
+    placed = (f"#place(dx: 100pt, dy: {400 + 50 * n}pt)[{w}]" for n, w in enumerate(words))
+    pdf = typeset(f"#set page(margin: 0pt)\n#{picture(''.join(placed), 'margin: 0pt')}")
+    text = pdf_text(pdf, recognised={1: ocr_of(*words, confidence=70)})
+    number, whole = (doubt for block in text.blocks for doubt in block.doubts)
+    assert number.box == pytest.approx((0.16, 0.53, 0.23, 0.56), abs=0.02)
+    assert text.blocks[-1].doubts == [whole] == [Doubt(kind="lost", page=1)]
+
+
+def test_signature_stamp_on_a_scan_does_not_interrupt_a_sentence() -> None:
+    pdf = typeset("#v(15cm) Ký bởi: Đảng ủy\n\nNgày ký: 29.12.2016 #pagebreak()")
+    blocks = pdf_text(pdf, recognised={1: ocr_of("Nộp"), 2: ocr_of("thuế.")}).blocks
+    assert [block.text for block in blocks] == ["Nộp thuế.", "Ký bởi: Đảng ủy Ngày ký: 29.12.2016"]
+    assert [doubt.page for doubt in blocks[-1].doubts] == [1, 2]
