@@ -71,7 +71,7 @@ def clean_file(path: Path) -> Findings:
         text = within_limits("document", slide_blocks(root))
         unread = set(range(1, slides + 1)) - {block.page for block in text.blocks}
         text = text.model_copy(update={"unread": sorted(unread)})
-    if text and not text.blocks and not find(root, "office:body//draw:*"):
+    if text and not (text.blocks or text.cut) and not find(root, "office:body//draw:*"):
         raise RejectedOffice("office_empty")
     tree.write(path, encoding="UTF-8", xml_declaration=True)
     if text and text.cut:  # it is not compared

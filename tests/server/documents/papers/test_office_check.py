@@ -132,3 +132,15 @@ def test_a_wrong_list_number_is_noticed_and_doubts_get_their_part_of_the_page() 
 def test_what_the_reader_understands_raises_no_doubt(name: str) -> None:
     data = word_samples.word(word_samples.READABLE[name][0], **word_samples.PARTS)
     assert doubts(checked(docx.docx_text(data), docx_listing(data))) == []
+
+
+def test_sheet_beyond_the_text_limit_is_not_refused_as_empty(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("server.documents.papers.text.MAX_CHARACTERS", 3)
+    cells = "<table:table-cell><text:p>52.000</text:p></table:table-cell>" * 2
+    sheet = f'<table:table table:name="a"><table:table-row>{cells}</table:table-row></table:table>'
+    (path := tmp_path / "sheet").write_bytes(samples.flat("spreadsheet", sheet))
+    text = office_subprocess.clean_file(path).text
+    assert text is not None
+    assert text.cut
