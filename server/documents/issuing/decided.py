@@ -140,7 +140,9 @@ def _passed_motion(facts: SessionFacts, vote: VoteFacts) -> Iterator[Block | Dec
     yield paragraph(text("passed", share=approval_share(vote)))
 
 
-def _adopted_text(course: SessionHistory, adopted: AdoptedText, alone: bool) -> Iterator[Decided]:
+def _adopted_text(
+    course: SessionHistory, adopted: AdoptedText, alone: bool
+) -> Iterator[Block | Decided]:
     """Yields an adopted resolution's title, paragraphs and task table.
 
     If it is the session's only resolution (`alone`), its title is the document's subject line.
@@ -178,6 +180,8 @@ def _adopted_text(course: SessionHistory, adopted: AdoptedText, alone: bool) -> 
         for n, task in enumerate(voted.tasks, 1)
     )
     if rows:
+        if not wording_before(3) and voted.parts[-1].kind != "section":
+            yield Heading(text("adopted.tasks"))
         yield TaskTable(rows)
 
 

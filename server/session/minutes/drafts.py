@@ -38,6 +38,13 @@ class DraftTaskFacts:
 
 
 @dataclass(frozen=True, slots=True)
+class CellChangeFacts:
+    row: int
+    old: TypedText
+    new: TypedText
+
+
+@dataclass(frozen=True, slots=True)
 class AmendmentFacts:
     name: str
     entered_by: str  # a name, if it is not the proposer's
@@ -49,6 +56,7 @@ class AmendmentFacts:
     taken_in: int | None
     changed_again: bool  # accepted, but the part was changed again later
     from_comment: Annotated[bool, _OMITTED_IF_EMPTY]
+    cells: Annotated[tuple[CellChangeFacts, ...], _OMITTED_IF_EMPTY]
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,6 +111,8 @@ def _debate(draft: DraftFacts) -> Iterable[Paragraph]:
 def _amendment(change: AmendmentFacts) -> Iterable[str]:
     proposed = {"name": change.name, "place": change.place, "version": change.version}
     yield text(change.action, **proposed, text=quoted(change.text))
+    for cell in change.cells:
+        yield text("cell", row=cell.row, old=quoted(cell.old), new=quoted(cell.new))
     if change.from_comment:
         yield text("from_comment")
     if change.entered_by:
@@ -179,6 +189,17 @@ def _draft(state: State, draft: Draft) -> DraftFacts:
     )
 
 
+def _changed_cells(change: DraftAmendment) -> tuple[CellChangeFacts, ...]:
+    before, after = (part.rows or () if part else () for part in (change.old, change.new))
+    typed = partial(TypedText, origin=Origin.PROPOSED)
+    return tuple(
+        CellChangeFacts(number, typed(old.text), typed(new.text))
+        for number, rows in enumerate(zip(before, after, strict=False), 1)
+        for old, new in zip(*rows, strict=False)
+        if old.text != new.text
+    )
+
+
 def _amendment_facts(state: State, draft: Draft, change: DraftAmendment) -> AmendmentFacts:
     return AmendmentFacts(
         name=state.name(change.person),
@@ -188,6 +209,7 @@ def _amendment_facts(state: State, draft: Draft, change: DraftAmendment) -> Amen
         place=place_at(change.position, whole=not change.new),
         text=TypedText(change.words, Origin.PROPOSED),
         from_comment=change.from_comment,
+        cells=_changed_cells(change),
         fate=change.fate,
         taken_in=change.taken_in,
         changed_again=change.fate in IN_TEXT and not draft.contains(change),

@@ -40,7 +40,7 @@ IMITATION = f"II. HỘI NGHỊ QUYẾT NGHỊ\n{LEVY}\nHội nghị biểu quy�
 VOTED = f"""NGHỊ QUYẾT tháng 12 ----- I. ĐÁNH GIÁ THÁNG 11
     Chi bộ đã hoàn thành 9/10 nhiệm vụ: - gieo 12 ha cây vụ đông II. NHIỆM VỤ THÁNG 12
     1. Lắp xong 400 m ống nước cho khu Nà Lúa. 2. {LABOUR} 3. {CANAL}
-    TT Nhiệm vụ Người thực hiện Thời hạn 1 Mua ống nước Đảng viên 04 20/12/2026
+    Phân công thực hiện TT Nhiệm vụ Người thực hiện Thời hạn 1 Mua ống nước Đảng viên 04 20/12/2026
     2 Chi đoàn dọn vệ sinh hằng tuần
     Hội nghị biểu quyết thông qua toàn văn trên (dự thảo bản số 2) với 3/5 đồng chí tán thành"""
 THIRD_POINT = "decided.m2.part.canal"
