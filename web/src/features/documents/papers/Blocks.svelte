@@ -1,6 +1,7 @@
 <!-- A paper's text as headings, paragraphs, lists and tables. Each block has its `data-block`. -->
 <script lang="ts">
   import Button from '$lib/ui/Button.svelte';
+  import WideTable from '$lib/ui/WideTable.svelte';
   import { t } from '$texts/vi/reader';
   import DoubtMark from './DoubtMark.svelte';
   import { groupsOf, headingDepths, piecesOf } from './outline';
@@ -60,17 +61,10 @@
 {#snippet single(index: number)}
   {@const block = blocks[index]!}
   {#if block.kind === 'table'}
-    <!-- A wide table scrolls by itself, also by keyboard. -->
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div
-      class="table"
-      data-block={index}
-      aria-current={current(index)}
-      tabindex="0"
-      role="group"
-      aria-label={t('table', { n: tables.indexOf(block) + 1 })}
-    >
-      {@render table(block)}
+    <div data-block={index} aria-current={current(index)}>
+      <WideTable label={t('table', { n: tables.indexOf(block) + 1 })}>
+        {@render table(block)}
+      </WideTable>
     </div>
   {:else if depths[index]}
     <h2
@@ -173,9 +167,6 @@
     padding-top: 0.5em;
     border-top: 1px solid var(--line-strong);
     font-size: max(1rem, 0.85em);
-  }
-  .table {
-    overflow-x: auto;
   }
   table {
     border-collapse: collapse;

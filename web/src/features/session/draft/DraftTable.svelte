@@ -1,6 +1,7 @@
 <!-- A table of a draft resolution, with its changed cells. A wide one scrolls sideways. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import WideTable from '$lib/ui/WideTable.svelte';
   import { t } from '$texts/vi/draft-text';
   import type { Rows } from './editing';
   import { replaced } from './shown';
@@ -36,21 +37,12 @@
   </table>
 {/snippet}
 
-<!-- A scrolling region must be reachable by keyboard. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div role="group" aria-label={t('table')} tabindex="0">
+<WideTable label={t('table')}>
   {#if reshaped}{@render table(old!, old!, 'deleted')}{/if}
   {@render table(rows, old ?? rows, reshaped ? 'inserted' : change)}
-</div>
+</WideTable>
 
 <style>
-  div {
-    position: relative;
-    flex: 0 1 auto;
-    width: 0;
-    min-width: 100%;
-    overflow-x: auto;
-  }
   table {
     width: 100%;
     margin: 4px 0;
