@@ -16,7 +16,7 @@ from server.demo.headless import Account, HeadlessMember
 from server.demo.seed import put
 from server.session.log.resolution import text_data
 from tests.e2e.meeting import CHAIR, SECRETARY, SEN
-from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
+from tests.e2e.screens import DESKTOP, NARROWEST, PHONE, Screen, chromium
 from tests.support.drive import press_next, step
 from tests.support.resolution_trees import VILLAGE
 from tests.support.stack import Stack
@@ -306,6 +306,9 @@ async def edit_tree(chair: Screen) -> None:
 async def amend_tree(chair: Screen, sen: Screen, leader: HeadlessMember) -> None:
     await draft(sen).get_by_role("cell", name="Kế hoạch").tap()
     await sen.look("tree-choose-cell")
+    await sen.page.set_viewport_size(NARROWEST)
+    await expect(sen.page.get_by_role("dialog")).to_contain_text("Kéo ngang để xem hết bảng")
+    await sen.page.set_viewport_size(PHONE)
     await sen.press("15")
     await sen.page.get_by_label("Sửa thành").fill("18")
     await sen.press("Gửi đề nghị")
@@ -319,6 +322,7 @@ async def amend_tree(chair: Screen, sen: Screen, leader: HeadlessMember) -> None
     await sen.press("Gửi đề nghị")
     await sen.sees(RENUMBERED)
     await sen.look("tree-proposed")
+    await expect(chair.step_bar()).to_contain_text("đề nghị bỏ điểm 2")
     proposal = draft(chair).locator("[data-amendment]")
     await proposal.get_by_role("button", name="Biểu quyết riêng").click()
     await expect(chair.page.get_by_role("dialog")).to_contain_text(RENUMBERED)
@@ -329,6 +333,8 @@ async def amend_tree(chair: Screen, sen: Screen, leader: HeadlessMember) -> None
     await go(chair, f"/phien/{leader.view['id']}/may-chieu")
     await chair.sees("c) Chặt cây.")
     await chair.picture("tree-projector")
+    await chair.page.set_viewport_size({"width": 1366, "height": 320})
+    await chair.sees("Trang 1/")
     await choose(sen, "Tán thành")
     await count_hands(leader, "approve")
     await expect(draft(sen).get_by_role("deletion")).to_contain_text(["Đốt nương", "Chặt cây"])

@@ -201,7 +201,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   edit_draft: { button: 'Sửa tiếp', head: 'Sửa dự thảo', line: 'Mỗi lần lưu là một bản mới.' },
   take_amendment: {
     button: 'Tiếp thu',
-    head: 'Đồng chí {name} đề nghị sửa {place}',
+    head: 'Đồng chí {name} đề nghị {action} {place}',
     line: 'Còn ý kiến khác nhau thì biểu quyết riêng.',
   },
   set_aside_amendment: {

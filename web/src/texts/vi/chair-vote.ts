@@ -55,6 +55,9 @@ export const chairVote = {
   'step.prepare': 'Mở trang chuẩn bị',
   'step.counted': '{approve}/{base}, cần {needed}',
   'step.all_voted': 'Mọi đồng chí có mặt đã biểu quyết.',
+  'step.amendment.change': 'sửa',
+  'step.amendment.add': 'thêm',
+  'step.amendment.delete': 'bỏ',
   'step.unknown': 'Việc tiếp theo',
   'step.sound': 'Bật tiếng',
 

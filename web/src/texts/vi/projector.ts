@@ -10,6 +10,7 @@ export const projector = {
   vote: 'Biểu quyết',
   voting: 'Đang biểu quyết',
   counting: 'Đã kết thúc biểu quyết, chờ công bố',
+  page: 'Trang {page}/{pages}, tự chuyển',
   cast: 'Đã biểu quyết: {cast}/{base}',
   approve: 'Giơ tay tán thành:',
   disapprove: 'Giơ tay không tán thành:',

@@ -1,4 +1,5 @@
 /** The labels of a command: button, headline and description, filled in from the view. */
+import { amendmentOf } from '$features/session/protocol/question';
 import { interpolate } from '$lib/i18n';
 import { givenName } from '$lib/i18n/written';
 import type { Act, Motion, Person } from '$lib/api/types';
@@ -110,11 +111,12 @@ function ownLabels(controller: ConsoleController, act: Pressed): ActLabels {
   const wrong = act.body.standing === 'as_convened' ? 'note_standing_wrong' : objected;
   const choosing = /^(open|repeat)_paper$/.test(code) && onDevices(controller);
   const found = acts[choosing ? 'paper_instead' : wrong] ?? acts[act.command.replaceAll('-', '_')];
+  const action = amendmentOf(controller.view, act.body.amendment)?.action ?? 'change';
   const params = parameters(controller, act);
   if (!found) return { button: t('step.unknown'), head: t('step.unknown'), line: act.command };
   return {
     button: tidy(interpolate(found.button, params)),
-    head: tidy(interpolate(found.head, params)),
+    head: tidy(interpolate(found.head, { ...params, action: t(`step.amendment.${action}`) })),
     line: tidy(
       act.params?.recount
         ? t('step.recount', params)

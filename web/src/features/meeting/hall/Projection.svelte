@@ -3,9 +3,11 @@
   import type { Snippet } from 'svelte';
   import type { SessionView } from '$lib/api/types';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import { leadOf } from '$features/session/protocol/question';
   import { t } from '$texts/vi/projector';
   import Content from '../stage/Content.svelte';
   import { contentOf } from '../stage/content';
+  import ProjectedPassage from './ProjectedPassage.svelte';
 
   interface Props {
     live: LiveSession;
@@ -20,12 +22,16 @@
   const motion = $derived(
     /^(open|closed)$/.test(view.motion?.state ?? '') && !view.motion?.box ? view.motion : null,
   );
+  /** A long quotation takes the place of the draft. */
+  const quotes = $derived(
+    !!(motion?.draft?.amendment ?? motion?.draft?.part) && /\n|.{200}/.test(motion!.text),
+  );
   const content = $derived(contentOf(view));
   const hands = $derived(motion?.ballots.filter((ballot) => ballot.by_hand) ?? []);
   const namesOf = (choice: string) =>
     hands.flatMap((hand) => (hand.choice === choice ? live.name(hand.person) : [])).join(', ');
   /** Without pictures there are no faces to give way to. */
-  const showsContent = $derived(!!content && (content.front || !face));
+  const showsContent = $derived(!quotes && !!content && (content.front || !face));
 </script>
 
 <div class="projection">
@@ -36,14 +42,15 @@
   {#if motion}
     <section class="card" aria-label={t('vote')}>
       <h3>{t(motion.state === 'open' ? 'voting' : 'counting')}</h3>
-      <p class={['matter', { quoted: motion.draft }]}>{motion.text}</p>
+      <p class="matter">{quotes ? leadOf(motion) : motion.text}</p>
+      {#if quotes}<ProjectedPassage {view} {motion} short={!!face || hands.length > 0} />{/if}
       {#if !motion.paper}<p>{t('cast', { cast: motion.cast, base: motion.base })}</p>{/if}
       {#each ['approve', 'disapprove', 'abstain'] as const as choice (choice)}
         {#if namesOf(choice)}<p class="names"><b>{t(choice)}</b> {namesOf(choice)}.</p>{/if}
       {/each}
     </section>
   {/if}
-  {#if !hands.length}
+  {#if !hands.length && (!quotes || face)}
     <div class="work">
       {#if showsContent}<div class="content"><Content {live} passive /></div>{/if}
       {#if face}
@@ -89,14 +96,6 @@
     font-size: 1.2em;
     font-weight: 700;
     white-space: pre-line;
-  }
-  /* A deleted section can fill pages. The draft below shows it too. */
-  .quoted {
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 7;
-    line-clamp: 7;
-    overflow: hidden;
   }
   .names {
     margin-top: 0.4em;

@@ -114,12 +114,18 @@
     {#if comment && action === 'change'}<p class="second">{t('comment.replaces', { now })}</p>{/if}
     <Field
       label={t(`words.${action}`)}
-      rows={5}
+      rows={rows ? 2 : 5}
       maxlength={MOST.part}
       bind:value={() => text, (words) => (kept.value = { ...kept.value, [action]: words })}
     />
     <CharacterNotice {text} />
     {#if rows && action === 'change'}
+      {@const [y, x] = kept.value.cell!}
+      <p class="second">
+        {#each rows[y] ?? [] as cell, at (at)}{at ? ' | ' : ''}{#if at === x}<b
+              >{cell.text || '…'}</b
+            >{:else}{cell.text}{/if}{/each}
+      </p>
       <Button kind="quiet" small onclick={() => (kept.value = { ...kept.value, cell: null })}
         >{t('otherCell')}</Button
       >

@@ -28,7 +28,7 @@
   <section class={{ passive }} tabindex="0" aria-label={t('title')}>
     <div class={['result', { rows: motion.paper?.names.length }]}>
       <h2><Verdict outcome={outcomeOf(motion, live.view.people)} /></h2>
-      <p class="matter">{motion.text}</p>
+      <p class={['matter', { last: motion.draft && motion.text.includes('\n') }]}>{motion.text}</p>
       {#if motion.paper?.sheet}
         <Figures {live} paper={motion.paper} sheet={motion.paper.sheet} />
         <p class="second">
@@ -91,6 +91,10 @@
     line-height: 1.35;
     white-space: pre-line;
     overflow-wrap: anywhere;
+  }
+  /* A long quotation would push the counts off the screen. */
+  .last {
+    order: 1;
   }
   /* Two by two, or four in a row: never three and one. */
   dl {

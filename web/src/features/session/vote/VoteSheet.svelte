@@ -16,6 +16,7 @@
   import { self } from '$lib/state/me.svelte';
   import { castBallot, LogNotLoaded } from '../protocol/signed-commands';
   import type { LiveSession } from '../protocol/live.svelte';
+  import { headingOf } from '../protocol/question';
   import { receiptOf, sentElsewhere, type Receipt } from '../protocol/receipts';
   import { vote } from '$texts/vi/vote';
   import ReceiptView from './Receipt.svelte';
@@ -170,7 +171,7 @@
       </div>
       <div>
         <div class="matter" {@attach whole}>
-          <h1 class={{ small: motion.draft }}>{motion.text}</h1>
+          <h1 class={{ small: motion.draft }}>{headingOf(live.view, motion)}</h1>
           {#if motion.draft}
             <div class="draft">
               <Lazy
