@@ -43,6 +43,10 @@ async def import_file_with_picture(chair: Screen) -> None:
     )
     await expect(chair.page.locator(".part [data-doubt]")).to_have_count(1, timeout=60_000)
     await chair.sees("Có 1 chỗ cần so với bản gốc")
+    await chair.sees("Đoạn 1 Điều 1 còn thiếu so với bản gốc")
+    await chair.page.get_by_role("textbox", name="Điều 2").click()
+    await chair.page.get_by_label("Số", exact=True).fill("Điều 3.")
+    await expect(chair.page.get_by_role("textbox", name="Điều 3")).to_have_value(PIPE)
     await chair.look("draft-doubt")
 
 

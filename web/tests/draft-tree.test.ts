@@ -4,7 +4,7 @@ import { keyed, replacing } from '$features/meeting/resolution/before/drafts';
 import { citationNotes } from '$features/meeting/resolution/numbering';
 import * as tree from '$features/meeting/resolution/restructuring';
 import type { EditedPart } from '$features/session/draft/editing';
-import { branch, namesOf } from '$features/session/draft/tree';
+import { branch, inTreeOrder, namesOf } from '$features/session/draft/tree';
 import { merge } from '$lib/state/merge';
 
 const KINDS = ['section', 'point', 'point', 'paragraph'] as const;
@@ -42,6 +42,16 @@ test.each([
   ['making a heading', tree.withKind(parts, part('ab'), 'section'), 'I 1. 1.1 II 1/ d) 3/ III 2.'],
 ])('%s renumbers in the author’s style', (_, edited, expected) => {
   expect(labels(edited)).toBe(expected);
+});
+
+test('a new sub-item is drawn before the deleted point that follows its parent', () => {
+  const shown = inTreeOrder(['aa', 'ab', 'aba', 'aaa'].map(part));
+  expect(shown.map(({ id }) => id)).toEqual(['aa', 'aaa', 'ab', 'aba']);
+});
+
+test('saving keeps a corrected label', () => {
+  const corrected = parts.map((one) => (one.id === 'abb' ? { ...one, label: '2/' } : one));
+  expect(tree.filled(textOf(corrected)).parts).toEqual(corrected);
 });
 
 test('saving drops an empty line and renumbers nothing else', () => {

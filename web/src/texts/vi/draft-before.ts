@@ -42,6 +42,7 @@ export const t = texts({
   saveAndSend: 'Lưu và gửi đảng viên',
   unsaved: 'Có thay đổi chưa lưu',
   saved: 'Đã lưu dự thảo',
+  'line.unread': '{name} còn thiếu so với bản gốc.',
   'line.before': 'Đảng viên đọc được khi buổi họp được triệu tập.',
   'line.convened': 'Mỗi lần lưu là một bản mới: đảng viên đọc được ngay, nhật ký giữ lại.',
   back: 'Về trang chuẩn bị',

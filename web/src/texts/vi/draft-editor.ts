@@ -13,6 +13,9 @@ export const t = texts({
   'place.table': 'bảng {number}',
   'place.footnote': 'chú thích {number}',
   cell: '{name}, hàng {row}, ô {cell}',
+  label: 'Số',
+  unread:
+    'Mời đồng chí gõ lại chỗ này theo bản gốc. Nếu là hình, hãy gửi kèm ở Tài liệu và ghi tên tài liệu vào đây.',
   kind: 'Kiểu',
   'kind.section': 'Kiểu: phần',
   'kind.point': 'Kiểu: điểm',

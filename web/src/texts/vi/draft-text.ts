@@ -11,6 +11,8 @@ const draftText = {
   taskPerson: 'Đồng chí {name}.',
   taskDue: 'Hạn {day}.',
   table: 'Bảng',
+  placeholder: '[chưa đọc được ',
+  unread: 'Chỗ này còn thiếu so với bản gốc.',
   moved: 'Đã đổi vị trí.',
   struck: 'Đã bỏ',
   version: 'Bản số {version}',

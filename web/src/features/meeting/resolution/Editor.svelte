@@ -12,6 +12,7 @@
   import { MOST } from '$features/session/draft/editing';
   import type { EditedPart, EditedText, PartKind, Rows } from '$features/session/draft/editing';
   import { branch, indents, isFootnote, namesOf } from '$features/session/draft/tree';
+  import { isUnread } from '$features/session/draft/unread';
   import Warnings from '$features/session/draft/Warnings.svelte';
   import GrowingText from './GrowingText.svelte';
   import { citationNotes } from './numbering';
@@ -25,12 +26,15 @@
     people: readonly { id: string; name: string }[];
     /** Under a part or task, by its id, such as the comments on it. */
     beside?: Snippet<[string]>;
+    /** Whether labels can be typed. A ballot does not list a changed label, so not in a session. */
+    relabels?: boolean;
   }
-  let { value = $bindable(), people, beside }: Props = $props();
+  let { value = $bindable(), people, beside, relabels = false }: Props = $props();
   const uid = $props.id();
   const KINDS: PartKind[] = ['section', 'point', 'paragraph'];
   const names = $derived(namesOf(value.parts));
   const indent = $derived(indents(value.parts));
+  const unread = $derived([...value.parts, ...value.tasks].filter(isUnread));
   const begun = untrack(() => $state.snapshot(value));
   /** The part whose tools are shown. */
   let current = $state('');
@@ -125,7 +129,10 @@
 {/snippet}
 
 {#snippet notes(id: string)}
-  <div class="notes"><Warnings sentences={citationNotes(id, begun, value)} /></div>
+  <div class="notes">
+    <Warnings sentences={citationNotes(id, begun, value)} />
+    {#if unread.some((row) => row.id === id)}<Warnings sentences={[t('unread')]} />{/if}
+  </div>
   {@render beside?.(id)}
 {/snippet}
 
@@ -177,6 +184,17 @@
             >
               {#each KINDS as kind (kind)}<option value={kind}>{t(`kind.${kind}`)}</option>{/each}
             </select>
+            {#if relabels}
+              <label>
+                {t('label')}
+                <input
+                  value={part.label}
+                  maxlength={MOST.label}
+                  autocapitalize="off"
+                  oninput={(event) => change(part.id, { label: event.currentTarget.value })}
+                />
+              </label>
+            {/if}
             <ToolButton onclick={() => add(tree.withChild(value.parts, part))}
               ><Plus size={20} />{t('addChild')}</ToolButton
             >
@@ -259,6 +277,7 @@
     color: var(--ink-2);
     overflow-wrap: anywhere;
   }
+  label,
   select {
     max-width: 100%;
     min-height: 48px;
@@ -267,6 +286,14 @@
     background: none;
     font-size: 1rem;
     font-weight: 600;
+  }
+  input {
+    width: 5em;
+    min-height: 48px;
+    padding: 0 8px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-control);
+    background: var(--surface);
   }
   option {
     background: var(--surface);

@@ -1,7 +1,7 @@
 /** The editor's changes to a draft's tree. A part always takes its descendants with it. */
 import { newId } from '$features/session/draft/editing';
 import type { EditedPart, EditedText, PartKind } from '$features/session/draft/editing';
-import { isFootnote, piecesOf, subtree } from '$features/session/draft/tree';
+import { inTreeOrder, isFootnote, piecesOf, subtree } from '$features/session/draft/tree';
 import { areSiblings, renumbered } from './numbering';
 
 type Parts = readonly EditedPart[];
@@ -128,16 +128,6 @@ export function withKind(parts: Parts, part: EditedPart, kind: PartKind): Edited
       changed[n] = { ...one, parent: section?.id };
   }
   return renumbered(parts, inTreeOrder(changed));
-}
-
-/** A part whose parent is missing stays, so that the server can name it. */
-function inTreeOrder(parts: Parts): EditedPart[] {
-  const from = (part: EditedPart): EditedPart[] => [
-    part,
-    ...parts.filter((one) => one.parent === part.id).flatMap(from),
-  ];
-  const ordered = parts.filter((one) => !parentOf(parts, one)).flatMap(from);
-  return [...new Set([...ordered, ...parts])];
 }
 
 /** The text to send, without empty lines. `merged` is another person's version that it includes. */

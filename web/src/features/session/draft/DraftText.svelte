@@ -7,7 +7,9 @@
   import DraftTable from './DraftTable.svelte';
   import { changed, replaced, type Run, type ShownPart, type ShownTask } from './shown';
   import TaskWords from './TaskWords.svelte';
-  import { indents, isFootnote } from './tree';
+  import { indents, inTreeOrder, isFootnote } from './tree';
+  import { isUnread } from './unread';
+  import Warnings from './Warnings.svelte';
   import Words from './Words.svelte';
 
   interface Props {
@@ -25,7 +27,9 @@
     handle?: Snippet<[ShownPart]>;
   }
   let { title = '', titleRuns, parts, tasks = [], badge, first, beside, handle }: Props = $props();
-  const indent = $derived(indents(parts));
+  /** A deleted part must not come between a new sub-item and its parent. */
+  const ordered = $derived(inTreeOrder(parts));
+  const indent = $derived(indents(ordered));
 
   function tapped({ target, currentTarget }: MouseEvent) {
     const button = (currentTarget as Element).querySelector('button');
@@ -41,7 +45,7 @@
     </header>
   {/if}
   {@render first?.()}
-  {#each parts as part (part.id)}
+  {#each ordered as part (part.id)}
     <div
       class={['part', { changed: changed(part) }]}
       data-part={part.id}
@@ -60,6 +64,7 @@
         {:else}<p class="words">{@render words()}</p>{/if}
         {@render handle?.(part)}
       </div>
+      {#if isUnread(part) && part.change !== 'deleted'}<Warnings sentences={[t('unread')]} />{/if}
       {#if part.moved}<p class="meta">{t('moved')}</p>{/if}
       {@render beside?.(part.id)}
     </div>

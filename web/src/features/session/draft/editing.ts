@@ -22,7 +22,7 @@ export interface EditedText {
 }
 
 /** Characters, as in server/session/log/resolution.py. */
-export const MOST = { title: 300, part: 4000, task: 1000 };
+export const MOST = { title: 300, label: 40, part: 4000, task: 1000 };
 
 /** Random, so that two editors never give the same one, nor one that a comment still names. */
 export const newId = (): string =>

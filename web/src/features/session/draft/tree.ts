@@ -21,6 +21,16 @@ export function subtree<Part extends EditedPart>(parts: readonly Part[], id: str
   return parts.filter((part) => (part.id === id || ids.has(part.parent ?? '')) && ids.add(part.id));
 }
 
+/** Each part followed by its descendants. One whose parent is missing stays. */
+export function inTreeOrder<Part extends EditedPart>(parts: readonly Part[]): Part[] {
+  const from = (part: Part): Part[] => [
+    part,
+    ...parts.filter((one) => one.parent === part.id).flatMap(from),
+  ];
+  const roots = parts.filter((one) => !parts.some(({ id }) => id === one.parent));
+  return [...new Set([...roots.flatMap(from), ...parts])];
+}
+
 /** A part, its descendants, and the footnotes that only they cite. */
 export function branch(
   { title, parts, tasks }: { title: string; parts: Parts; tasks: readonly { text: string }[] },

@@ -18,6 +18,8 @@
   import DraftText from '../draft/DraftText.svelte';
   import { changed, placesOf } from '../draft/shown';
   import TaskWords from '../draft/TaskWords.svelte';
+  import { inTreeOrder } from '../draft/tree';
+  import { isUnread } from '../draft/unread';
   import Warnings from '../draft/Warnings.svelte';
   import Words from '../draft/Words.svelte';
 
@@ -51,17 +53,23 @@
   <Banner title={v('otherText')} urgent />
 {:else if matches && draft}
   {@const places = placesOf(draft)}
-  {@const parts = draft.parts.filter(changed)}
+  {@const parts = inTreeOrder(draft.parts).filter(changed)}
   {@const tasks = draft.tasks.filter(changed)}
   <div class="card">
     <Warnings sentences={draft.vote_warnings} />
     {#if amendment}
       {#if amendment.action !== 'delete'}<AmendmentWords {amendment} />{/if}
     {:else if whole}
+      {#each [...draft.parts, ...draft.tasks].filter((row) => places.has(row.id) && isUnread(row)) as { id } (id)}
+        <Warnings sentences={[`${places.get(id)}: ${t('unread')}`]} />
+      {/each}
       {#if draft.title_runs.length}<p><Words runs={draft.title_runs} /></p>{/if}
       {#each parts as part (part.id)}
+        {@const parent = draft.parts.find(({ id }) => id === part.parent)}
         <p>
           <span class="meta">{places.get(part.id) ?? t('struck')}:</span>
+          <!-- A sub-item reads the same under "may" and under "must not". -->
+          {#if parent?.text.endsWith(':') && parent.change !== 'deleted'}{parent.text} …{/if}
           {#if !part.rows}<Words runs={runsOf(part)} />{/if}
           {#if part.moved}<span class="meta">{t('moved')}</span>{/if}
         </p>

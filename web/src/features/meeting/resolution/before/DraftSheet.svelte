@@ -14,10 +14,11 @@
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { t } from '$texts/vi/draft-before';
   import DoubtMark from '$features/documents/papers/DoubtMark.svelte';
+  import { isUnread } from '$features/session/draft/unread';
   import { filled } from '../restructuring';
   import Editor from '../Editor.svelte';
   import Comments from './Comments.svelte';
-  import { describeChange, edited, keyed, replacing, unplaced } from './drafts';
+  import { describeChange, edited, keyed, places, replacing, unplaced } from './drafts';
   import type { PreparedDraft, PreparedDrafts } from './drafts';
   import { originOf, type Origin, type Start } from './imported';
   import ImportNotes from './ImportNotes.svelte';
@@ -56,6 +57,10 @@
   const saving = new Action();
   const draft = $derived(find(listed));
   const comments = $derived(draft?.comments ?? []);
+  const unread = $derived(places(edit.form).find(isUnread));
+  const detail = $derived(
+    unread ? t('line.unread', unread) : t(convened ? 'line.convened' : 'line.before'),
+  );
   const loose = $derived(unplaced(comments, edit.form));
 
   keepUnsent(
@@ -113,6 +118,7 @@
       <Editor
         bind:value={() => edit.form, (text) => (edit.form = keyed(text))}
         people={listed.people.filter((one) => one.summoned)}
+        relabels
       >
         {#snippet beside(row)}
           {#each origin.doubts?.[row] ?? [] as doubt, at (at)}<DoubtMark {doubt} />{/each}
@@ -141,9 +147,9 @@
 {#if !starting}
   <NextStepBar
     title={saving.error || t(edit.dirty ? 'unsaved' : 'saved')}
-    detail={saving.error ? '' : t(convened ? 'line.convened' : 'line.before')}
+    detail={saving.error ? '' : detail}
     refused={!!saving.error}
-    brief={edit.dirty && !saving.error}
+    brief={edit.dirty && !saving.error && !unread}
   >
     {#snippet step()}
       {#if edit.dirty}

@@ -1,0 +1,4 @@
+/** Whether a row still has an import's placeholder (`paper_text.unread` on the server). */
+import { t } from '$texts/vi/draft-text';
+
+export const isUnread = ({ text }: { text: string }): boolean => text.includes(t('placeholder'));
