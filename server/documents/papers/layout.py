@@ -20,6 +20,7 @@ SMALL_PRINT = 8.5  # points: the size of stamps
 _STAMP = re.compile(
     r"(?:Người ký|Ký bởi|Cơ quan|Email|Digitally signed)\b.*(?:gian ký|Ngày ký|Date)"
 )
+_STAMP_END = re.compile(r"\d:\d\d:\d\d[-+:' \d]*$")
 _MOTTO = ("cong hoa xa hoi chu nghia", "dang cong san viet nam")  # OCR loses tone marks
 _PAGE_NUMBER = re.compile(r"[-–— ]*(?:trang |page )?\d{1,3}(?: ?/ ?\d{1,3})?[-–— ]*", re.IGNORECASE)
 _LAST_OF_LETTERHEAD = re.compile(r"^Số\b|ngày.*tháng.*năm")
@@ -90,13 +91,25 @@ def blocks_of(pages: Sequence[Page]) -> list[TextBlock]:
 
 
 def _without_stamp(page: Page) -> tuple[Page, list[TextBlock]]:
-    """Takes a digital signature's typed words out of a scan, where they may stand anywhere."""
-    typed = [n for n in lines_of(page.words) if page.recognised and all(w.font for w in n.words)]
+    """Takes a digital signature's typed words out of a page, where they may stand anywhere."""
+    typed = [line for line in lines_of(page.words) if all(word.font for word in line.words)]
+    if not page.recognised:
+        typed = _stamp_lines(typed)
     if not _STAMP.match(" ".join(line.text for line in typed)):
         return page, []
     taken = {word for line in typed for word in line.words}
     stamp = TextBlock(kind="paragraph", runs=tidy(_pieces(typed)), page=page.number, aside=True)
     return replace(page, words=[word for word in page.words if word not in taken]), [stamp]
+
+
+def _stamp_lines(lines: list[Line]) -> list[Line]:
+    """A few aligned lines of one size that name a signer and end with a time."""
+    for _, group in groupby(lines, lambda line: (round(line.left), round(line.size))):
+        aligned = list(group)
+        text = " ".join(line.text for line in aligned)
+        if len(aligned) < 12 and _STAMP.match(text) and _STAMP_END.search(text):
+            return aligned
+    return []
 
 
 def _with_whole_rows(blocks: list[TextBlock]) -> list[TextBlock]:
@@ -230,7 +243,15 @@ def _frames_apart(lines: list[Line], page: Page) -> Iterator[tuple[list[Line], b
     """Splits lines into groups, each flagged True if it is a letterhead or signature block."""
     while anchor := next((line for line in lines if _is_anchor(line, page)), None):
         zone = [anchor]
-        near = (line for line in lines if line.baseline > anchor.baseline - 1.5 * anchor.size)
+        # The signer's titles may begin higher than the recipients beside them.
+        titles = [
+            n for n in lines if n.text.isupper() and n.left > max(anchor.right, page.width / 2)
+        ]
+        near = (
+            n
+            for n in lines
+            if anchor.baseline - n.baseline < (4 if n in titles else 1.5) * anchor.size
+        )
         for line in sorted(near, key=lambda line: line.baseline):
             if not _is_off_centre(line, page):
                 if line.baseline > anchor.baseline:
