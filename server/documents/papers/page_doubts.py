@@ -1,5 +1,6 @@
 """Attaches the unread areas of pages to the blocks that they follow in reading order. Pure."""
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
@@ -10,6 +11,7 @@ from server.documents.papers.text import Doubt, TextBlock
 
 MOST = 12  # areas on a page; more are shown as one
 MOST_ON_SCAN = 3  # with more, only those at numbers are shown apart from the whole page
+_NUMBER = re.compile(r"\d|^[IVX]+\.$")
 _UNPLACED = Doubt(kind="unread")
 
 
@@ -38,7 +40,7 @@ def with_unread_areas(blocks: Sequence[TextBlock], pages: Sequence[Page]) -> lis
         ]
         boxes = merged([_with_its_lines(box, page) for box in own], 10)
         if page.recognised and len(boxes) > MOST_ON_SCAN:
-            numbers = [word.box for word in page.words if any(map(str.isdigit, word.text))]
+            numbers = [word.box for word in page.words if _NUMBER.search(word.text)]
             at_numbers = [area for area in own if any(area.meets(n, -2) for n in numbers)]
             boxes = [box for box in boxes if any(map(box.holds, at_numbers))]
         boxes = [Box.around(boxes)] if len(boxes) > MOST else boxes
@@ -47,7 +49,12 @@ def with_unread_areas(blocks: Sequence[TextBlock], pages: Sequence[Page]) -> lis
             if at is None:
                 at = next((n for n, b in enumerate(marked) if b.page >= page.number), len(marked))
                 marked.insert(at, TextBlock(kind="paragraph", page=page.number))
-            doubt = Doubt(kind="unread", page=page.number, box=page.shares(box.grown(4)))
+            guessed = page.recognised and any(box.holds(word.box) for word in page.words)
+            doubt = Doubt(
+                kind="lost" if guessed else "unread",
+                page=page.number,
+                box=page.shares(box.grown(4)),
+            )
             # The reader of an Office file may have marked the picture, without knowing its place.
             near = range(at, min(at + 2, len(marked)))
             at = next((n for n in near if _UNPLACED in marked[n].doubts), at)
@@ -66,7 +73,7 @@ def with_scanned_pages(blocks: Sequence[TextBlock], pages: Sequence[Page]) -> li
     for page in pages:
         if page.recognised and marked:
             at = max((n for n, block in enumerate(marked) if block.page <= page.number), default=0)
-            doubts = [*marked[at].doubts, Doubt(kind="lost", page=page.number)]
+            doubts = [*marked[at].doubts, Doubt(kind="scanned", page=page.number)]
             marked[at] = marked[at].model_copy(update={"doubts": doubts})
     return marked
 

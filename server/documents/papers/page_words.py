@@ -16,6 +16,7 @@ SURE_WORD, SURE_OTHER = 40, 88
 _BEFORE_BLANK = re.compile(r"(?:[:/…_]|\.\.|số|ngày|tháng|năm)$", re.IGNORECASE)
 _ADDRESS_REST = re.compile(r"(?!.*(?:://|@))[!-~]*(?:[a-z][/?=_&.]\w|[a-z][A-Z\d])[!-~]*")
 _MISREAD_DIGIT = re.compile(r"\b(?:[A-Z]h|[lIO])\d|\d[lIO]\b|\d[lIOo]\d")  # Th10 for 7h10
+_DATE_WITH_GAP = re.compile(r"ngày(?:\D{1,5}tháng.{1,5}|.{1,6}tháng\D{1,4})năm \d")
 
 
 class Box(NamedTuple):
@@ -224,6 +225,7 @@ def recognised_page(number: int, table: str) -> Page:
         height = median(int(row[9]) for row in line)
         size = (height if height > 1.6 * usual else usual) * scale * 1.1
         baseline = median(int(row[7]) + int(row[9]) for row in line) * scale
+        gap = _DATE_WITH_GAP.search(" ".join(row[11] for row in line))  # filled in by hand
         for row in line:
             left, width = int(row[6]) * scale, int(row[8]) * scale
             text, top = row[11].strip(" |_"), int(row[7]) * scale
@@ -231,6 +233,9 @@ def recognised_page(number: int, table: str) -> Page:
             sure = float(row[10]) >= (SURE_OTHER if odd else SURE_WORD)
             if sure or re.search(r"[\w%+=<>/–-]|^—$", text):  # else a speck
                 page.words.append(Word(text, left, left + width, baseline, size, guessed=not sure))
-            if sure and not _MISREAD_DIGIT.search(text):
+            # "II." is read as "I.", which is then too wide for its letters.
+            wide = re.fullmatch(r"I+\.", text) and int(row[8]) > 0.56 * len(text) * int(row[9])
+            in_date = gap and re.match(r"ngày|tháng|năm|\d{4}$", text)
+            if sure and not (wide or in_date or _MISREAD_DIGIT.search(text)):
                 page.read.append(Box(left, top, left + width, top + int(row[9]) * scale))
     return page

@@ -42,11 +42,16 @@ def passages(blocks: Sequence[TextBlock], unread: Sequence[int] = ()) -> list[Pa
     It says where it skips a passage or one of the `unread` pages.
     """
     said: list[tuple[int, str]] = []
+    if scanned := any(doubt.kind == "scanned" for block in blocks for doubt in block.doubts):
+        said.append((0, say("voice.scanned")))
     skipped = list(unread)
     for index, block in enumerate(blocks):
         if not block.aside:
             said.append((index, f"{_spoken_label(block.label)} {spoken(block.text)}".strip()))
-        kinds = {"skipped" if doubt.kind == "unread" else "doubtful" for doubt in block.doubts}
+        doubts = {doubt.kind for doubt in block.doubts} - {"scanned"}
+        if scanned and block.aside:
+            doubts -= {"lost"}  # OCR's guesses at words that are not spoken
+        kinds = {"skipped" if kind == "unread" else "doubtful" for kind in doubts}
         said += [(index, say(f"voice.{kind}")) for kind in sorted(kinds)]
         while skipped and (index + 1 == len(blocks) or skipped[0] < blocks[index + 1].page):
             said.append((index, say("voice.skipped_page", page=skipped.pop(0))))

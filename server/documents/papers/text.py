@@ -38,7 +38,7 @@ class TextCell(Model):
 class Doubt(Model):
     """A place where the extracted text may differ from the original."""
 
-    kind: Literal["lost", "joined", "unread"]
+    kind: Literal["lost", "joined", "unread", "scanned"]
     original: str = ""  # the words of the original, if they are known
     page: int | None = None  # the page picture that shows it
     box: tuple[float, float, float, float] | None = None  # left, top, right, bottom, from 0 to 1

@@ -6,6 +6,7 @@ import pytest
 
 from server.documents.papers import pdf_text as reader
 from server.documents.papers.ocr import recognise
+from server.documents.papers.page_words import recognised_page
 from server.documents.papers.pdf_text import located, pdf_text
 from server.documents.papers.text import Doubt, PaperText, TextBlock, TextRun
 from server.meeting.convening.render_subprocess import open_pdf, render_pages
@@ -162,7 +163,8 @@ def test_scanned_page_is_shown_whole_and_of_many_guesses_only_the_numbers() -> N
     text = pdf_text(pdf, recognised={1: ocr_of(*words, confidence=70)})
     number, whole = (doubt for block in text.blocks for doubt in block.doubts)
     assert number.box == pytest.approx((0.16, 0.53, 0.23, 0.56), abs=0.02)
-    assert text.blocks[-1].doubts == [whole] == [Doubt(kind="lost", page=1)]
+    assert text.blocks[-1].doubts == [whole] == [Doubt(kind="scanned", page=1)]
+    assert number.kind == "lost"
 
 
 def test_signature_stamp_on_a_scan_does_not_interrupt_a_sentence() -> None:
@@ -170,3 +172,32 @@ def test_signature_stamp_on_a_scan_does_not_interrupt_a_sentence() -> None:
     blocks = pdf_text(pdf, recognised={1: ocr_of("Nộp"), 2: ocr_of("thuế.")}).blocks
     assert [block.text for block in blocks] == ["Nộp thuế.", "Ký bởi: Đảng ủy Ngày ký: 29.12.2016"]
     assert [doubt.page for doubt in blocks[-1].doubts] == [1, 2]
+
+
+def test_signature_stamp_on_a_typed_page_does_not_interrupt_a_sentence() -> None:
+    stamp = r"#place(top, dx: -2cm, dy: 3cm)[Ký bởi: Đảng ủy \ Ngày ký: 07.02.2017 \ 11:12:56]"
+    blocks = pdf_text(typeset(f"#v(15cm) Nộp {stamp} #pagebreak() thuế.")).blocks
+    assert [block.text for block in blocks if not block.aside] == ["Nộp thuế."]
+
+
+def test_signers_title_above_the_recipients_stays_before_the_name() -> None:
+    lines = [(0, 424, "Nơi nhận:"), (330, 400, "KT. BÍ THƯ"), (330, 470, "Lò Văn Chung")]
+    pdf = typeset("".join(f"#place(dx: {x}pt, dy: {y}pt)[{text}]" for x, y, text in lines))
+    assert [block.text for block in pdf_text(pdf).blocks] == [text for _, _, text in lines]
+
+
+@pytest.mark.parametrize(
+    ("line", "trusted"),
+    [
+        ("ngày 8 tháng 4 năm 2015", True),
+        ("ngày tháng 4 năm 2015", False),
+        ("ngày 8 tháng năm 2015", False),
+        ("II.", True),
+        ("I.", False),
+    ],
+)
+def test_ocr_is_not_trusted_with_a_gap_in_a_date_or_a_numeral_too_wide(line, trusted) -> None:
+    rows = ["", "1 1 0 0 0 0 0 0 595 842 -1 "]
+    rows += [f"5 1 1 1 1 1 {30 * n} 400 23 16 95 {w}" for n, w in enumerate(line.split())]
+    page = recognised_page(1, "\n".join(rows).replace(" ", "\t"))
+    assert (len(page.read) == len(page.words)) == trusted

@@ -61,3 +61,11 @@ def test_reading_aloud_says_where_it_skips_a_passage_or_a_page() -> None:
     ]
     said = [passage.words[:14] for passage in passages(blocks, [2])]
     assert said == ["Họp bản.", "Bỏ qua một chỗ", "Bỏ qua trang 2", "Làm đường."]
+
+
+def test_reading_aloud_announces_scanned_pages_once() -> None:
+    head = block("Số: 12", aside=True, doubts=[Doubt(kind="lost")])
+    pages = [block("Họp bản.", doubts=[Doubt(kind="scanned", page=n)]) for n in (1, 2)]
+    notice, *rest = (passage.words for passage in passages([head, *pages]))
+    assert "máy đọc từ ảnh" in notice
+    assert rest == ["Họp bản."] * 2

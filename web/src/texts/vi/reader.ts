@@ -22,6 +22,7 @@ export const reader = {
   'doubt.lost': 'Có thể thiếu hoặc sai chữ.',
   'doubt.joined': 'Chữ, số có thể bị dính hoặc lệch chỗ.',
   'doubt.unread': 'Máy không đọc được chỗ này.',
+  'doubt.scanned': 'Chữ do máy đọc từ ảnh này, có thể sai dấu, sai số.',
   'doubt.original': 'Bản gốc: “{words}”',
   passage: 'Ảnh chỗ này ở trang {page}',
   footnotes: 'Chú thích',

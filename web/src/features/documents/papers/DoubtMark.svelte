@@ -7,7 +7,7 @@
   let { doubt, paper }: { doubt: Doubt; paper?: Paper } = $props();
 </script>
 
-<div class="doubt" role="note" tabindex="-1" data-doubt>
+<div class="doubt" role="note" tabindex="-1" data-doubt={doubt.kind}>
   <b>{t(`doubt.${doubt.kind}`)}</b>
   {#if doubt.original}{t('doubt.original', { words: doubt.original })}{/if}
   {#if paper && doubt.page}<PassagePicture {paper} page={doubt.page} box={doubt.box} />{/if}

@@ -170,7 +170,7 @@
   }
 </script>
 
-<div class={['reader', { passive, shared: place }]} bind:clientWidth={width}>
+<div class={['reader', { passive, beside, shared: place }]} bind:clientWidth={width}>
   {#if !passive}
     <div class="tools">
       <div class="lead">{@render lead?.()}</div>
@@ -313,6 +313,9 @@
     margin: 0 auto;
     font-size: var(--size, max(1.5rem, 3cqw));
     overflow-wrap: anywhere;
+  }
+  .beside :global([data-doubt='scanned']) {
+    display: none;
   }
   .leads :global([data-block]) {
     cursor: pointer;
