@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from itertools import accumulate
 from typing import Literal
 
 from pydantic import ConfigDict, Field
@@ -84,11 +85,24 @@ def within_limits(source: TextSource, blocks: Iterable[TextBlock]) -> PaperText:
     kept: list[TextBlock] = []
     characters = 0
     for block in blocks:
+        room = MAX_CHARACTERS - characters
         characters += len(block.text) + len(block.label) + sum(map(len, block.rows))
         if len(kept) == MAX_BLOCKS or characters > MAX_CHARACTERS:
+            if len(kept) < MAX_BLOCKS and (rows := _first_rows(block.rows, room)):
+                kept.append(block.model_copy(update={"rows": rows}))
             return PaperText(source=source if kept else "none", blocks=kept, cut=True)
         kept.append(block)
     return PaperText(source=source if kept else "none", blocks=kept)
+
+
+def _first_rows(rows: list[list[TextCell]], room: int) -> list[list[TextCell]]:
+    """The rows that fit in `room` characters. Merged cells end with the last of them."""
+    sizes = (1 + len(row) + len("; ".join(c.text for c in row if c.text)) for row in rows)
+    count = sum(total <= room for total in accumulate(sizes))
+    return [
+        [c if y + c.rows <= count else c.model_copy(update={"rows": count - y}) for c in row]
+        for y, row in enumerate(rows[:count])
+    ]
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,7 +13,14 @@ from server.documents.papers import docx, docx_runs, docx_tables, office_subproc
 from server.documents.papers.docx_listing import docx_listing
 from server.documents.papers.office_check import checked
 from server.documents.papers.printed_check import checked_in_print
-from server.documents.papers.text import Doubt, PaperText, TextBlock, TextRun
+from server.documents.papers.text import (
+    Doubt,
+    PaperText,
+    TextBlock,
+    TextCell,
+    TextRun,
+    within_limits,
+)
 from tests.server.documents.papers import office_samples as samples
 from tests.server.documents.papers import word_samples
 from tests.server.documents.papers.office_samples import SECRET, W
@@ -144,3 +151,11 @@ def test_sheet_beyond_the_text_limit_is_not_refused_as_empty(
     text = office_subprocess.clean_file(path).text
     assert text is not None
     assert text.cut
+
+
+def test_table_over_the_limit_keeps_its_first_rows() -> None:
+    long = TextCell(text="a" * 400_000)
+    rows = [[TextCell(text="Tổ 1", rows=3), long], [long], [long]]
+    text = within_limits("document", [TextBlock(kind="table", rows=rows)])
+    assert (text.source, text.cut) == ("document", True)
+    assert text.blocks[0].rows == [[TextCell(text="Tổ 1", rows=2), long], [long]]
