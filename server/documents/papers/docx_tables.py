@@ -7,7 +7,7 @@ from xml.etree.ElementTree import Element
 
 from server.documents.papers.docx_numbering import children, is_on, number, value
 from server.documents.papers.formatting import SMALL_PICTURE, unread
-from server.documents.papers.structure import Paragraph, is_frame
+from server.documents.papers.structure import SALUTATION, Paragraph, is_frame
 from server.documents.papers.text import TextBlock, TextCell, full_rows
 
 MAX_COLUMNS = 63  # as in Word
@@ -42,7 +42,9 @@ def table_content(table: Element, read: Read) -> Iterator[Content]:
     frame = len(filled) <= 4 and max(filled, default=0) <= 3 and is_frame(texts)
     frame = frame and not (len(filled) > 1 and min(filled) == 3)  # a column headed Nơi nhận
     if frame or len(rows) == 1 or widest == 1:
+        addressees = _take_addressees(rows) if frame else []
         yield from _by_column(rows, frame)
+        yield from addressees
     elif any(texts):
         yield TextBlock(kind="table", rows=[list(map(_text_cell, row)) for row in rows])
 
@@ -89,6 +91,21 @@ def _joined_across(row: Element) -> list[tuple[list[Element], int, bool]]:
         sources.append(cell)
         joined.append((sources, before + columns, above))
     return joined
+
+
+def _take_addressees(rows: list[list[_Cell]]) -> list[Content]:
+    """Removes "Kính gửi" and what follows it from a letterhead's cells, and returns that."""
+    cells = list(chain(*rows))
+    for at, cell in enumerate(cells):
+        for line, part in enumerate(cell.content):
+            if SALUTATION.match(part.text):
+                taken, cell.content = cell.content[line:], cell.content[:line]
+                if line == 0 and not is_frame(other.text for other in cells[at:]):
+                    for other in cells[at:]:
+                        taken += other.content
+                        other.content = []
+                return taken
+    return []
 
 
 def _by_column(rows: list[list[_Cell]], frame: bool) -> Iterator[Content]:

@@ -15,6 +15,7 @@ from server.documents.papers.text import TextBlock, TextRun
 
 LONGEST_HEADING = 200  # characters
 Piece = tuple[str, bool]  # text, and whether it is bold
+SALUTATION = re.compile("kính g[ửở]i", re.I)
 
 _ROMAN = r"(?=[IVX])X{0,2}(?:IX|IV|V?I{0,3})"
 # A label and its level. A sum, a date, a range, a negative number or an initial is none.

@@ -18,14 +18,16 @@ SHORT = 120  # characters: a line of a letterhead, a title or a list of recipien
 # The patterns without capitals are for folded text.
 _TITLE = re.compile(
     r"(?P<stamp>(?i:\(?dự thảo\)?):?\s+)?(?P<type>(?i:nghị quyết)|QUYẾT ĐỊNH|KẾ HOẠCH|KẾT LUẬN"
-    r"|CHƯƠNG TRÌNH|QUY CHẾ|QUY ĐỊNH|BÁO CÁO|THÔNG BÁO|CHỈ THỊ|HƯỚNG DẪN|NGHỊ ĐỊNH|THÔNG TƯ)"
-    r"\b[\s:]*(?P<subject>.*)"
+    r"|CHƯƠNG TRÌNH|QUY CHẾ|QUY ĐỊNH|BÁO CÁO|THÔNG BÁO|CHỈ THỊ|HƯỚNG DẪN|NGHỊ ĐỊNH"
+    r"|THÔNG TƯ(?: LIÊN TỊCH)?)\b[\s:]*(?P<subject>.*)"
 )
 _ISSUER = re.compile(
     r"(dang (cong san|bo|uy)|chi (bo|uy)|cong hoa xa hoi|(uy ban|hoi dong) nhan dan|ubnd)\b"
 )
+_AUTHORITY = re.compile(r"(CHỦ TỊCH )?((ỦY|UỶ) BAN|HỘI ĐỒNG) NHÂN DÂN|BỘ TRƯỞNG|THỦ TƯỚNG")
 _STAMP = re.compile(r"(ban )?du thao( lan( thu)? \w+| \d+)?$")
-_REFERENCE = re.compile(r"so( \d+)* nq\b|so( \d+)?$|doc lap tu do|mau( so)? \d")
+_FORM_NUMBER = re.compile(r"mau( so)? \d")
+_REFERENCE = re.compile(rf"so( \d+)* nq\b|so( \d+)?$|doc lap tu do|{_FORM_NUMBER.pattern}")
 _PLACE_AND_DAY = re.compile(r"[^,]{0,40}, ?ngày[\s\d.…]*tháng[\s\d.…]*năm[\s\d.…]*", re.I)
 _OPENING_WORDS = re.compile(
     r"(can cu|kinh gui|kinh goi|hom nay|ngay|vao|sau khi|thuc hien (ke hoach|quy|dieu|huong dan)"
@@ -164,6 +166,9 @@ def _is_bold_subject(block: TextBlock, subject: str, following: TextBlock | None
     """Whether a line is set like the title's subject, and is not the heading of a list."""
     if not all(run.bold for run in block.runs) or ":" in block.text:
         return False
+    above_grounds = following is not None and following.text.startswith("Căn cứ")
+    if subject and above_grounds and _AUTHORITY.match(block.text) and not subject.endswith("CỦA"):
+        return False
     heads_list = following is not None and following.label[:1] not in ("", "I", "A", "Đ")
     styled = block.kind == "heading" and not block.text.isupper()
     return not subject or (block.text.isupper() == subject.isupper() and not (heads_list or styled))
@@ -202,6 +207,8 @@ def _closing_end(blocks: Sequence[TextBlock], start: int) -> int:
 def _continues_closing(block: TextBlock, listing: bool, named: bool) -> bool:
     """`listing` is set within the recipients, and `named` after the signer's name."""
     text, folded = block.labelled_text, fold_for_matching(block.labelled_text)
+    if _FORM_NUMBER.match(folded) and not block.aside:
+        return False
     if _is_letterhead(block) or any(p.match(text) for p in (_RECIPIENTS, _ON_BEHALF, _OFFICE)):
         return True
     if any(sum(bool(cell.text) for cell in row) > 2 for row in block.rows):
@@ -217,7 +224,8 @@ def _continues_closing(block: TextBlock, listing: bool, named: bool) -> bool:
 
 
 def _begins_appendix(block: TextBlock) -> bool:
-    return bool(_APPENDIX.match(fold_for_matching(block.text)) or _TITLE.match(block.text))
+    folded = fold_for_matching(block.text)
+    return bool(_APPENDIX.match(folded) or _FORM_NUMBER.match(folded) or _TITLE.match(block.text))
 
 
 def _is_name(text: str) -> bool:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from server.base.names import fold_for_matching
-from server.documents.papers.structure import LONGEST_HEADING
+from server.documents.papers.structure import LONGEST_HEADING, SALUTATION
 from server.documents.papers.text import TextBlock
 from server.session.log.resolution import MAX_LABEL
 from server.session.log.resolution_labels import follows, parse_label, split_label
@@ -22,7 +22,6 @@ _LOOSE_LABEL = re.compile(
     r"(?P<stop> ?[.,:)/–-])?)(?: |(?<=\W)(?=[^\W\d]{2}))(?P<text>.+)"
 )
 _LOOSE_BULLET = re.compile(r"([-+*][).]|_|[=-]>|[→⇒✓✔➢]) (.+)")
-_SALUTATION = re.compile("kính g[ửở]i", re.I)
 _ENACTS = re.compile(r"(.* )?quyet (nghi|dinh)( nhu sau)?")
 
 
@@ -39,17 +38,24 @@ def nodes_of(blocks: Sequence[TextBlock], *, appendix: bool) -> list[Node]:
             node = _node(block, *labelled[at])
         if node.label[:1].isalnum():
             enacting = -1
-        is_preamble = at <= enacting or _enacts(block) or _SALUTATION.match(node.text)
-        if is_preamble and not node.label:
+        is_preamble = at <= enacting or _enacts(block) or SALUTATION.match(node.text)
+        if not node.label and (is_preamble or (nodes and _is_lead_in(nodes[-1], node))):
             node.heading, node.prominent = 0, False
         is_title = not (node.label or node.table) and _may_be_title(node)
         if is_title and nodes and _continues_heading(nodes[-1], node, blocks[at + 1 : at + 2]):
             nodes[-1].text, node = f"{nodes[-1].text} {node.text}".strip(), nodes[-1]
         elif is_title:
             opens = appendix and not nodes and (node.prominent or node.heading > 0)
+            if nodes and nodes[0].appendix:  # the next of several forms
+                opens = all(n.text.upper().startswith("MẪU SỐ") for n in (nodes[0], node))
             node.appendix = opens or node.text.startswith("PHỤ LỤC") or node.text == "Phụ lục"
         nodes.append(node)
     return nodes
+
+
+def _is_lead_in(above: Node, line: Node) -> bool:
+    """Whether a line opens the text of a numbered heading, and only kept that heading's style."""
+    return bool(above.label) and above.heading == line.heading > 0 and line.text.endswith(":")
 
 
 def _may_be_title(line: Node) -> bool:

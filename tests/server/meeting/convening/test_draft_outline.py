@@ -285,3 +285,36 @@ def test_lowered_words_do_not_join_the_word_before() -> None:
     document = docx.Document()
     document.add_paragraph("Điểm giá").add_run("đang xét").font.subscript = True
     assert shown(read_word(document)) == ["[] Điểm giá_(đang xét)"]
+
+
+def test_sentence_in_its_headings_style_is_no_section() -> None:
+    document = docx.Document()
+    for line in ("Điều 1. Từ ngữ", "Hiểu như sau:", "Điều 2. Quỹ"):
+        document.add_heading(line, 2)
+    assert shown(read_word(document)) == ["[Điều 1.] Từ ngữ", " [] Hiểu như sau:", "[Điều 2.] Quỹ"]
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        ("CHI BỘ|ĐẢNG CỘNG SẢN VIỆT NAM", "Kính gửi:|Các tổ."),
+        ("CHI BỘ\nKính gửi:\nCác tổ.|ĐẢNG CỘNG SẢN VIỆT NAM",),
+    ],
+)
+def test_addressees_in_the_letterheads_table_are_text(rows: tuple[str, ...]) -> None:
+    add_table(document := docx.Document(), *rows)
+    outline = read_word(document)
+    assert outline.letterhead == ["CHI BỘ", "ĐẢNG CỘNG SẢN VIỆT NAM"]
+    assert [part.text for part in outline.text.parts] == ["Kính gửi:", "Các tổ."]
+
+
+def test_title_has_its_subject_but_not_the_issuer() -> None:
+    document = docx.Document()
+    for line in ("THÔNG TƯ LIÊN TỊCH", "GIÁ LÚA", "BỘ TRƯỞNG BỘ TÀI CHÍNH", "Căn cứ Luật giá;"):
+        document.add_paragraph().add_run(line).bold = line.isupper()
+    assert read_word(document).text.title == "Thông tư liên tịch GIÁ LÚA"
+
+
+def test_form_number_after_the_signatures_begins_an_appendix() -> None:
+    outline = read("1. Góp quỹ.\nBÍ THƯ\nCà Văn Bình\nMẪU SỐ 01A\n- Họ tên.\nMẪU SỐ 02A")
+    assert shown(outline) == ["[1.] Góp quỹ.", "[] MẪU SỐ 01A", " [-] Họ tên.", "[] MẪU SỐ 02A"]
