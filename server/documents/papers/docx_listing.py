@@ -119,7 +119,7 @@ class _Walk:
             self._fields = outer if mark == "end" else [*outer, mark]
         if node.tag == "tc" and self._tables and (cell := self._tables[-1].place(node)) is None:
             return
-        if _is_invisible(node):
+        if _is_invisible(node) or node.tag == "m":  # a matrix is always marked as unread
             return
         form = self._inner_format(node, form)
         shown = node.tag != "r" or form.get("vanish", "0") in _OFF

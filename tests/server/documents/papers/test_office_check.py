@@ -159,3 +159,10 @@ def test_table_over_the_limit_keeps_its_first_rows() -> None:
     text = within_limits("document", [TextBlock(kind="table", rows=rows)])
     assert (text.source, text.cut) == ("document", True)
     assert text.blocks[0].rows == [[TextCell(text="Tổ 1", rows=2), long], [long]]
+
+
+def test_figures_of_a_matrix_raise_no_doubt_at_another_equation() -> None:
+    m, p = word_samples.m, word_samples.p
+    matrix = m("oMath", m("m", m("mr", e="1"), m("mr", e="2")))
+    data = word_samples.word(p(word_samples.field(r"EQ \r(2)")) + p(matrix))
+    assert doubts(checked(docx.docx_text(data), docx_listing(data))) == [(1, "unread", "")]
