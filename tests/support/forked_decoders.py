@@ -26,7 +26,7 @@ IMPORTED_LATE = {
         "server.documents.signatures.signing",
         "server.documents.render.pdf",
     ],
-    "server.documents.papers.extraction_subprocess": ["server.documents.papers.pdf_text"],
+    "server.documents.papers.extraction_subprocess": ["server.documents.papers.pdf.pdf_text"],
 }
 start_anew = runner._start
 _idle: dict[str, list[socket.socket]] = defaultdict(list)

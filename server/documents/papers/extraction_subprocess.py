@@ -14,21 +14,21 @@ def main() -> None:
     if "page" in request:
         _draw(pdf, request)
     elif "text" in request:
-        from server.documents.papers.pdf_text import located
+        from server.documents.papers.pdf.pdf_text import located
         from server.documents.papers.printed_check import checked_in_print
 
         text = located(request["text"], pdf)
         text = checked_in_print(text, pdf) if request["original"] else text
         sys.stdout.write(text.model_dump_json(exclude_defaults=True))
     elif pdf:
-        from server.documents.papers.pdf_text import pdf_text
+        from server.documents.papers.pdf.pdf_text import pdf_text
 
         recognised = {int(page): table for page, table in request["recognised"].items()}
         sys.stdout.write(pdf_text(pdf, recognised).model_dump_json(exclude_defaults=True))
     else:
-        from server.documents.papers.docx import docx_text
-        from server.documents.papers.docx_listing import docx_listing
         from server.documents.papers.office_check import LISTING, checked
+        from server.documents.papers.word.docx import docx_text
+        from server.documents.papers.word.docx_listing import docx_listing
 
         given = request["listing"]
         text = checked(
@@ -38,9 +38,9 @@ def main() -> None:
 
 
 def _draw(data: bytes, request: dict[str, Any]) -> None:
-    from server.documents.papers.ocr_picture import for_ocr
-    from server.documents.papers.page_pictures import as_pictured
-    from server.documents.papers.pdf_pages import without_typed_text
+    from server.documents.papers.pdf.ocr_picture import for_ocr
+    from server.documents.papers.pdf.page_pictures import as_pictured
+    from server.documents.papers.pdf.pdf_pages import without_typed_text
 
     pdf, number = as_pictured(data), request["page"]
     page = without_typed_text(pdf, number) if "turn" in request else pdf[number - 1]

@@ -7,7 +7,7 @@ from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
 from server.base.scratch import scratch_folder
 from server.base.threads import in_thread_pool
 from server.documents.papers.extraction import page_for_ocr
-from server.documents.papers.page_words import recognised_page
+from server.documents.papers.pdf.page_words import recognised_page
 
 LIMITS = Limits(seconds=60, memory=2048 * MB)  # a full page takes about 3 s
 _DATA = ("share/tesseract-ocr/*/tessdata", "share/tesseract/tessdata", "share/tessdata")

@@ -21,9 +21,9 @@ from server.base.scratch import scratch_folder
 from server.documents.papers import libreoffice, office_subprocess
 from server.documents.papers.extraction import locate_blocks, read_docx, read_pdf
 from server.documents.papers.formatting import unread, with_doubts
-from server.documents.papers.odf_cleaning import Omission
 from server.documents.papers.office_formats import FORMATS, Kind, is_office, may_be_docx
 from server.documents.papers.office_subprocess import FINDINGS, Findings
+from server.documents.papers.opendocument.odf_cleaning import Omission
 from server.documents.papers.text import PaperText, TextBlock, TextRun, UnreadableText
 from server.store.blobs import translate_os_errors
 

@@ -14,13 +14,17 @@ from lxml import etree
 from pydantic import Field
 
 from server.base.model import Model
-from server.documents.papers.odf import convert_fonts, find
-from server.documents.papers.odf_cleaning import Omission, clean
-from server.documents.papers.odf_listing import odf_listing
-from server.documents.papers.odf_sheets import prepare_sheets, shrink_numbers, style_cells
-from server.documents.papers.odf_text import sheet_blocks, slide_blocks
 from server.documents.papers.office_check import LISTING, checked
 from server.documents.papers.office_formats import RejectedOffice, recognise
+from server.documents.papers.opendocument.odf import convert_fonts, find
+from server.documents.papers.opendocument.odf_cleaning import Omission, clean
+from server.documents.papers.opendocument.odf_listing import odf_listing
+from server.documents.papers.opendocument.odf_sheets import (
+    prepare_sheets,
+    shrink_numbers,
+    style_cells,
+)
+from server.documents.papers.opendocument.odf_text import sheet_blocks, slide_blocks
 from server.documents.papers.plain_equations import loses_equations, with_plain_equations
 from server.documents.papers.text import PaperText, within_limits
 

@@ -11,8 +11,8 @@ from lxml import etree
 
 from server.documents.papers.equations import equation_text, field_equation_text
 from server.documents.papers.formatting import touch
-from server.documents.papers.odf import Element
 from server.documents.papers.office_formats import RejectedOffice
+from server.documents.papers.opendocument.odf import Element
 
 _SPACE = "{http://www.w3.org/XML/1998/namespace}space"
 _FIELD = re.compile(r"\s*EQ\b(.*)", re.IGNORECASE | re.DOTALL)

@@ -3,7 +3,7 @@
 from server.base.confined.frames import pack, unpack
 from server.base.confined.runner import Job, Limits, decode
 from server.base.errors import BadInput, TooLarge
-from server.documents.papers.page_pictures import MAX_PAGES
+from server.documents.papers.pdf.page_pictures import MAX_PAGES
 from server.meeting.convening import pictures, render_subprocess
 
 MAX_PDF = pictures.MAX_PDF  # bytes, of all files of an attachment

@@ -12,7 +12,7 @@ import pillow_heif
 import pypdfium2
 from PIL import ExifTags, Image, ImageChops, ImageCms, ImageOps, UnidentifiedImageError
 
-from server.documents.papers.page_pictures import MAX_PAGES, cut_into_pages
+from server.documents.papers.pdf.page_pictures import MAX_PAGES, cut_into_pages
 
 FORMATS = ("JPEG", "PNG", "WEBP", "AVIF", "HEIF", "TIFF", "BMP", "GIF")
 # Further frames of other formats are no pages: an animation, or a phone's preview in an MPO file.

@@ -15,7 +15,7 @@ import pypdfium2.raw
 from PIL import Image
 
 from server.base.confined.frames import pack, unpack
-from server.documents.papers.page_pictures import MAX_PAGES, pictures_of
+from server.documents.papers.pdf.page_pictures import MAX_PAGES, pictures_of
 from server.meeting.convening.pictures import (
     RejectedFile,
     pictures_to_pdf,

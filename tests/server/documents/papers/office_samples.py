@@ -13,7 +13,7 @@ from docx.oxml import parse_xml
 from docx.oxml.ns import qn
 from PIL import Image
 
-from server.documents.papers.odf import NAMESPACES
+from server.documents.papers.opendocument.odf import NAMESPACES
 
 SECRET = "KÍN"
 W = 'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"'

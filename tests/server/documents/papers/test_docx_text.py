@@ -2,9 +2,9 @@
 
 import pytest
 
-from server.documents.papers import docx
-from server.documents.papers.docx import docx_text
 from server.documents.papers.text import TextCell, UnreadableText, full_rows
+from server.documents.papers.word import docx
+from server.documents.papers.word.docx import docx_text
 from tests.server.documents.papers.word_samples import (
     PARTS,
     READABLE,

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from server.documents.papers import pdf_text as reader
 from server.documents.papers.ocr import recognise
-from server.documents.papers.page_words import recognised_page
-from server.documents.papers.pdf_text import located, pdf_text
+from server.documents.papers.pdf import pdf_text as reader
+from server.documents.papers.pdf.page_words import recognised_page
+from server.documents.papers.pdf.pdf_text import located, pdf_text
 from server.documents.papers.text import Doubt, PaperText, TextBlock, TextRun
 from server.meeting.convening.render_subprocess import open_pdf, render_pages
 from tests.server.documents.papers.small_pdfs import drawn, picture, typeset

@@ -4,7 +4,7 @@ import numpy as np
 import pypdfium2
 from PIL import Image
 
-from server.documents.papers.ocr_picture import for_ocr
+from server.documents.papers.pdf.ocr_picture import for_ocr
 from tests.server.documents.papers.small_pdfs import typeset
 
 

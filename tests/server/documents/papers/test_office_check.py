@@ -9,8 +9,7 @@ import typst
 from docx.enum.style import WD_STYLE_TYPE
 from docx.oxml import parse_xml
 
-from server.documents.papers import docx, docx_runs, docx_tables, office_subprocess
-from server.documents.papers.docx_listing import docx_listing
+from server.documents.papers import office_subprocess
 from server.documents.papers.office_check import checked
 from server.documents.papers.printed_check import checked_in_print
 from server.documents.papers.text import (
@@ -21,6 +20,8 @@ from server.documents.papers.text import (
     TextRun,
     within_limits,
 )
+from server.documents.papers.word import docx, docx_runs, docx_tables
+from server.documents.papers.word.docx_listing import docx_listing
 from tests.server.documents.papers import office_samples as samples
 from tests.server.documents.papers import word_samples
 from tests.server.documents.papers.office_samples import SECRET, W

@@ -6,8 +6,8 @@ import docx
 import pytest
 import typst
 
-from server.documents.papers.docx import docx_text
-from server.documents.papers.pdf_text import located, pdf_text
+from server.documents.papers.pdf.pdf_text import located, pdf_text
+from server.documents.papers.word.docx import docx_text
 from tests.server.documents.papers.report import report_pdf, scanned
 
 OUTLINE = [

@@ -2,8 +2,8 @@
 
 import pytest
 
-from server.documents.papers import layout, typed_words
-from server.documents.papers.pdf_text import pdf_text
+from server.documents.papers.pdf import layout, typed_words
+from server.documents.papers.pdf.pdf_text import pdf_text
 from tests.server.documents.papers.small_pdfs import drawn, typeset
 
 

@@ -6,8 +6,8 @@ import zipfile
 import pytest
 from lxml import etree
 
-from server.documents.papers.odf_sheets import prepare_sheets
-from server.documents.papers.odf_text import sheet_blocks, slide_blocks
+from server.documents.papers.opendocument.odf_sheets import prepare_sheets
+from server.documents.papers.opendocument.odf_text import sheet_blocks, slide_blocks
 from server.documents.papers.plain_equations import with_plain_equations
 from server.documents.papers.text import TextBlock
 from tests.server.documents.papers.office_samples import flat

@@ -5,8 +5,8 @@ from datetime import date
 
 from docx.document import Document
 
-from server.documents.papers.docx import docx_text
 from server.documents.papers.pasted import pasted_text
+from server.documents.papers.word.docx import docx_text
 from server.meeting.convening.resolution.outline import Outline, read_outline
 
 DAY = date(2026, 12, 17)

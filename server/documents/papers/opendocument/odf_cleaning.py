@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import chain
 from typing import Literal
 
-from server.documents.papers.odf import (
+from server.documents.papers.opendocument.odf import (
     PARAGRAPHS,
     Element,
     Styles,

@@ -15,8 +15,8 @@ import pypdfium2
 from pypdfium2 import raw
 
 from server.base.symbol_fonts import symbol
-from server.documents.papers import ink
-from server.documents.papers.page_words import (
+from server.documents.papers.pdf import ink
+from server.documents.papers.pdf.page_words import (
     WIDTH,
     Box,
     Page,
@@ -26,8 +26,8 @@ from server.documents.papers.page_words import (
     lines_of,
     recognised_page,
 )
-from server.documents.papers.ruled_tables import MAX_RULES, joined_rules
-from server.documents.papers.typed_words import (
+from server.documents.papers.pdf.ruled_tables import MAX_RULES, joined_rules
+from server.documents.papers.pdf.typed_words import (
     illegible,
     is_garbled,
     mark_struck,

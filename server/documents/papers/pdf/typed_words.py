@@ -14,7 +14,7 @@ from server.accounts.people.lists.legacy_fonts import tcvn3_letters
 from server.accounts.people.lists.syllables import is_syllable
 from server.documents.papers.fonts import FontRun, legacy_font, unicode_runs, unnamed_font
 from server.documents.papers.formatting import Formatted, Position, written_out
-from server.documents.papers.page_words import Box, Rule, Word, lines_of
+from server.documents.papers.pdf.page_words import Box, Rule, Word, lines_of
 
 _TCVN3_CODES = str.maketrans("μ−", "µ\xad")  # as PDF writers rename à and ư
 _MISCODED = re.compile(r"[ƣƢ]|(?<=\b[HT])Õ(?=A\b)|(?<=\bPH)Õ(?=NG)|(?<=[HRX])Ö(?=(?:C|NG|Y)?\b)")

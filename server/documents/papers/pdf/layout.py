@@ -9,9 +9,9 @@ from statistics import median
 
 from server.base.search_terms import strip_diacritics
 from server.documents.papers.formatting import Formatted, written_out
-from server.documents.papers.page_notes import without_notes
-from server.documents.papers.page_words import Line, Page, Word, lines_of, wrapped_addresses
-from server.documents.papers.ruled_tables import Grid, grids_of
+from server.documents.papers.pdf.page_notes import without_notes
+from server.documents.papers.pdf.page_words import Line, Page, Word, lines_of, wrapped_addresses
+from server.documents.papers.pdf.ruled_tables import Grid, grids_of
 from server.documents.papers.structure import is_frame, label_of, text_block, tidy
 from server.documents.papers.text import TextBlock, TextCell, TextRun
 

@@ -11,10 +11,10 @@ from itertools import count
 from xml.etree.ElementTree import Element
 
 from server.base.symbol_fonts import symbol, symbols
-from server.documents.papers.docx import docx_parts
 from server.documents.papers.fonts import unicode_runs, unnamed_font
 from server.documents.papers.formatting import Formatted, Position, written_out
 from server.documents.papers.office_check import CellPlace, Listed
+from server.documents.papers.word.docx import docx_parts
 
 _INVISIBLE = {"del", "moveFrom", "Fallback", "rt", "phant"}
 _DELETED = {"tr": "trPr/del", "tc": "tcPr/cellDel"}

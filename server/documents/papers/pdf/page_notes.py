@@ -4,7 +4,7 @@ import re
 import unicodedata
 from dataclasses import dataclass, replace
 
-from server.documents.papers.page_words import Line, Page, Word, lines_of
+from server.documents.papers.pdf.page_words import Line, Page, Word, lines_of
 
 _MARK = re.compile(r"[⁽\[]?([⁰¹²³⁴-⁹]{1,3})[⁾\]]?")
 _NUMBER = re.compile(r"[(\[⁽]?([⁰¹²³⁴-⁹]{1,3}|\d{1,3}(?=[)\]]?$|[A-ZĐ]))[.)\]⁾]?")

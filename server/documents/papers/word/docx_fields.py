@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from xml.etree.ElementTree import Element
 
 from server.base.symbol_fonts import symbol
-from server.documents.papers.docx_numbering import is_on, number, value
 from server.documents.papers.equations import field_equation_text
 from server.documents.papers.formatting import unread
+from server.documents.papers.word.docx_numbering import is_on, number, value
 
 _SYMBOL = re.compile(r'(?:0x([0-9A-Fa-f]{1,4})|([0-9]{1,5}))\b(?:.*?\\f *"?([^"\\]+))?')
 

@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 from itertools import chain, groupby
 from xml.etree.ElementTree import Element
 
-from server.documents.papers.docx_numbering import children, is_on, number, value
 from server.documents.papers.formatting import SMALL_PICTURE, unread
 from server.documents.papers.structure import SALUTATION, Paragraph, is_frame
 from server.documents.papers.text import TextBlock, TextCell, full_rows
+from server.documents.papers.word.docx_numbering import children, is_on, number, value
 
 MAX_COLUMNS = 63  # as in Word
 LONGEST_IN_FRAME = 300  # characters of a paragraph in the letterhead or among the recipients

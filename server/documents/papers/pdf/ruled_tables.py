@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from server.documents.papers.page_words import Page, Rule, Word
+from server.documents.papers.pdf.page_words import Page, Rule, Word
 
 NEAR = 3.0  # points
 MAX_RULES = 400  # of one direction; more are a drawing

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element, SubElement
 
-from server.documents.papers.docx_numbering import children, is_on
 from server.documents.papers.formatting import SMALL_PICTURE, Unread, unread
+from server.documents.papers.word.docx_numbering import children, is_on
 
 LARGE_PICTURE = 50  # cm²; a signature with its seal has about 30
 THICKEST_RULE = 0.3  # cm

@@ -9,12 +9,12 @@ from dataclasses import replace
 from xml.etree.ElementTree import Element
 
 from server.base.symbol_fonts import UNREADABLE, symbol, symbols
-from server.documents.papers.docx_drawings import drawing_text, text_boxes
-from server.documents.papers.docx_fields import Field, field_text
-from server.documents.papers.docx_numbering import Styles, children, is_on, value
 from server.documents.papers.equations import equation_text
 from server.documents.papers.fonts import FontRun, unicode_runs, unnamed_font
 from server.documents.papers.formatting import Formatted, Position, unread
+from server.documents.papers.word.docx_drawings import drawing_text, text_boxes
+from server.documents.papers.word.docx_fields import Field, field_text
+from server.documents.papers.word.docx_numbering import Styles, children, is_on, value
 
 MAX_FIELD_DEPTH = 100
 LEAST_SHIFT = 4  # half-points from the preceding text, from which a figure is raised or lowered

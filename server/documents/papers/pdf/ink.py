@@ -15,7 +15,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from server.base.search_terms import strip_diacritics
-from server.documents.papers.page_words import Box, Line, Page, lines_of, merged
+from server.documents.papers.pdf.page_words import Box, Line, Page, lines_of, merged
 
 Pixels = NDArray[np.uint8]  # rows, columns, and red, green and blue
 Mask = NDArray[np.bool_]

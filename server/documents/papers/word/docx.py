@@ -13,7 +13,10 @@ from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
 from server.base.user_text import one_line
-from server.documents.papers.docx_numbering import (
+from server.documents.papers.formatting import unread, with_doubts, written_out
+from server.documents.papers.structure import Paragraph, Piece, classified, is_stamp, tidy
+from server.documents.papers.text import PaperText, TextBlock, UnreadableText, within_limits
+from server.documents.papers.word.docx_numbering import (
     LEVELS,
     Numbering,
     Styles,
@@ -22,17 +25,14 @@ from server.documents.papers.docx_numbering import (
     number,
     value,
 )
-from server.documents.papers.docx_runs import RunReader
-from server.documents.papers.docx_tables import (
+from server.documents.papers.word.docx_runs import RunReader
+from server.documents.papers.word.docx_tables import (
     Content,
     as_aside,
     is_frame_box,
     plain_text,
     table_content,
 )
-from server.documents.papers.formatting import unread, with_doubts, written_out
-from server.documents.papers.structure import Paragraph, Piece, classified, is_stamp, tidy
-from server.documents.papers.text import PaperText, TextBlock, UnreadableText, within_limits
 
 MAX_PART = 40 * 1024 * 1024  # bytes of one unpacked XML part
 MAX_ELEMENTS = 1_000_000  # of one part

@@ -3,10 +3,9 @@
 import re
 from collections.abc import Iterator
 
-from server.documents.papers.docx_numbering import number, written_number
 from server.documents.papers.equations import mathml_text
 from server.documents.papers.formatting import unread
-from server.documents.papers.odf import (
+from server.documents.papers.opendocument.odf import (
     PARAGRAPHS,
     Element,
     Styles,
@@ -15,8 +14,9 @@ from server.documents.papers.odf import (
     lines_of,
     name,
 )
-from server.documents.papers.slide_order import Box
+from server.documents.papers.opendocument.slide_order import Box
 from server.documents.papers.text import TextBlock, TextCell, TextRun
+from server.documents.papers.word.docx_numbering import number, written_number
 
 LARGE_PICTURE = 150  # cm²: about a quarter of a slide
 _FORMS = {"1": "decimal", "a": "lowerLetter", "A": "upperLetter", "i": "lowerRoman",

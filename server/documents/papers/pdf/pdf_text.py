@@ -6,16 +6,16 @@ from itertools import accumulate
 from time import process_time
 
 from server.documents.papers.comparison import compared
-from server.documents.papers.layout import blocks_of, without_headers
-from server.documents.papers.page_doubts import (
+from server.documents.papers.pdf.layout import blocks_of, without_headers
+from server.documents.papers.pdf.page_doubts import (
     letters,
     seen_lines,
     with_scanned_pages,
     with_unread_areas,
 )
-from server.documents.papers.page_pictures import MAX_PAGES, as_pictured
-from server.documents.papers.page_words import Page
-from server.documents.papers.pdf_pages import read_page
+from server.documents.papers.pdf.page_pictures import MAX_PAGES, as_pictured
+from server.documents.papers.pdf.page_words import Page
+from server.documents.papers.pdf.pdf_pages import read_page
 from server.documents.papers.text import PaperText, TextSource, within_limits
 
 INK_SECONDS = 35  # of processor time, after which pages are no longer checked

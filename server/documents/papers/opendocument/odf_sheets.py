@@ -9,10 +9,17 @@ from collections.abc import Iterator
 from copy import deepcopy
 from dataclasses import dataclass, field
 
-from server.documents.papers.odf import Element, Styles, centimetres, find, lines_of, name
-from server.documents.papers.odf_cleaning import Omission
-from server.documents.papers.odf_shapes import shape_blocks, shapes_in
 from server.documents.papers.office_formats import MAX_CELLS, RejectedOffice
+from server.documents.papers.opendocument.odf import (
+    Element,
+    Styles,
+    centimetres,
+    find,
+    lines_of,
+    name,
+)
+from server.documents.papers.opendocument.odf_cleaning import Omission
+from server.documents.papers.opendocument.odf_shapes import shape_blocks, shapes_in
 from server.documents.papers.text import TextBlock
 
 MAX_ROWS = 20_000  # visible ones with a value; more never fit on the pages of an attachment

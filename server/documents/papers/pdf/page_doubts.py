@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from server.base.user_text import one_line
 from server.documents.papers.comparison import SeenWord
-from server.documents.papers.page_words import Box, Page, lines_of, merged, wrapped_addresses
+from server.documents.papers.pdf.page_words import Box, Page, lines_of, merged, wrapped_addresses
 from server.documents.papers.text import Doubt, TextBlock
 
 MOST = 12  # areas on a page; more are shown as one

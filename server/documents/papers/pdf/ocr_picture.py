@@ -3,8 +3,16 @@
 import numpy as np
 from PIL import Image
 
-from server.documents.papers.ink import SCALE, SEAL, Pixels, spots_of, upright_runs, widened, window
-from server.documents.papers.page_words import WIDTH
+from server.documents.papers.pdf.ink import (
+    SCALE,
+    SEAL,
+    Pixels,
+    spots_of,
+    upright_runs,
+    widened,
+    window,
+)
+from server.documents.papers.pdf.page_words import WIDTH
 
 MARK_GAP = 4  # pixels between a tone mark and its letter
 RULE_WIDTH, RULE_LENGTH = 8, 150  # pixels

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from server.base.symbol_fonts import symbols
 from server.documents.papers.formatting import Formatted, Position, written_out
-from server.documents.papers.odf import PARAGRAPHS, Element, Styles, find, name
-from server.documents.papers.odf_sheets import Sheet
 from server.documents.papers.office_check import CellPlace, Listed
+from server.documents.papers.opendocument.odf import PARAGRAPHS, Element, Styles, find, name
+from server.documents.papers.opendocument.odf_sheets import Sheet
 
 _TABLE, _ROW, _CELL = (name(f"table:{tag}") for tag in ("table", "table-row", "table-cell"))
 # A chart holds its data, which may come from hidden cells. Page numbers change in a conversion.

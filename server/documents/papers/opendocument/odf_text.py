@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from itertools import groupby
 
 from server.documents.papers.formatting import unread, with_doubts
-from server.documents.papers.odf import Element, Styles, find, name
-from server.documents.papers.odf_shapes import as_cell, box_of, shape_blocks, shapes_in
-from server.documents.papers.odf_sheets import Cell, Sheet
 from server.documents.papers.office_formats import MAX_CELLS, RejectedOffice
-from server.documents.papers.slide_order import Box, reading_order
+from server.documents.papers.opendocument.odf import Element, Styles, find, name
+from server.documents.papers.opendocument.odf_shapes import as_cell, box_of, shape_blocks, shapes_in
+from server.documents.papers.opendocument.odf_sheets import Cell, Sheet
+from server.documents.papers.opendocument.slide_order import Box, reading_order
 from server.documents.papers.text import TextBlock, TextCell, TextRun
 
 _REPEATED_ON_SLIDES = ("page-number", "footer", "header", "date-time")
