@@ -27,7 +27,7 @@ IN_THE_RUNNER = {
     *names("server.documents.papers.word", "docx docx_drawings docx_fields docx_listing"),
     *names("server.documents.papers.word", "docx_numbering docx_runs docx_tables"),
     *names("server.documents.papers.opendocument", "odf_listing odf_shapes odf_sheets odf_text"),
-    *names("server.documents.papers.pdf", "page_pictures pdf_pages pdf_text"),
+    *names("server.documents.papers.pdf", "ocr_picture page_pictures pdf_pages pdf_text"),
     *names("server.documents.signatures", "modifications placement revocation_data signing"),
     *names("server.documents.signatures", "subprocess_main validation visible_text"),
     *names("server.meeting.convening", "pictures render_subprocess"),
