@@ -77,6 +77,9 @@ def _amendment_proposal(state: State, draft: Draft, amendment: DraftAmendment) -
         before, after = draft.current.text, draft.amended(amendment)
     place = place_of(after if amendment.new else before, amendment.part, whole=not amendment.new)
     question = say(f"drafts.motion.{amendment.action}", place=place, text=amendment.words)
+    if len(cells := amendment.changed_cells) == 1:
+        row, old, new = cells[0]
+        question = say("drafts.motion.cell", place=place, row=row, old=old, new=new)
     return _proposal(state, draft, question, amendment=amendment.id)
 
 

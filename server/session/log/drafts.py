@@ -61,6 +61,17 @@ class DraftAmendment:
         """The proposed words, or all those to be deleted."""
         return self.new.text if self.new else quotation(self.removes)
 
+    @property
+    def changed_cells(self) -> list[tuple[int, str, str]]:
+        """Of a table: each changed cell's row from 1, with its old and its new words."""
+        before, after = (part.rows or () if part else () for part in (self.old, self.new))
+        return [
+            (number, old.text, new.text)
+            for number, rows in enumerate(zip(before, after, strict=False), 1)
+            for old, new in zip(*rows, strict=False)
+            if old.text != new.text
+        ]
+
 
 @dataclass(frozen=True, slots=True)
 class Draft:

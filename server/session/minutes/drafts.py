@@ -190,14 +190,8 @@ def _draft(state: State, draft: Draft) -> DraftFacts:
 
 
 def _changed_cells(change: DraftAmendment) -> tuple[CellChangeFacts, ...]:
-    before, after = (part.rows or () if part else () for part in (change.old, change.new))
     typed = partial(TypedText, origin=Origin.PROPOSED)
-    return tuple(
-        CellChangeFacts(number, typed(old.text), typed(new.text))
-        for number, rows in enumerate(zip(before, after, strict=False), 1)
-        for old, new in zip(*rows, strict=False)
-        if old.text != new.text
-    )
+    return tuple(CellChangeFacts(n, typed(old), typed(new)) for n, old, new in change.changed_cells)
 
 
 def _amendment_facts(state: State, draft: Draft, change: DraftAmendment) -> AmendmentFacts:

@@ -147,6 +147,7 @@ def test_amendment_changes_one_cell_of_a_table() -> None:
     proposed(m, "change", "table", text="15", cell=[2, 3])
     decide(m.give("p01", "put-amendment", amendment="a1"), passes=True)
     assert "phần I | 10 | 11 | 15\n\n[1]" in adopt(m).to_close().state.minutes_text
+    assert "của dự thảo: “12” thành “15”" in m.state.minutes_text  # the question of the vote
     assert "ở hàng 3: “12” thành “15”." in m.state.minutes_text
     holds(m)
 
