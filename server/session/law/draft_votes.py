@@ -120,13 +120,22 @@ def _put(case: CommandContext, proposed: MotionProposed) -> Events:
 
 
 def require_no_draft_warning(case: CommandContext, events: Events) -> None:
-    """Warns before a vote on a draft of stale references and of unanswered comments."""
+    """Warns before a vote on a draft of stale references, unread passages and open comments."""
     for event in events:
         if isinstance(event, MotionProposed) and event.draft:
             sentences = question_warnings(case.state.drafts[event.item], event.draft)
-            sentences += unanswered_comments(case, event.item) if event.draft.whole else []
+            if event.draft.whole:
+                sentences += _unread_passages(case.state.drafts[event.item])
+                sentences += unanswered_comments(case, event.item)
             if sentences:
                 raise Unlawful("warning", text=" ".join(sentences))
+
+
+def _unread_passages(draft: Draft) -> list[str]:
+    """Returns a warning if the text still has an import's placeholder for unread content."""
+    text, mark = draft.current.text, say("paper_text.unread", what="").removesuffix("]")
+    places = [place_of(text, part.id) for part in text.parts if mark in part.text]
+    return [say("drafts.warning.unread", places="; ".join(places))] if places else []
 
 
 def whole_motion(state: State, draft: Draft) -> Motion:

@@ -311,3 +311,8 @@ def test_verifier_notices_sub_items_left_behind_and_other_changes() -> None:
         assert changed_besides(before, text_data(wrong), "not")
     assert not is_well_formed([row for row in before if row["id"] != "not"])
     assert not is_well_formed([row | {"text": "15"} for row in before])
+
+
+def test_chair_is_warned_before_adopting_a_placeholder_for_unread_content() -> None:
+    m = taken(at_draft(VILLAGE), "change", "burn", text="Đốt [chưa đọc được công thức] nương[1].")
+    assert "chưa đọc được từ tệp gốc" in m.refused("p01", "put-draft", **seen(m), warn=True).reason
