@@ -69,6 +69,11 @@ class _Builder:
     def add_body(self, body: Sequence[TextBlock], *, appendix: bool) -> None:
         blocks = [kept for block in body for kept in self._take_tasks(block)]
         nodes = nodes_of(blocks, appendix=appendix)
+        labelled = {id(block) for block, node in zip(blocks, nodes, strict=True) if node.label}
+        for at, block in enumerate(body[1:], 1):
+            became_tasks = id(block) in self._rows
+            if became_tasks and labelled.intersection(map(id, body[at:])):
+                self._note("tasks_moved", body[at - 1])
         nest(distinct := list(dict.fromkeys(nodes)))
         for node in out_of_sequence(distinct):
             self._note("sequence", blocks[nodes.index(node)])

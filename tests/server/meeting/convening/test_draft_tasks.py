@@ -166,3 +166,10 @@ def test_table_of_figures_keeps_its_merged_headings() -> None:
     head, _, figures = outline.text.parts[0].rows or ()
     assert [(cell.columns, cell.rows) for cell in head] == [(1, 2), (2, 1), (1, 2)]
     assert ([cell.text for cell in figures], outline.notes) == (["Lúa", "10", "11", "12"], [])
+
+
+def test_table_of_tasks_that_leaves_its_article_is_noted() -> None:
+    text = f"Điều 1. Phân công\n{HEAD}1\tLàm đường\tHà Thị Mến\t31/01/2027"
+    assert read(text).notes == []
+    (note,) = read(f"{text}\nĐiều 2. Hiệu lực").notes
+    assert "sau “Điều 1. Phân công…” được chuyển xuống cuối" in note
