@@ -5,6 +5,7 @@ from datetime import datetime
 from pydantic import AwareDatetime, Field
 
 from server.accounts.messages.queries.invitations import Stage, Way
+from server.accounts.people.lists.offices import OfficeAnswer
 from server.accounts.people.lists.organisation import Severity
 from server.base.model import Model
 from server.ops.onboarding.queries.list_imports import State
@@ -52,6 +53,7 @@ class ListImport(Model):
     state: State
     summary: ListSummary | None  # null until it is checked
     changed_at: datetime
+    offices: dict[str, OfficeAnswer] | None = None  # the answers that came with the file
 
 
 class LatestList(Model):

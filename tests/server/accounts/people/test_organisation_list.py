@@ -116,7 +116,8 @@ TITLES = {
     "deputy": "P.Bí thư|P-BT|Phó bí thư phụ trách|PBT, Bí thư chi đoàn|Phó bí thư (nguyên bí thư)",
     "": "Bí thư chi đoàn|Nguyên bí thư|Bí thư Đảng ủy xã|Bí thư (chi đoàn)|Bí thư - Đoàn xã"
     "|Phó bí thư (Đảng ủy)|BT đoàn thôn|Trưởng bản",
-    "unclear": "Bí thư (đã nghỉ)|Bí thư chi bộ (2020-2022)|Bí thư xã|BTCĐ|Bí thư (hội nông dân)",
+    "unclear": "Bí thư (đã nghỉ)|Bí thư chi bộ (2020-2022)|Bí thư xã|BTCĐ|Bí thư (hội nông dân)"
+    "|Phụ trách chi bộ",
 }
 
 

@@ -283,6 +283,7 @@ async def test_unclear_office_is_asked_and_changes_nothing_until_answered(
     assert (2, "Chi bộ 1, Đảng ủy xã Mường Tha: chưa có bí thư.") in findings_of(checked, "note")
 
     checked = await province.check(text, offices='{"Bí thư liên thôn": "secretary"}')
+    assert checked["offices"] == {"Bí thư liên thôn": "secretary"}
     assert "bí thư" not in str(checked["summary"]).lower()
     await province.confirm(checked)
     assert ("Mường Tha", NAMES[AN], AN, "secretary") in await province.roster()

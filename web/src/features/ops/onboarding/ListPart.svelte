@@ -42,8 +42,14 @@
 
   const OFFICES = ['secretary', 'deputy', 'none'] as const;
   /** The answers by unclear title. They also apply to a corrected file. */
-  const offices = $state<Record<string, string | undefined>>({});
-  const unclear = $derived((latest?.state === 'checked' && summary?.unclear_offices) || []);
+  const stored = $derived((latest?.state !== 'imported' && latest?.offices) || {});
+  const edited = $state<Record<string, string | undefined>>({});
+  const offices = $derived({ ...stored, ...edited });
+  const unclear = $derived(
+    latest?.state === 'checked'
+      ? [...Object.keys(stored), ...(summary?.unclear_offices ?? [])]
+      : [],
+  );
 
   async function send(chosen: File, kind = '') {
     if (chosen.size > MOST) {
@@ -113,7 +119,7 @@
         label={t('list.office', { title })}
         empty={t('list.office.open')}
         options={OFFICES.map((value) => ({ value, label: t(`list.office.${value}`) }))}
-        bind:value={() => offices[title] ?? '', (answer) => (offices[title] = answer || undefined)}
+        bind:value={() => offices[title] ?? '', (answer) => (edited[title] = answer || undefined)}
       />
     {/each}
     <div class="acts">
@@ -121,7 +127,7 @@
         <Button kind="primary" href={addressOf('invitations')}>{t('list.invite')}</Button>
       {:else if summary.asks_kind && file}
         <Button onclick={() => file && send(file, 'official')}>{t('list.all_official')}</Button>
-      {:else if unclear.some((title) => offices[title])}
+      {:else if unclear.some((title) => offices[title] !== stored[title])}
         {#if file}
           <Button kind="primary" onclick={() => file && send(file, sentKind)}>
             {t('list.check_again')}
