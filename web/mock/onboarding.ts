@@ -7,6 +7,7 @@ const AT = '2026-12-01T02:15:00Z';
 export const latestList = (): S['LatestList'] => ({
   latest: {
     id: 'danh-sach',
+    offices: null,
     file_name: 'Danh sách đảng viên tháng 12.xlsx',
     state: 'checked',
     changed_at: AT,
