@@ -1,6 +1,7 @@
 <!-- The passage of a draft that is voted on. Nobody scrolls a projector, so it turns its pages. -->
 <script lang="ts">
   import type { Motion, SessionView } from '$lib/api/types';
+  import { reactiveNow } from '$lib/state/clock.svelte';
   import AmendmentWords from '$features/session/draft/AmendmentWords.svelte';
   import Warnings from '$features/session/draft/Warnings.svelte';
   import { draftOf } from '$features/session/protocol/draft';
@@ -18,16 +19,12 @@
   const amendment = $derived(amendmentOf(view, motion.draft?.amendment));
   let available = $state(0);
   let needed = $state(0);
-  let turns = $state(0);
+  const begun = Date.now();
+  const turns = $derived(Math.floor(Math.abs(reactiveNow() - begun) / PAGE_MS));
   /** Pages overlap, so that a line cut at the edge is whole on the next one. */
   const step = $derived(0.75 * available);
   const pages = $derived(step ? 1 + Math.ceil((needed - available) / step) : 1);
   const page = $derived(turns % pages);
-
-  $effect(() => {
-    const timer = setInterval(() => turns++, PAGE_MS);
-    return () => clearInterval(timer);
-  });
 </script>
 
 <div class={['frame', { short }]} bind:clientHeight={available}>
