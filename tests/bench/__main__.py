@@ -37,6 +37,7 @@ from tests.bench import (
 from tests.bench.document import write_document
 from tests.bench.engines import ENGINES
 from tests.bench.results import keep
+from tests.bench.versions import BASELINE
 
 PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     ballots.NAME: lambda options: ballots.measure(options.members),
@@ -93,6 +94,9 @@ def main() -> int:
     parser.add_argument("--browser", action="store_true", help="of day03: one member in Chromium")
     parser.add_argument("--speech", type=Path, help="of words: a folder with sound and eval.tsv")
     parser.add_argument("--scribe", action="store_true", help="of hundred: again with recognition")
+    parser.add_argument(
+        "--baseline", default=BASELINE, help="the commit to alternate with, or '' for none"
+    )
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument(
         "--runs", type=int, default=RUNS, help="of audit, day03, lines, data, keyframes and storage"
