@@ -30,6 +30,7 @@ DOWN_EXTENSIONS = (
     rtp.TRANSPORT_CC,
     rtp.ABS_SEND_TIME,
     rtp.ABS_CAPTURE_TIME,
+    rtp.PLAYOUT_DELAY,
 )
 LAYERED = ("vp9", "av1")  # codecs whose receivers need the dependency descriptor
 UP_FEEDBACK = ("transport-cc", "nack", "nack pli", "ccm fir")

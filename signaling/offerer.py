@@ -28,6 +28,7 @@ OFFERED_EXTENSIONS = {
         2: rtp.ABS_SEND_TIME,
         3: rtp.TRANSPORT_CC,
         5: rtp.ABS_CAPTURE_TIME,
+        6: rtp.PLAYOUT_DELAY,
     },
 }
 DEPENDENCY_ID = 8

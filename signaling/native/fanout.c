@@ -10,7 +10,7 @@
 #include "internal.h"
 #include "offsets.h"
 
-#define BLOCK (4 + (PASSED + 2) * 257 + 4)
+#define BLOCK (4 + (PASSED + 3) * 257 + 4)
 #define MAX_KEPT 4096
 #define PICTURE_CLOCK 90000
 #define AHEAD 16 /* outlets whose memory is fetched together */
@@ -102,9 +102,9 @@ static int item_put(uint8_t *at, int wide, int number, const uint8_t *value, int
 static int block_put(uint8_t *block, const outlet_t *outlet, const packet_t *packet,
                      const header_t *header)
 {
-    int count = 0, wide = 0, at = 4, index, numbers[PASSED + 2], sizes[PASSED + 2];
-    const uint8_t *values[PASSED + 2];
-    uint8_t transport[2], stamp[3];
+    int count = 0, wide = 0, at = 4, index, numbers[PASSED + 3], sizes[PASSED + 3];
+    const uint8_t *values[PASSED + 3];
+    uint8_t transport[2], stamp[3], playout[4];
     if (outlet->transport_cc) {
         put16(transport, header->number);
         numbers[count] = outlet->transport_cc;
@@ -126,6 +126,12 @@ static int block_put(uint8_t *block, const outlet_t *outlet, const packet_t *pac
         numbers[count] = outlet->abs_send_time;
         sizes[count] = 3;
         values[count++] = stamp;
+    }
+    if (outlet->playout_id) {
+        put32(playout, (uint32_t)outlet->playout_delay);
+        numbers[count] = outlet->playout_id;
+        sizes[count] = 3;
+        values[count++] = playout + 1;
     }
     if (!count)
         return 0;

@@ -158,6 +158,7 @@ struct outlet {
     uint32_t ssrc, rtx_ssrc;
     int payload_type, rtx_payload_type;
     int abs_send_time, transport_cc, passed_count;
+    int playout_id, playout_delay; /* the extension's number if it is sent, its value */
     passed_t passed[PASSED];
     uint16_t segment;
     uint32_t mask;

@@ -193,6 +193,8 @@ class PythonOutlet:
         "mid_frame",
         "octets",
         "packets",
+        "playout_delay",
+        "playout_id",
         "temporal",
         "time_offset",
     )
@@ -205,6 +207,7 @@ class PythonOutlet:
         self._log = log
         self._payload_type = self._rtx_payload_type = self._rtx_ssrc = self._rtx_seq = 0
         self._abs_send_time = self._transport_cc = 0
+        self.playout_id = self.playout_delay = 0  # the extension's number if it is sent, its value
         self._passed: list[tuple[int, int]] = []
         self.last_seq = self._highest = -1
         self._offsets: list[tuple[int, int]] = []
@@ -314,6 +317,8 @@ class PythonOutlet:
                     items.append((outgoing_id, value))
         if self._abs_send_time:
             items.append((self._abs_send_time, label.send_time.to_bytes(3, "big")))
+        if self.playout_id:
+            items.append((self.playout_id, self.playout_delay.to_bytes(3, "big")))
         return self._written(0x80, packet.marker, label, items)
 
     def _written(
