@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import NamedTuple
 
+from signaling.sfu import packet_errors
 from signaling.sfu.codecs import Vp8Descriptor, Vp8Numbers
 from signaling.sfu.send_history import SendHistory
 from signaling.sfu.temporal import Temporal
@@ -138,7 +139,10 @@ class PythonFanout:
         if self._outlets or self.paced:
             self._keep(CachedPacket(seq, now, packet, vp8))
         for outlet in self._outlets:
-            outlet.forward(packet, seq, vp8, now)
+            try:
+                outlet.forward(packet, seq, vp8, now)
+            except Exception as error:
+                packet_errors.report(error)
 
     def _keep(self, cached: CachedPacket) -> None:
         seq, mask = cached.seq, self._mask

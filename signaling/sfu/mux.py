@@ -12,7 +12,7 @@ from collections.abc import Callable
 from typing import Any
 
 from signaling.config import RECEIVE_BUFFER, SOCKET_BUFFER
-from signaling.sfu import media_path, stun
+from signaling.sfu import media_path, packet_errors, stun
 from signaling.sfu.addresses import HOST_UDP
 from signaling.sfu.ice import MAX_ADDRESSES, IceLite, Path
 from signaling.sfu.ingress_filter import IngressFilter
@@ -117,7 +117,7 @@ class Mux:
             return
         try:
             count = self._read(sock)
-        finally:  # whatever goes wrong with one datagram, the next ones are read
+        finally:
             self._empty = 0 if count else self._empty + 1
             self._wait(count)
 
@@ -208,13 +208,16 @@ class Mux:
                 return count
             except OSError:  # an ICMP error of an earlier send surfaces here
                 continue
-            if data:
-                agent = by_address.get(address)
-                if agent is not None and 127 < data[0] < 192:
-                    if agent.on_media is not None:
-                        agent.on_media(data, now)
-                else:
+            if not data:
+                continue
+            agent = by_address.get(address)
+            try:
+                if agent is None or not 127 < data[0] < 192:
                     self._on_datagram(sock, data, address, now)
+                elif agent.on_media is not None:
+                    agent.on_media(data, now)
+            except Exception as error:
+                packet_errors.report(error)
         return BATCH
 
     def _on_datagram(

@@ -13,7 +13,7 @@ from types import ModuleType
 from typing import Any, NamedTuple
 from weakref import WeakValueDictionary
 
-from signaling.sfu import srtp_encrypt
+from signaling.sfu import packet_errors, srtp_encrypt
 from signaling.sfu.codecs import Vp8Descriptor
 from signaling.sfu.fanout import HEAD, KEEP, MAX_PASSED
 from signaling.sfu.send_history import OVERHEAD, SIZE, SendHistory
@@ -77,7 +77,10 @@ class NativeMedia:
             self.lib.media_handed_clear(self.handle)
             for transport, data in pending:
                 if transport is not None:
-                    transport.hand(data)
+                    try:
+                        transport.hand(data)
+                    except Exception as error:
+                        packet_errors.report(error)
 
     def _handed(self) -> Iterator[tuple[NativeTransport | None, bytes]]:
         index = 0
@@ -250,10 +253,13 @@ class NativePort:
         for index in range(count):
             item = items[index]
             data = self._ffi.buffer(item.data, item.size)[:]
-            if item.kind == self._lib.DATAGRAM:
-                datagram(data, self._ffi.buffer(item.address, item.address_size)[:])
-            elif (transport := media.transports.get(item.transport)) is not None:
-                transport.take(item, data, now)
+            try:
+                if item.kind == self._lib.DATAGRAM:
+                    datagram(data, self._ffi.buffer(item.address, item.address_size)[:])
+                elif (transport := media.transports.get(item.transport)) is not None:
+                    transport.take(item, data, now)
+            except Exception as error:
+                packet_errors.report(error)
         media.settle()
         return int(self._count[0])
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import logging
 import secrets
 from collections.abc import Callable
 
@@ -15,8 +14,6 @@ from signaling.sfu.ice import Path
 from signaling.sfu.mux import Mux, UdpPath
 from signaling.sfu.native import NativeMedia, NativeTransport, sockaddr
 from signaling.shared.tasks import spawn
-
-log = logging.getLogger(__name__)
 
 CONNECT_TIMEOUT = 30.0  # seconds for ICE and DTLS together
 MAX_PACKET = 1500
@@ -62,15 +59,14 @@ class Peer:
         self.on_connected: Callable[[], None] = lambda: None
         self.on_closed: Callable[[], None] = lambda: None
         self.ssrc = secrets.randbits(32)
-        self.failures = 0
         self._sent_bytes = self._rejected = 0
         self.send_rtp: Callable[[bytes], None] = self._send_rtp
         self.native: NativeTransport | None = None
         media = _native()
         if media is not None:
             self.native = self.ice.native = NativeTransport(media, self._send_rtp, self._send_raw)
-            self.native.on_rtp = self._on_plain_rtp
-            self.native.on_rtcp = self._on_plain_rtcp
+            self.native.on_rtp = lambda data, now: self.on_rtp(data, now)
+            self.native.on_rtcp = lambda data, now: self.on_rtcp(data, now)
             self.send_rtp = self.native
             self.ice.on_path = self._on_path
 
@@ -211,24 +207,7 @@ class Peer:
         if plain is None:
             self._rejected += 1
             return
-        (self._on_plain_rtcp if is_rtcp else self._on_plain_rtp)(plain, now)
-
-    def _on_plain_rtp(self, data: bytes, now: float) -> None:
-        try:
-            self.on_rtp(data, now)
-        except Exception:
-            self._note_failure()
-
-    def _on_plain_rtcp(self, data: bytes, now: float) -> None:
-        try:
-            self.on_rtcp(data, now)
-        except Exception:
-            self._note_failure()
-
-    def _note_failure(self) -> None:
-        self.failures += 1
-        if self.failures == 1:  # a client must not fill the log with one bug
-            log.exception("a media packet could not be handled")
+        (self.on_rtcp if is_rtcp else self.on_rtp)(plain, now)
 
     def _send_raw(self, data: bytes) -> None:
         """Sends an already encrypted packet over the current ICE path."""

@@ -7,6 +7,7 @@ import socket
 from collections.abc import Callable
 from typing import cast
 
+from signaling.sfu import packet_errors
 from signaling.sfu.addresses import HOST_TCP
 from signaling.sfu.ice import IceLite
 from signaling.sfu.mux import Mux
@@ -60,7 +61,10 @@ class TcpLink(asyncio.Protocol):
             size = buffer[at] << 8 | buffer[at + 1]
             if len(buffer) - at - 2 < size:
                 break
-            self._frame(bytes(buffer[at + 2 : at + 2 + size]), now)
+            try:
+                self._frame(bytes(buffer[at + 2 : at + 2 + size]), now)
+            except Exception as error:
+                packet_errors.report(error)
             at += 2 + size
         del buffer[:at]
 

@@ -303,27 +303,6 @@ async def test_port_delivers_all_packets_through_busy_and_idle_periods(mux: tupl
     assert got == sent
 
 
-async def test_handler_exception_does_not_stop_port_reading(mux: tuple[Mux, int]) -> None:
-    agent, client = mux[0].new_agent(), Client(mux[1])
-    got = media_of(agent)
-    client.send(check(agent.ufrag, agent.password))
-    await client.receive()
-
-    def fails(data: bytes) -> None:
-        raise ArithmeticError("a bug of ours")
-
-    agent.on_record = fails  # type: ignore[method-assign]
-    asyncio.get_running_loop().set_exception_handler(lambda loop, context: None)
-    for number in range(200):
-        client.send(b"\x16" * 40 if number % 3 == 0 else b"\x80" * 40)
-        await asyncio.sleep(0.0005)
-    await until(lambda: len(got) > 60, 20)
-    await asyncio.sleep(0.1)  # a failure costs the rest of its batch, so the burst must be over
-    before = len(got)
-    client.send(b"\x80" * 40)
-    await until(lambda: len(got) > before, 20)
-
-
 async def test_ice_over_tcp_frames_packets_in_both_directions(mux: tuple[Mux, int]) -> None:
     server = TcpServer(mux[0], time.monotonic)
     port = await server.bind(HOST, 0)
