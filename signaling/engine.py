@@ -8,7 +8,6 @@ import gc
 import logging
 import time
 
-from livekit.protocol.models import Codec as CodecInfo
 from livekit.protocol.models import DisconnectReason, ParticipantInfo, ServerInfo, SpeakerInfo
 from livekit.protocol.models import Room as RoomInfo
 from livekit.protocol.rtc import (
@@ -203,7 +202,6 @@ class Engine:
             max_participants=max_participants or config.max_participants,
             creation_time=now_ms // 1000,
             creation_time_ms=now_ms,
-            enabled_codecs=self._codecs(),
         )
         room = Room(info, new_id, config.video_codecs, config.allow_encrypted_tracks)
         runtime = RoomRuntime(
@@ -239,10 +237,6 @@ class Engine:
         if runtime is not None:
             self._permissions.forget(name)
             runtime.close(DisconnectReason.ROOM_DELETED)
-
-    def _codecs(self) -> list[CodecInfo]:
-        video = [f"video/{name.upper()}" for name in self.config.video_codecs]
-        return [CodecInfo(mime=name) for name in ("audio/opus", "audio/red", *video)]
 
     def authorise_join(self, token: str) -> Grants:
         """Verifies a join token and returns its grants. Raises Denied."""
@@ -337,7 +331,7 @@ class Engine:
                 ping_interval=5,
                 ping_timeout=15,
                 fast_publish=connection.participant.permission.can_publish,
-                enabled_publish_codecs=self._codecs(),
+                enabled_publish_codecs=runtime.state.info.enabled_codecs,
             )
         )
 

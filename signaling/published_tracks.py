@@ -8,7 +8,6 @@ from typing import Protocol
 
 from livekit.protocol.models import TrackInfo, TrackSource, TrackType
 
-from signaling.config import MediaConfig
 from signaling.effects import Effect
 from signaling.negotiation import Published, Received
 from signaling.participant import Participant, Publication
@@ -25,7 +24,6 @@ class PublisherRoom(Protocol):
     """The part of a room's runtime that a publisher's tracks use."""
 
     state: Room
-    config: MediaConfig
     speakers: Speakers
 
     def execute(self, effects: Iterable[Effect]) -> None: ...
@@ -107,7 +105,7 @@ class PublishedTracks:
         """Accepts an SDP section offered before `add_track`; drops its packets until then."""
         if not self._participant.permission.can_publish or self._participant.hidden:
             return None
-        return Published("", "opus" if kind == "audio" else self._room.config.video_codecs[0])
+        return Published("", "opus" if kind == "audio" else self._room.state.video_codecs[0])
 
     def _configure_uplink(self) -> None:
         sources = []

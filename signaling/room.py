@@ -51,6 +51,7 @@ MAX_TRACKS = 32  # publications of one participant
 MAX_TEXT = 256  # characters of each text that describes a track
 # A stream name is copied into others' SDP, where a line feed would inject a line.
 STREAM = re.compile(r"[A-Za-z0-9_.+-]*")
+RECORDED_VIDEO = ("vp8",)  # the codecs that the recorder can write
 MAX_LISTED = 16  # layers, codecs or audio features of one track
 RELIABLE, LOSSY = "_reliable", "_lossy"
 
@@ -68,8 +69,16 @@ class Room:
         self.info = info
         self.participants: dict[str, Participant] = {}
         self._new_id = new_id
-        self._video_codecs = video_codecs
+        self._offer(video_codecs)
         self._allow_encrypted = allow_encrypted
+
+    def _offer(self, video_codecs: tuple[str, ...]) -> None:
+        """Sets the codecs that the room announces, and accepts for new tracks."""
+        self.video_codecs = video_codecs
+        mimes = "audio/opus", "audio/red", *(f"video/{name.upper()}" for name in video_codecs)
+        del self.info.enabled_codecs[:]
+        for mime in mimes:
+            self.info.enabled_codecs.add(mime=mime)
 
     def by_identity(self, identity: str) -> Participant | None:
         for participant in self.participants.values():
@@ -92,6 +101,9 @@ class Room:
         if old is not None:
             effects += self.leave(old.sid, DisconnectReason.DUPLICATE_IDENTITY)
             effects.append(Disconnect(old.sid, DisconnectReason.DUPLICATE_IDENTITY))
+        # Every token of a session has this grant, so it does not matter who joins first.
+        if participant.grants.allows("recorded"):
+            self._offer(RECORDED_VIDEO)
         participant.move(State.JOINED)
         self.participants[participant.sid] = participant
         return effects + self._count()
@@ -298,8 +310,8 @@ class Room:
         if request.type == TrackType.AUDIO:
             return "audio/opus"
         wanted = [item.codec.lower() for item in request.simulcast_codecs]
-        fitting = [name for name in wanted if name in self._video_codecs]
-        return "video/" + (fitting or self._video_codecs)[0].upper()
+        fitting = [name for name in wanted if name in self.video_codecs]
+        return "video/" + (fitting or self.video_codecs)[0].upper()
 
     def track_live(self, sid: str, track_sid: str, mid: str) -> list[Effect]:
         """Announces a track whose SDP negotiation has finished, and subscribes the others."""

@@ -1,5 +1,6 @@
 """The client's list of participants and their tracks, kept from `join` and `update` messages."""
 
+import logging
 from collections.abc import Iterable
 from dataclasses import dataclass
 
@@ -7,6 +8,9 @@ from livekit.protocol.models import ParticipantInfo, TrackInfo, TrackSource, Tra
 
 from signaling.client.interface import Kind, Participant
 
+log = logging.getLogger(__name__)
+
+RECEIVABLE = ("", "video/vp8", "audio/opus", "audio/red")  # empty until the server knows
 SOURCE_VALUES = {
     "camera": TrackSource.CAMERA,
     "microphone": TrackSource.MICROPHONE,
@@ -39,6 +43,7 @@ class Roster:
         self._own = own
         self._people: dict[str, ParticipantInfo] = {}
         self._tracks: dict[str, Published] = {}
+        self._unreceivable = set[str]()
 
     def update(self, infos: Iterable[ParticipantInfo]) -> list[tuple[str, bool]]:
         """Applies participants' full states; returns the tracks whose mute state changed."""
@@ -56,9 +61,21 @@ class Roster:
             self._people[info.sid] = info
             for track in info.tracks:
                 self._tracks[track.sid] = Published(track, info)
+                self._check_codec(track, info.identity)
                 if before.get(track.sid, track.muted) != track.muted:
                     changed.append((track.sid, track.muted))
         return changed
+
+    def _check_codec(self, track: TrackInfo, identity: str) -> None:
+        if track.mime_type.lower() not in RECEIVABLE and track.sid not in self._unreceivable:
+            self._unreceivable.add(track.sid)
+            log.error(
+                "track %s of %s is %r and cannot be recorded: "
+                "allow only VP8 and Opus on the media server (LiveKit: room.enabled_codecs)",
+                track.sid,
+                identity,
+                track.mime_type,
+            )
 
     def track(self, sid: str) -> Published | None:
         return self._tracks.get(sid)

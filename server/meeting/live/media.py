@@ -52,6 +52,12 @@ _SOURCE_OF = {
 log = structlog.get_logger()
 
 
+@dataclass
+class _Grants(api.VideoGrants):
+    # chibo's engine then offers only codecs that the recorder can write. LiveKit ignores it.
+    recorded: bool = True
+
+
 def device_id_of(sign_in_id: str) -> str:
     """An opaque id of eight characters that tells a person's devices apart."""
     return hashlib.sha256(sign_in_id.encode()).hexdigest()[:8]
@@ -64,7 +70,7 @@ def new_test_room(now: datetime) -> str:
 
 def member_token(config: Config, session_id: str, identity: str) -> str:
     """Returns a media token that can only publish camera, microphone, screen, and subscribe."""
-    grants = api.VideoGrants(
+    grants = _Grants(
         room_join=True,
         room=session_id,
         can_publish=True,
@@ -78,15 +84,13 @@ def member_token(config: Config, session_id: str, identity: str) -> str:
 
 def guest_token(config: Config, session_id: str, guest: str) -> str:
     """Returns a subscribe-only media token for a guest."""
-    grants = api.VideoGrants(
-        room_join=True, room=session_id, can_publish=False, can_publish_data=False
-    )
+    grants = _Grants(room_join=True, room=session_id, can_publish=False, can_publish_data=False)
     return _token(config, f"{guests.GUEST}.{guest}", grants, TOKEN_TTL)
 
 
 def recorder_token(config: Config, session_id: str) -> str:
     """Returns a subscribe-only media token for the recorder, a hidden participant."""
-    grants = api.VideoGrants(
+    grants = _Grants(
         room_join=True,
         room=session_id,
         can_publish=False,
@@ -99,7 +103,7 @@ def recorder_token(config: Config, session_id: str) -> str:
     return _token(config, RECORDER, grants, TOKEN_TTL)
 
 
-def _token(config: Config, identity: str, grants: api.VideoGrants, life: timedelta) -> str:
+def _token(config: Config, identity: str, grants: _Grants, life: timedelta) -> str:
     token = api.AccessToken(config.livekit_api_key, config.livekit_api_secret.value)
     jwt: str = token.with_identity(identity).with_grants(grants).with_ttl(life).to_jwt()
     return jwt
