@@ -18,13 +18,13 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from recording import journal, manifest
+from recording import clusters, journal, manifest
 from recording.encryption import encryptor
 from recording.errors import BadSegment, Busy, RecordingError
-from recording.journal import Journal, SegmentHead
+from recording.journal import RATES, Journal, SegmentHead
 from recording.manifest import Chain, Record
 from recording.track import Append, Begin, Close, Effect, Gap
-from recording.webm import RATES, decodes, last_unit_ticks, mux
+from recording.webm import decodes, last_unit_ticks, wrap
 
 log = logging.getLogger(__name__)
 
@@ -267,17 +267,8 @@ class SessionDisk:
             self._decoded.pop(head.track, None)
 
     def _close(self, closing: Close) -> None:
-        path = self._journal(closing.head)
-        entry = journal.read(path)
-        if entry is None:
-            self._set_aside(path)
-            return
-        if not entry.units:
-            path.unlink()
-            return
         self._finish(
-            path,
-            entry,
+            self._journal(closing.head),
             start_ms=closing.start_ns // 1_000_000,
             last_ticks=closing.last_ticks,
             packets=closing.packets,
@@ -297,7 +288,6 @@ class SessionDisk:
         log.warning("finishing %s, which was left open", path.name)
         self._finish(
             path,
-            entry,
             start_ms=start_ns(entry) // 1_000_000,
             last_ticks=last_unit_ticks(entry.head, entry.units),
             packets=len(entry.units),
@@ -320,7 +310,6 @@ class SessionDisk:
     def _finish(
         self,
         path: Path,
-        entry: Journal,
         *,
         start_ms: int,
         last_ticks: int,
@@ -329,18 +318,26 @@ class SessionDisk:
         gaps: list[list[Any]],
         why: str,
     ) -> None:
-        head, units = entry.head, entry.units
+        data = path.read_bytes()
+        head, start = journal.split(data)
+        if head is None:
+            self._set_aside(path)
+            return
         # Players jump to the end after the last frame. So a last frame that was shown for long is
         # written short, and players hold it for the duration in the manifest.
         was_static = head.kind == "video" and last_ticks > RATES["video"]
+        shown = RATES["video"] // 10 if was_static else last_ticks
+        frames = clusters.from_records(head.kind, memoryview(data)[start:], shown)
+        if not frames.items:
+            path.unlink()
+            return
         try:
-            data = mux(head, units, RATES["video"] // 10 if was_static else last_ticks)
+            data = wrap(head, frames, shown)
         except BadSegment:
             # The journal is kept for manual recovery, and the manifest gets a gap.
             log.exception("%s cannot be made into a file", path.name)
             path.rename(path.with_suffix(".bad"))
-            ticks = units[-1].ticks - units[0].ticks
-            hole = Gap(start_ms, start_ms + ticks * 1000 // RATES[head.kind], "unplayable")
+            hole = Gap(start_ms, start_ms + frames.ticks * 1000 // RATES[head.kind], "unplayable")
             self.gap(hole, head.track, head.participant)
             return
         name = f"{head.track}-{head.index:05}.webm"
@@ -349,7 +346,7 @@ class SessionDisk:
             clear = {"clear_sha256": hashlib.sha256(data).hexdigest()}
             data, name = self._encrypt(data), name + ".age"
         _write_synced(self.directory / "segments" / name, data)
-        ticks = units[-1].ticks + last_ticks - units[0].ticks
+        ticks = frames.ticks + last_ticks
         self.record(
             "segment",
             file=f"segments/{name}",

@@ -4,7 +4,7 @@ and the storage on disk."""
 import asyncio
 import contextlib
 import logging
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
@@ -38,6 +38,7 @@ T = TypeVar("T")
 
 TICK = 1.0
 POLLS_PER_TICK = 5  # checks whether a gap has ended
+BATCH_SECONDS = 0.2  # for which packets that arrive singly are collected
 SETTLE_NS = 500_000_000  # participants who were disconnected with us return about when we do
 BACK_WITHIN_NS = 3_000_000_000  # a track still silent after this has a problem of its own
 RECENT_NS = 20_000_000_000
@@ -113,6 +114,7 @@ class RecordingJob:
             livekit_url or spec.livekit_url, lambda: self.spec.token, self, on_batch=self.on_batch
         )
         self._recorders: dict[str, TrackRecorder] = {}
+        self._singles = defaultdict[str, list[tuple[bytes, int]]](list)  # by track, not yet read
         self._indexes: dict[str, int] = {}
         self._publishers: dict[str, MinOffset] = {}
         self._people: Sequence[Participant] = ()
@@ -179,6 +181,7 @@ class RecordingJob:
         async with self._disk_lock:
             if self._stopped:
                 return
+            self._read_singles()
             try:
                 if self._disk_problem:
                     await self._open_disk("disk")
@@ -246,6 +249,7 @@ class RecordingJob:
         while True:
             due = self._clock() + int(TICK * 1e9)
             await self._until_tick()
+            self._read_singles()
             now = self._clock()
             # Packets that are still unread, or arrived while this process stalled, are not lost.
             read_until = min(due, now - int(self.behind * 1e9))
@@ -326,6 +330,12 @@ class RecordingJob:
         recorder.set_muted(muted, now)
         return recorder
 
+    def _read_singles(self) -> None:
+        """Records the packets that arrived singly. Call before anything else touches a track."""
+        while self._singles:
+            sid, packets = self._singles.popitem()
+            self._take(sid, self._recorders[sid].packets_at_once(packets))
+
     def _take(self, sid: str, effects: list[Effect]) -> None:
         for effect in effects:
             if isinstance(effect, WantKeyframe):
@@ -359,6 +369,7 @@ class RecordingJob:
         return False
 
     def _end(self, sid: str, why: str) -> None:
+        self._read_singles()
         recorder = self._recorders.get(sid)
         if recorder is not None:
             self._take(sid, recorder.end(why))
@@ -378,12 +389,11 @@ class RecordingJob:
         self._recorders[track.sid] = self._recorder(track, track.muted)
 
     def on_rtp(self, track: RemoteTrack, packet: bytes, arrival_ns: int) -> None:
-        recorder = self._recorders.get(track.sid)
-        if recorder is not None:
+        if track.sid in self._recorders:
             self._last_heard_ns = arrival_ns
-            effects = recorder.packet(packet, arrival_ns)
-            if effects:
-                self._take(track.sid, effects)
+            if not self._singles:
+                asyncio.get_running_loop().call_later(BATCH_SECONDS, self._read_singles)
+            self._singles[track.sid].append((packet, arrival_ns))
 
     def on_batch(self, track: RemoteTrack, packets: Sequence[tuple[bytes, int]]) -> None:
         recorder = self._recorders.get(track.sid)
@@ -392,11 +402,13 @@ class RecordingJob:
             self._take(track.sid, recorder.packets_at_once(packets))
 
     def on_sender_report(self, track: RemoteTrack, ntp: int, rtp: int, arrival_ns: int) -> None:
+        self._read_singles()
         recorder = self._recorders.get(track.sid)
         if recorder is not None:
             recorder.sender_report(ntp, rtp)
 
     def on_track_muted(self, track_sid: str, muted: bool) -> None:
+        self._read_singles()
         recorder = self._recorders.get(track_sid)
         if recorder is not None:
             if recorder.muted and not muted and recorder.track.source == "microphone":
@@ -422,6 +434,7 @@ class RecordingJob:
                 self._speech.announced(identities[sid], level, self._clock())
 
     def on_closed(self, reason: str, final: bool) -> None:
+        self._read_singles()
         now = self._clock()
         log.warning("%s: cut off from the room: %s", self.spec.session_id, reason)
         self._problem = f"cut off from the room: {reason}"

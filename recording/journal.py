@@ -22,6 +22,8 @@ _RECORD = struct.Struct("!IIB")
 _UNIT = struct.Struct("!qqB")
 _CLOCK = struct.Struct("!qq")
 UNIT, CLOCK = 1, 2
+UNIT_OVERHEAD = _RECORD.size + _UNIT.size
+RATES = {"audio": 48_000, "video": 90_000}  # ticks a second
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,14 +81,18 @@ def read(path: Path) -> Journal | None:
 
 
 def parse(data: bytes) -> Journal | None:
-    end = data.find(b"\n", len(MAGIC))
-    if not data.startswith(MAGIC) or end < 0:
-        return None
-    head = _parse_head(data[len(MAGIC) : end])
+    head, start = split(data)
     if head is None:
         return None
-    units, clock, at = records(data, end + 1)
+    units, clock, at = records(data, start)
     return Journal(head, tuple(units), clock, at != len(data))
+
+
+def split(data: bytes) -> tuple[SegmentHead | None, int]:
+    """Returns a journal's head, None if it is damaged, and the offset of its records."""
+    end = data.find(b"\n", len(MAGIC))
+    whole = data.startswith(MAGIC) and end >= 0
+    return _parse_head(data[len(MAGIC) : end]) if whole else None, end + 1
 
 
 def _parse_head(line: bytes) -> SegmentHead | None:

@@ -8,7 +8,6 @@ from signaling.client.interface import rtp
 
 WAIT_NS = 1_700_000_000  # a little longer than the client keeps asking for a lost packet
 RESTART_AFTER = 3000  # a jump this far is a new stream, not loss
-MAX_HELD = 4000
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,17 +24,6 @@ class ReorderBuffer:
         self._held: dict[int, rtp.Packet] = {}
         self._since_ns = 0  # when the present hole was first seen
 
-    @property
-    def expected(self) -> int | None:
-        """The next expected RTP sequence number; None at first or while packets are buffered."""
-        return None if self._held else self._next
-
-    def skip(self, count: int) -> None:
-        """Advances past `count` packets that the caller has handled without the buffer."""
-        assert self._next is not None
-        self._next += count
-        self._unwrap.widen(self._next - 1 & 0xFFFF)
-
     def push(self, packet: rtp.Packet, now_ns: int) -> list[rtp.Packet | Lost]:
         number = self._unwrap.widen(packet.seq)
         if self._next is None:
@@ -45,7 +33,7 @@ class ReorderBuffer:
             return [packet]
         if number < self._next:
             return []
-        if number - self._next > RESTART_AFTER or len(self._held) > MAX_HELD:
+        if number - self._next > RESTART_AFTER:
             out = self._drain()
             out.append(Lost(max(1, number - self._next)))
             out.append(packet)

@@ -1,17 +1,16 @@
-"""The recorder of one track: reorders and validates packets, cuts segments, timestamps them and
-reports gaps.
+"""The recorder of one track: cuts its frames into segments, timestamps them and reports gaps.
 
 Pure: packets, reports and the time go in, effects for the disk and for the client come out."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from recording import fast_path, journal
-from recording.journal import SegmentHead, Unit
-from recording.reorder import Lost, ReorderBuffer
+from recording import frames, journal
+from recording.frames import Frame, Run
+from recording.journal import RATES, SegmentHead, Unit
+from recording.reorder import Lost
 from recording.timing import MinOffset, TrackClock
-from recording.vp8 import PictureAssembler
-from recording.webm import RATES, last_unit_ticks
+from recording.webm import last_unit_ticks
 from signaling.client.interface import RemoteTrack, opus, rtcp, rtp
 
 SEGMENT_NS = 10_000_000_000
@@ -107,7 +106,7 @@ class _Open:
     head: SegmentHead
     first: Unit
     last: Unit
-    previous: Unit | None
+    previous_ticks: int | None  # of the unit before the last
     packets: int
     lost: int
     gaps: list[Gap]
@@ -120,12 +119,9 @@ class TrackRecorder:
         self.track = track
         self.muted = track.muted
         self.state = "waiting"
-        self.packets = 0
-        self.lost = 0
         self._rate = RATES[track.kind]
         self._index = index
-        self._reorder = ReorderBuffer()
-        self._pictures = PictureAssembler()
+        self._frames = frames.reader(track.kind, track.level_id)
         self._ticks = rtp.Unwrapper(32)
         self._clock = TrackClock(self._rate, publisher)
         self._open: _Open | None = None
@@ -144,78 +140,41 @@ class TrackRecorder:
         self._lost_in_segment = 0
         self._unheard = 0  # packets missing by number; they may have been padding
         self._new_packets = 0  # received for the segment, not yet counted there
-        self._loudest = rtp.SILENT
 
     def take_level(self) -> int:
         """Returns the loudest RFC 6464 level (-dBov) since the last call; 127 if none came."""
-        level, self._loudest = self._loudest, rtp.SILENT
-        return level
+        return self._frames.take_level()
 
     @property
     def next_index(self) -> int:
         return self._index
 
     def packet(self, data: bytes, arrival_ns: int) -> list[Effect]:
-        parsed = self._parse(data, arrival_ns)
-        return [] if parsed is None else self._push(parsed)
+        return self.packets_at_once([(data, arrival_ns)])
 
-    def packets_at_once(self, batch: Iterable[tuple[bytes, int]]) -> list[Effect]:
+    def packets_at_once(self, batch: Sequence[tuple[bytes, int]]) -> list[Effect]:
         """Records a batch of packets; much cheaper than calling `packet` for each."""
-        packets = [parsed for data, at_ns in batch if (parsed := self._parse(data, at_ns))]
+        self._heard_ns = self._frames.push(batch) or self._heard_ns
+        return self._take_frames()
+
+    def _take_frames(self) -> list[Effect]:
         effects: list[Effect] = []
-        at = 0
-        while at < len(packets):
-            if (bounds := self._bounds()) is not None:
-                units, end = fast_path.find_run(self.track.kind, packets, at, bounds)
-                if units:
-                    effects.append(self._extend(units, end - at))
-                    at = end
-            if at < len(packets):
-                effects += self._push(packets[at])
-                at += 1
+        while self._frames.waiting:
+            if (run := self._take_run()) is not None:
+                self._ticks.widen(run.last.ticks & 0xFFFFFFFF)
+                self._clock.arrived(*run.fastest)
+                self._new_packets += run.packets
+                effects.append(self._append(run.records, run.previous_ticks, run.last))
+            else:
+                effects += self._handle(self._frames.take())
         return effects
 
-    def _parse(self, data: bytes, arrival_ns: int) -> rtp.Packet | None:
-        parsed = rtp.parse(data)
-        if parsed is not None:
-            self._heard_ns = parsed.arrival_ns = arrival_ns
-            level = rtp.audio_level(parsed, self.track.level_id) if parsed.extensions else None
-            if level is not None and level < self._loudest:
-                self._loudest = level
-        return parsed
-
-    def _push(self, packet: rtp.Packet) -> list[Effect]:
-        effects: list[Effect] = []
-        for item in self._reorder.push(packet, packet.arrival_ns):
-            effects += self._in_order(item)
-        return effects
-
-    def _bounds(self) -> fast_path.Bounds | None:
-        """Returns the limits for appending packets in bulk; None if each must be handled singly."""
-        segment, seq = self._open, self._reorder.expected
-        unsettled = self._hole or self._stall or self._returned or self._unheard
-        if segment is None or seq is None or unsettled or self.track.source == "screen_share":
+    def _take_run(self) -> Run | None:
+        """Takes the frames about which `_write` would have nothing to decide."""
+        if self._open is None or self._hole or self._stall or self._returned or self._unheard:
             return None
-        if self.track.kind == "video" and not self._pictures.between_frames:
-            return None
-        step, length = (span * self._rate // 1_000_000_000 for span in (JUMP_NS, SEGMENT_NS))
-        return fast_path.Bounds(
-            seq,
-            segment.last.ticks,
-            step,
-            segment.first.ticks + length,
-            segment.last.arrival_ns + STILL_NS,
-        )
-
-    def _extend(self, units: list[Unit], packets: int) -> Append:
-        self._reorder.skip(packets)
-        self._ticks.widen(units[-1].ticks & 0xFFFFFFFF)
-        self.packets += packets
-        self._new_packets += packets
-        rate = self._rate
-        fastest = min(units, key=lambda unit: unit.arrival_ns - unit.ticks * 1_000_000_000 // rate)
-        self._clock.arrived(fastest.ticks, fastest.arrival_ns)
-        return self._append(units, self._clock.utc_ns(units[-1].ticks))
+        cut_at = self._open.first.ticks + SEGMENT_NS * self._rate // 1_000_000_000
+        return self._frames.take_run(self._open.last, cut_at)
 
     def sender_report(self, ntp: int, rtp_time: int) -> None:
         self._clock.report(rtcp.ns_from_ntp(ntp), self._ticks.widen(rtp_time))
@@ -235,9 +194,8 @@ class TrackRecorder:
 
     def tick(self, now_ns: int) -> list[Effect]:
         """Gives up lost packets, asks for keyframes, notices silence; call each second."""
-        effects: list[Effect] = []
-        for item in self._reorder.expire(now_ns):
-            effects += self._in_order(item)
+        self._frames.expire(now_ns)
+        effects = self._take_frames()
         if self._is_static_screen(now_ns):
             effects += self._extend_last_frame(now_ns)
             return effects
@@ -272,52 +230,35 @@ class TrackRecorder:
 
     def end(self, why: str) -> list[Effect]:
         """Flushes buffered packets and closes the last segment when the track ends."""
-        effects = self._drain()
+        self._frames.flush()
+        effects = self._take_frames()
         self._count_lost()
         effects += self._close(why)
         self.state = "ended"
         return effects
 
     def _wants_keyframe(self, now_ns: int) -> bool:
-        if self._pictures.broken:
+        if self._frames.broken:
             return True
         if not self._needs_cut() or now_ns - self._asked_ns < ASK_FOR_CUT_NS:
             return False
         self._asked_ns = now_ns
         return True
 
-    def _drain(self) -> list[Effect]:
-        effects: list[Effect] = []
-        for item in self._reorder.flush():
-            effects += self._in_order(item)
-        return effects
-
-    def _in_order(self, item: rtp.Packet | Lost) -> list[Effect]:
-        if isinstance(item, Lost):
-            self._unheard += item.packets
+    def _handle(self, event: frames.Event) -> list[Effect]:
+        if isinstance(event, Frame):
+            self._new_packets += event.packets
+            unit = Unit(self._ticks.widen(event.timestamp), event.arrival_ns, event.key, event.data)
+            return self._write(unit, event.size if event.key else self._size)
+        if isinstance(event, Lost):
+            self._unheard += event.packets
             self._hole = self._hole or "loss"
             if self.track.kind == "video":
                 self._count_lost()
-        else:
-            self.packets += 1
-            self._new_packets += 1
-        effects: list[Effect] = []
-        if self.track.kind == "audio":
-            if isinstance(item, rtp.Packet) and opus.samples(item.payload):
-                ticks = self._ticks.widen(item.timestamp)
-                effects += self._write(Unit(ticks, item.arrival_ns, True, item.payload), (0, 0))
-            return effects
-        whole_before = not self._pictures.broken
-        for picture in self._pictures.feed(item):
-            header = picture.header
-            ticks = self._ticks.widen(picture.timestamp)
-            size = (header.width, header.height) if header.key else self._size
-            unit = Unit(ticks, picture.arrival_ns, header.key, picture.data)
-            effects += self._write(unit, size)
-        if self._pictures.broken and whole_before and not self.muted:
+        elif not self.muted:
             self._hole = self._hole or "loss"
-            effects.append(WantKeyframe())
-        return effects
+            return [WantKeyframe()]
+        return []
 
     def _write(self, unit: Unit, size: tuple[int, int]) -> list[Effect]:
         returned, self._returned = self._returned, False
@@ -349,21 +290,21 @@ class TrackRecorder:
         utc = self._clock.utc_ns(unit.ticks)
         if self._hole or self._stall:
             effects += self._gap(self._hole_until(unit, utc) or self._stopped_clock_gap(unit, utc))
-        effects.append(self._append([unit], utc))
+        assert self._open is not None
+        effects.append(self._append(journal.unit_bytes(unit), self._open.last.ticks, unit))
         return effects
 
-    def _append(self, units: list[Unit], utc: int) -> Append:
-        """Adds media frames to the open segment; `utc` is the time of the last one."""
-        segment, last = self._open, units[-1]
+    def _append(self, data: bytes, previous_ticks: int, last: Unit) -> Append:
+        """Adds journal records, which end with the unit `last`, to the open segment."""
+        segment, utc = self._open, self._clock.utc_ns(last.ticks)
         assert segment is not None
         segment.packets += self._new_packets
         self._new_packets = 0
         if last is not segment.first:
-            segment.previous, segment.last = units[-2] if len(units) > 1 else segment.last, last
+            segment.previous_ticks, segment.last = previous_ticks, last
         if not self.muted:
             self.state = "recording"
         self._covered_ns, self._newest = utc, last
-        data = b"".join(map(journal.unit_bytes, units))
         if last.key and self._clock.by_report:
             data += journal.clock_bytes(last.ticks, utc)
         return Append(segment.head, data, utc)
@@ -400,9 +341,8 @@ class TrackRecorder:
         self._count_lost()
 
     def _count_lost(self) -> None:
-        lost, self._unheard = self._unheard, 0
-        self.lost += lost
-        self._lost_in_segment += lost
+        self._lost_in_segment += self._unheard
+        self._unheard = 0
 
     def _hole_until(self, unit: Unit, utc: int) -> Gap | None:
         hole, self._hole = self._hole, None
@@ -462,7 +402,9 @@ class TrackRecorder:
         if successor is not None:
             last_ticks = successor.ticks - segment.last.ticks
         else:
-            recent = [u for u in (segment.previous, segment.last) if u is not None]
+            recent = [segment.last]
+            if segment.previous_ticks is not None:
+                recent.insert(0, Unit(segment.previous_ticks, 0, False, b""))
             last_ticks = last_unit_ticks(segment.head, recent)
             if self.track.source == "screen_share":
                 stood = self._covered_ns - self._clock.utc_ns(segment.last.ticks)

@@ -84,11 +84,6 @@ class PictureAssembler:
         self._size = 0
         self._timestamp = self._arrival_ns = 0
 
-    @property
-    def between_frames(self) -> bool:
-        """Whether the last frame was whole, and the next has not begun."""
-        return not (self.broken or self._parts)
-
     def feed(self, item: rtp.Packet | Lost) -> list[Picture]:
         if isinstance(item, Lost):
             self._break()

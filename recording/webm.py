@@ -1,40 +1,69 @@
 """The WebM muxer: writes one track's frames, untranscoded, as a file that browsers can seek."""
 
-import io
+import struct
 from collections.abc import Sequence
-from dataclasses import replace
-from fractions import Fraction
-from functools import cache
+from functools import cache, lru_cache
 
 import av
 
+from recording.clusters import Clusters, element_head, from_units, milliseconds
 from recording.errors import BadSegment
-from recording.journal import SegmentHead, Unit
+from recording.journal import RATES, SegmentHead, Unit
 from signaling.client.interface import opus
 
-RATES = {"audio": 48_000, "video": 90_000}
+# Element ids (RFC 8794 §11.2, RFC 9559 §5.1).
+IDS = {
+    "EBML": 0x1A45DFA3, "EBMLVersion": 0x4286, "EBMLReadVersion": 0x42F7,
+    "EBMLMaxIDLength": 0x42F2, "EBMLMaxSizeLength": 0x42F3,
+    "DocType": 0x4282, "DocTypeVersion": 0x4287, "DocTypeReadVersion": 0x4285,
+    "Segment": 0x18538067,
+    "SeekHead": 0x114D9B74, "Seek": 0x4DBB, "SeekID": 0x53AB, "SeekPosition": 0x53AC,
+    "Info": 0x1549A966, "TimestampScale": 0x2AD7B1, "MuxingApp": 0x4D80, "WritingApp": 0x5741,
+    "Duration": 0x4489,
+    "Tracks": 0x1654AE6B, "TrackEntry": 0xAE, "TrackNumber": 0xD7, "TrackUID": 0x73C5,
+    "FlagLacing": 0x9C, "Language": 0x22B59C, "CodecID": 0x86, "TrackType": 0x83,
+    "Video": 0xE0, "PixelWidth": 0xB0, "PixelHeight": 0xBA,
+    "Audio": 0xE1, "Channels": 0x9F, "SamplingFrequency": 0xB5, "BitDepth": 0x6264,
+    "SeekPreRoll": 0x56BB, "CodecPrivate": 0x63A2,
+    "Cluster": 0x1F43B675, "Timestamp": 0xE7,
+    "Cues": 0x1C53BB6B, "CuePoint": 0xBB, "CueTime": 0xB3, "CueTrackPositions": 0xB7,
+    "CueTrack": 0xF7, "CueClusterPosition": 0xF1,
+}  # fmt: skip
 
 
 def mux(head: SegmentHead, units: Sequence[Unit], last_ticks: int) -> bytes:
     """Muxes frames into a WebM file that starts at 0; the last one lasts `last_ticks`.
 
-    Raises BadSegment if there are no frames or the muxer fails.
+    Raises BadSegment if there are no frames, or a picture has no size.
     """
-    if not units:
-        raise BadSegment(f"{head.track}: no frames")
-    sink = io.BytesIO()
-    try:
-        with av.open(sink, "w", format="webm") as out:
-            if head.kind == "video":
-                stream = out.add_mux_stream("vp8", width=head.width, height=head.height)
-                _write(out, stream, head, units, last_ticks)
-            else:
-                with av.open(io.BytesIO(_opus_template(_channels(units))), "r") as template:
-                    stream = out.add_stream_from_template(template.streams.audio[0])
-                    _write(out, stream, head, *_without_pauses(units, last_ticks))
-    except av.FFmpegError as error:
-        raise BadSegment(f"{head.track}: {error}") from error
-    return sink.getvalue()
+    return wrap(head, from_units(head.kind, units, last_ticks), last_ticks)
+
+
+def wrap(head: SegmentHead, clusters: Clusters, last_ticks: int) -> bytes:
+    """Does the same for frames that are already in clusters."""
+    if not clusters.items or clusters.ticks < 0:
+        raise BadSegment(f"{head.track}: no frames in order")
+    if head.kind == "video" and min(head.width, head.height) <= 0:
+        raise BadSegment(f"{head.track}: no picture size")
+    duration = struct.pack("!d", milliseconds(head.kind, clusters.ticks + last_ticks))
+    info = _ebml(
+        Info=_ebml(TimestampScale=10**6, MuxingApp=b"chibo", WritingApp=b"chibo", Duration=duration)
+    )
+    tracks = _video(head.width, head.height) if head.kind == "video" else _audio(clusters.stereo)
+    seek_head = _seek_head(len(info))
+    parts: list[bytes | bytearray | memoryview] = [info, tracks]
+    at, cues = len(seek_head) + len(info) + len(tracks), b""
+    for ms, key, blocks in clusters.items:
+        if key or not cues:
+            position = _ebml(CueTrack=1, CueClusterPosition=at)
+            cues += _ebml(CuePoint=_ebml(CueTime=ms, CueTrackPositions=position))
+        time = _ebml(Timestamp=ms)
+        start = element_head(IDS["Cluster"], len(time) + len(blocks)) + time
+        parts += start, blocks
+        at += len(start) + len(blocks)
+    cues = _ebml(Cues=cues)
+    segment = element_head(IDS["Segment"], at + len(cues))
+    return b"".join([_file_head(), segment, seek_head[:-8], at.to_bytes(8), *parts, cues])
 
 
 def last_unit_ticks(head: SegmentHead, units: Sequence[Unit]) -> int:
@@ -46,68 +75,53 @@ def last_unit_ticks(head: SegmentHead, units: Sequence[Unit]) -> int:
     return RATES["video"] // 30
 
 
-def _without_pauses(units: Sequence[Unit], last_ticks: int) -> tuple[list[Unit], int]:
-    """Fills pauses with empty packets. Silence suppression (DTX) and loss leave packets out, and
-    players join what they decode end to end, so the audio would run ahead of the video."""
-    filled: list[Unit] = []
-    heard = units[0].ticks  # end of the audio so far
-    ends = [unit.ticks for unit in units[1:]] + [units[-1].ticks + last_ticks]
-    for unit, end in zip(units, ends, strict=True):
-        filled.append(unit)
-        heard += opus.samples(unit.data) or 0
-        while (empty := opus.concealed(unit.data, end - heard)) is not None:
-            filled.append(replace(unit, ticks=heard, data=empty))
-            heard += opus.samples(empty) or 0
-    return filled, units[-1].ticks + last_ticks - filled[-1].ticks
-
-
-def _write(
-    out: av.container.OutputContainer,
-    stream: av.stream.Stream,
-    head: SegmentHead,
-    units: Sequence[Unit],
-    last_ticks: int,
-) -> None:
-    base = Fraction(1, RATES[head.kind])
-    start = units[0].ticks
-    for n, unit in enumerate(units):
-        # Safari drops shorter audio packets, which would leave a hole in every pause.
-        packet = av.Packet(
-            opus.at_least_two_bytes(unit.data) if head.kind == "audio" else unit.data
-        )
-        packet.stream = stream
-        packet.time_base = base
-        packet.pts = packet.dts = unit.ticks - start
-        following = units[n + 1].ticks - unit.ticks if n + 1 < len(units) else last_ticks
-        packet.duration = following
-        packet.is_keyframe = unit.key
-        out.mux(packet)
-
-
-def _channels(units: Sequence[Unit]) -> int:
-    return 2 if any(opus.is_stereo(unit.data) for unit in units) else 1
+def _ebml(**elements: bytes | int) -> bytes:
+    encoded = b""
+    for name, value in elements.items():
+        body = value.to_bytes(value.bit_length() // 8 + 1) if isinstance(value, int) else value
+        encoded += element_head(IDS[name], len(body)) + body
+    return encoded
 
 
 @cache
-def _opus_template(channels: int) -> bytes:
-    """Returns a tiny WebM whose Opus header has no pre-skip, as segments begin mid-stream."""
-    layout = "mono" if channels == 1 else "stereo"
-    sink = io.BytesIO()
-    with av.open(sink, "w", format="webm") as out:
-        stream = out.add_stream("libopus", rate=RATES["audio"], layout=layout)
-        silence = av.AudioFrame(format="s16", layout=layout, samples=960)
-        silence.sample_rate, silence.pts = RATES["audio"], 0
-        for plane in silence.planes:
-            plane.update(bytes(plane.buffer_size))
-        for packet in [*stream.encode(silence), *stream.encode(None)]:
-            out.mux(packet)
-    data = bytearray(sink.getvalue())
-    pre_skip = data.index(b"OpusHead") + 10  # RFC 7845 §5.1
-    data[pre_skip : pre_skip + 2] = b"\0\0"
-    delay = data.index(b"\x56\xaa")  # the element CodecDelay
-    length = data[delay + 2] & 0x7F
-    data[delay + 3 : delay + 3 + length] = bytes(length)
-    return bytes(data)
+def _file_head() -> bytes:
+    ebml = _ebml(EBMLVersion=1, EBMLReadVersion=1, EBMLMaxIDLength=4, EBMLMaxSizeLength=8)
+    return _ebml(EBML=ebml + _ebml(DocType=b"webm", DocTypeVersion=4, DocTypeReadVersion=2))
+
+
+@cache
+def _seek_head(info_size: int) -> bytes:
+    """Returns a segment's first element. Its last 8 bytes are left for the position of the cues."""
+
+    def pointing(start: int) -> bytes:
+        places = ("Info", start), ("Tracks", start + info_size), ("Cues", 0)
+        seeks = (_ebml(SeekID=IDS[name], SeekPosition=at.to_bytes(8)) for name, at in places)
+        return _ebml(SeekHead=b"".join(_ebml(Seek=seek) for seek in seeks))
+
+    return pointing(len(pointing(0)))
+
+
+def _tracks(**codec: bytes | int) -> bytes:
+    entry = _ebml(TrackNumber=1, TrackUID=1, FlagLacing=0, Language=b"und", **codec)
+    return _ebml(Tracks=_ebml(TrackEntry=entry))
+
+
+@lru_cache
+def _video(width: int, height: int) -> bytes:
+    return _tracks(CodecID=b"V_VP8", TrackType=1, Video=_ebml(PixelWidth=width, PixelHeight=height))
+
+
+@cache
+def _audio(stereo: bool) -> bytes:
+    channels, rate = 1 + stereo, RATES["audio"]
+    return _tracks(
+        CodecID=b"A_OPUS",
+        SeekPreRoll=80_000_000,
+        TrackType=2,
+        Audio=_ebml(Channels=channels, SamplingFrequency=struct.pack("!d", rate), BitDepth=32),
+        # No pre-skip, because segments begin mid-stream (RFC 7845 §5.1).
+        CodecPrivate=struct.pack("<8sBBHIhB", b"OpusHead", 1, channels, 0, rate, 0, 0),
+    )
 
 
 def decodes(head: SegmentHead, keyframe: bytes) -> bool:

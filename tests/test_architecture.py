@@ -20,6 +20,7 @@ MAY_IMPORT = {
     "signaling": (),
     "recording": (
         "signaling.client",
+        "signaling.native",
         "signaling.shared.overload",
         "signaling.shared.settings",
         "signaling.shared.tasks",

@@ -1,10 +1,10 @@
-"""The headless client's public types, and the RTP, RTCP and Opus parsers for its handlers."""
+"""The headless client's public types, and the packet parsers for its handlers."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Literal, Protocol
 
-from signaling.wire import opus, rtcp, rtp
+from signaling.wire import feed, opus, rtcp, rtp
 
 __all__ = [
     "BatchSink",
@@ -13,6 +13,7 @@ __all__ = [
     "Participant",
     "QuietHandler",
     "RemoteTrack",
+    "feed",
     "opus",
     "rtcp",
     "rtp",

@@ -1,5 +1,5 @@
 """The native media path: optional C code that forwards packets without a Python call for each
-subscriber.
+subscriber, and records them without one for each frame.
 
 `load` finds what `signaling.native.build` made of exactly these sources, here or for the wheel.
 """
@@ -10,19 +10,23 @@ import hashlib
 import importlib.machinery
 import importlib.util
 import logging
+import os
 from functools import cache
 from pathlib import Path
 from types import ModuleType
+from typing import Any
 
 MODULE = "_media"
 SOURCES = Path(__file__).parent
+HEADERS = ("media.h", "recorder.h")
+SETTING = "CHIBO_MEDIA_NATIVE"  # "0" forces the Python path
 
 log = logging.getLogger(__name__)
 
 
 def declarations() -> str:
-    """Returns the C declarations in media.h, which are written so that cffi can parse them."""
-    return (SOURCES / "media.h").read_text("utf-8")
+    """Returns the C declarations in HEADERS, which are written so that cffi can parse them."""
+    return "".join((SOURCES / name).read_text("utf-8") for name in HEADERS)
 
 
 def library() -> Path:
@@ -49,3 +53,14 @@ def load(path: Path | None = None) -> ModuleType | None:
         log.warning("the native media path cannot be used here: %s", error)
         return None
     return module
+
+
+def native_module() -> ModuleType | None:
+    """Returns the compiled module, or None if it is not built or is switched off."""
+    return None if os.environ.get(SETTING, "1") == "0" else load()
+
+
+@cache
+def uncleared(ffi: Any) -> Any:
+    """Returns a function like `ffi.new` for output buffers, which need not be zeroed."""
+    return ffi.new_allocator(should_clear_after_alloc=False)

@@ -16,9 +16,9 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
-from signaling.native import MODULE, SOURCES, declarations, library
+from signaling.native import HEADERS, MODULE, SOURCES, declarations, library
 
-PREAMBLE = '#include <stdint.h>\n#include "media.h"\n'
+PREAMBLE = "#include <stdint.h>\n" + "".join(f'#include "{name}"\n' for name in HEADERS)
 SANITIZERS = ("-g", "-O1", "-fno-omit-frame-pointer", "-fsanitize=address,undefined")
 FLAGS = ("-O2", "-fPIC", "-shared", "-std=gnu11", "-Wall", "-Wextra", "-Wno-unused-parameter")
 

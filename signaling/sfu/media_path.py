@@ -8,14 +8,13 @@ from functools import cache
 from typing import Any, Protocol
 
 from signaling import native
+from signaling.native import SETTING
 from signaling.sfu.codecs import Vp8Descriptor
 from signaling.sfu.fanout import PythonFanout, PythonOutlet
 from signaling.sfu.link_stats import FeedbackSummary
 from signaling.sfu.native import NativeFanout, NativeMedia, NativeOutlet, NativeTransport, shared
 from signaling.sfu.send_history import SIZE, SendHistory
 from signaling.wire.rtp import Packet
-
-SETTING = "CHIBO_MEDIA_NATIVE"  # "0" forces the Python path
 
 
 class Fanout(Protocol):

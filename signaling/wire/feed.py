@@ -7,8 +7,14 @@ its bytes. Times are nanoseconds of the engine's monotonic clock. See also `nati
 """
 
 import struct
-from collections import defaultdict
-from typing import NamedTuple
+from array import array
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import accumulate
+from typing import Any, NamedTuple
+
+from signaling.native import native_module, uncleared
 
 PARAMETER = "chibo_feed"  # of the join URL; LiveKit ignores it
 VERSION = "1"
@@ -19,9 +25,38 @@ _RECORD_AND_SSRC = struct.Struct("!Hq8xI")
 TimedPacket = tuple[bytes, int]
 
 
+@dataclass(slots=True)
+class Packets(Sequence[TimedPacket]):
+    """Packets that stay in their message until they are read, so that C can take them at once."""
+
+    message: bytes
+    keys: "array[int]"  # the lower 32 bits of each are the offset of a record
+    offset_ns: int
+
+    @classmethod
+    def of(cls, packets: Sequence[TimedPacket]) -> "Packets":
+        if isinstance(packets, cls):
+            return packets
+        records = [record(*packet) for packet in packets]
+        return cls(b"".join(records), array("Q", accumulate(map(len, records), initial=0))[:-1], 0)
+
+    def __len__(self) -> int:
+        return len(self.keys)
+
+    def __iter__(self) -> Iterator[TimedPacket]:
+        return map(self._read, self.keys)
+
+    def __getitem__(self, index: int | slice) -> Any:
+        return list(self)[index] if isinstance(index, slice) else self._read(self.keys[index])
+
+    def _read(self, key: int) -> TimedPacket:
+        size, at_ns = RECORD.unpack_from(self.message, at := key & 0xFFFFFFFF)
+        return self.message[at + RECORD.size : at + RECORD.size + size], at_ns + self.offset_ns
+
+
 class Batch(NamedTuple):
     rtcp: bytes
-    streams: dict[int, list[TimedPacket]]  # by SSRC
+    streams: dict[int, Packets]  # by SSRC
 
 
 def is_batch(message: bytes) -> bool:
@@ -43,10 +78,26 @@ def sent_ns(message: bytes) -> int:
 def parse(message: bytes, offset_ns: int) -> Batch:
     """Parses a batch of RTP packets, adding `offset_ns` to their times. Raises struct.error."""
     at = HEAD.size + HEAD.unpack_from(message)[1]
-    rtcp, streams = message[HEAD.size : at], defaultdict[int, list[TimedPacket]](list)
-    unpack, head, end = _RECORD_AND_SSRC.unpack_from, RECORD.size, len(message)
-    while at < end:
-        size, at_ns, ssrc = unpack(message, at)
-        at += head + size
-        streams[ssrc].append((message[at - size : at], at_ns + offset_ns))
-    return Batch(rtcp, streams)
+    keys, streams, start = _index(message, at), {}, 0
+    while start < len(keys):
+        ssrc = keys[start] >> 32
+        end = bisect_left(keys, ssrc + 1 << 32, start)
+        streams[ssrc], start = Packets(message, keys[start:end], offset_ns), end
+    return Batch(message[HEAD.size : at], streams)
+
+
+def _index(message: bytes, at: int) -> "array[int]":
+    """Returns `SSRC << 32 | offset` for each record from offset `at` on, in ascending order."""
+    if (module := native_module()) is not None:
+        room = len(message) // _RECORD_AND_SSRC.size
+        out = uncleared(module.ffi)("uint64_t[]", room)
+        if (count := module.lib.feed_index(message, len(message), at, out, room)) >= 0:
+            return array("Q", module.ffi.buffer(out, 8 * count)[:])
+    keys = []
+    while at < len(message):
+        size, _, ssrc = _RECORD_AND_SSRC.unpack_from(message, at)
+        keys.append(ssrc << 32 | at)
+        at += RECORD.size + size
+    if at > len(message):
+        raise struct.error("the batch is cut short")
+    return array("Q", sorted(keys))

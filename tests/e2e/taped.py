@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 
 from recording import synthetic
-from recording.journal import SegmentHead, Unit
-from recording.webm import RATES, mux
+from recording.journal import RATES, SegmentHead, Unit
+from recording.webm import mux
 from signaling.client import assets
 from tests.e2e.fictional import fictional_answers
 

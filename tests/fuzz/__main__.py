@@ -17,9 +17,9 @@ OUTPUT = Path("build/fuzz").resolve()
 LIMITS = ("-max_len=4096", "-timeout=60", "-rss_limit_mb=2048")
 
 
-def sanitizer_environment() -> dict[str, str]:
+def sanitizer_environment(name: str) -> dict[str, str]:
     """Compiles the native path with coverage and sanitizers, apart from the product's library."""
-    library = OUTPUT / "native" / "sanitized.so"
+    library = OUTPUT / name / "sanitized.so"
     os.environ["CC"] = "clang"
     flags = ("-fsanitize=fuzzer-no-link", "-fno-sanitize-recover=all")
     build.build(library, build.SANITIZERS + flags)
@@ -43,7 +43,7 @@ def fuzz(name: str, seconds: int) -> bool:
     with log.open("wb") as output:
         process = subprocess.Popen(
             [sys.executable, "-m", "tests.fuzz.worker", name, corpus, faults, *options],
-            env=os.environ | (sanitizer_environment() if name == "native" else {}),
+            env=os.environ | (sanitizer_environment(name) if name.startswith("native") else {}),
             stdout=output,
             stderr=output,
         )
@@ -69,8 +69,11 @@ def main() -> int:
         parser.error("the time must be at least one second")
     if importlib.util.find_spec("atheris") is None:
         parser.error("Atheris is missing: `make fuzz` installs it")
-    if "native" in arguments.targets and shutil.which("clang") is None:
-        parser.error("the target native needs Clang: apt install clang libclang-rt-dev")
+    if (
+        any(name.startswith("native") for name in arguments.targets)
+        and shutil.which("clang") is None
+    ):
+        parser.error("the native targets need Clang: apt install clang libclang-rt-dev")
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         passed = list(pool.map(lambda name: fuzz(name, arguments.seconds), arguments.targets))
     return 0 if all(passed) else 1

@@ -13,7 +13,7 @@ from tests.fuzz.targets import NAMES
 def test_fuzz_target_accepts_its_seeds_and_refuses_garbage(
     name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    if name == "native" and native.load() is None:
+    if name.startswith("native") and native.load() is None:
         pytest.skip("the native media path is not built")
     monkeypatch.setenv(SETTING, "1")  # restores what a target sets
     target = importlib.import_module(f"tests.fuzz.targets.{name}")

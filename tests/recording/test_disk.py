@@ -13,11 +13,11 @@ from pyrage import DecryptError, x25519
 from recording import journal, manifest
 from recording.disk import SessionDisk
 from recording.encryption import decrypt
-from recording.journal import SegmentHead, Unit
+from recording.journal import RATES, SegmentHead, Unit
 from recording.playback import segment_path, timeline, timeline_of
 from recording.track import Append, Begin, Close, Effect, Gap
 from recording.verify import verify
-from recording.webm import RATES, mux
+from recording.webm import mux
 from signaling.client import assets
 from tests.recording.recorder_rig import assert_decodes_fully, beeps, duration, sound
 

@@ -17,8 +17,9 @@ from recording import journal, manifest
 from recording.disk import start_ns
 from recording.encryption import encryptor
 from recording.errors import BadSegment
+from recording.journal import RATES
 from recording.manifest import Record
-from recording.webm import RATES, last_unit_ticks
+from recording.webm import last_unit_ticks
 from server.base.errors import BadInput, Conflict, Forbidden, TooMany
 from server.base.threads import in_thread_pool
 from server.base.times import epoch_ms, from_text
