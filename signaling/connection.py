@@ -265,9 +265,9 @@ class Connection:
         """Returns the worst packet loss on any stream from or to this client, as a fraction."""
         return max([self.downlink.worst_loss, *(t.loss for t in self._uplink.tracks)])
 
-    def is_idle(self, now: float) -> bool:
-        """Whether no periodic media upkeep is due yet, so that `tick` can be skipped."""
-        return now < self.downlink.idle_until and now < self._uplink.idle_until
+    def tick_if_steady(self, now: float) -> bool:
+        """Does a steady connection's routine upkeep, and returns whether `tick` can be skipped."""
+        return now < self.downlink.idle_until and self._uplink.tick_if_steady(now)
 
     def tick(self, now: float, load_state: LoadState) -> DisconnectReason | None:
         """Runs upkeep; call every 50 ms. Returns why the connection has to end, if it has to."""

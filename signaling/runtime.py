@@ -172,7 +172,7 @@ class RoomRuntime:
         """Runs media upkeep, timeouts and periodic announcements; call every 50 ms."""
         previous, self._load_state = self._load_state, load_state
         load_changed = previous != self._load_state
-        due = [conn for conn in self.connections.values() if load_changed or not conn.is_idle(now)]
+        due = [c for c in self.connections.values() if load_changed or not c.tick_if_steady(now)]
         async for connection in self._in_turn(due):
             reason = connection.tick(now, load_state)
             if reason is not None:

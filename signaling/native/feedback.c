@@ -14,12 +14,6 @@
 #define WRAP (16777216 * 0.064) /* seconds after which arrival times begin anew */
 #define JUMP 60                 /* seconds; a larger change of delay is a clock jump */
 #define MAX_STATUSES 4096
-#define REPORT_EVERY 0.9        /* seconds between a stable link's reports that Python sees */
-
-#define RR 201
-#define SDES 202
-#define RTPFB 205
-#define TWCC 15
 
 /* As in signaling/sfu/send_history.py. */
 #define REPORTED (1u << 29)
@@ -160,7 +154,8 @@ int feedback_read(summary_t *summary, const uint8_t *body, int size)
     return sum_up(summary, body, size, NULL);
 }
 
-static int stable_feedback(stable_t *stable, const uint8_t *body, int size, double now)
+/* Adds feedback to a stable link's summary. Returns 0 if Python has to handle it. */
+int stable_feedback(stable_t *stable, const uint8_t *body, int size, double now)
 {
     summary_t sum = stable->summary;
     const summary_t *before = &stable->summary;
@@ -176,37 +171,6 @@ static int stable_feedback(stable_t *stable, const uint8_t *body, int size, doub
     stable->summary = sum;
     stable->at = now;
     return 1;
-}
-
-/* Whether a compound packet has only receiver reports without loss and SDES. */
-static int reports_no_loss(const uint8_t *data, int size)
-{
-    int at, end, block;
-    for (at = 0; at + 4 <= size; at = end) {
-        end = at + 4 + 4 * get16(data + at + 2);
-        if (end > size || (data[at + 1] != RR && data[at + 1] != SDES))
-            return 0;
-        for (block = at + 8; data[at + 1] == RR && block + 24 <= end; block += 24)
-            if (data[block + 4])
-                return 0;
-    }
-    return 1;
-}
-
-/* Absorbs RTCP that only confirms a stable link. Returns 0 if Python has to handle it: anything
- * else, and now and then a receiver report, which gives the round-trip time. */
-int stable_absorbs(stable_t *stable, const uint8_t *data, int size, double now)
-{
-    if (size < 12 || data[0] >> 6 != 2)
-        return 0;
-    if (data[1] == RTPFB && (data[0] & 31) == TWCC && 4 + 4 * get16(data + 2) == size)
-        return stable_feedback(stable, data + 12, size - 12, now);
-    if (!reports_no_loss(data, size))
-        return 0;
-    if (now < stable->next_report)
-        return 1;
-    stable->next_report = now + REPORT_EVERY;
-    return 0;
 }
 
 /* Takes a transport's arrivals if they are numbered from `first` on and each delta fits a byte.

@@ -14,6 +14,7 @@
 #define DATAGRAM_SIZE 2048
 #define SRTP_OK 0
 #define RUN 16
+#define SR 200 /* the RTCP type of a sender report */
 
 /* A packet taken apart. Header extensions are found by number; size 0 means absent. */
 typedef struct {
@@ -85,6 +86,7 @@ int vp8_parse(vp8_t *found, const uint8_t *payload, int size);
 /* Room for one outgoing packet; `slot_send` protects and queues what was written there. */
 uint8_t *slot_next(media_t *media);
 void slot_send(media_t *media, transport_t *to, int head, int size, uint32_t rollover);
+void slot_queue(media_t *media, transport_t *to, int size);
 int feed_append(transport_t *to, const uint8_t *packet, int size);
 int srtp_encrypt(const cipher_t *cipher, uint8_t *packet, int head, int size, uint32_t rollover);
 
@@ -98,7 +100,10 @@ void vp8_put(uint8_t *payload, const vp8_t *vp8, uint16_t picture, uint8_t tl0);
 void forward(media_t *media, fanout_t *fanout, const packet_t *packets, const int64_t *seqs,
              int count, double now);
 packet_t *run_room(media_t *media, const transport_t *from, uint32_t ssrc);
-int stable_absorbs(stable_t *stable, const uint8_t *data, int size, double now);
+int stable_feedback(stable_t *stable, const uint8_t *body, int size, double now);
+int reports_absorb(transport_t *transport, const uint8_t *data, int size, double now);
+int consent_renew(consent_t *consent, const uint8_t *data, int size, double now);
+const stream_t *stream_find(const transport_t *transport, uint32_t ssrc);
 void run_end(media_t *media);
 void fanout_give_up(fanout_t *fanout, uint16_t seq);
 int awaited(const fanout_t *fanout, const packet_t *packet);

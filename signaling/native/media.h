@@ -17,6 +17,9 @@
 #define LEVELS 32
 #define ARRIVALS 256
 #define STREAMS 256
+#define MAX_CHECK 256
+#define KEPT_REPORTS 4
+#define SR_SIZE 28
 
 /* Kinds of item that Python has to handle. */
 #define DATAGRAM 1
@@ -57,6 +60,22 @@ typedef struct {
     uint8_t salt[12];
 } cipher_t;
 
+/* Functions of <openssl/sha.h> and <openssl/crypto.h>, found by these names. */
+typedef struct {
+    int (*SHA1_Init)(void *);
+    int (*SHA1_Update)(void *, const void *, size_t);
+    int (*SHA1_Final)(uint8_t *, void *);
+    int (*CRYPTO_memcmp)(const void *, const void *, size_t);
+} sha1_t;
+
+/* The last ICE check from the address in use, when it was `heard`, and its answer. */
+typedef struct {
+    sha1_t *sha1;
+    double heard;
+    int request_size, integrity_at, response_size;
+    uint8_t password[64], response[76], request[MAX_CHECK];
+} consent_t;
+
 /* One client's transport. `tx` NULL sends plain text, for tests; no address means that Python
  * sends what is protected, as over TCP. */
 typedef struct {
@@ -73,6 +92,7 @@ typedef struct {
     int feed_size, feed_room;
     int transport_cc, level;
     stable_t *stable; /* NULL while Python wants to see all feedback */
+    consent_t *consent; /* NULL while Python wants to see all checks */
     stream_t *streams;
     int stream_count;
     int arrival_count;
@@ -110,6 +130,10 @@ struct fanout {
     kept_t *ring;
     outlet_t **outlets;
     int outlet_count;
+    int alive; /* as Python last saw it */
+    uint64_t clock_ntp; /* the last sender report, unless `clock_at` is negative */
+    uint32_t clock_rtp;
+    double clock_at;
 };
 
 /* A packet sent: which incoming one it was, and what its header said that is not derived. For
@@ -151,6 +175,16 @@ typedef struct {
     double began, shares[TEMPORAL_LEVELS], rates[TEMPORAL_LEVELS];
 } temporal_t;
 
+/* As `Reports` in signaling/sfu/fanout.py. */
+typedef struct {
+    int pending;
+    uint32_t rtp;
+    uint64_t ntp;
+    double loss, round_trip;
+    uint32_t sent_ids[KEPT_REPORTS];
+    double sent_at[KEPT_REPORTS];
+} reports_t;
+
 /* One stream as one subscriber gets it. What every packet needs comes first and close together:
  * much of its cost is waiting for memory. */
 struct outlet {
@@ -178,6 +212,7 @@ struct outlet {
     shifts_t pictures;
     temporal_t temporal;
     segment_t segments[SEGMENTS];
+    reports_t reports;
 };
 
 /* What `receive` leaves to Python. */
@@ -204,7 +239,10 @@ typedef struct {
  * fastest packet of each feedback took no longer than `ceiling`. The last one arrived `at`. */
 struct stable {
     summary_t summary;
-    double ceiling, at, next_report;
+    double ceiling, at;
+    outlet_t **outlets; /* all of this subscriber, with their SSRCs */
+    uint32_t *ssrcs;
+    int outlet_count;
 };
 
 typedef struct media media_t;
@@ -246,4 +284,6 @@ void outlet_forget(outlet_t *outlet);
 void outlet_skip(outlet_t *outlet, int64_t seq);
 int outlet_kept(outlet_t *outlet, uint16_t wire);
 int feedback_read(summary_t *summary, const uint8_t *body, int size);
+int reports_write(stable_t *stable, uint8_t *out, int room, double now);
+int streams_steady(transport_t *transport, double silent, double now);
 int64_t arrivals_run(transport_t *transport, uint16_t first, uint8_t *deltas);

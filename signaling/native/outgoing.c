@@ -89,6 +89,18 @@ static void slot_link(media_t *media, transport_t *to, int index)
     to->tail = index;
 }
 
+/* Queues the bytes at `slot_next` unchanged, for a transport that has an address. */
+void slot_queue(media_t *media, transport_t *to, int size)
+{
+    slot_t *slot = &media->slots[media->slot_count];
+    slot->socket = to->socket;
+    slot->address_size = to->address_size;
+    memcpy(slot->address, to->address, sizeof slot->address);
+    slot->size = size;
+    slot->next = -1;
+    slot_link(media, to, media->slot_count++);
+}
+
 void slot_send(media_t *media, transport_t *to, int head, int size, uint32_t rollover)
 {
     slot_t *slot = &media->slots[media->slot_count];
@@ -113,12 +125,7 @@ void slot_send(media_t *media, transport_t *to, int head, int size, uint32_t rol
         hand_over(media, to, slot->data, size);
         return;
     }
-    slot->socket = to->socket;
-    slot->address_size = to->address_size;
-    memcpy(slot->address, to->address, sizeof slot->address);
-    slot->size = size;
-    slot->next = -1;
-    slot_link(media, to, media->slot_count++);
+    slot_queue(media, to, size);
 }
 
 /* Tells the kernel where to cut. */

@@ -21,7 +21,6 @@
 #define SHED_VIDEO 0.5
 #define SHED_AUDIO 0.75
 #define MAX_VIDEO_BACKLOG (4 << 20) /* bytes, however large the buffer: audio waits behind them */
-#define SENDER_REPORT 200
 
 typedef struct {
     uint8_t bytes[28];
@@ -154,16 +153,8 @@ static transport_t *transport_at(port_t *port, const struct sockaddr_storage *fr
 
 static const stream_t *stream_of(const transport_t *transport, const packet_t *packet)
 {
-    int index;
-    for (index = 0; index < transport->stream_count; index++) {
-        const stream_t *stream = &transport->streams[index];
-        if (stream->ssrc == packet->ssrc)
-            return stream->payload_type == packet->payload_type &&
-                           stream->fanout->ssrc == packet->ssrc
-                       ? stream
-                       : NULL;
-    }
-    return NULL;
+    const stream_t *stream = stream_find(transport, packet->ssrc);
+    return stream && stream->payload_type == packet->payload_type ? stream : NULL;
 }
 
 /* An awaited keyframe goes to Python, and so does the sender's video after it in this batch.
@@ -219,7 +210,7 @@ static int ingest(media_t *media, transport_t *transport, uint8_t *data, int siz
     if (size < 12 || size > MAX_PACKET || !transport->open || !(transport->rx || transport->plain))
         return 0;
     is_rtcp = (data[1] & 0x7F) >= 64 && (data[1] & 0x7F) < 96; /* RFC 5761 section 4 */
-    if (is_rtcp && item->waited > STALE && data[1] != SENDER_REPORT && !transport->records)
+    if (is_rtcp && item->waited > STALE && data[1] != SR && !transport->records)
         return 0;
     if (transport->rx) {
         srtp_function open = is_rtcp ? media->unprotect_rtcp : media->unprotect;
@@ -229,7 +220,7 @@ static int ingest(media_t *media, transport_t *transport, uint8_t *data, int siz
         }
     }
     if (is_rtcp) {
-        if (transport->stable && stable_absorbs(transport->stable, data, size, now))
+        if (reports_absorb(transport, data, size, now))
             return 0;
     } else {
         packet = run_room(media, transport, get32(data + 8));
@@ -259,6 +250,19 @@ int media_ingest(media_t *media, transport_t *transport, const uint8_t *data, in
     return found;
 }
 
+/* Answers a repeated consent check, if it comes from the address in use. */
+static int answer_check(media_t *media, transport_t *transport, int index, int size, double now)
+{
+    consent_t *consent = transport->consent;
+    if (!consent || transport->address_size != address_size(&media->from[index]) ||
+        memcmp(transport->address, &media->from[index], (size_t)transport->address_size) ||
+        !consent_renew(consent, media->incoming[index], size, now))
+        return 0;
+    memcpy(slot_next(media), consent->response, (size_t)consent->response_size);
+    slot_queue(media, transport, consent->response_size);
+    return 1;
+}
+
 /* A datagram that is not media: checks from anybody, DTLS records from known clients only. */
 static int demultiplex(media_t *media, int index, int size, transport_t *transport, double now,
                     item_t *item)
@@ -269,6 +273,8 @@ static int demultiplex(media_t *media, int index, int size, transport_t *transpo
     if (transport && data[0] > 127 && data[0] < 192)
         return ingest(media, transport, data, size, now, item);
     if (data[0] >= 4 && !(transport && data[0] > 19 && data[0] < 64))
+        return 0;
+    if (transport && answer_check(media, transport, index, size, now))
         return 0;
     item->kind = DATAGRAM;
     item->transport = transport ? transport->id : -1;

@@ -5,6 +5,29 @@
 #define RATE_WINDOW 1.0 /* seconds over which a stream's bitrate is measured */
 #define MAX_BLOCKS 8    /* as in signaling/sfu/red.py */
 
+const stream_t *stream_find(const transport_t *transport, uint32_t ssrc)
+{
+    int index;
+    for (index = 0; index < transport->stream_count; index++)
+        if (transport->streams[index].ssrc == ssrc)
+            return transport->streams[index].fanout->ssrc == ssrc ? &transport->streams[index]
+                                                                  : NULL;
+    return NULL;
+}
+
+/* Whether no stream has started or stopped, and no subscriber waits for a keyframe. */
+int streams_steady(transport_t *transport, double silent, double now)
+{
+    int index;
+    for (index = 0; index < transport->stream_count; index++) {
+        const fanout_t *fanout = transport->streams[index].fanout;
+        int alive = fanout->last_packet >= 0 && now - fanout->last_packet < silent;
+        if (alive != fanout->alive || (fanout->intercept && !fanout->muted))
+            return 0;
+    }
+    return 1;
+}
+
 /* Sends what has been gathered. */
 void run_end(media_t *media)
 {

@@ -59,7 +59,6 @@ class Downlink:
         self._spoke: Set[str] = frozenset()  # recent speakers, whose video is shed last
         self._yields = ShedLevel.NONE
         self._next_choice = self._next_report = 0.0
-        self._pending_reports: list[DownTrack] = []  # tracks with a sender report to forward
         self._octets = 0
         self._octets_at = 0.0
         self._sending = 0.0
@@ -91,12 +90,16 @@ class Downlink:
         rtx_ssrc = self._fresh_ssrc() if source.kind == "video" else 0
         down = DownTrack(source, ssrc, self._send, self._log, rtx_ssrc)
         down.send_red = self._red_policy.on
-        down.on_report_pending = self._pending_reports.append
         self._entries[source.sid] = entry = Subscription(down, VideoPreference(), sizes)
         entry.wanted = entry.preference.layer(len(entry.down.source.layers), entry.sizes)
         source.watch(self._invalidate)
         self._by_ssrc[ssrc] = down
+        self._watch_outlets()
         return down
+
+    def _watch_outlets(self) -> None:
+        if self._reader is not None:
+            self._reader.watch({ssrc: down.outlet for ssrc, down in self._by_ssrc.items()})
 
     def _fresh_ssrc(self) -> int:
         """Returns an SSRC never used on this transport; reuse would repeat SRTP indexes."""
@@ -115,6 +118,7 @@ class Downlink:
         entry = self._entries.pop(track_sid, None)
         if entry is not None:
             self._by_ssrc.pop(entry.down.ssrc, None)
+            self._watch_outlets()
             entry.down.source.ignore(self._invalidate)
             entry.down.close()
             self._note_rate_limits()
@@ -276,9 +280,12 @@ class Downlink:
         self.worst_loss, self.round_trip = loss, round_trip or self.round_trip
 
     def _send_sender_reports(self, now: float) -> None:
-        pending = (down.take_report(now) for down in self._pending_reports)
+        if self._reader is not None:
+            for packet in self._reader.take_reports(REPORTS, now):
+                self._send_rtcp(packet)
+            return
+        pending = (down.take_report(now) for down in self._by_ssrc.values())
         reports = [report for report in pending if report is not None]
-        self._pending_reports.clear()
         for at in range(0, len(reports), REPORTS):
             self._send_rtcp(b"".join(reports[at : at + REPORTS]))
 

@@ -8,7 +8,7 @@ from signaling.sfu import media_path
 from signaling.sfu.allocator import OFF
 from signaling.sfu.codecs import Vp8Descriptor
 from signaling.sfu.compact_audio import CompactAudio, CompactStream
-from signaling.sfu.fanout import HEAD, PADDING
+from signaling.sfu.fanout import HEAD, PADDING, Reports
 from signaling.sfu.pacing import Pacer
 from signaling.sfu.retransmission import DUPLICATE_AFTER, KEYFRAME_AFTER, RetransmissionLimiter
 from signaling.sfu.send_history import OVERHEAD, SendHistory
@@ -56,8 +56,6 @@ class DownTrack:
         self._wanted = OFF
         self._any_layer = False
         self.compact: CompactStream | None = None
-        self.loss = 0.0
-        self.round_trip = 0.0
         self.resent = 0
         self.bound = False
         self.began: float | None = None  # when the first picture or audio went out
@@ -76,11 +74,15 @@ class DownTrack:
         self.send_red = False
         self._clock: SenderClock | None = None
         self._source_ssrc: int | None = None
-        self._pending_report: tuple[int, int] | None = (
-            None  # the publisher's sender report, not forwarded yet
-        )
-        self.on_report_pending: Callable[[DownTrack], None] = lambda down: None
-        self._reports: dict[int, float] = {}
+        self.reports: Reports = self._state.reports
+
+    @property
+    def loss(self) -> float:
+        return self.reports.loss
+
+    @property
+    def round_trip(self) -> float:
+        return self.reports.round_trip
 
     @property
     def packets(self) -> int:
@@ -331,26 +333,25 @@ class DownTrack:
 
     def report(self, ntp: int, timestamp: int) -> None:
         """Queues the publisher's sender report, translated to this stream's timestamps."""
-        if self._pending_report is None:
-            self.on_report_pending(self)
-        self._pending_report = ntp, timestamp + self._state.time_offset & 0xFFFFFFFF
+        self.reports.pending, self.reports.ntp = 1, ntp
+        self.reports.rtp = timestamp + self._state.time_offset & 0xFFFFFFFF
 
     def take_report(self, now: float) -> bytes | None:
         """Returns the sender report to forward, if a new one has come from the publisher."""
-        pending, self._pending_report = self._pending_report, None
-        if pending is None or not self.packets:
+        reports = self.reports
+        pending, reports.pending = reports.pending, 0
+        if not pending or not self.packets:
             return None
-        ntp, stamp = pending
-        self._reports[ntp >> 16 & 0xFFFFFFFF] = now
-        while len(self._reports) > 4:
-            del self._reports[next(iter(self._reports))]
-        return rtcp.sender_report(self.ssrc, ntp, stamp, self.packets, self.octets)
+        reports.sent_ids = (*reports.sent_ids, reports.ntp >> 16 & 0xFFFFFFFF)[1:]
+        reports.sent_at = (*reports.sent_at, now)[1:]
+        return rtcp.sender_report(self.ssrc, reports.ntp, reports.rtp, self.packets, self.octets)
 
     def on_report(self, report: rtcp.Report, now: float) -> None:
-        self.loss = report.lost
-        sent = self._reports.get(report.last_report)
-        if sent is not None:
-            self.round_trip = max(0.0, now - sent - report.delay)
+        reports = self.reports
+        reports.loss = report.lost
+        for sent_id, sent in zip(reports.sent_ids, reports.sent_at, strict=True):
+            if sent and sent_id == report.last_report:
+                reports.round_trip = max(0.0, now - sent - report.delay)
 
     def on_nack(self, seqs: tuple[int, ...], now: float) -> None:
         sound, newest = self.source.kind == "audio", self._state.last_seq
@@ -407,4 +408,4 @@ class DownTrack:
             self.current.detach(self)
         if self.compact is not None:
             self.compact.close()
-        self.current = self.target = self.compact = self._pending_report = None
+        self.current = self.target = self.compact = None

@@ -7,6 +7,7 @@ once, however many subscribers there are; for each subscriber only its numbers a
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import dataclass
 from typing import NamedTuple
 
 from signaling.sfu import packet_errors
@@ -24,6 +25,7 @@ OFFSETS = 64  # dropped packets remembered for renumbering late ones
 HEAD = 20  # bytes counted for the RTP header and its extensions in congestion control
 MAX_PASSED = 8  # header extensions copied per packet
 PADDING = 224  # bytes of padding in one packet, a multiple of four below 256
+KEPT_REPORTS = 4  # sender reports to which a receiver report may refer
 KEYFRAMES, EVERYTHING = 1, 2  # values of `intercept`
 
 
@@ -74,6 +76,20 @@ class Segment(NamedTuple):
         return self.fanout.kept(sent.seq)
 
 
+@dataclass(slots=True)
+class Reports:
+    """The RTCP state of one outlet, which native code keeps in the same form."""
+
+    pending: int = 0  # the publisher's sender report (`ntp`, `rtp`) is not forwarded yet
+    ntp: int = 0
+    rtp: int = 0
+    loss: float = 0.0
+    round_trip: float = 0.0
+    # The last sender reports forwarded, oldest first: the middle of their NTP time, and when.
+    sent_ids: tuple[int, ...] = (0,) * KEPT_REPORTS
+    sent_at: tuple[float, ...] = (0.0,) * KEPT_REPORTS
+
+
 class PythonFanout:
     """Forwards one incoming stream to its subscribers, and keeps its statistics.
 
@@ -87,8 +103,12 @@ class PythonFanout:
         "_oldest",
         "_outlets",
         "_ring",
+        "alive",
         "bitrate",
+        "clock_at",
+        "clock_ntp",
         "clock_rate",
+        "clock_rtp",
         "first",
         "generation",
         "highest",
@@ -108,11 +128,11 @@ class PythonFanout:
 
     def __init__(self, codec: str, clock_rate: int, size: int) -> None:
         self.clock_rate = float(clock_rate)
-        self.started = self.muted = self.intercept = self.paced = 0
-        self.ssrc = self.timestamp = 0
+        self.started = self.muted = self.intercept = self.paced = self.alive = 0
+        self.ssrc = self.timestamp = self.clock_ntp = self.clock_rtp = 0
         self.highest = self.first = 1 << 16
         self.packets = self.octets = 0
-        self.last_packet = self.window = -1.0
+        self.last_packet = self.window = self.clock_at = -1.0
         self.bitrate = self.jitter = self.transit = 0.0
         self.generation = self._oldest = 0
         self._mask = size - 1
@@ -199,6 +219,7 @@ class PythonOutlet:
         "packets",
         "playout_delay",
         "playout_id",
+        "reports",
         "temporal",
         "time_offset",
     )
@@ -219,6 +240,7 @@ class PythonOutlet:
         self.last_sent = 0.0
         self.packets = self.octets = 0
         self.temporal = Temporal()
+        self.reports = Reports()
         self._vp8 = Vp8Numbers()
         self._segment = 0
         self._segments: list[Segment | None] = [None] * SEGMENTS

@@ -66,6 +66,7 @@ class IceLite:
 
     def restart(self) -> None:
         """Creates new ICE credentials; the previous ones stay valid meanwhile (RFC 8445 §9)."""
+        self._catch_up()
         while len(self.credentials) > 1:
             del self.credentials[next(iter(self.credentials))]
         self.ufrag, self.password = secrets.token_hex(6), secrets.token_hex(12)
@@ -87,6 +88,7 @@ class IceLite:
         (RFC 8445 §8.1.1). Others nominate the one they use, again and again: a second nomination
         is a decision, whatever the priorities.
         """
+        self._catch_up()
         pair = self.addresses.get(key)
         if pair is None:
             pair = self.addresses[key] = CandidatePair(path, _udp_key(key) in self._relayed)
@@ -107,6 +109,20 @@ class IceLite:
                 self._use(pair)
         self.reachable.set()
 
+    def answered(self, key: object, check: Request, response: bytes, now: float) -> None:
+        """Leaves the repeats of a check on the UDP path in use to native code."""
+        if self.native is not None and _udp_key(key) and self.addresses.get(key) is self._pair:
+            self.native.answer_repeats(check, response, self.credentials[check.local_ufrag], now)
+
+    def _catch_up(self) -> None:
+        """Takes the checks back from native code; call before credentials or paths change."""
+        last = self.native.take_check() if self.native is not None else None
+        if last is not None and self._pair is not None:
+            check, heard = last
+            self._pair.heard = self.last_check = heard
+            if check.nominates:
+                self._pair.nominated = check
+
     def _rank(self, pair: CandidatePair) -> tuple[bool, int, int]:
         """Ranks a pair: nominated since the last restart first, then UDP, TCP and relays."""
         check = pair.nominated
@@ -123,6 +139,7 @@ class IceLite:
 
     def lose(self, key: object) -> None:
         """Forgets an address of the client; if it was in use, selects the best other one."""
+        self._catch_up()
         pair = self.addresses.pop(key, None)
         if pair is None or pair is not self._pair:
             return
@@ -142,8 +159,13 @@ class IceLite:
 
     def check_consent(self, now: float) -> bool:
         """Stops sending to a silent client. Returns whether it is still worth waiting for."""
-        silence = 0.0 if self.last_check is None else now - self.last_check
+        if self.last_check is None or now - self.last_check <= CONSENT:
+            return True
+        if self.native is not None:
+            self.last_check = self.native.last_check or self.last_check
+        silence = now - self.last_check
         if silence > CONSENT and self.path is not None:
+            self._catch_up()
             self.path = self._pair = None
             self.on_path(None)
         return silence <= CONSENT + self._grace

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Mapping
 from functools import cache
 from typing import Any, Protocol
 
@@ -97,9 +97,11 @@ def outlet(ssrc: int, size: int, send: Callable[[bytes], None], log: SendHistory
 
 
 class NativeFeedback:
-    """Summarises in C the transport-wide feedback about the packets in `log`."""
+    """Handles in C a subscriber's reports, and its feedback about the packets in `log`."""
 
     def __init__(self, media: NativeMedia, log: SendHistory, transport: object = None) -> None:
+        self._media = media
+        self._watched: object = None  # what `_stable` points into
         self._null, self._read = media.ffi.NULL, media.lib.feedback_read
         self._log = shared(media.ffi, log)
         self._one, self._stable = media.ffi.new("summary_t *"), media.ffi.new("stable_t *")
@@ -111,6 +113,21 @@ class NativeFeedback:
         self._gathers = False
         if isinstance(transport, NativeTransport):
             self._transport, transport.feedback = transport.state, self
+
+    def watch(self, outlets: Mapping[int, Outlet]) -> None:
+        """Sets the subscriber's outlets, by SSRC."""
+        new, stable = self._media.ffi.new, self._stable
+        pointers = new("outlet_t *[]", [outlet.state for outlet in outlets.values()])
+        ssrcs = new("uint32_t[]", list(outlets))
+        stable.outlets, stable.ssrcs, stable.outlet_count = pointers, ssrcs, len(outlets)
+        self._watched = outlets, pointers, ssrcs
+
+    def take_reports(self, per_packet: int, now: float) -> Iterator[bytes]:
+        """Yields the outlets' pending sender reports as compound packets."""
+        ffi, lib = self._media.ffi, self._media.lib
+        out = ffi.new("uint8_t[]", per_packet * lib.SR_SIZE)
+        while size := lib.reports_write(self._stable, out, len(out), now):
+            yield ffi.buffer(out, size)[:]
 
     def read(self, body: bytes, latest: float | None) -> FeedbackSummary | None:
         """Summarises a feedback packet; ignores it (None) if malformed or after a clock jump."""

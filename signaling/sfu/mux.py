@@ -255,7 +255,9 @@ class Mux:
                 self._sync_native()
             elif self._native is not None and agent.native is not None and isinstance(key, tuple):
                 self._native.add(sockaddr(key), agent.native)
-        path.send(stun.success(request, host, port, password))
+        response = stun.success(request, host, port, password)
+        path.send(response)
+        agent.answered(key, request, response, now)
         return agent
 
     def drop(self, key: object) -> None:

@@ -13,7 +13,7 @@ from types import ModuleType
 from typing import Any, NamedTuple
 from weakref import WeakValueDictionary
 
-from signaling.sfu import packet_errors, srtp_encrypt
+from signaling.sfu import openssl, packet_errors, srtp_encrypt, stun
 from signaling.sfu.codecs import Vp8Descriptor
 from signaling.sfu.fanout import HEAD, KEEP, MAX_PASSED
 from signaling.sfu.send_history import OVERHEAD, SIZE, SendHistory
@@ -151,6 +151,7 @@ class NativeTransport:
         self.feedback: object = None  # what `state.stable` points into
         self._cipher: object = None  # what `state.cipher` points into
         self._feed: Any = None  # what `state.feed` points into
+        self._consent: Any = None  # what `state.consent` points to
         self._streams: Any = None
         self._expected: list[KnownStream] = []  # what `_streams` points into
 
@@ -188,6 +189,33 @@ class NativeTransport:
         self.media.ffi.memmove(self.state.address, address, len(address))
         self.state.socket, self.state.address_size = fd, len(address)
 
+    def answer_repeats(
+        self, check: stun.Request, response: bytes, password: str, now: float
+    ) -> None:
+        """Lets the C code answer repeats of this check on the current route, until `take_check`."""
+        sha1 = openssl.functions(self.media.ffi, "sha1_t")
+        if sha1 is None or len(check.raw) > self.media.lib.MAX_CHECK:
+            return
+        consent = self.media.ffi.new("consent_t *")
+        consent.sha1, consent.password, consent.heard = sha1, password.encode(), now
+        consent.request, consent.request_size = check.raw, len(check.raw)
+        consent.response, consent.response_size = response, len(response)
+        consent.integrity_at = check.integrity_at
+        self.state.consent = self._consent = consent
+
+    @property
+    def last_check(self) -> float | None:
+        """When the last repeated check arrived; None unless the C code answers them."""
+        return None if self._consent is None else self._consent.heard
+
+    def take_check(self) -> tuple[stun.Request, float] | None:
+        """Leaves all further checks to Python; returns the last one and when it arrived."""
+        consent, self._consent, self.state.consent = self._consent, None, self.media.ffi.NULL
+        if consent is None:
+            return None
+        check = stun.parse(self.media.ffi.buffer(consent.request, consent.request_size)[:])
+        return None if check is None else (check, consent.heard)
+
     def take(self, item: Any, data: bytes, now: float) -> None:
         if item.kind == self.media.lib.RTCP:
             self.on_rtcp(data, now)
@@ -207,6 +235,10 @@ class NativeTransport:
                 stream.whole = whole.state
         self.state.streams, self.state.stream_count = self._streams, len(streams)
         self.state.transport_cc, self.state.level = transport_cc & 0xFF, level & 0xFF
+
+    def is_steady(self, silent: float, now: float) -> bool:
+        """Whether no stream has started, paused for `silent` seconds, or is needed by Python."""
+        return bool(self.media.lib.streams_steady(self.state, silent, now))
 
     def take_run(self, first: int) -> tuple[int, bytes] | None:
         """Takes the packet arrival times noted in C, as (reference time, deltas).
@@ -278,7 +310,7 @@ class NativeFanout:
         state.codec = self._lib.VP8 if codec == "vp8" else self._lib.OPAQUE
         state.clock_rate = clock_rate
         state.highest = state.first = 1 << 16
-        state.last_packet = state.window = -1.0
+        state.last_packet = state.window = state.clock_at = -1.0
         state.mask, state.ring, state.keep = size - 1, self._ring, KEEP
         # What is kept was allocated by C; the ring has to outlive the state for this.
         ring, restart = self._ring, self._lib.fanout_restart

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from functools import cache
 from typing import Any
 
 from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 
-from signaling.dtls import openssl_function
+from signaling.sfu.openssl import functions
 
 SALT = 12  # bytes, RFC 7714 §12
 KEY_LABEL, SALT_LABEL = 0, 2  # RFC 3711 §4.3.2
@@ -16,7 +15,7 @@ KEY_LABEL, SALT_LABEL = 0, 2  # RFC 3711 §4.3.2
 def prepare(ffi: Any, state: Any, master: bytes) -> object:
     """Fills a `cipher_t` from AES-GCM's master key and salt, and returns what owns its context.
     Where OpenSSL cannot be reached it stays empty, and libsrtp encrypts."""
-    openssl = _openssl(ffi)
+    openssl = functions(ffi, "openssl_t")
     if openssl is None or not (pointer := openssl.EVP_CIPHER_CTX_new()):
         return None
     context = ffi.gc(pointer, openssl.EVP_CIPHER_CTX_free)
@@ -34,14 +33,3 @@ def _derived(master: bytes, label: int, size: int) -> bytes:
     counter[7] ^= label
     stream = Cipher(algorithms.AES(master[:-SALT]), modes.CTR(bytes(counter)))
     return stream.encryptor().update(bytes(size))
-
-
-@cache
-def _openssl(ffi: Any) -> Any:
-    openssl = ffi.new("openssl_t *")
-    for name, field in ffi.typeof("openssl_t").fields:
-        address = openssl_function(name)
-        if address is None:
-            return None
-        setattr(openssl, name, ffi.cast(field.type, address))
-    return openssl

@@ -71,7 +71,6 @@ class Layer:
         self.rid = rid
         self.index = index
         self.ssrc: int | None = None
-        self.clock: SenderClock | None = None
         self.fanout = media_path.fanout(track.codec, track.clock_rate, RING[track.kind])
         self.missing = NackTracker()
         self._state = self.fanout.state
@@ -85,6 +84,13 @@ class Layer:
         self._last_request: float | None = None
         self._steady_rate = 0.0
         self._rate_at = float("-inf")
+
+    @property
+    def clock(self) -> SenderClock | None:
+        state = self._state
+        if state.clock_at < 0:
+            return None
+        return SenderClock(state.clock_ntp, state.clock_rtp, state.clock_at)
 
     @property
     def last_packet(self) -> float | None:
@@ -154,7 +160,7 @@ class Layer:
         self._state.started = 0
         self._state.packets = 0
         self.fanout.restart()
-        self.clock = None
+        self._state.clock_at = -1.0
         self.missing = NackTracker()
         self._reported = (0, 0)
         self.interrupt()
@@ -242,7 +248,8 @@ class Layer:
             state.octets, state.window = 0, now
 
     def on_sender_report(self, report: rtcp.SenderReport, now: float) -> None:
-        self.clock = SenderClock(report.ntp, report.rtp, now)
+        state = self._state
+        state.clock_ntp, state.clock_rtp, state.clock_at = report.ntp, report.rtp, now
         for sink in self._sinks:
             sink.report(report.ntp, report.rtp)
         for tap in self._taps:
@@ -260,9 +267,9 @@ class Layer:
         self._reported = (expected, state.packets)
         self.track.loss = lost / fresh if fresh > 0 else 0.0
         last, delay = 0, 0.0
-        if self.clock is not None:
-            last = self.clock.ntp >> 16 & 0xFFFFFFFF
-            delay = now - self.clock.arrival
+        if state.clock_at >= 0:
+            last = state.clock_ntp >> 16 & 0xFFFFFFFF
+            delay = now - state.clock_at
         return rtcp.report_block(
             self.ssrc,
             self.track.loss,
@@ -386,6 +393,8 @@ class UpTrack:
         alive = self.alive(now)
         if alive != self._alive:
             self._alive = alive
+            for layer, is_alive in zip(self.layers, alive, strict=True):
+                layer.fanout.state.alive = is_alive
             self._notify()
 
     def alive(self, now: float) -> tuple[bool, ...]:

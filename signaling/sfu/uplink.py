@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from signaling.sfu.native import KnownStream, NativeTransport
 from signaling.sfu.polling import next_aligned
-from signaling.sfu.tracks import KEYFRAME_INTERVAL, STALE, Layer, UpTrack
+from signaling.sfu.tracks import KEYFRAME_INTERVAL, SILENT, STALE, Layer, UpTrack
 from signaling.sfu.twcc import Arrivals
 from signaling.wire import rtcp, rtp
 
@@ -207,14 +207,25 @@ class Uplink:
                 if layer.ssrc is not None and layer.keyframe_due(now, interval):
                     self._send(rtcp.pli(self._ssrc, layer.ssrc))
 
+    def tick_if_steady(self, now: float) -> bool:
+        """Sends feedback if nothing else is due, and returns whether `tick` can be skipped."""
+        if now < self.idle_until:
+            return True
+        only_feedback = self.idle_until and now < self._next_report
+        if not (only_feedback and self._native and self._native.is_steady(SILENT, now)):
+            return False
+        self._send_feedback(now)
+        self.idle_until = self._next_feedback
+        return True
+
     def tick(self, now: float, round_trip: float) -> None:
         """Sends due feedback, NACKs, keyframe requests and reports; call every 50 ms."""
         if now < self.idle_until:
             return
         if now >= self._next_feedback:
-            interval = CROWDED_FEEDBACK_INTERVAL if self.crowded else FEEDBACK_INTERVAL
-            self._next_feedback = next_aligned(now, interval)
             self._send_feedback(now)
+            for source in self._sources.values():
+                source.track.update(now)
         if not self._sources:
             self.idle_until = now + UNUSED_INTERVAL
             return
@@ -238,10 +249,10 @@ class Uplink:
             self._report(now)
 
     def _send_feedback(self, now: float) -> None:
+        interval = CROWDED_FEEDBACK_INTERVAL if self.crowded else FEEDBACK_INTERVAL
+        self._next_feedback = next_aligned(now, interval)
         for body in self._collect(now):
             self._send(rtcp.transport_feedback(self._ssrc, self._last_ssrc, body))
-        for source in self._sources.values():
-            source.track.update(now)
 
     def _report(self, now: float) -> None:
         blocks = []

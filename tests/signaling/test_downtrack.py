@@ -309,7 +309,7 @@ def test_lost_audio_is_retransmitted_only_while_still_playable() -> None:
     del listener.wire[:]
     listener.down.on_nack(tuple(range(40, 98)), 12.0)
     assert [packet.seq for packet in listener.packets] == list(range(89, 98))
-    listener.down.round_trip = 0.3  # far away a repeat cannot come sooner
+    listener.down.reports.round_trip = 0.3  # far away a repeat cannot come sooner
     del listener.wire[:]
     listener.down.on_nack(tuple(range(40, 98)), 13.0)
     assert [packet.seq for packet in listener.packets] == list(range(74, 98))

@@ -6,7 +6,7 @@ import pytest
 from pylibsrtp import Policy, Session
 
 from signaling.dtls import Srtp, srtp_functions
-from signaling.sfu import media_path, srtp_encrypt
+from signaling.sfu import media_path, openssl, srtp_encrypt
 from signaling.sfu.native import NativeFanout, NativeOutlet, NativeTransport
 from signaling.sfu.send_history import SendHistory
 from signaling.wire.rtp import Packet
@@ -60,6 +60,6 @@ def test_native_encryption_matches_libsrtp(size: int, rtx: bool) -> None:
 
 
 def test_encryption_falls_back_to_libsrtp_without_openssl_symbols(monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr(srtp_encrypt, "_openssl", srtp_encrypt._openssl.__wrapped__)
-    monkeypatch.setattr(srtp_encrypt, "openssl_function", lambda name: None)
+    monkeypatch.setattr(srtp_encrypt, "functions", openssl.functions.__wrapped__)
+    monkeypatch.setattr(openssl, "openssl_function", lambda name: None)
     assert sent(28, False, True) == sent(28, False, False)

@@ -10,6 +10,7 @@ from typing import Any
 from cffi import FFI
 
 from signaling import native
+from signaling.sfu import stun
 from signaling.sfu.media_path import NativeFeedback
 from tests.fuzz import packets
 from tests.signaling.forwarding_rig import Engine
@@ -21,9 +22,11 @@ ffi.cdef("""
     int packet_load(void *, void *, int);
     int vp8_parse(void *, void *, int);
     int feedback_read(void *, void *, int);
-    int stable_absorbs(void *, void *, int, double);
+    int reports_absorb(void *, void *, int, double);
+    int consent_renew(void *, void *, int, double);
 """)
 PARSED = ffi.new("uint64_t[1024]")  # room for a packet_t or a vp8_t
+CHECK = stun.request("engine:client", "password", bytes(12))
 
 
 def seeds() -> list[bytes]:
@@ -33,7 +36,7 @@ def seeds() -> list[bytes]:
         bytes([redundant])
         + packets.join(
             bytes([action]) + packet
-            for action, packet in enumerate(stream + packets.feedback(5000)[:2])
+            for action, packet in enumerate(stream + packets.feedback(5000)[:3] + [CHECK])
         )
         for redundant, stream in streams
     ]
@@ -80,15 +83,24 @@ def _parse_exact_buffers(engine: Engine, inputs: list[bytes]) -> None:
     assert engine.native is not None
     feedback = NativeFeedback(engine.native.media, engine.logs[3], engine.native)
     feedback.gather(1.0, None)
-    stable, library = engine.native.state.stable, _library()
+    feedback.watch({down.ssrc: down.outlet for down in engine.downs})
+    library = _library()
+    check = stun.parse(CHECK)
+    assert check is not None
+    engine.native.answer_repeats(check, stun.success(check, "::1", 1, "password"), "password", 10.0)
     for data in inputs:
         size = len(data)
         buffer = ffi.new("uint8_t[]", size)
         ffi.memmove(buffer, data, size)
         for parse in (library.packet_parse, library.packet_load, library.vp8_parse):
             parse(PARSED, buffer, size)
+        library.reports_absorb(engine.native.state, buffer, size, 11.0)
+        list(feedback.take_reports(2, 11.0))
+        if library.consent_renew(engine.native.state.consent, buffer, size, 11.0):
+            repeat = stun.parse(data)
+            assert repeat is not None
+            assert repeat.is_signed_by("password")
         if size >= 12:
-            library.stable_absorbs(stable, buffer, size, 11.0)
             library.feedback_read(feedback._one, buffer + 12, size - 12)
 
 
