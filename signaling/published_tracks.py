@@ -8,6 +8,7 @@ from typing import Protocol
 
 from livekit.protocol.models import TrackInfo, TrackSource, TrackType
 
+from signaling.config import MediaConfig
 from signaling.effects import Effect
 from signaling.negotiation import Published, Received
 from signaling.participant import Participant, Publication
@@ -24,6 +25,7 @@ class PublisherRoom(Protocol):
     """The part of a room's runtime that a publisher's tracks use."""
 
     state: Room
+    config: MediaConfig
     speakers: Speakers
 
     def execute(self, effects: Iterable[Effect]) -> None: ...
