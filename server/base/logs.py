@@ -4,9 +4,11 @@ import logging
 import os
 import re
 import sys
+from contextlib import suppress
 from typing import Any, TextIO
 
 import structlog
+from structlog.stdlib import ProcessorFormatter
 from structlog.typing import EventDict, WrappedLogger
 
 # What could identify a person or grant access, anywhere in a text. An attacker may choose
@@ -29,37 +31,47 @@ PRIVATE = frozenset(
 QUIET = ("alembic", "uvicorn.error", "httpx", "httpcore", "aiosqlite", "websockets")
 
 
+class _LineWriter:
+    """Writes structlog's lines to the handler's stream; a `LogRecord` would double their cost."""
+
+    def __init__(self, handler: "logging.StreamHandler[TextIO]") -> None:
+        self._handler = handler
+
+    def info(self, line: str) -> None:
+        assert self._handler.lock is not None
+        with self._handler.lock, suppress(OSError, ValueError):  # a full disk fails no request
+            self._handler.stream.write(line + "\n")
+            self._handler.stream.flush()
+
+    warning = error = critical = info
+
+
 def configure(process: str, stream: TextIO | None = None) -> None:
     """Sends structlog and the standard library's logging to one stream (stderr by default)."""
     process = os.environ.get("CHIBO_PROCESS", process)  # as the supervisor names it
-    shared: list[Any] = [
-        structlog.contextvars.merge_contextvars,
-        structlog.stdlib.add_log_level,
-        structlog.processors.TimeStamper(fmt="iso", utc=True),
-    ]
 
     def name_process(_logger: WrappedLogger, _method: str, event: EventDict) -> EventDict:
         event["process"] = process
         return event
 
-    structlog.configure(
-        processors=[*shared, structlog.stdlib.ProcessorFormatter.wrap_for_formatter],
-        logger_factory=structlog.stdlib.LoggerFactory(),
-        wrapper_class=structlog.stdlib.BoundLogger,
-        cache_logger_on_first_use=False,
-    )
+    processors: list[Any] = [
+        structlog.processors.format_exc_info,
+        mask,
+        structlog.processors.add_log_level,
+        structlog.processors.TimeStamper(fmt="iso", utc=True),
+        name_process,
+        structlog.processors.JSONRenderer(ensure_ascii=False),
+    ]
     handler = logging.StreamHandler(stream or sys.stderr)
     handler.setFormatter(
-        structlog.stdlib.ProcessorFormatter(
-            foreign_pre_chain=shared,
-            processors=[
-                structlog.stdlib.ProcessorFormatter.remove_processors_meta,
-                name_process,
-                structlog.processors.format_exc_info,
-                mask,
-                structlog.processors.JSONRenderer(ensure_ascii=False),
-            ],
-        )
+        ProcessorFormatter(processors=[ProcessorFormatter.remove_processors_meta, *processors])
+    )
+    writer = _LineWriter(handler)
+    structlog.configure(
+        processors=processors,
+        logger_factory=lambda *_: writer,
+        wrapper_class=structlog.make_filtering_bound_logger(logging.INFO),
+        cache_logger_on_first_use=False,
     )
     root = logging.getLogger()
     root.handlers[:] = [handler]

@@ -111,3 +111,11 @@ async def test_websocket_log_omits_client_address_and_session_id(
     assert '"route": "/api/sessions/{session_id}/live"' in log
     assert "n4x7q2" not in log
     assert "127.0.0.1" not in log
+
+
+def test_logging_to_a_full_disk_raises_nothing(lines: io.StringIO) -> None:
+    with io.TextIOWrapper(io.FileIO("/dev/full", "w"), write_through=True) as full:
+        with pytest.raises(OSError, match="No space"):
+            full.write("probe")
+        logs.configure("app", full)
+        structlog.get_logger().info("request")
