@@ -1,16 +1,20 @@
 """Timestamps in the log's format (ISO 8601, UTC, milliseconds, Z) and in Vietnamese."""
 
+import re
 from datetime import UTC, date, datetime, timedelta, timezone
 
 VIETNAM = timezone(timedelta(hours=7), "ICT")  # one zone without daylight saving since 1975
+_CANONICAL = re.compile(r"\d{4}-\d\d-\d\dT(?!24)\d\d:\d\d:\d\d\.\d{3}Z", re.ASCII)
 
 
 def to_text(time: datetime) -> str:
     """Formats a time like JavaScript's `toISOString`, so that both sides sign the same bytes."""
-    return time.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S.") + f"{time.microsecond // 1000:03d}Z"
+    return time.astimezone(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
 
 def from_text(text: str) -> datetime:
+    if _CANONICAL.fullmatch(text):
+        return datetime.fromisoformat(text)  # much faster, but would accept other formats too
     return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%f%z")
 
 

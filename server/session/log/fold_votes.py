@@ -182,5 +182,6 @@ def _cast(state: State, ballot: Ballot, logged: LoggedEvent) -> State:
     motion = state.motions[ballot.motion]
     changed = motion.cast_of(ballot.member) is not None
     cast = CastChoice(Choice(ballot.choice), logged.time, logged.seq, ballot.ballot_hash, changed)
-    state = _motion(state, ballot.motion, ballots={**motion.ballots, ballot.member: cast})
-    return replace(state, ledger=state.ledger.with_ballot(ballot))
+    motion = replace(motion, ballots={**motion.ballots, ballot.member: cast})
+    motions = {**state.motions, motion.id: motion}
+    return replace(state, motions=motions, ledger=state.ledger.with_ballot(ballot))
