@@ -11,16 +11,18 @@ import contextlib
 import ipaddress
 import resource
 from collections import defaultdict
+from functools import lru_cache
 from typing import Any, ClassVar
 
-import h11
-from uvicorn.protocols.http.h11_impl import H11Protocol, RequestResponseCycle
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
+
+from signaling.shared.http_protocol import HttpProtocol
 
 HEADER_TIMEOUT = 30.0  # seconds from connecting, or from a first byte, to the last of the headers
 MAX_PER_ADDRESS = 600  # WebSockets not counted: a hundred browsers that open a page at once
 
 
+@lru_cache(maxsize=1024)  # asked for every request
 def network(host: str) -> str:
     """Returns a client's key for limits: its IPv4 address, or its IPv6 /64 (one subscriber)."""
     try:
@@ -32,7 +34,7 @@ def network(host: str) -> str:
     return str(address.ipv4_mapped or ipaddress.ip_network((address, 64), strict=False))
 
 
-class LimitedConnection(H11Protocol):
+class LimitedConnection(HttpProtocol):
     """An HTTP connection with a header timeout and per-address limit, until it is a WebSocket."""
 
     header_timeout = HEADER_TIMEOUT
@@ -55,7 +57,7 @@ class LimitedConnection(H11Protocol):
         self._watch()
 
     def data_received(self, data: bytes) -> None:
-        if self.conn.their_state is h11.SEND_BODY:
+        if self.reading_body:
             self._unwatch()  # the rest of a refused request's body may arrive as slowly as it likes
         super().data_received(data)
         self._watch()
@@ -64,15 +66,9 @@ class LimitedConnection(H11Protocol):
         self._leave()
         super().connection_lost(exc)
 
-    def handle_websocket_upgrade(self, event: h11.Request) -> None:
+    def handle_websocket_upgrade(self) -> None:
         self._leave()
-        super().handle_websocket_upgrade(event)
-
-    @property
-    def waiting(self) -> bool:
-        """Whether the connection is idle: no response is in progress."""
-        cycle: RequestResponseCycle | None = self.cycle
-        return cycle is None or cycle.response_complete
+        super().handle_websocket_upgrade()
 
     def end(self) -> None:
         self._leave()
