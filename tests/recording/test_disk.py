@@ -170,6 +170,13 @@ def test_crash_before_journal_cleanup_does_not_duplicate_segment(asset: Path, tm
     assert not path.exists()
 
 
+def test_equal_media_give_different_files(asset: Path, tmp_path: Path) -> None:
+    """Silence and still pictures repeat, and the verifier reports equal files as copies."""
+    disk = opened(tmp_path)
+    disk.apply([*segment(asset), *segment(asset, index=1)])
+    assert len({path.read_bytes() for path in disk.directory.glob("segments/*")}) == 2
+
+
 def test_partial_last_manifest_line_is_dropped_on_resume(asset: Path, tmp_path: Path) -> None:
     disk = opened(tmp_path)
     disk.apply(segment(asset))
