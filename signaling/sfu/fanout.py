@@ -419,6 +419,11 @@ class PythonOutlet:
         cached = segment.find(sent) if segment is not None else None
         return (sent, segment, cached) if cached is not None else None
 
+    def number(self, wire: int) -> int | None:
+        """Returns the transport-wide number with which packet `wire` was first sent, if known."""
+        sent = self._ring[wire & len(self._ring) - 1]
+        return sent.number if sent is not None and sent.wire == wire else None
+
     def kept(self, wire: int) -> int:
         """Returns the approximate size of retransmitting packet `wire`; -1 if it is not cached."""
         entry = self._find(wire)

@@ -464,6 +464,10 @@ class NativeOutlet:
         self._media.settle()
         return bool(sent)
 
+    def number(self, wire: int) -> int | None:
+        sent = self._ring[wire & self.state.mask]
+        return int(sent.number) if sent.kind and sent.wire == wire else None
+
     def kept(self, wire: int) -> int:
         return int(self._lib.outlet_kept(self.state, wire))
 

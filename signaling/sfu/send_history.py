@@ -67,6 +67,14 @@ class SendHistory:
             index = extended & SIZE - 1
             self.sizes[index] |= REPEATED
 
+    def sent_at(self, number: int) -> float:
+        """Returns when the recent packet with this number was sent."""
+        return self.times[number & SIZE - 1]
+
+    def lost(self, number: int) -> bool:
+        """Returns whether feedback has reported the recent packet with this number as lost."""
+        return self.sizes[number & SIZE - 1] & (MISSED | REPORTED) == MISSED
+
     def octets_since(self, number: int) -> int:
         """Returns the bytes sent since packet `number`, as far back as the history goes."""
         following = self.counter[0]
