@@ -200,6 +200,8 @@ class Downlink:
                 # Retransmitting video to everybody would prolong our lag; clients repeat the NACK.
                 spared = self.late and not self.unlimited
                 if down is not None and not (spared and down.source.kind == "video"):
+                    down.playout.on_nack(item.seqs, self._estimator.round_trip, now)
+                    down.update_playout(now)
                     down.on_nack(item.seqs, now)
             case rtcp.KeyframeRequest():
                 down = self._by_ssrc.get(item.ssrc)
@@ -234,10 +236,21 @@ class Downlink:
             summary = self._reader.read(body, estimator.latest)
             if summary is not None:
                 estimator.on_summary(summary, now)
+                if summary.lost > 0:
+                    self._resend_lost(now)
                 return
         feedback = twcc.decode(body)
         if feedback is not None:
             estimator.on_outcomes(self._log.outcomes(feedback), now)
+            if None in feedback.arrivals:
+                self._resend_lost(now)
+
+    def _resend_lost(self, now: float) -> None:
+        """Repairs video without waiting for NACKs, if there is bandwidth and CPU time to spare."""
+        if not self.late and self._estimator.limit is None:
+            for down in self._by_ssrc.values():
+                if down.playout.seconds:
+                    down.resend_lost(now)
 
     def tick(self, now: float) -> None:
         """Runs pacing, probing, sender reports and layer selection; call every 50 ms."""
@@ -271,6 +284,8 @@ class Downlink:
         for down in self._by_ssrc.values():
             octets += down.octets
             down.standby_on_lower()
+            if down.playout.seconds:
+                down.update_playout(now)
             if down.loss > loss:
                 loss = down.loss
             if down.round_trip > round_trip:

@@ -10,6 +10,7 @@ from signaling.sfu.codecs import Vp8Descriptor
 from signaling.sfu.compact_audio import CompactAudio, CompactStream
 from signaling.sfu.fanout import HEAD, PADDING, Reports
 from signaling.sfu.pacing import Pacer
+from signaling.sfu.playout import PlayoutDelay
 from signaling.sfu.retransmission import DUPLICATE_AFTER, KEYFRAME_AFTER, RetransmissionLimiter
 from signaling.sfu.send_history import OVERHEAD, SendHistory
 from signaling.sfu.tracks import RING, STALE, Layer, SenderClock, UpTrack
@@ -25,6 +26,8 @@ MAX_COMPACT_AGE = 5  # the same for the longer packets of compact audio, round t
 # before any wrap (RFC 3711 §3.3.1); if those before a wrap are lost, it decrypts nothing more.
 MAX_FIRST = 0x7FFF
 DUPLICATE_WINDOW = 0.15  # seconds from the first packet on: the first keyframe and its successors
+RECENT = 128  # packets back from the newest that are resent without a NACK
+SKIPPED_AFTER = 0.1  # seconds past the playout delay by which a later frame has been played
 PASSED_ON = (rtp.AUDIO_LEVEL, rtp.ABS_CAPTURE_TIME, rtp.DEPENDENCY)
 
 
@@ -66,6 +69,9 @@ class DownTrack:
         self._state = self.outlet.state
         self._pacer: Pacer | None = None
         self._limiter = RetransmissionLimiter(RING[source.kind])
+        self.playout = PlayoutDelay()
+        self._playout_id = 0
+        self._copies: dict[int, int] = {}  # the transport-wide number of each packet's last RTX
         self._waiting: set[int] = set()  # numbers whose retransmission waits for the pacer
         self._log = log
         self._transport_cc = self._send_time = 0
@@ -138,6 +144,8 @@ class DownTrack:
         if rtx is not None and 0 <= rtx < 128 and self.rtx_ssrc:
             self.outlet.enable_rtx(self.rtx_ssrc, rtx, self.rtx_ssrc & MAX_FIRST)
             self._by_rtx = True
+            # Without RTX a packet must be resent byte for byte, so its header cannot change.
+            self._playout_id = outgoing.get(rtp.PLAYOUT_DELAY, 0)
         self.bound = True
 
     def _configure(self, payload_type: int) -> None:
@@ -372,12 +380,44 @@ class DownTrack:
                 self.on_keyframe_request()
                 self.source.request_keyframes(now)
 
+    def update_playout(self, now: float) -> None:
+        """Writes the playout delay into later packets. Clients keep the last one they received."""
+        if self.playout.seconds:
+            self.playout.expire(now)
+            self._state.playout_id = self._playout_id
+            self._state.playout_delay = self.playout.extension
+
+    def resend_lost(self, now: float) -> None:
+        """Resends what transport-wide feedback reports as lost, if it can still be played.
+
+        Browsers stop repeating a NACK once a later frame is decodable, so that one lost NACK or
+        retransmission would cost several frames.
+        """
+        if not (self._playout_id and self._transport_cc):
+            return
+        log, newest = self._log, self._state.last_seq
+        since = now - self.playout.seconds - SKIPPED_AFTER
+        for back in range(RECENT):
+            seq = newest - back & 0xFFFF
+            number = self.outlet.number(seq)
+            if number is None:
+                continue
+            if log.sent_at(number) < since:
+                return
+            lost = log.lost(number) and log.lost(self._copies.get(seq, number))
+            if lost and self._limiter.ask(seq, now, self.round_trip, counted=False):
+                self._resend(seq, now)
+
     def _resend(self, seq: int, now: float) -> None:
         self._waiting.discard(seq)
         number = self.outlet.resend(seq, now)
         if number is not None:
             self.resent += 1
-            if self._transport_cc and number >= 0:
+            if number < 0:
+                self._copies[seq] = self._log.counter[0] - 1
+                if len(self._copies) > RECENT:
+                    del self._copies[next(iter(self._copies))]
+            elif self._transport_cc:
                 self._log.repeated(number)
 
     def double(self, now: float) -> None:

@@ -24,10 +24,11 @@ class RetransmissionLimiter:
         """Records that a packet was resent before any NACK asked for it."""
         self._note(seq, now, 0)
 
-    def ask(self, seq: int, now: float, round_trip: float) -> int:
+    def ask(self, seq: int, now: float, round_trip: float, counted: bool = True) -> int:
         """Handles a NACK; returns the packet's request count if it should be resent now, else 0.
 
-        It is not resent while the last copy may be in flight, or above the rate limit.
+        It is not resent while the last copy may be in flight, or above the rate limit. A request
+        that is not `counted` comes from the engine itself and leaves the count as it was.
         """
         if now - self._since >= WINDOW:
             self._answers, self._since = 0, now
@@ -36,7 +37,7 @@ class RetransmissionLimiter:
         if self._answers >= MAX_RESENDS or now - at < max(INTERVAL, 0.5 * round_trip):
             return 0
         self._answers += 1
-        self._note(seq, now, times + 1)
+        self._note(seq, now, times + counted)
         return times + 1
 
     def _note(self, seq: int, now: float, times: int) -> None:

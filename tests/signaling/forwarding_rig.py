@@ -143,6 +143,7 @@ class Engine:
         down.bind(100 + index, preference)
         if index % 4 == 2:
             down.outlet.enable_rtx(7000 + number, 90 + index, 65_530)
+            down.outlet.state.playout_id, down.outlet.state.playout_delay = 6, 0x0143E8
         down.set_target(track.layers[0])
         return down
 

@@ -32,7 +32,7 @@ KEYFRAME = 5  # times a usual frame
 MTU = 1100
 HEADERS = 44  # bytes of UDP, IP and SRTP around each packet
 TO_PUBLISHER = 0.06  # seconds from a keyframe request to the keyframe
-IDS = {rtp.TRANSPORT_CC: 3, rtp.AUDIO_LEVEL: 1}
+IDS = {rtp.TRANSPORT_CC: 3, rtp.AUDIO_LEVEL: 1, rtp.PLAYOUT_DELAY: 6}
 PLAYOUT = 0.4  # seconds of jitter buffer that sound waits for a packet
 RTX = 97  # the payload type of repeats, where they have a stream of their own
 OPUS_20_MS = b"\x78"
@@ -234,6 +234,7 @@ class _Frame:
     level: int
     tl0: int
     sync: bool
+    due: float
     key: bool = False
     layer: int = -1
     first: int | None = None
@@ -248,12 +249,17 @@ class _Frame:
 
 
 class Picture:
-    """Decodes one video track as browsers do: in order of dependency, waiting for repairs."""
+    """Decodes one video track as browsers do: in order of dependency, after the playout `delay`.
+
+    An incomplete frame is skipped as soon as a later one that does not need it is due.
+    """
 
     def __init__(self, world: World, start: float) -> None:
         self.world, self.start = world, start
         self.shown: Counter[int] = Counter()  # frames in each second since the start
         self.layers: list[tuple[float, int]] = []  # when which layer began to be seen
+        self.delay = 0.0
+        self._transit = float("inf")  # the shortest time from the camera to here
         self._frames: dict[int, _Frame] = {}
         self._newest = 0
         self._done: set[int] = set()
@@ -271,8 +277,13 @@ class Picture:
         self._newest = max(self._newest, picture)
         if picture in self._done:
             return
+        if limits := packet.extensions.get(IDS[rtp.PLAYOUT_DELAY]):
+            self.delay = (int.from_bytes(limits, "big") >> 12) / 100
+        now, captured = self.world.now, packet.timestamp / 90000
+        self._transit = min(self._transit, now - captured)
+        due = min(now, captured + self._transit) + self.delay
         frame = self._frames.setdefault(
-            picture, _Frame(vp8.tid_byte >> 6, vp8.tl0, bool(vp8.tid_byte & 0x20))
+            picture, _Frame(vp8.tid_byte >> 6, vp8.tl0, bool(vp8.tid_byte & 0x20), due)
         )
         frame.parts.add(seq)
         if vp8.start:
@@ -281,13 +292,15 @@ class Picture:
             frame.layer = packet.payload[vp8.size + 1]
         if packet.marker:
             frame.last = seq
-        if frame.whole:
+        if frame.whole and frame.due > now:
+            self.world.at(frame.due, self._decode)
+        elif frame.whole:
             self._decode()
 
     def _decode(self) -> None:
         for picture in sorted(self._frames):
             frame = self._frames[picture]
-            if frame.whole and self._decodable(picture, frame):
+            if frame.whole and frame.due <= self.world.now and self._decodable(picture, frame):
                 del self._frames[picture]
                 self._show(picture, frame)
         for picture in [p for p in self._frames if p < self._newest - 200]:
@@ -333,6 +346,7 @@ class Viewer:
         self.heard: dict[int, float] = {}
         self.repairs: dict[int, int] = {}  # the stream that each stream of repeats is for
         self.feedback = feedback
+        self.nacks = True
         self._answer = answer
         self._arrivals = Arrivals()
         self._missing: dict[int, NackTracker] = defaultdict(NackTracker)
@@ -387,7 +401,7 @@ class Viewer:
     def _repair(self) -> None:
         for ssrc, missing in self._missing.items():
             seqs = missing.due(self.world.now, self.round_trip())
-            if seqs:
+            if seqs and self.nacks:
                 self._answer(rtcp.nack(1, ssrc, [seq & 0xFFFF for seq in seqs]))
 
     def _report(self) -> None:
