@@ -166,7 +166,7 @@ class Engine:
         connections = sum(len(runtime.connections) for runtime in self.rooms.values())
         self.shedder.crowded = connections >= CROWD
         many_rooms = self.shedder.crowded and len(self.rooms) >= MANY_ROOMS
-        self._mux.polling.set_lag(self.shedder.behind, many_rooms)
+        self._mux.adapt_polling(self.shedder.behind, many_rooms, now)
         self.overload.update(connections > 0 and shed_level >= ShedLevel.NO_HIGH_LAYER, now)
         return shed_level != before
 

@@ -60,7 +60,7 @@ typedef int (*srtp_function)(void *session, void *packet, int *size);
 
 struct media {
     srtp_function protect, unprotect, unprotect_rtcp;
-    uint64_t dropped;
+    uint64_t dropped, sent;
     slot_t slots[SLOTS];
     int slot_count, heads[SLOTS], head_count; /* the first slots of each address */
     uint32_t round;                           /* numbers the batches of slots */

@@ -251,6 +251,7 @@ typedef struct port port_t;
 media_t *media_new(void);
 void media_free(media_t *media);
 uint64_t media_dropped(media_t *media);
+uint64_t media_sent(media_t *media); /* datagrams */
 /* Whether runs of packets to one address leave in one piece; the kernel cuts them (UDP_SEGMENT). */
 void media_segment(media_t *media, int whether);
 /* The functions of the one libsrtp that made the sessions. */

@@ -36,6 +36,8 @@ typedef struct {
 
 void media_segment(media_t *media, int whether) { media->segmenting = whether; }
 
+uint64_t media_sent(media_t *media) { return media->sent; }
+
 uint8_t *slot_next(media_t *media)
 {
     if (media->slot_count == SLOTS)
@@ -220,6 +222,7 @@ int media_flush(media_t *media)
             at = batch_add(&batch, media, at);
     }
     batch_send(&batch, media, socket);
+    media->sent += (uint64_t)media->slot_count;
     media->slot_count = media->head_count = 0;
     if (!++media->round)
         media->round = 1;

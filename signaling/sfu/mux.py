@@ -17,14 +17,14 @@ from signaling.sfu.addresses import HOST_UDP
 from signaling.sfu.ice import MAX_ADDRESSES, IceLite, Path
 from signaling.sfu.ingress_filter import IngressFilter
 from signaling.sfu.native import NativePort, address_of, sockaddr
-from signaling.sfu.polling import MAX_LATENCY, PollScheduler
+from signaling.sfu.polling import PollScheduler
 
 log = logging.getLogger(__name__)
 
 BATCH = 64  # datagrams read per wake-up, so that a flood cannot starve signalling
 MAX_DATAGRAM = 2048
-# A port that wakes us twice within BUSY seconds is polled instead of waited on, until EMPTY polls
-# in a row have found nothing.
+# Under load, a port that wakes us twice within BUSY seconds is polled instead of waited on, until
+# EMPTY polls in a row have found nothing.
 BUSY, EMPTY = 0.004, 4
 # Batches read before other work runs. With only one, upkeep and signalling would get most of an
 # overloaded machine, the socket buffer would overflow, and the repairs would be more upkeep still.
@@ -59,8 +59,10 @@ class Mux:
         self._woken = float("-inf")
         self._empty = 0
         self.polling = PollScheduler()
+        self._batching = False
+        self._received = 0  # datagrams
         self._due = 0.0  # when the current poll was due
-        self._emptied = clock()
+        self._full_since = 0.0
         self._full = False  # the last read filled a whole batch
         self._filter = IngressFilter()
         self._admitted: frozenset[str] | None = None
@@ -103,7 +105,7 @@ class Mux:
         if sock is None:
             return
         before, self._woken = self._woken, now
-        if now - before > BUSY:
+        if now - before > BUSY or not self._batching:
             self._read(sock)
         else:
             asyncio.get_running_loop().remove_reader(sock)
@@ -127,12 +129,9 @@ class Mux:
             return
         if count == BATCH:
             loop.call_soon(self._poll)
-        elif self._empty < EMPTY:
+        elif self._empty < EMPTY and self._batching:
             now = self._clock()
-            # Only native code knows when a datagram came: senders would take a pause for jitter.
-            pause = self.polling.next_delay(
-                MAX_LATENCY if self._native is None else now - self._due, now
-            )
+            pause = self.polling.next_delay(now - self._due, now)
             self._due = now + pause
             loop.call_later(pause, self._poll)
         else:
@@ -168,9 +167,17 @@ class Mux:
                 }
             )
 
+    def adapt_polling(self, lag: float, many_rooms: bool, now: float) -> None:
+        """Decides whether and how often to poll, from the process's lag and packet rate."""
+        self.polling.set_lag(lag, many_rooms)
+        # Only native code knows when a datagram came: senders would take a pause for jitter.
+        if self._native is not None:
+            self.polling.count(self._native.media.sent + self._received, now)
+        self._batching = self._native is None or self.polling.batching
+
     def behind(self, now: float) -> float:
         """Returns for how many seconds the socket has had a backlog of unread datagrams."""
-        return now - self._emptied if self._full else 0.0
+        return now - self._full_since if self._full else 0.0
 
     def _read(self, sock: socket.socket) -> int:
         """Reads and forwards batches of UDP datagrams; returns the size of the last batch."""
@@ -192,11 +199,12 @@ class Mux:
                 now,
                 lambda data, address: self._on_datagram(sock, data, address_of(address), now),
             )
+        if not self._full:
+            self._full_since = now
+        self._received += count
         self._full = count == BATCH
         if self._full or self._filter.active:
             self._filter.update(sock)
-        if not self._full:
-            self._emptied = now
         return count
 
     def _drain_python(self, sock: socket.socket, now: float) -> int:

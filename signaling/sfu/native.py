@@ -52,6 +52,11 @@ class NativeMedia:
         pointers = (self.ffi.cast("void *", p) for p in (protect, unprotect, unprotect_rtcp))
         self.lib.media_use_srtp(self.handle, *pointers)
 
+    @property
+    def sent(self) -> int:
+        """The number of datagrams sent so far."""
+        return int(self.lib.media_sent(self.handle))
+
     def number(self, transport: NativeTransport) -> int:
         self._next += 1
         self.transports[self._next] = transport

@@ -1,7 +1,7 @@
 """Adaptive polling of a busy media port, and aligned timers for connections. Pure.
 
-Packets that arrive between two polls cost one wake-up and leave as one batch. So the interval is as
-long as MAX_LATENCY allows, and shrinks when polls start late or take long.
+Packets that arrive between two polls cost one wake-up and leave as one batch. Under load the interval
+is therefore as long as MAX_LATENCY allows, and shrinks when polls start late or take long.
 """
 
 MAX_LATENCY = (
@@ -13,6 +13,10 @@ HALF_LIFE = 0.25  # seconds after which a slow poll counts half
 # Seconds of lag that one large room causes by itself. Longer intervals for that would make larger
 # batches, and so more lag.
 NORMAL_LAG = 0.01
+# Datagrams a second, in and out, from which they are batched, and below which batching ends. The
+# two differ because receivers see each change as jitter.
+HEAVY_RATE, LIGHT_RATE = 22_000, 18_000
+RATE_WINDOW = 1.0  # seconds
 
 
 def next_aligned(now: float, interval: float) -> float:
@@ -27,6 +31,20 @@ class PollScheduler:
     def __init__(self) -> None:
         self._slowest = self._at = 0.0
         self._least = SHORTEST
+        self._loaded = False
+        self._total, self._counted_at = 0, float("-inf")
+
+    @property
+    def batching(self) -> bool:
+        """Whether to poll. Otherwise each packet is forwarded when it arrives."""
+        return self._loaded or self._least > SHORTEST
+
+    def count(self, total: int, now: float) -> None:
+        """Measures the load from the total of datagrams received and sent."""
+        if now - self._counted_at >= RATE_WINDOW:
+            rate = (total - self._total) / (now - self._counted_at)
+            self._loaded = rate >= (LIGHT_RATE if self._loaded else HEAVY_RATE)
+            self._total, self._counted_at = total, now
 
     def expect_handshake(self, now: float) -> None:
         """Polls quickly for a while: a handshake would wait at each of its steps."""
@@ -42,6 +60,8 @@ class PollScheduler:
 
     def next_delay(self, took: float, now: float) -> float:
         """Returns the seconds until the next poll; the last one ended `took` seconds late."""
+        if not self._loaded:
+            return self._least
         self._slowest = max(took, self._slowest * 0.5 ** ((now - self._at) / HALF_LIFE))
         self._at = now
         return max(self._least, MAX_LATENCY - self._slowest)

@@ -11,7 +11,7 @@ from collections.abc import AsyncIterator
 import pytest
 from aioice import stun as reference
 
-from signaling.sfu import media_path, stun
+from signaling.sfu import media_path, polling, stun
 from signaling.sfu.addresses import HOST_TCP, HOST_UDP
 from signaling.sfu.ice import CONSENT, MAX_ADDRESSES, IceLite
 from signaling.sfu.mux import Mux
@@ -294,6 +294,7 @@ async def test_port_delivers_all_packets_through_busy_and_idle_periods(mux: tupl
     await client.receive()
     sent: list[bytes] = []
     for pause in (0.0, 0.0005, 0.003, 0.05, 0.0):
+        mux[0].adapt_polling(0.0, many_rooms=pause != 0.003, now=0.0)
         for _ in range(40 if pause < 0.01 else 3):
             for _ in range(5):
                 sent.append(b"\x80" * 12 + len(sent).to_bytes(2, "big"))
@@ -301,6 +302,22 @@ async def test_port_delivers_all_packets_through_busy_and_idle_periods(mux: tupl
             await asyncio.sleep(pause)
         await until(lambda: len(got) == len(sent), 20)
     assert got == sent
+
+
+@pytest.mark.parametrize("media_path", ["native"], indirect=True)
+@pytest.mark.parametrize("loaded", [False, True])
+async def test_port_is_polled_only_under_load(loaded: bool, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr(polling, "HEAVY_RATE", 3 if loaded else 100)
+    mux, pauses = Mux(lambda: 0.0), []
+    agent, client = mux.new_agent(), Client(mux.bind(HOST, 0))
+    mux.polling.next_delay = lambda took, now: pauses.append(took) or 0.001
+    for second in range(2):
+        mux.adapt_polling(0.0, False, second)
+        for _ in range(3):
+            client.send(check(agent.ufrag, agent.password))
+            await client.receive()
+    mux.close()
+    assert bool(pauses) == loaded
 
 
 async def test_ice_over_tcp_frames_packets_in_both_directions(mux: tuple[Mux, int]) -> None:

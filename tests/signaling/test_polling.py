@@ -2,18 +2,35 @@
 
 import pytest
 
-from signaling.sfu.polling import LONGEST, MAX_LATENCY, SHORTEST, PollScheduler
+from signaling.sfu.polling import HEAVY_RATE, LIGHT_RATE, LONGEST, MAX_LATENCY, SHORTEST, PollScheduler
+
+
+def loaded() -> PollScheduler:
+    polling = PollScheduler()
+    polling.count(0, 0.0)
+    polling.count(HEAVY_RATE, 1.0)
+    return polling
+
+
+def test_packets_are_batched_only_at_a_high_rate_or_under_lag() -> None:
+    polling, total = PollScheduler(), 0
+    rates = (0, HEAVY_RATE - 1, HEAVY_RATE, LIGHT_RATE, LIGHT_RATE - 1)
+    for second, rate in enumerate(rates):
+        polling.count(total := total + rate, second)
+        assert polling.batching == (rate in (HEAVY_RATE, LIGHT_RATE))
+    polling.set_lag(0.05)
+    assert polling.batching
 
 
 def test_slow_poll_shortens_following_pauses() -> None:
-    polling = PollScheduler()
+    polling = loaded()
     assert polling.next_delay(0.001, 10.0) == pytest.approx(MAX_LATENCY - 0.001)
     assert polling.next_delay(0.015, 10.03) == polling.next_delay(0.001, 10.04) == SHORTEST
     assert polling.next_delay(0.001, 12.0) == pytest.approx(MAX_LATENCY - 0.001)
 
 
 def test_handshake_gets_fast_polling_unless_overloaded() -> None:
-    polling = PollScheduler()
+    polling = loaded()
     polling.expect_handshake(10.0)
     assert polling.next_delay(0.001, 10.25) == SHORTEST
     polling.set_lag(0.1)
