@@ -116,7 +116,8 @@ class Engine:
             if not (self.rooms or self.shedder.shed_level or self.shedder.late):
                 await self._wait_for_room()
                 now = self.clock()
-            due = now + TICK
+            # Upkeep yields to media, so only its part after the last read has delayed them.
+            due = max(now, self._mux.caught_up) + TICK
             await asyncio.sleep(TICK)
             now = self.clock()
             stepped = self._update_shedding(max(now - due, self._mux.behind(now)), now)

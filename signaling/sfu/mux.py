@@ -61,7 +61,7 @@ class Mux:
         self.polling = PollScheduler()
         self._batching = False
         self._received = 0  # datagrams
-        self._full_since = 0.0
+        self.caught_up = 0.0  # when a read last began without a backlog from the one before
         self._full = False  # the last read filled a whole batch
         self._filter = IngressFilter()
         self._admitted: frozenset[str] | None = None
@@ -173,7 +173,7 @@ class Mux:
 
     def behind(self, now: float) -> float:
         """Returns for how many seconds the socket has had a backlog of unread datagrams."""
-        return now - self._full_since if self._full else 0.0
+        return now - self.caught_up if self._full else 0.0
 
     def _read(self, sock: socket.socket) -> int:
         """Reads and forwards batches of UDP datagrams; returns the size of the last batch."""
@@ -196,7 +196,7 @@ class Mux:
                 lambda data, address: self._on_datagram(sock, data, address_of(address), now),
             )
         if not self._full:
-            self._full_since = now
+            self.caught_up = now
         self._received += count
         self._full = count == BATCH
         if self._full or self._filter.active:
