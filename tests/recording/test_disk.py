@@ -171,7 +171,7 @@ def test_crash_before_journal_cleanup_does_not_duplicate_segment(asset: Path, tm
 
 
 def test_equal_media_give_different_files(asset: Path, tmp_path: Path) -> None:
-    """Silence and still pictures repeat, and the verifier reports equal files as copies."""
+    """Looped media repeat, and the verifier reports equal files as copies."""
     disk = opened(tmp_path)
     disk.apply([*segment(asset), *segment(asset, index=1)])
     assert len({path.read_bytes() for path in disk.directory.glob("segments/*")}) == 2
