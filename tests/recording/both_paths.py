@@ -1,9 +1,8 @@
 """Runs the recorder's Python and native code on the same input, and requires the same results."""
 
 import os
-from collections.abc import Iterable, Sequence
-from contextlib import AbstractContextManager
-from unittest import mock
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 
 from recording import clusters, journal
 from recording.timing import MinOffset
@@ -17,8 +16,13 @@ LEVEL_ID = 5
 Batches = Sequence[Sequence[feed.TimedPacket]]
 
 
-def path(native: bool) -> AbstractContextManager[object]:
-    return mock.patch.dict(os.environ, {SETTING: str(int(native))})
+@contextmanager
+def path(native: bool) -> Iterator[None]:
+    before, os.environ[SETTING] = os.environ.get(SETTING, "1"), str(int(native))
+    try:
+        yield
+    finally:
+        os.environ[SETTING] = before
 
 
 def recorder_of(source: str, native: bool) -> TrackRecorder:
