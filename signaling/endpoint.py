@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import gc
 import socket
+from functools import partial
 
 from signaling.config import MediaConfig
 from signaling.errors import LocalError
@@ -24,9 +25,14 @@ def run(config: MediaConfig) -> None:
 
         serve(config, sockets)
         return
-    from signaling.workers.fork_server import ForkServer
+    from signaling.workers.fork_server import ForkServer, Work
 
-    fork_server = ForkServer(config, sockets)  # loads the engine while we load the control process
+    def load() -> Work:
+        from signaling.workers.worker import work
+
+        return partial(work, config)
+
+    fork_server = ForkServer(load, sockets)  # loads the engine while we load the control process
     from signaling.workers.control import serve as control
 
     control(config, sockets, fork_server)

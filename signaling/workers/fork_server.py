@@ -1,8 +1,8 @@
-"""The fork server: a process that preloads the engine and forks workers, which start at once.
+"""The fork server: a process that preloads code and forks workers, which start at once.
 
-The control process cannot fork them itself, because it runs an event loop. Starting each one afresh
-would take half a second, and its own memory for the same code. The kernel ends the fork server with
-the control process, and the workers with the fork server.
+Its parent cannot fork them itself, because it runs an event loop. Starting each one afresh would
+take the time of its imports, and its own memory for the same code. The kernel ends the fork server
+with its parent, and the workers with the fork server.
 """
 
 from __future__ import annotations
@@ -17,7 +17,6 @@ import sys
 from collections.abc import Callable
 from typing import NoReturn
 
-from signaling.config import MediaConfig
 from signaling.workers import channel
 
 PR_SET_PDEATHSIG = 1  # prctl(2)
@@ -27,14 +26,15 @@ Work = Callable[[int, socket.socket], None]
 class ForkServer:
     """Starts the fork server and requests workers from it. Create it before threads or loops."""
 
-    def __init__(self, config: MediaConfig, not_for_workers: list[socket.socket]) -> None:
+    def __init__(self, load: Callable[[], Work], not_for_workers: list[socket.socket]) -> None:
+        """`load` runs once, in the fork server, and returns the function that each worker runs."""
         self._link, child_end = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
         parent = os.getpid()
         self.pid = os.fork()
         if self.pid:
             child_end.close()
             return
-        _in_child(lambda: _serve_forks(config, child_end, [self._link, *not_for_workers]), parent)
+        _in_child(lambda: _serve_forks(load, child_end, [self._link, *not_for_workers]), parent)
 
     def fork(self, index: int) -> socket.socket:
         """Forks a worker and returns its channel. Raises OSError if the fork server has died."""
@@ -50,14 +50,15 @@ class ForkServer:
             os.waitpid(self.pid, 0)
 
 
-def _serve_forks(config: MediaConfig, link: socket.socket, to_close: list[socket.socket]) -> None:
+def _serve_forks(
+    load: Callable[[], Work], link: socket.socket, to_close: list[socket.socket]
+) -> None:
     for sock in to_close:
         sock.close()
     for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, signal.SIG_IGN)  # control tells each worker, then ends us
+        signal.signal(number, signal.SIG_IGN)  # the parent tells each worker, then ends us
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # the kernel reaps the workers
-    from signaling.workers.worker import work
-
+    work = load()
     gc.freeze()  # the collector would write to pages that all workers share
     gc.enable()
     fork_server = os.getpid()
@@ -69,7 +70,7 @@ def _serve_forks(config: MediaConfig, link: socket.socket, to_close: list[socket
             if os.fork() == 0:
                 link.close()
                 os.setsid()  # else Linux gives all workers one process's share (autogroup)
-                _in_child(lambda: work(config, int(data), worker_end), fork_server)  # noqa: B023
+                _in_child(lambda: work(int(data), worker_end), fork_server)  # noqa: B023
 
 
 def _in_child(task: Callable[[], None], parent: int) -> NoReturn:
