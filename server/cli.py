@@ -311,17 +311,21 @@ def worker(_options: argparse.Namespace) -> int:
 def serve(options: argparse.Namespace) -> int:
     """Starts and supervises all processes of an installation."""
     from server.base.logs import configure
-    from server.ops.launch import announce as tell
-    from server.ops.launch import run_until_stopped
-    from server.ops.launch import serve as plan_to_serve
     from server.ops.settings_file import override_warnings
+    from server.preload import preloaded
 
     if (file := options.settings_read) and file.is_file():
         for sentence in override_warnings(file, os.environ):
             print(f"chibo: {sentence}", file=sys.stderr)
     configure("supervisor")
-    plans, link = plan_to_serve()
-    return asyncio.run(run_until_stopped(plans, None, lambda: tell(plans[0].env, link)))
+    settings(at_work=False)  # reports a wrong setting before the slow imports
+    with preloaded(main) as forker:
+        from server.ops.launch import announce as tell
+        from server.ops.launch import run_until_stopped
+        from server.ops.launch import serve as plan_to_serve
+
+        plans, link = plan_to_serve()
+        return asyncio.run(run_until_stopped(plans, None, lambda: tell(plans[0].env, link), forker))
 
 
 def announce(_options: argparse.Namespace) -> int:
@@ -353,9 +357,13 @@ def demo(options: argparse.Namespace) -> int:
     """Runs a demonstration with fictional people."""
     from dataclasses import fields
 
-    from server.demo.run import Options, run_demo
+    from server.preload import preloaded
 
-    return run_demo(Options(*(getattr(options, field.name) for field in fields(Options))))
+    with preloaded(main) as forker:
+        from server.demo.run import Options, run_demo
+
+        flags = Options(*(getattr(options, field.name) for field in fields(Options)))
+        return run_demo(flags, forker)
 
 
 def migrate(options: argparse.Namespace) -> int:

@@ -187,7 +187,7 @@ class Config:
                 range(1_000_000),
             ),
             trusted_proxies=read.text("CHIBO_TRUSTED_PROXIES"),
-            web_dist=read.path("CHIBO_WEB_DIST", Path(__file__).parent.parent / "web" / "dist"),
+            web_dist=web_folder(read),
             mail=_mail_server(read),
             sms=_gateway(read),
             push=PushSettings.read(read),
@@ -333,6 +333,10 @@ def names_own_engine(env: Mapping[str, str]) -> bool:
     """
     built_in = env.get("CHIBO_MEDIA_HOST") and not env.get("LIVEKIT_INTERNAL_URL")
     return bool(built_in) or not env.get("LIVEKIT_URL")
+
+
+def web_folder(read: SettingsReader) -> Path:
+    return read.path("CHIBO_WEB_DIST", Path(__file__).parent.parent / "web" / "dist")
 
 
 def settings_reader(env: Mapping[str, str]) -> SettingsReader:

@@ -2,8 +2,6 @@
 
 import ast
 import re
-import subprocess
-import sys
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -148,15 +146,3 @@ def test_only_dtls_module_uses_private_media_library_names() -> None:
             and not (isinstance(node.value, ast.Name) and node.value.id == "self")
         ]
     assert not wrong, "\n".join(wrong)
-
-
-def test_worker_does_not_import_web_application() -> None:
-    """Every import delays the restart of a killed worker."""
-    listing = "import sys, server.worker; print(*sys.modules)"
-    loaded = subprocess.run(
-        [sys.executable, "-c", listing], cwd=ROOT, check=True, capture_output=True, text=True
-    ).stdout.split()
-    assert "server.federation.cell.reports" in loaded
-    assert not {"server.routes", "server.meeting.live.service", "livekit", "psycopg", "av"} & set(
-        loaded
-    )

@@ -47,7 +47,8 @@ START_PROCESSES = {
     *names("server.base.confined", "confinement runner"),
     # chibo's own commands, and tools that get no outside bytes
     *names("server.ops", "backup.dumps backup.schedule launch onboarding.jobs setup.command"),
-    *names("server", "ops.supervisor base.machine demo.once packaging.audit packaging.wheel"),
+    *names("server.ops", "forking supervisor"),
+    *names("server", "base.machine demo.once packaging.audit packaging.wheel"),
     *names("signaling", "native.build workers.fork_server"),
     *("recording.synthetic", "server.recordings.recogniser.transducer"),
 }

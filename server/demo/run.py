@@ -20,6 +20,7 @@ from server.demo.follow_up import accept_dossiers
 from server.demo.history import seed_history, sign_documents
 from server.demo.lan import LanAddress, prepare_lan
 from server.demo.year import past_sessions
+from server.ops.forking import Forker
 from server.ops.launch import (
     CannotStart,
     Plan,
@@ -85,7 +86,7 @@ class Options:
     once: bool
 
 
-def run_demo(options: Options) -> int:
+def run_demo(options: Options, forker: Forker) -> int:
     """Runs the demo until stopped (with `once`, for one session); returns the exit status."""
     root, env = Path(os.environ.get("CHIBO_DATA") or "data/demo").resolve(), dict(os.environ)
     if options.once:  # may run beside another demo
@@ -98,12 +99,14 @@ def run_demo(options: Options) -> int:
         with folder.logging_to(root / folder.NAME) as pipe:
             configure("supervisor", pipe)
             try:
-                return asyncio.run(_run(root, env, pipe.buffer, options))
+                return asyncio.run(_run(root, env, pipe.buffer, options, forker))
             finally:
                 configure("supervisor")
 
 
-async def _run(root: Path, env: Mapping[str, str], output: BinaryIO, options: Options) -> int:
+async def _run(
+    root: Path, env: Mapping[str, str], output: BinaryIO, options: Options, forker: Forker
+) -> int:
     network = prepare_lan(root) if options.lan else None
     plans = make_plans(root, env, network)
     if network:  # the simulated people must trust the demo's certificate too
@@ -132,7 +135,7 @@ async def _run(root: Path, env: Mapping[str, str], output: BinaryIO, options: Op
                 _start_background_work(director, options)
                 await asyncio.Event().wait()
 
-    await run_until_stopped(plans, output, when_healthy)
+    await run_until_stopped(plans, output, when_healthy, forker)
     passed = not options.once or (results is not None and await once.verify(results))
     return 0 if passed else 1
 

@@ -10,7 +10,7 @@ import hashlib
 import mimetypes
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Self
+from typing import ClassVar
 
 from starlette.requests import Request
 from starlette.responses import PlainTextResponse, Response
@@ -61,9 +61,17 @@ class Bundle:
 
     assets: dict[str, Asset]
     hash: str
+    _preloaded: ClassVar[dict[Path, "Bundle"]] = {}
 
     @classmethod
-    def load(cls, dist: Path) -> Self:
+    def preload(cls, dist: Path) -> None:
+        """Reads the folder once, for every later `load` in this process and its forks."""
+        cls._preloaded[dist] = cls.load(dist)
+
+    @classmethod
+    def load(cls, dist: Path) -> "Bundle":
+        if dist in cls._preloaded:
+            return cls._preloaded[dist]
         assets: dict[str, Asset] = {}
         total = hashlib.sha256()
         for path in sorted(dist.rglob("*")) if dist.is_dir() else []:

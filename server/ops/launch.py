@@ -30,6 +30,7 @@ from server.base.keys import ensure_secret, write_secret
 from server.base.texts import say
 from server.config import Config, is_here, names_own_engine, settings_reader
 from server.ops.backup.restored_copy import require_original
+from server.ops.forking import Forker
 from server.ops.supervisor import (
     CHIBO,
     NotHealthy,
@@ -289,7 +290,10 @@ def _port_error_text(code: int, ports: str) -> str:
 
 
 async def run_until_stopped(
-    plans: list[Plan], output: BinaryIO | None, after: Callable[[], Awaitable[None]] | None = None
+    plans: list[Plan],
+    output: BinaryIO | None,
+    after: Callable[[], Awaitable[None]] | None = None,
+    forker: Forker | None = None,
 ) -> int:
     """Starts all processes, supervises them until SIGINT or SIGTERM and returns the status.
 
@@ -298,7 +302,7 @@ async def run_until_stopped(
     """
     check_ports(plans)
     stop = stop_event()
-    supervisor = Supervisor([program for plan in plans for program in programs(plan)], output)
+    supervisor = Supervisor([each for plan in plans for each in programs(plan)], output, forker)
     await supervisor.start()
 
     async def starting() -> None:

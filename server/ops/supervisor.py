@@ -24,6 +24,7 @@ from typing import BinaryIO
 import structlog
 
 from server.base.child_processes import die_with_parent
+from server.ops.forking import ForkedProcess, Forker
 from signaling.endpoint import open_port
 from signaling.shared.tasks import spawn
 
@@ -39,7 +40,10 @@ START_CPU_SECONDS = 60.0  # a start takes about 3; a process that has used this 
 
 # The command that runs chibo. -P ignores any `server` package in the working directory.
 CHIBO = (sys.executable, "-P", "-m", "server.cli")
+# The others need little of the preloaded code, and a new process gets a new address layout.
+FORKED = (("app",), ("worker",))
 
+Process = asyncio.subprocess.Process | ForkedProcess
 Probe = Callable[[], Awaitable[bool]]
 
 
@@ -72,7 +76,7 @@ class Program:
 @dataclass(slots=True)
 class Child:
     program: Program
-    process: asyncio.subprocess.Process | None = None
+    process: Process | None = None
     started_at: float = 0.0
     restarts: int = 0
     last_ready: int | None = None  # `restarts` when it was last seen ready
@@ -86,9 +90,12 @@ class Supervisor:
     Call `start` first and `stop` last. `wait_until_ready` and `kill_hung_children` may overlap.
     """
 
-    def __init__(self, programs: list[Program], output: BinaryIO | None = None) -> None:
+    def __init__(
+        self, programs: list[Program], output: BinaryIO | None = None, forker: Forker | None = None
+    ) -> None:
         self.children = [Child(program) for program in programs]
         self._output = output  # of the children; None: ours
+        self._forker = forker
         self._compiled: tempfile.TemporaryDirectory[str] | None = None
         self._stopping = False
         self._name = secrets.token_hex(8)
@@ -192,18 +199,22 @@ class Supervisor:
         """
         return f"{self._name}.{program.name.replace(' ', '-')}"
 
-    async def _spawn(self, program: Program, fds: list[int]) -> asyncio.subprocess.Process:
+    async def _spawn(self, program: Program, fds: list[int]) -> Process:
+        env = {
+            **os.environ,
+            **self._compiled_env(),
+            **program.env,
+            "CHIBO_PROCESS": program.name,
+            "CHIBO_SEAT": self.slot_id(program),
+            "CHIBO_MEDIA_FDS": ",".join(map(str, fds)),
+        }
+        forker = self._forker if program.command in FORKED else None
+        if forker and (process := forker.start(CHIBO, program.command, env, self._output)):
+            return process
         return await asyncio.create_subprocess_exec(
             *CHIBO,
             *program.command,
-            env={
-                **os.environ,
-                **self._compiled_env(),
-                **program.env,
-                "CHIBO_PROCESS": program.name,
-                "CHIBO_SEAT": self.slot_id(program),
-                "CHIBO_MEDIA_FDS": ",".join(map(str, fds)),
-            },
+            env=env,
             pass_fds=fds,
             stdin=asyncio.subprocess.DEVNULL,
             stdout=self._output,

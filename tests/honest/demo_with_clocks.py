@@ -8,6 +8,7 @@ from typing import Any
 
 from server import cli
 from server.demo import run
+from server.ops import supervisor
 
 make_plans = run.make_plans
 
@@ -37,4 +38,5 @@ def with_clocks(root: Path, env: Mapping[str, str], network: Any) -> list[Any]:
 
 if __name__ == "__main__":
     run.make_plans = with_clocks
+    vars(supervisor)["FORKED"] = ()  # LD_PRELOAD has no effect on a forked process
     sys.exit(cli.main())

@@ -2,8 +2,6 @@
 
 import asyncio
 import json
-import subprocess
-import sys
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
@@ -174,8 +172,3 @@ async def test_concurrent_sign_ins_share_one_request_to_failing_provider(
         errors = await asyncio.gather(*presses, return_exceptions=True)
     assert {getattr(error, "reason", error) for error in errors} == {reason}
     assert len(requests) <= 1
-
-
-def test_oidc_libraries_are_not_imported_by_default() -> None:
-    program = "import sys, server.app; sys.exit(bool({'authlib', 'joserfc'} & set(sys.modules)))"
-    assert subprocess.run([sys.executable, "-c", program], check=False).returncode == 0

@@ -119,6 +119,13 @@ def test_web_bundle_hash_changes_with_any_file(tmp_path: Path) -> None:
     assert Bundle.load(tmp_path).hash != before
 
 
+def test_preloaded_bundle_is_kept_when_its_files_are_replaced(tmp_path: Path) -> None:
+    (tmp_path / "index.html").write_text("loaded")
+    Bundle.preload(tmp_path)
+    (tmp_path / "index.html").write_text("replaced")
+    assert Bundle.load(tmp_path).assets["index.html"].body == b"loaded"
+
+
 async def test_openapi_document_lists_every_route(browser: Browser) -> None:
     served = await browser.ok("GET", "/api/openapi.json")
     assert served == document(ROUTES, "chibo", "1")

@@ -3,6 +3,7 @@
 import signal
 import socket
 import time
+from contextlib import suppress
 from errno import EACCES
 from pathlib import Path
 
@@ -15,6 +16,7 @@ from server.ops.launch import CannotStart, check_ports, plan_from_environment, w
 from server.ops.setup.checks import check_free_ports
 from tests.server.ops.serving import SOON, serve
 from tests.support.ports import free_port
+from tests.support.stack import children
 
 
 def refusal(folder: Path, **settings: str) -> str:
@@ -26,12 +28,24 @@ def refusal(folder: Path, **settings: str) -> str:
     return (folder / "log").read_text()
 
 
+def forked_commands(supervisor: int) -> set[str]:
+    """Returns the commands of the children that inherited the supervisor's address layout."""
+    layout, commands = Path(f"/proc/{supervisor}/auxv").read_bytes(), set()
+    for pid in children(supervisor):
+        with suppress(OSError):  # the echo test is ending
+            if Path(f"/proc/{pid}/auxv").read_bytes() == layout:
+                commands.add(Path(f"/proc/{pid}/cmdline").read_text().split("\0")[-2])
+    return commands
+
+
 def test_serve_prints_ready_url_admin_link_and_audio_echo_result(tmp_path: Path) -> None:
     process = serve(tmp_path)
     assert process.stdout is not None
     lines = [process.stdout.readline() for _ in range(3)]
+    forked = forked_commands(process.pid)
     process.send_signal(signal.SIGTERM)
     assert process.wait(SOON) == 0
+    assert forked == {"serve", "app", "worker"}
     assert lines[0].startswith("Sẵn sàng: http://localhost:")
     assert "/mot-lan?dau-tien#" in lines[1]
     assert "nghe lại được tiếng của mình qua ws://localhost:" in lines[2]

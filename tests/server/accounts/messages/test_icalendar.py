@@ -1,7 +1,5 @@
 """The iCalendar invitation, checked on its bytes: escaping, folding and times."""
 
-import subprocess
-import sys
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta, timezone
 
@@ -49,8 +47,3 @@ def test_calendar_text_is_escaped_and_folded_at_character_boundaries() -> None:
     assert rf"LOCATION:https://chibo.example.vn/{path}?a=1\,2\;b=\\3" in unfolded(data)
     assert f"URL:{link}" in unfolded(data)  # a URI is not text, and is not escaped
     assert icalendar.Calendar.from_ical(data).walk("VEVENT")[0]["location"] == link
-
-
-def test_icalendar_library_is_imported_lazily() -> None:
-    script = f"import sys, {calendar.__module__}; sys.exit('icalendar' in sys.modules)"
-    subprocess.run([sys.executable, "-c", script], check=True)
