@@ -1,6 +1,6 @@
 """The playback timeline of a recording: tracks, segments, gaps and speech on one clock."""
 
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -159,3 +159,25 @@ def _track(track: str, records: list[Record]) -> PlaybackTrack:
             for record in records
         ),
     )
+
+
+def moment(timeline: Timeline, among: Container[tuple[str, int]]) -> tuple[str, int, float] | None:
+    """Picks the thumbnail's (track, segment, second) nearest the middle; None without video."""
+    middle = (timeline.start_ms + timeline.end_ms) // 2
+    candidates = [
+        (
+            abs(segment.start_ms + segment.duration_ms // 2 - middle),
+            -segment.width,
+            track.track,
+            segment,
+        )
+        for track in timeline.tracks
+        if track.kind == "video"
+        for segment in track.segments
+        if (track.track, segment.index) in among
+    ]
+    if not candidates:
+        return None
+    _, _, track, segment = min(candidates, key=lambda choice: choice[:3])
+    seek = min(max(middle - segment.start_ms, 0), segment.duration_ms // 2) / 1000
+    return track, segment.index, seek

@@ -1,37 +1,13 @@
 """The thumbnail of a recording, taken from a camera or screen segment near its middle."""
 
 import io
-from collections.abc import Container
 from typing import Any
 
 import av
 
 from recording.errors import BadSegment
-from recording.playback import Timeline
 
 WIDTH = 480
-
-
-def moment(timeline: Timeline, among: Container[tuple[str, int]]) -> tuple[str, int, float] | None:
-    """Picks the thumbnail's (track, segment, second) nearest the middle; None without video."""
-    middle = (timeline.start_ms + timeline.end_ms) // 2
-    candidates = [
-        (
-            abs(segment.start_ms + segment.duration_ms // 2 - middle),
-            -segment.width,
-            track.track,
-            segment,
-        )
-        for track in timeline.tracks
-        if track.kind == "video"
-        for segment in track.segments
-        if (track.track, segment.index) in among
-    ]
-    if not candidates:
-        return None
-    _, _, track, segment = min(candidates, key=lambda choice: choice[:3])
-    seek = min(max(middle - segment.start_ms, 0), segment.duration_ms // 2) / 1000
-    return track, segment.index, seek
 
 
 def thumbnail(source: bytes, seek: float) -> bytes:

@@ -5,8 +5,6 @@ import struct
 from collections.abc import Sequence
 from functools import cache
 
-import av
-
 from recording.clusters import Clusters, element_head, from_units, milliseconds
 from recording.errors import BadSegment
 from recording.journal import RATES, SegmentHead, Unit
@@ -127,6 +125,8 @@ def _audio(stereo: bool) -> bytes:
 
 def decodes(head: SegmentHead, keyframe: bytes) -> bool:
     """Returns whether a keyframe decodes to the picture size in the segment's header."""
+    import av  # the application imports this module too, and decodes nothing
+
     context = av.CodecContext.create("vp8", "r")
     context.thread_count = 2  # not one for each core; with one, damage passes unnoticed
     context.options = {"skip_loop_filter": "all"}  # it only smooths

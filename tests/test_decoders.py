@@ -35,7 +35,7 @@ IN_THE_RUNNER = {
 }
 # What other modules may take from those, beside constants. Only `Decoder` sees outside bytes.
 SHARED = {"Decoder", "Findings", "Kind", "RevocationData", "is_office", "may_be_docx"}
-SHARED |= {"moment", "wav", "__name__"}
+SHARED |= {"wav", "__name__"}
 OUTSIDE = {
     *names("recording", "synthetic webm"),
     *names("server", "accounts.messages.sms base.settings.messages"),
@@ -48,7 +48,7 @@ START_PROCESSES = {
     # chibo's own commands, and tools that get no outside bytes
     *names("server.ops", "backup.dumps backup.schedule launch onboarding.jobs setup.command"),
     *names("server.ops", "forking supervisor"),
-    *names("server", "base.machine demo.once packaging.audit packaging.wheel"),
+    *names("server", "base.machine demo.once demo.seed packaging.audit packaging.wheel"),
     *names("signaling", "native.build workers.fork_server"),
     *("recording.synthetic", "server.recordings.recogniser.transducer"),
 }

@@ -9,16 +9,17 @@ import pytest
 from server import preload
 
 # Each process's entry modules, and the heavy modules that they may load.
-WORKER = "sqlalchemy pydantic aiohttp httpx webauthn typst pypdfium2 fontTools PIL"
+WORKER = "sqlalchemy pydantic aiohttp httpx webauthn fontTools lxml"
 PROCESSES = {
     "any command": (["server.cli"], ""),
     "media": (["signaling.workers.worker", "signaling.workers.control"], "aiortc av livekit"),
     "recorder": (["recording.service"], "aiortc av livekit aiohttp"),
     "scribe": (["server.recordings.recogniser.service"], "pydantic httpx"),
     "worker": (["server.worker"], WORKER),
-    "app and fork server": (preload.MODULES, f"{WORKER} av livekit server.routes"),
+    "app and fork server": (preload.MODULES, f"{WORKER} livekit server.routes"),
 }
 ON_DEMAND = "alembic authlib joserfc docx icalendar numpy onnxruntime sherpa_onnx psycopg pyhanko"
+ON_DEMAND += " typst pypdfium2 PIL"
 HEAVY = {*ON_DEMAND.split(), *(name for _, may in PROCESSES.values() for name in may.split())}
 REPORT = """
 import gc, importlib, json, os, sys

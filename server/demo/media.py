@@ -6,7 +6,6 @@ The voices are kept in `voices/`, so that the demo needs no speech synthesiser.
 
 from pathlib import Path
 
-from recording import synthetic
 from server.demo.people import CHAIR, MINUTE_TAKER, PEOPLE, FictionalPerson
 
 VOICES = Path(__file__).parent / "voices"
@@ -27,6 +26,8 @@ def portrait_of(person: FictionalPerson, data_dir: Path) -> Path:
     """Returns the path of the person's video loop, generating it on first use."""
     path = data_dir / "synthetic" / f"{person.slug}.video"
     if not path.exists():
+        from recording import synthetic  # loads FFmpeg
+
         path.parent.mkdir(exist_ok=True)
         unfinished = path.with_suffix(".tmp")
         synthetic.portrait(unfinished, person.name, PEOPLE.index(person) * 47 % 360, seconds=4)
@@ -35,5 +36,7 @@ def portrait_of(person: FictionalPerson, data_dir: Path) -> Path:
 
 
 if __name__ == "__main__":
+    from recording import synthetic
+
     for speaker, sentence in SENTENCES.items():
         synthetic.speech(VOICES / f"{speaker}.audio", sentence, VOICE_SECONDS)

@@ -18,7 +18,6 @@ from server.demo.media import VOICE_SECONDS, portrait_of, voice_of
 from server.demo.people import EXTRAS, MINUTE_TAKER, FictionalPerson
 from server.session.log.stages import ENDED
 from signaling.client.errors import ConnectionLost
-from signaling.client.member import SyntheticMember
 
 RETRY_SECONDS = 2.0
 SPEAKER = EXTRAS[0]  # asks for the floor in every discussion
@@ -49,6 +48,8 @@ class SimulatedMember:
         if self.person not in LISTENERS:
             drawn = _portraits.submit(portrait_of, self.person, self.config.data_dir)
             video = await asyncio.wrap_future(drawn)
+        from signaling.client.member import SyntheticMember  # large, and unused until a session
+
         async with acting_as(self.config, self.person) as account, AsyncExitStack() as cleanup:
             member = HeadlessMember(account, session_id)
             member.camera = video is not None

@@ -1,13 +1,14 @@
 """Seeds the demo: accounts directly in the database, all else over the public API."""
 
 import asyncio
+import subprocess
+import sys
 from contextlib import closing
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
 import httpx
 import structlog
-import typst
 from argon2 import PasswordHasher, profiles
 
 from server.accounts.identity import codes
@@ -32,6 +33,8 @@ OVER = ("closed", "abandoned", "adjourned")
 HASHER = PasswordHasher.from_parameters(profiles.CHEAPEST)
 log = structlog.get_logger()
 
+# Runs in a process of its own, because typst never frees its fonts and caches.
+TYPESET = "import sys, typst; sys.stdout.buffer.write(typst.compile(sys.stdin.buffer.read()))"
 DOCUMENTS = {
     "Báo cáo kết quả tháng trước": """
 = Báo cáo kết quả thực hiện nhiệm vụ tháng trước
@@ -251,7 +254,8 @@ async def session_of_today(
 
 async def attach_document(secretary: Account, path: str, name: str, item_id: str) -> None:
     """Attaches one of DOCUMENTS to the session at `path`."""
-    pdf = await asyncio.to_thread(typst.compile, DOCUMENTS[name].encode())
+    command = (sys.executable, "-P", "-c", TYPESET)
+    pdf = await asyncio.to_thread(subprocess.check_output, command, input=DOCUMENTS[name].encode())
     files = {"file": (f"{name}.pdf", pdf, "application/pdf")}
     data = {"late_reason": "Buổi họp chạy thử được triệu tập ngay.", "item_id": item_id}
     await poll(lambda: secretary.request("POST", f"{path}/documents", files=files, data=data))

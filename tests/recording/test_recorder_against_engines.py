@@ -13,8 +13,8 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
 from recording.app_client import key_id, verify
-from recording.playback import PlaybackTrack, Timeline, segment_path, timeline
-from recording.thumbnail import moment, thumbnail
+from recording.playback import PlaybackTrack, Timeline, moment, segment_path, timeline
+from recording.thumbnail import thumbnail
 from recording.verify import verify as verify_recording
 from signaling.client.member import SyntheticMember
 from tests.recording.recorder_rig import (

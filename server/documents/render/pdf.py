@@ -5,9 +5,7 @@ from dataclasses import asdict
 from datetime import datetime
 from functools import cache
 from pathlib import Path
-
-import pypdfium2
-import typst
+from typing import TYPE_CHECKING
 
 from server.base.texts import say, wording_before
 from server.documents.render.glyphs import (
@@ -21,11 +19,16 @@ from server.documents.render.glyphs import (
 from server.session.minutes.document import Aside, Block, Document, Heading, Paragraph, Table
 from voting.signing import canonical_bytes
 
+if TYPE_CHECKING:
+    import typst
+
 HERE = Path(__file__).parent
 
 
 @cache
 def _fonts() -> "typst.Fonts":
+    import typst
+
     # Only the bundled fonts: system fonts would give other bytes for the same document.
     return typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[FONTS])
 
@@ -44,6 +47,8 @@ def footer_of(document: Document) -> str:
 
 def typeset(source: bytes, data: object, at: datetime) -> bytes:
     """Compiles a Typst template to PDF/A. `data` goes in as JSON, never as markup."""
+    import typst  # large, and quick to load
+
     words = canonical_bytes(data).decode()
     compiler = typst.Compiler(input=source, root=HERE, font_paths=_fonts())
     pdf = compiler.compile(
@@ -67,6 +72,8 @@ def _fitting(words: str) -> dict[str, object] | None:
 
 
 def page_count(data: bytes) -> int:
+    import pypdfium2
+
     document = pypdfium2.PdfDocument(data)
     try:
         return len(document)

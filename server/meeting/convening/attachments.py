@@ -19,6 +19,7 @@ from starlette.responses import Response
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.threads import in_thread_pool
 from server.base.user_text import distinct_name, one_line
+from server.documents.papers.limits import MAX_PHOTOS
 from server.documents.papers.office_formats import is_office
 from server.documents.papers.stored_text import store_text
 from server.http.call import Call
@@ -29,7 +30,6 @@ from server.meeting.convening.models import DocumentOptions
 from server.meeting.convening.notifications import SessionNotice, notify_summoned
 from server.meeting.convening.page_images import render_attachment
 from server.meeting.convening.preparation import document_line, vietnamese_day
-from server.meeting.convening.render_subprocess import MAX_PHOTOS
 from server.session.law.case import Events
 from server.session.law.convened import add_document, needs_late_reason
 from server.session.law.kinds import content_bars

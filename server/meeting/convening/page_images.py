@@ -3,18 +3,17 @@
 from server.base.confined.frames import pack, unpack
 from server.base.confined.runner import Job, Limits, decode
 from server.base.errors import BadInput, TooLarge
-from server.documents.papers.pdf.page_pictures import MAX_PAGES
-from server.meeting.convening import pictures, render_subprocess
+from server.documents.papers.limits import MAX_PAGES, MAX_PDF, MAX_PHOTOS, MAX_PIXELS
 
-MAX_PDF = pictures.MAX_PDF  # bytes, of all files of an attachment
+RENDERER = "server.meeting.convening.render_subprocess"
 LIMITS = Limits(seconds=240, waiting=600)  # 200 scanned pages take about 70 s
 _REFUSALS = (
     *("paper_office", "papers_mixed", "pdf_locked", "pdf_not", "pdf_too_long", "too_many_photos"),
     *("picture_broken", "picture_too_large", "pictures_too_long"),
 )
 _MOST = {  # as the refusals state them; the others state the number of pages
-    "too_many_photos": render_subprocess.MAX_PHOTOS,
-    "picture_too_large": pictures.MAX_PIXELS // 10**6,
+    "too_many_photos": MAX_PHOTOS,
+    "picture_too_large": MAX_PIXELS // 10**6,
 }
 
 
@@ -26,7 +25,7 @@ async def render_attachment(files: list[bytes]) -> tuple[bytes, list[bytes]]:
     """
     if sum(map(len, files)) > MAX_PDF:
         raise TooLarge(limit=f"{MAX_PDF // 1024 // 1024} MB")
-    answer = await decode(Job([render_subprocess.__name__], LIMITS, pack(files)))
+    answer = await decode(Job([RENDERER], LIMITS, pack(files)))
     first, *pages = unpack(answer) or [b""]
     if not 0 < len(pages) <= MAX_PAGES:
         code = next((code for code in _REFUSALS if code.encode() == first), "pdf_broken")

@@ -12,13 +12,12 @@ import pillow_heif
 import pypdfium2
 from PIL import ExifTags, Image, ImageChops, ImageCms, ImageOps, UnidentifiedImageError
 
-from server.documents.papers.pdf.page_pictures import MAX_PAGES, cut_into_pages
+from server.documents.papers.limits import MAX_PAGES, MAX_PDF, MAX_PIXELS
+from server.documents.papers.pdf.page_pictures import cut_into_pages
 
 FORMATS = ("JPEG", "PNG", "WEBP", "AVIF", "HEIF", "TIFF", "BMP", "GIF")
 # Further frames of other formats are no pages: an animation, or a phone's preview in an MPO file.
 PAGED_FORMATS = ("TIFF", "HEIF")
-MAX_PDF = 50 * 1024 * 1024  # bytes
-MAX_PIXELS = 80_000_000  # of one picture as it is decoded
 MAX_TOTAL_PIXELS = 2_000_000_000  # 200 pages of A4 at 300 dots an inch
 PAGE_PIXELS = (1754, 2339)  # a larger page is reduced to this area: A4 at 200 dots an inch
 MAX_SIDE = 16_000  # pixels of a page

@@ -16,9 +16,9 @@ from server.base.model import Done, Model
 from server.base.threads import in_thread_pool
 from server.documents.papers import office
 from server.documents.papers.extraction import locate_blocks, read_docx, read_pdf
+from server.documents.papers.limits import MAX_PAGES
 from server.documents.papers.office_formats import is_office, may_be_docx
 from server.documents.papers.opendocument.odf_cleaning import Omission
-from server.documents.papers.pdf.page_pictures import MAX_PAGES
 from server.documents.papers.plain_pdf import plain_pdf
 from server.documents.papers.text import PaperText, UnreadableText
 from server.http.call import Call

@@ -15,7 +15,8 @@ import pypdfium2.raw
 from PIL import Image
 
 from server.base.confined.frames import pack, unpack
-from server.documents.papers.pdf.page_pictures import MAX_PAGES, pictures_of
+from server.documents.papers.limits import MAX_PAGES, MAX_PHOTOS
+from server.documents.papers.pdf.page_pictures import pictures_of
 from server.meeting.convening.pictures import (
     RejectedFile,
     pictures_to_pdf,
@@ -26,7 +27,6 @@ COLOURS = (16, 8, 4)  # for pages of text: sharp letters in half the bytes of a 
 QUALITIES = (70, 45, 25)  # for scans and photographs
 FLAT = 0.5  # share of one colour, the paper's, from which a page counts as text
 _OCTREE = Image.Quantize.FASTOCTREE  # keeps rare colours, a red stamp's, that median cut greys
-MAX_PHOTOS = 30  # files of one attachment
 # What Word, Excel and PowerPoint write: a ZIP archive now, an OLE file before 2007.
 OFFICE = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
 

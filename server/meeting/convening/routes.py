@@ -1,5 +1,6 @@
 """Routes for preparing and convening sessions."""
 
+from server.documents.papers.limits import MAX_PDF
 from server.http.rate_limits import HEAVY_RATE
 from server.http.routing import Route, Who
 from server.meeting.convening import (
@@ -11,7 +12,6 @@ from server.meeting.convening import (
     previews,
     reading_aloud,
 )
-from server.meeting.convening.page_images import MAX_PDF
 from server.meeting.convening.resolution import api as resolution_api
 from server.meeting.convening.resolution import sources
 from server.meeting.convening.resolution.models import MAX_BODY, MAX_FILE

@@ -1,9 +1,9 @@
 """Routes for a committee's signed messages to cells, and officers' visits to sessions."""
 
+from server.documents.papers.limits import MAX_PDF
 from server.federation.committee import dispatches
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE
 from server.http.routing import Route, Who
-from server.meeting.convening.page_images import MAX_PDF
 from server.oversight.dispatches import sending, visits
 from server.oversight.dispatches.sending import MAX_ENCLOSURE_BYTES
 

@@ -1,9 +1,9 @@
 """Routes for the officers' dashboard and the pages of reported sessions."""
 
+from server.documents.papers.limits import MAX_PDF
 from server.documents.signatures.messages import MAX_SIGNED_BYTES
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE, PLAYBACK_RATE, PREVIEW_RATE
 from server.http.routing import Route, StepUp, Who
-from server.meeting.convening.page_images import MAX_PDF
 from server.oversight.portal import api, attachments, documents, leaders_api
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 

@@ -9,8 +9,7 @@ from starlette.types import Receive, Scope, Send
 
 from recording.errors import RecordingError
 from recording.manifest import NAME as MANIFEST
-from recording.playback import CONTENT_TYPE
-from recording.thumbnail import moment
+from recording.playback import CONTENT_TYPE, moment
 from server.base.errors import Conflict, NotFound
 from server.base.threads import in_thread_pool
 from server.http.files import parse_range

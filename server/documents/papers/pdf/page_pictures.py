@@ -6,7 +6,8 @@ from itertools import accumulate, groupby, pairwise
 import pypdfium2
 from PIL import Image, ImageChops
 
-MAX_PAGES = 200
+from server.documents.papers.limits import MAX_PAGES
+
 WIDTH = 780  # pixels: a phone's width at twice its density
 TALLEST = 4  # times the width; a longer page is cut, or else drawn smaller
 LONGEST_CUT = 40  # times the width; a longer page would take too much memory

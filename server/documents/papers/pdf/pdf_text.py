@@ -6,6 +6,7 @@ from itertools import accumulate
 from time import process_time
 
 from server.documents.papers.comparison import compared
+from server.documents.papers.limits import MAX_PAGES
 from server.documents.papers.pdf.layout import blocks_of, without_headers
 from server.documents.papers.pdf.page_doubts import (
     letters,
@@ -13,7 +14,7 @@ from server.documents.papers.pdf.page_doubts import (
     with_scanned_pages,
     with_unread_areas,
 )
-from server.documents.papers.pdf.page_pictures import MAX_PAGES, as_pictured
+from server.documents.papers.pdf.page_pictures import as_pictured
 from server.documents.papers.pdf.page_words import Page
 from server.documents.papers.pdf.pdf_pages import read_page
 from server.documents.papers.text import PaperText, TextSource, within_limits

@@ -9,7 +9,8 @@ from PIL import Image
 
 from server.base.confined.runner import Limits
 from server.base.errors import BadInput, TooLarge, Unavailable
-from server.documents.papers.pdf.page_pictures import MAX_PAGES, TALLEST, WIDTH
+from server.documents.papers.limits import MAX_PAGES
+from server.documents.papers.pdf.page_pictures import TALLEST, WIDTH
 from server.meeting.convening import page_images as module
 from server.meeting.convening import render_subprocess
 from server.meeting.convening.page_images import render_attachment
