@@ -30,6 +30,7 @@ from tests.bench import (
     receipt,
     screens,
     soak,
+    startup,
     storage,
     verdicts,
     words,
@@ -37,7 +38,7 @@ from tests.bench import (
 from tests.bench.document import write_document
 from tests.bench.engines import ENGINES
 from tests.bench.results import keep
-from tests.bench.versions import BASELINE
+from tests.bench.versions import BASELINE, compared
 
 PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     ballots.NAME: lambda options: ballots.measure(options.members),
@@ -64,6 +65,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
         options.cells or day03.SIZES, options.burst, options.browser, options.runs
     ),
     soak.NAME: lambda options: soak.measure(options.minutes, options.seed),
+    startup.NAME: lambda options: startup.measure(compared(options.baseline), options.runs),
     storage.NAME: lambda options: storage.measure(options.engine or list(ENGINES), options.runs),
     archive.NAME: lambda _options: archive.measure(),
     words.NAME: lambda options: words.measure(options.speech),

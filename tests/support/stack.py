@@ -63,6 +63,7 @@ class Stack:
         }
         self.log = data / "supervisor.log"  # what it prints: addresses, warnings, errors
         self.full_log = data / "chibo.log"
+        self.executable = sys.executable
         self.program: tuple[str, ...] = ("-m", "server.cli", "demo")
         self._process: subprocess.Popen[bytes] | None = None
         self._second: subprocess.Popen[bytes] | None = None  # a further `chibo app`
@@ -83,7 +84,7 @@ class Stack:
         printed = self.log.stat().st_size if self.log.exists() else 0
         with self.log.open("ab") as log:
             self._process = subprocess.Popen(
-                [sys.executable, *self.program],
+                [self.executable, *self.program],
                 cwd=ROOT,
                 env=self.env,
                 stdout=log,
@@ -156,11 +157,15 @@ class Stack:
                 await next_codes()
         return account
 
+    @property
+    def supervisor_pid(self) -> int:
+        assert self._process is not None
+        return self._process.pid
+
     def pid(self, role: str, installation: str = "cell") -> int:
         """Returns the id of the current process for `role`: app, media, recorder or worker."""
-        assert self._process is not None
         data = f"CHIBO_DATA={self.data.resolve() / installation}".encode()
-        for pid in children(self._process.pid):
+        for pid in children(self.supervisor_pid):
             try:
                 arguments = Path(f"/proc/{pid}/cmdline").read_bytes().split(b"\0")
                 environment = Path(f"/proc/{pid}/environ").read_bytes()
