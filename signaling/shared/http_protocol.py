@@ -40,6 +40,7 @@ class HttpProtocol(HttpToolsProtocol):
                 # The parser skips the body after any offer to upgrade, such as Java's to HTTP/2.
                 data = self._head_without_upgrade() + data[upgrade.args[0] :]
                 self.parser = httptools.HttpRequestParser(self)
+                self.parser.set_dangerous_leniencies(lenient_data_after_close=True)  # as uvicorn
         if self._unfinished > MAX_HEAD:
             raise httptools.HttpParserError("the headers are too long")
 
@@ -57,7 +58,11 @@ class HttpProtocol(HttpToolsProtocol):
             super().on_header(name, value.rstrip(b" \t"))
 
     def on_headers_complete(self) -> None:
-        hosts = [name for name, _ in self.headers].count(b"host")
+        hosts = 0
+        for name, value in self.headers:
+            hosts += name == b"host"
+            if name == b"transfer-encoding" and value.lower() != b"chunked":
+                raise ValueError("the parser would pass the body on undecoded")
         if hosts > 1 or (not hosts and self.parser.get_http_version() != "1.0"):
             raise ValueError("a request needs one Host header")
         if self.parser.get_method() == b"CONNECT":

@@ -25,6 +25,7 @@ ACCEPTED = {
     "padded value": GET + b"X-CSRF:  token \t\r\n\r\n" + LAST,
     "trailer": CHUNKED + b"X-Forwarded-For: 127.0.0.2\r\n\r\n" + LAST,
     "offer of HTTP/2": POST + OFFER + b"Content-Length: %d\r\n\r\n" % len(LAST) + LAST * 2,
+    "bytes after an offer and a close": GET + OFFER + b"\r\n" + LAST + b"x",
     "HTTP/1.0": b"GET / HTTP/1.0\r\n\r\n",
 }
 REFUSED = {
@@ -35,6 +36,7 @@ REFUSED = {
     "endless headers": GET + b"A: b\r\n" * (MAX_HEAD // 3),
     "endless trailer": CHUNKED + b"X-Long: " + LONG,
     "two lengths": POST + b"Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n",
+    "compressed transfer": CHUNKED.replace(b"chunked", b"gzip, chunked"),
     "tunnel": b"CONNECT here:443 HTTP/1.1\r\nHost: here\r\n\r\n",
     "long pipeline": (GET + b"\r\n") * (MAX_PIPELINED + 2),
     "pipelined socket": GET + b"\r\n" + GET + OFFER.replace(b"h2c", b"websocket") + b"\r\n",
