@@ -60,7 +60,7 @@ def configure(process: str, stream: TextIO | None = None) -> None:
         structlog.processors.add_log_level,
         structlog.processors.TimeStamper(fmt="iso", utc=True),
         name_process,
-        structlog.processors.JSONRenderer(ensure_ascii=False),
+        structlog.processors.JSONRenderer(ensure_ascii=False, skipkeys=True),
     ]
     handler = logging.StreamHandler(stream or sys.stderr)
     handler.setFormatter(

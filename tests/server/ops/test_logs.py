@@ -119,3 +119,8 @@ def test_logging_to_a_full_disk_raises_nothing(lines: io.StringIO) -> None:
             full.write("probe")
         logs.configure("app", full)
         structlog.get_logger().info("request")
+
+
+def test_field_that_json_cannot_hold_raises_nothing(lines: io.StringIO) -> None:
+    structlog.get_logger().info("counted", totals={("cell", 1): 2})
+    assert "counted" in lines.getvalue()
