@@ -21,7 +21,7 @@ class ReorderBuffer:
     def __init__(self) -> None:
         self._unwrap = rtp.Unwrapper(16)
         self._next: int | None = None
-        self._held: dict[int, rtp.Packet] = {}
+        self._held: dict[int, tuple[rtp.Packet, int]] = {}  # with their arrivals
         self._since_ns = 0  # when the present hole was first seen
 
     def push(self, packet: rtp.Packet, now_ns: int) -> list[rtp.Packet | Lost]:
@@ -41,29 +41,30 @@ class ReorderBuffer:
             return out
         if not self._held:
             self._since_ns = now_ns
-        self._held[number] = packet
-        return self._in_order(now_ns) + self.expire(now_ns)
+        self._held[number] = packet, now_ns
+        return self._in_order() + self.expire(now_ns)
 
     def expire(self, now_ns: int) -> list[rtp.Packet | Lost]:
         """Declares packets lost after WAIT_NS; returns the losses and the packets behind them."""
         out: list[rtp.Packet | Lost] = []
         while self._held and now_ns - self._since_ns >= WAIT_NS:
             out += self._skip_hole()
-            out += self._in_order(now_ns)
+            out += self._in_order()
         return out
 
     def flush(self) -> list[rtp.Packet | Lost]:
         """Returns all held packets; call when the stream has ended."""
         return self._drain()
 
-    def _in_order(self, now_ns: int) -> list[rtp.Packet | Lost]:
+    def _in_order(self) -> list[rtp.Packet | Lost]:
         out: list[rtp.Packet | Lost] = []
         assert self._next is not None
         while self._next in self._held:
-            out.append(self._held.pop(self._next))
+            out.append(self._held.pop(self._next)[0])
             self._next += 1
-        if out:
-            self._since_ns = now_ns  # a further hole gets its own wait
+        if out and self._held:
+            # The next hole has been waiting too. Waits in a row would add up under lasting loss.
+            self._since_ns = self._held[min(self._held)][1]
         return out
 
     def _skip_hole(self) -> list[rtp.Packet | Lost]:
@@ -77,5 +78,5 @@ class ReorderBuffer:
         out: list[rtp.Packet | Lost] = []
         while self._held:
             out += self._skip_hole()
-            out += self._in_order(0)
+            out += self._in_order()
         return out

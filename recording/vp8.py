@@ -9,6 +9,7 @@ from signaling.client.interface import rtp
 
 SMALLEST = 16  # LiveKit closes a track with blank 8×8 keyframes; nobody sends so small a picture
 LONGEST_FRAME = 4 << 20
+MAX_PARTS = 8192  # packets of one frame: tiny ones take far more memory than their size
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,7 +107,7 @@ class PictureAssembler:
         self._parts.append(item.payload[length:])
         self._arrival_ns = item.arrival_ns
         self._size += len(item.payload) - length
-        if self._size > LONGEST_FRAME:
+        if self._size > LONGEST_FRAME or len(self._parts) > MAX_PARTS:
             self._break()
         elif item.marker:
             finished += self._finish()

@@ -7,6 +7,7 @@
 
 #define SMALLEST 16
 #define LONGEST_FRAME (4 << 20)
+#define MAX_PARTS 8192
 
 node_t *node_new(reader_t *reader, int kind, size_t size)
 {
@@ -118,7 +119,7 @@ static void add_to_picture(reader_t *reader, node_t *packet)
     packet->data += vp8.size;
     packet->size -= vp8.size;
     append(parts, packet);
-    if (parts->size > LONGEST_FRAME)
+    if (parts->size > LONGEST_FRAME || parts->count > MAX_PARTS)
         break_picture(reader);
     else if (packet->marker)
         finish_picture(reader);

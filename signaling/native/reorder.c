@@ -8,38 +8,47 @@
 #define WAIT_NS 1700000000
 #define RESTART_AFTER 3000
 
-static void release_in_order(reader_t *reader, int64_t now_ns)
+/* A packet must be held. */
+static int64_t first_held(const reader_t *reader)
 {
+    int64_t number = reader->next;
+    while (!reader->held[number % HELD])
+        number++;
+    return number;
+}
+
+static void release_in_order(reader_t *reader)
+{
+    int64_t from = reader->next;
     node_t **slot;
     while (*(slot = &reader->held[reader->next % HELD])) {
         frames_packet(reader, *slot);
         *slot = NULL;
         reader->held_count--;
         reader->next++;
-        reader->since_ns = now_ns; /* a further hole gets its own wait */
     }
+    if (reader->next > from && reader->held_count)
+        reader->since_ns = reader->held[first_held(reader) % HELD]->arrival_ns;
 }
 
-/* A packet must be held. */
-static void skip_hole(reader_t *reader, int64_t now_ns)
+static void skip_hole(reader_t *reader)
 {
     int64_t from = reader->next;
-    while (!reader->held[reader->next % HELD])
-        reader->next++;
+    reader->next = first_held(reader);
     frames_lost(reader, reader->next - from);
-    release_in_order(reader, now_ns);
+    release_in_order(reader);
 }
 
 void reader_expire(reader_t *reader, int64_t now_ns)
 {
     while (reader->held_count && minus(now_ns, reader->since_ns) >= WAIT_NS)
-        skip_hole(reader, now_ns);
+        skip_hole(reader);
 }
 
 void reader_flush(reader_t *reader)
 {
     while (reader->held_count)
-        skip_hole(reader, 0);
+        skip_hole(reader);
 }
 
 static void push(reader_t *reader, const packet_t *packet, int64_t now_ns)
@@ -76,7 +85,7 @@ static void push(reader_t *reader, const packet_t *packet, int64_t now_ns)
     reader->held_count += !*slot;
     free(*slot);
     *slot = node;
-    release_in_order(reader, now_ns);
+    release_in_order(reader);
     reader_expire(reader, now_ns);
 }
 

@@ -11,6 +11,7 @@ import pytest
 
 from recording import clusters, frames, journal, vp8
 from recording.journal import Unit
+from recording.reorder import WAIT_NS
 from recording.track import Append, Begin, Close, Effect, Gap, merge_appends
 from signaling import native
 from signaling.client.interface import feed, opus, rtp
@@ -118,6 +119,28 @@ def test_runs_give_same_recording_as_a_decision_for_each_frame(
     singly, in_runs = (recorded(recorder_of(source, c), batches)[0] for c in (False, True))
     assert merge_appends(in_runs) == merge_appends(singly)
     assert seed or count(in_runs, Append) < count(singly, Append) / 3
+
+
+@pytest.mark.parametrize("in_c", [False, True])
+def test_lasting_loss_delays_writing_by_one_wait_and_late_repairs_still_count(in_c: bool) -> None:
+    """Of every ten packets, one is lost and one arrives just before its wait ends."""
+    recorder, step = recorder_of("microphone", in_c), SECOND // 50
+    arrivals = sorted((n * step + WAIT_NS * (n % 10 == 6), n) for n in range(500) if n % 10 != 3)
+    written = list[Unit]()
+    for at_ns, n in arrivals:
+        packet = rtp.HEADER.pack(0x80, 111, n, n * 960, 1) + b"\xf8\0"
+        for effect in recorder.packet(packet, EPOCH + at_ns):
+            if isinstance(effect, Append):
+                written += journal.records(effect.data, 0)[0]
+        assert at_ns - (written[-1].ticks - written[0].ticks) // 960 * step <= WAIT_NS + 2 * step
+    assert len(written) == len(arrivals)
+
+
+@pytest.mark.parametrize("packets", [vp8.MAX_PARTS, vp8.MAX_PARTS + 1])
+def test_frame_of_too_many_tiny_packets_is_dropped(packets: int) -> None:
+    payloads = enumerate([b"\x10" + keyframe(640), *[b"\0\0"] * (packets - 1)], 1)
+    batch = [(rtp.HEADER.pack(0x80, (n == packets) << 7, n, 0, 1) + p, EPOCH) for n, p in payloads]
+    assert count(both_paths.same_recording("camera", [batch]), Begin) == (packets == vp8.MAX_PARTS)
 
 
 def test_native_code_accepts_the_same_opus_packets() -> None:
