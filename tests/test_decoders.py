@@ -47,7 +47,7 @@ START_PROCESSES = {
     *names("server.base.confined", "confinement runner"),
     # chibo's own commands, and tools that get no outside bytes
     *names("server.ops", "backup.dumps backup.schedule launch onboarding.jobs setup.command"),
-    *names("server.ops", "forking supervisor"),
+    *names("server", "base.child_processes ops.forking ops.supervisor"),
     *names("server", "base.machine demo.once demo.seed packaging.audit packaging.wheel"),
     *names("signaling", "native.build workers.fork_server"),
     *("recording.synthetic", "server.recordings.recogniser.transducer"),
@@ -74,6 +74,10 @@ def test_file_decoding_libraries_are_imported_only_by_allowlisted_modules() -> N
 
 def test_subprocesses_are_started_only_by_allowlisted_modules() -> None:
     assert matching(STARTS_A_PROCESS) == START_PROCESSES
+
+
+def test_no_subprocess_runs_python_between_fork_and_exec() -> None:
+    assert not matching("preexec_fn="), "it can deadlock: use child_command"
 
 
 def test_only_signature_subprocesses_unpickle() -> None:

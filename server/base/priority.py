@@ -10,7 +10,7 @@ HIGH_PRIORITY_NICE = -3  # twice a normal process's CPU share
 
 
 def lower_priority() -> None:
-    """Lowers the priority of this process and its children. Safe as `preexec_fn`.
+    """Lowers the priority of this process and its children.
 
     Linux divides CPU time between terminal sessions first (sched(7), autogroup), and each
     process of `chibo serve` has its own: `nice` alone would only yield to the parent.

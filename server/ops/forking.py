@@ -109,7 +109,7 @@ def _run_forked(main: Main, supervisor: int, _index: int, link: socket.socket) -
         return
     while os.getppid() == first:
         time.sleep(0.001)
-    die_with_parent(supervisor)()
+    die_with_parent(supervisor)
     os.setsid()
     signal.signal(signal.SIGINT, signal.default_int_handler)
     with link:

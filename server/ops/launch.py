@@ -24,7 +24,7 @@ import structlog
 
 from server.accounts.identity.installation import first_administrator_link, register_installation
 from server.base import machine
-from server.base.child_processes import die_with_parent
+from server.base.child_processes import child_command
 from server.base.errors import Unavailable
 from server.base.keys import ensure_secret, write_secret
 from server.base.texts import say
@@ -384,12 +384,10 @@ async def announce(env: Mapping[str, str], link: str | None) -> None:
     The test runs in a child process, so that its memory is freed afterwards.
     """
     client = await asyncio.create_subprocess_exec(
-        *CHIBO,
-        "announce",
+        *child_command(*CHIBO, "announce"),
         env={**os.environ, **env},
         stdin=asyncio.subprocess.DEVNULL,
         stdout=asyncio.subprocess.PIPE,
-        preexec_fn=die_with_parent(os.getpid()),
     )
     assert client.stdout is not None
     try:

@@ -23,7 +23,7 @@ from typing import BinaryIO
 
 import structlog
 
-from server.base.child_processes import die_with_parent
+from server.base.child_processes import child_command
 from server.ops.forking import ForkedProcess, Forker
 from signaling.endpoint import open_port
 from signaling.shared.tasks import spawn
@@ -212,15 +212,13 @@ class Supervisor:
         if forker and (process := forker.start(CHIBO, program.command, env, self._output)):
             return process
         return await asyncio.create_subprocess_exec(
-            *CHIBO,
-            *program.command,
+            *child_command(*CHIBO, *program.command),
             env=env,
             pass_fds=fds,
             stdin=asyncio.subprocess.DEVNULL,
             stdout=self._output,
             stderr=self._output,
             start_new_session=True,
-            preexec_fn=die_with_parent(os.getpid()),
         )
 
 

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from server.app import build_services
-from server.base.child_processes import die_with_parent
+from server.base.child_processes import child_command
 from server.config import Config
 from server.http.authenticate import csrf_token
 from server.ops.launch import prepare_database, with_secrets
@@ -67,12 +67,11 @@ class Commune:
     def start(self) -> None:
         with self.log.open("wb") as log:
             self._child = subprocess.Popen(
-                [sys.executable, "-m", "server.cli", "serve"],
+                child_command(sys.executable, "-m", "server.cli", "serve"),
                 cwd=ROOT,
                 env=os.environ | self._env,
                 stdout=log,
                 stderr=log,
-                preexec_fn=die_with_parent(os.getpid()),
             )
         deadline = time.monotonic() + START_WITHIN
         while not self._ready():

@@ -10,7 +10,7 @@ from typing import Literal
 
 import structlog
 
-from server.base.child_processes import background_child
+from server.base.child_processes import child_command
 from server.base.times import VIETNAM
 from server.ops.condition import BackupStatus
 from server.ops.supervisor import CHIBO
@@ -148,11 +148,11 @@ async def back_up_when_due(services: CoreServices) -> None:
         return
     attempts = await services.database.read(_last_attempts)
     process = await asyncio.create_subprocess_exec(
-        *(*CHIBO, "backup", f"--{kind}"),
+        *child_command(*CHIBO, "backup", f"--{kind}", background=True),
         stdin=asyncio.subprocess.DEVNULL,
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.STDOUT,
-        preexec_fn=background_child(),
+        start_new_session=True,
     )
     try:
         output = (await process.communicate())[0].decode().strip()

@@ -15,7 +15,7 @@ from pathlib import Path
 import structlog
 
 from server.accounts.people.lists.organisation import Source
-from server.base.child_processes import background_child
+from server.base.child_processes import child_command
 from server.jobs.scheduler import Job
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.queries import list_imports
@@ -35,10 +35,9 @@ async def handle_next_list(services: CoreServices) -> datetime | None:
         return None
     task = [config.database_url, str(config.keys_dir), due.id, now.isoformat()]
     child = await asyncio.create_subprocess_exec(
-        *(sys.executable, "-m", "server.ops.onboarding.stored_lists"),
+        *child_command(sys.executable, "-m", "server.ops.onboarding.stored_lists", background=True),
         stdin=asyncio.subprocess.PIPE,
         cwd=Path(__file__).parents[3],
-        preexec_fn=background_child(),
     )
     try:
         with suppress(TimeoutError):

@@ -79,3 +79,14 @@ def test_child_starts_as_new_program_if_kernel_refuses_its_title() -> None:
     with supervising(unknown_operation) as (_, lines):
         child = next(lines)
         assert (child["key"], child["forked"]) == ("own", False)
+
+
+def test_new_program_starts_although_forks_of_supervisor_fail_and_ends_with_it() -> None:
+    set_up = """
+s.FORKED = ()
+os.register_at_fork(after_in_child=lambda: forker and os._exit(1))
+"""
+    with supervising(set_up) as (supervisor, lines):
+        assert next(lines).get("forked") is False
+        supervisor.kill()
+        assert not list(lines)
