@@ -12,6 +12,7 @@ from signaling.native import build
 from tests.bench import (
     archive,
     audit,
+    ballot_cost,
     ballots,
     boxes,
     committee,
@@ -41,6 +42,7 @@ from tests.bench.results import keep
 from tests.bench.versions import BASELINE, compared
 
 PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
+    ballot_cost.NAME: lambda options: ballot_cost.measure(compared(options.baseline), options.runs),
     ballots.NAME: lambda options: ballots.measure(options.members),
     boxes.NAME: lambda options: boxes.measure(options.voters or boxes.SIZES),
     receipt.NAME: lambda options: receipt.measure(options.members, options.sessions),
@@ -62,7 +64,11 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     pairs.NAME: lambda _options: pairs.measure(),
     hundred.NAME: lambda options: hundred.measure(options.minutes, options.scribe),
     day03.NAME: lambda options: day03.measure(
-        options.cells or day03.SIZES, options.burst, options.browser, options.runs
+        compared(options.baseline),
+        options.cells or day03.SIZES,
+        options.burst,
+        options.browser,
+        options.runs,
     ),
     soak.NAME: lambda options: soak.measure(options.minutes, options.seed),
     startup.NAME: lambda options: startup.measure(compared(options.baseline), options.runs),
@@ -100,9 +106,7 @@ def main() -> int:
         "--baseline", default=BASELINE, help="the commit to alternate with, or '' for none"
     )
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument(
-        "--runs", type=int, default=RUNS, help="of audit, day03, lines, data, keyframes and storage"
-    )
+    parser.add_argument("--runs", type=int, default=RUNS, help="of the parts that repeat")
     parser.add_argument("--joins", type=int, default=join.TIMES)
     parser.add_argument("--line", action="append", choices=list(lines.SCHEDULES))
     parser.add_argument("--engine", action="append", choices=list(ENGINES))

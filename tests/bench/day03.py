@@ -27,9 +27,10 @@ from tests.bench.processes import machine_seconds, memory_megabytes, processor_s
 from tests.bench.results import percentile, spread
 from tests.bench.scenery import LAYERS, painted
 from tests.bench.seats import Gate, Sitting
+from tests.bench.versions import Version, alternating
 
 NAME = "day03"
-SIZES = (16, 25, 40)  # sessions at once
+SIZES = (16, 25)  # sessions at once
 MEMBERS, CAMERAS, MICROPHONES = 15, 4, 2
 LAYER = 1  # what a phone takes with one large picture and three small ones, on average
 AS_BROWSERS = {"subscribe": True, "repeats": True, "dynacast": True}
@@ -64,7 +65,7 @@ ROWS: dict[str, tuple[str | int, ...]] = {
 
 
 def measure(
-    sizes: Sequence[int] = SIZES, burst: float = BURST, browser: bool = False, runs: int = 1
+    versions: Sequence[Version], sizes: Sequence[int], burst: float, browser: bool, runs: int
 ) -> dict[str, Any]:
     """Runs the benchmark for each number of simultaneous sessions in `sizes`.
 
@@ -73,9 +74,12 @@ def measure(
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
     results: dict[str, Any] = {"runs": []}
-    for cells in [*sizes] * runs:
-        results["runs"].append(_hold(cells, burst, browser))
-        print(as_table(results), flush=True)
+    for cells in sizes:
+        for version in alternating(versions, runs):
+            script = version.root / "tests/bench/day03.py"
+            run = version.call(script, _hold.__name__, cells, burst, browser)
+            results["runs"].append({"version": version.name, **run})
+            print(as_table(results), flush=True)
     return results
 
 
@@ -276,10 +280,10 @@ def _take_all_cores(seconds: float) -> None:
 
 
 def as_table(results: Mapping[str, Any]) -> str:
-    sizes: dict[int, list[Mapping[str, Any]]] = {}
+    sizes: dict[str, list[Mapping[str, Any]]] = {}
     for run in results["runs"]:
-        sizes.setdefault(run["cells"], []).append(run)
-    lines = [f"| sessions | {' | '.join(map(str, sizes))} |", "|---" * (len(sizes) + 1) + "|"]
+        sizes.setdefault(f"{run['cells']}, {run['version']}", []).append(run)
+    lines = [f"| sessions, version | {' | '.join(sizes)} |", "|---" * (len(sizes) + 1) + "|"]
     lines.append(f"| runs | {' | '.join(str(len(runs)) for runs in sizes.values())} |")
     for name, path in ROWS.items():
         if all(path[0] not in run for run in results["runs"]):

@@ -6,6 +6,7 @@ from typing import Any
 from tests.bench import (
     archive,
     audit,
+    ballot_cost,
     ballots,
     boxes,
     committee,
@@ -36,6 +37,7 @@ from tests.support.manual import fill_section
 DOCUMENT = ROOT / "bench/README.md"
 TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     table.NAME: table.as_table,
+    ballot_cost.NAME: ballot_cost.as_table,
     ballots.NAME: ballots.as_table,
     boxes.NAME: boxes.as_table,
     receipt.NAME: receipt.as_table,

@@ -131,7 +131,7 @@ def measure(
 
 
 def as_table(results: Mapping[str, Any]) -> str:
-    """Formats one row per phase and engine, from the run with the median STOI."""
+    """Formats one row per phase and engine; widths are from the run with the median STOI."""
     lines = [
         "| link | phase | engine | frames per second, median | minimum | video width | "
         "concealed audio | STOI | full video again after, s |",
@@ -145,7 +145,7 @@ def as_table(results: Mapping[str, Any]) -> str:
     for runs in grouped.values():
         run, phase = sorted(runs, key=lambda pair: pair[1]["stoi"] or 0)[len(runs) // 2]
         samples = phase["samples"]
-        frames = [sample["frames"] for sample in samples]
+        frames = [sample["frames"] for _, other in runs for sample in other["samples"]]
         lines.append(
             f"| {run['line']} | {phase['phase']} | {run['engine']} | "
             f"{statistics.median(frames):.0f} | {min(frames):.0f} | {widths(samples)} | "

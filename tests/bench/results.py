@@ -64,6 +64,18 @@ def spread(values: Sequence[float], form: str = ".2f") -> str:
     return middle if least == most else f"{middle} ({least} to {most})"
 
 
+def comparison(
+    versions: Sequence[str], rows: Sequence[tuple[str, str, Sequence[Sequence[float]]]]
+) -> str:
+    """Formats rows of name, number format and samples per version, with the ratio last to first."""
+    lines = [f"| | {' | '.join(versions)} | ratio |", "|---" * (len(versions) + 2) + "|"]
+    for name, form, columns in rows:
+        cells = " | ".join(spread(values, form) for values in columns)
+        ratio = statistics.median(columns[-1]) / statistics.median(columns[0])
+        lines.append(f"| {name} | {cells} | {ratio:.2f} |")
+    return "\n".join(lines)
+
+
 def percentile(values: Sequence[float], part: float) -> float:
     """Returns the nearest-rank percentile; `part` is a fraction such as 0.99."""
     ordered = sorted(values)

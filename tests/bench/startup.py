@@ -4,12 +4,11 @@ import tempfile
 import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from statistics import median
 from typing import Any
 
 from server.ops.supervisor import STEADY_SECONDS
 from tests.bench.processes import memory_megabytes
-from tests.bench.results import spread
+from tests.bench.results import comparison
 from tests.bench.versions import Version, alternating
 from tests.support.stack import START_SECONDS, Stack, answers
 
@@ -60,11 +59,9 @@ def _restart(stack: Stack) -> float:
 
 def as_table(results: Mapping[str, Any]) -> str:
     versions = results["versions"]
-    lines = [f"| | {' | '.join(versions)} | ratio |", "|---" * (len(versions) + 2) + "|"]
+    rows = []
     for group, unit, form in (("seconds", "s", ".2f"), ("megabytes", "MB", ".0f")):
         for name in next(iter(versions.values()))[0][group]:
             columns = [[run[group][name] for run in runs] for runs in versions.values()]
-            cells = " | ".join(spread(values, form) for values in columns)
-            ratio = median(columns[-1]) / median(columns[0])
-            lines.append(f"| {name}, {unit} | {cells} | {ratio:.2f} |")
-    return "\n".join(lines)
+            rows.append((f"{name}, {unit}", form, columns))
+    return comparison(list(versions), rows)
