@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from signaling.native import build
+from signaling.shared.connection_limits import raise_file_limit
 from tests.bench import (
     archive,
     audit,
@@ -115,6 +116,7 @@ def main() -> int:
         parser.error(f"no such part: {', '.join(sorted(unknown))}")
     if words.NAME in options.parts and not options.speech:
         parser.error("words needs --speech FOLDER: the repository has no speech to judge by")
+    raise_file_limit()  # the compared versions' processes inherit it
     build.main()  # an engine without it would be measured on its Python path
     for name in options.parts or [part for part in PARTS if part != words.NAME or options.speech]:
         paired = name == hundred.NAME and options.scribe

@@ -1,7 +1,6 @@
 """One run of `ballot_cost`. It runs inside each compared version, so it imports only `flood`."""
 
 import asyncio
-import resource
 import tempfile
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
@@ -12,8 +11,6 @@ from tests.bench import flood
 
 
 def milliseconds_per_ballot() -> float:
-    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
-    resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
     watched = flood.Flood.watched
 
     @asynccontextmanager

@@ -7,7 +7,6 @@ programs take all cores for a while.
 import asyncio
 import math
 import os
-import resource
 import subprocess
 import sys
 import tempfile
@@ -71,8 +70,6 @@ def measure(
 
     With `browser`, one member of the first session uses Chromium, which adds load.
     """
-    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
-    resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
     results: dict[str, Any] = {"runs": []}
     for cells in sizes:
         for version in alternating(versions, runs):

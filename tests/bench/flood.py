@@ -3,7 +3,6 @@
 import asyncio
 import contextlib
 import os
-import resource
 import signal
 import sys
 import tempfile
@@ -41,8 +40,6 @@ class Lost(AssertionError):
 
 def measure(members: int = MEMBERS) -> dict[str, Any]:
     """Times a flood of ballots on each database, with and without killing the app."""
-    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
-    resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
     results: dict[str, Any] = {"members": members, "connections": members * EACH, "databases": {}}
     for kind in ("SQLite", "PostgreSQL"):
         floods = {}
