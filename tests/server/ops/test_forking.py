@@ -81,7 +81,7 @@ def test_child_starts_as_new_program_if_kernel_refuses_its_title() -> None:
         assert (child["key"], child["forked"]) == ("own", False)
 
 
-def test_new_program_starts_although_forks_of_supervisor_fail_and_ends_with_it() -> None:
+def test_executed_child_runs_no_fork_hooks_and_ends_with_supervisor() -> None:
     set_up = """
 s.FORKED = ()
 os.register_at_fork(after_in_child=lambda: forker and os._exit(1))
