@@ -5,12 +5,14 @@ import contextlib
 import sqlite3
 from collections.abc import AsyncIterator
 from contextlib import closing
+from datetime import datetime
 from pathlib import Path
 
 import jwt
 import pytest
 from websockets.exceptions import InvalidStatus
 
+from server.base.times import to_text
 from server.config import Config
 from server.session.view.patch import apply_patch
 from server.verify.command import verify
@@ -123,7 +125,7 @@ async def test_command_acknowledgement_is_signed_and_idempotent(town: Town):
         assert not (await chair.view())["chat_allowed"]
     statement = {"purpose": "ack", "session": SESSION}
     statement |= {name: first[name] for name in ("seq", "hash", "subject")}
-    statement["time"] = first["time"].replace("000Z", "Z")
+    statement["time"] = to_text(datetime.fromisoformat(first["time"]))
     key = PublicKey.from_spki(from_base64url(chair.seal))
     assert key.verify(statement, first["signature"])
 
