@@ -151,7 +151,7 @@
         margin-top: 0;
       }
       .phone {
-        width: 36mm;
+        width: 30mm;
         margin: 4pt 4pt 0 0;
       }
     }
