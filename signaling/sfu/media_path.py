@@ -12,7 +12,8 @@ from signaling.native import SETTING
 from signaling.sfu.codecs import Vp8Descriptor
 from signaling.sfu.fanout import PythonFanout, PythonOutlet
 from signaling.sfu.link_stats import FeedbackSummary
-from signaling.sfu.native import NativeFanout, NativeMedia, NativeOutlet, NativeTransport, shared
+from signaling.sfu.native import NativeMedia, NativeTransport
+from signaling.sfu.native_fanout import NativeFanout, NativeOutlet, shared
 from signaling.sfu.send_history import SIZE, SendHistory
 from signaling.wire.rtp import Packet
 

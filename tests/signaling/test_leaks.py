@@ -22,7 +22,8 @@ from signaling.sfu.downtrack import DownTrack
 from signaling.sfu.fanout import PythonFanout, PythonOutlet
 from signaling.sfu.ice import IceLite
 from signaling.sfu.mux import UdpPath
-from signaling.sfu.native import NativeFanout, NativeOutlet, NativeTransport
+from signaling.sfu.native import NativeTransport
+from signaling.sfu.native_fanout import NativeFanout, NativeOutlet
 from signaling.sfu.peer import Peer
 from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack

@@ -12,7 +12,8 @@ import pytest
 
 from signaling import native
 from signaling.sfu.mux import sockaddr
-from signaling.sfu.native import NativeFanout, NativeMedia, NativeOutlet, NativeTransport
+from signaling.sfu.native import NativeMedia, NativeTransport
+from signaling.sfu.native_fanout import NativeFanout, NativeOutlet
 from signaling.sfu.send_history import SendHistory
 from signaling.wire.rtp import Packet
 

@@ -7,7 +7,8 @@ from pylibsrtp import Policy, Session
 
 from signaling.dtls import Srtp, srtp_functions
 from signaling.sfu import media_path, openssl, srtp_encrypt
-from signaling.sfu.native import NativeFanout, NativeOutlet, NativeTransport
+from signaling.sfu.native import NativeTransport
+from signaling.sfu.native_fanout import NativeFanout, NativeOutlet
 from signaling.sfu.send_history import SendHistory
 from signaling.wire.rtp import Packet
 
