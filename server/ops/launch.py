@@ -46,7 +46,8 @@ from server.store.database import Database
 from server.store.installation_keys import open_keys
 from server.store.schema import current
 from signaling.client.localhost import is_local, local_address, reachable
-from signaling.config import default_workers
+from signaling.config import MIN_SECRET, MediaConfig
+from signaling.errors import LocalError
 from signaling.shared.tasks import spawn
 from voting.signing import PrivateKey, to_base64url
 
@@ -104,26 +105,30 @@ def _recorder_key(private: Path, public: Path) -> None:
         public.write_text(spki, "ascii")
 
 
-def programs(plan: Plan) -> list[Program]:
-    """Returns the processes to supervise for one installation."""
+def _child_env(plan: Plan) -> dict[str, str]:
     config = plan.config
-    kind = config.installation_kind
-    local = f"{'https' if config.tls_cert else 'http'}://{reachable(config.host)}:{config.port}"
-    env = {
+    scheme = "https" if config.tls_cert else "http"
+    return {
         **plan.env,
-        "CHIBO_APP_URL": local,
+        "CHIBO_APP_URL": f"{scheme}://{reachable(config.host)}:{config.port}",
         "CHIBO_RECORDING_DIR": str(config.recording_dir),
         "LIVEKIT_API_SECRET": config.livekit_api_secret.value,
         "CHIBO_MEDIA_TLS_CERT": plan.env.get("CHIBO_MEDIA_TLS_CERT") or config.tls_cert,
         "CHIBO_MEDIA_TLS_KEY": plan.env.get("CHIBO_MEDIA_TLS_KEY") or config.tls_key,
     }
+
+
+def programs(plan: Plan) -> list[Program]:
+    """Returns the processes to supervise for one installation."""
+    config, env = plan.config, _child_env(plan)
+    kind, local = config.installation_kind, env["CHIBO_APP_URL"]
     ready = readiness_probe(local, ("database",))
     children = [Program(f"{kind}/app", ("app",), env, ready, hangs=unresponsive_probe(local))]
     if plan.media:
         ready = readiness_probe(local, ("media",))
-        port = int(env.get("CHIBO_MEDIA_PORT") or 7880)
-        host = env.get("CHIBO_MEDIA_HOST") or "127.0.0.1"
-        url = f"{'https' if env['CHIBO_MEDIA_TLS_CERT'] else 'http'}://{reachable(host)}:{port}"
+        media = _media_config(plan)
+        host, port = media.host, media.port
+        url = f"{'https' if media.tls_cert else 'http'}://{reachable(host)}:{port}"
         listen, hangs = ((host, port), unresponsive_probe(url)) if port else (None, None)
         children.append(Program(f"{kind}/media", ("media",), env, ready, listen, hangs))
     if kind == "cell":
@@ -264,20 +269,27 @@ def unavailable_ports(plans: list[Plan]) -> dict[int, list[str]]:
         config = plan.config
         wanted = [(config.host, config.port, socket.SOCK_STREAM, "CHIBO_PORT")]
         if plan.media:
-            host = plan.env.get("CHIBO_MEDIA_HOST") or "127.0.0.1"
-            workers = int(plan.env.get("CHIBO_MEDIA_WORKERS") or default_workers())
-            for name, default, kind, count in (
-                ("CHIBO_MEDIA_PORT", 7880, socket.SOCK_STREAM, 1),
-                ("CHIBO_MEDIA_TCP_PORT", 7881, socket.SOCK_STREAM, workers),
-                ("CHIBO_MEDIA_UDP_PORT", 7882, socket.SOCK_DGRAM, workers),
+            media = _media_config(plan)
+            for name, first, kind, count in (
+                ("CHIBO_MEDIA_PORT", media.port, socket.SOCK_STREAM, 1),
+                ("CHIBO_MEDIA_TCP_PORT", media.tcp_port, socket.SOCK_STREAM, media.workers),
+                ("CHIBO_MEDIA_UDP_PORT", media.udp_port, socket.SOCK_DGRAM, media.workers),
             ):
-                first = int(plan.env.get(name) or default)
                 for port in range(first, first + count) if first else ():
-                    wanted.append((host, port, kind, name))
+                    wanted.append((media.host, port, kind, name))
         for host, port, kind, name in wanted:
             if code := bind_errno(host, port, kind):
                 by_errno.setdefault(code, []).append(f"{port} ({name})")
     return by_errno
+
+
+def _media_config(plan: Plan) -> MediaConfig:
+    """Reads the engine's settings as it will, but for its keys, which may not exist yet."""
+    keys = {"LIVEKIT_API_KEY": API_KEY, "LIVEKIT_API_SECRET": "0" * MIN_SECRET}
+    try:
+        return MediaConfig.from_env(_child_env(plan) | keys)
+    except LocalError as error:
+        raise CannotStart(say("serve.media_settings", reason=str(error))) from None
 
 
 def _port_error_text(code: int, ports: str) -> str:

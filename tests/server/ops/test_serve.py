@@ -73,6 +73,13 @@ def test_serve_names_port_in_use(tmp_path: Path) -> None:
         assert f"{port} (CHIBO_PORT)" in refusal(tmp_path, CHIBO_PORT=port)
 
 
+@pytest.mark.parametrize("name", ["CODECS", "WORKERS", "UDP_PORT", "TURN_URLS", "TLS_CERT"])
+def test_wrong_media_setting_is_named_before_anything_starts(name: str) -> None:
+    plan = plan_from_environment({f"CHIBO_MEDIA_{name}": "hai"}, at_work=False)
+    with pytest.raises(CannotStart, match=f"CHIBO_MEDIA_{name}.*Hãy sửa"):
+        check_ports([plan])
+
+
 def test_privileged_port_is_not_reported_as_in_use(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr(launch, "bind_errno", lambda host, port, kind: EACCES * (port == 443))
     monkeypatch.setattr(machine, "UNITS", (tmp_path,))
