@@ -29,6 +29,7 @@ GC_THRESHOLD = 20_000
 
 def main(argv: Sequence[str] | None = None) -> int:
     """Runs one subcommand; the exit status is 0, or 1 with a sentence on stderr."""
+    _open_closed_streams()
     try:
         try:
             return _run(argv)
@@ -40,6 +41,15 @@ def main(argv: Sequence[str] | None = None) -> int:
         # As in `chibo … | head`. Python flushes once more at exit, which must not fail again.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return 128 + signal.SIGPIPE
+
+
+def _open_closed_streams() -> None:
+    """Opens /dev/null for closed standard streams, whose descriptors a socket would get next."""
+    for name, mode in (("stdin", "r"), ("stdout", "w"), ("stderr", "w")):
+        if getattr(sys, name) is None:
+            descriptor = os.open(os.devnull, os.O_RDWR)
+            os.set_inheritable(descriptor, True)
+            setattr(sys, name, os.fdopen(descriptor, mode))
 
 
 def _is_output_closed() -> bool:

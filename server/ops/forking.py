@@ -56,6 +56,7 @@ class Forker:
     """Runs `main` in copies of this process as it is now. Create it before threads or loops."""
 
     def __init__(self, main: Main) -> None:
+        signal.signal(signal.SIGCHLD, signal.SIG_DFL)  # if ignored, exit statuses are discarded
         work = partial(_run_forked, main, os.getpid())
         self._server: ForkServer | None = ForkServer(lambda: work, [])
 

@@ -227,7 +227,7 @@ def prepare_database(config: Config) -> str | None:
     try:
         _query_database(lambda: database.write_blocking(current), database)
         if message := upgrade_database(config, database):
-            print(message, flush=True)
+            _print(message)
         database.write_blocking(require_original, config)
         keys = open_keys(config, database)
         database.write_blocking(register_installation, config, keys, now)
@@ -348,7 +348,7 @@ async def _report_awaited(supervisor: Supervisor) -> None:
     begun = time.monotonic()
     await asyncio.sleep(REPORT_EVERY)
     while names := ", ".join(supervisor.awaited):
-        print(say("serve.waiting", names=names, seconds=int(time.monotonic() - begun)), flush=True)
+        _print(say("serve.waiting", names=names, seconds=int(time.monotonic() - begun)))
         await asyncio.sleep(REPORT_EVERY)
 
 
@@ -404,12 +404,12 @@ async def announce(env: Mapping[str, str], link: str | None) -> None:
     assert client.stdout is not None
     try:
         while line := await client.stdout.readline():
-            print(line.decode().rstrip(), flush=True)
+            _print(line.decode().rstrip())
             if link:
-                print(say("serve.first_link", url=link), flush=True)
+                _print(say("serve.first_link", url=link))
                 link = None
         if link:  # the client ended without any output
-            print(say("serve.first_link", url=link), flush=True)
+            _print(say("serve.first_link", url=link))
         await client.wait()
     finally:
         if client.returncode is None:
@@ -435,6 +435,11 @@ async def check_storage(config: Config) -> None:
 def runs_engine(env: Mapping[str, str]) -> bool:
     """Whether `serve` runs our own media engine."""
     return _kind(env) == "cell" and names_own_engine(env)
+
+
+def _print(line: str) -> None:
+    with suppress(OSError):  # a full log disk must not stop the server
+        print(line, flush=True)
 
 
 def _kind(env: Mapping[str, str]) -> str:

@@ -64,6 +64,14 @@ def test_forked_child_is_restarted_shows_its_command_and_ends_with_supervisor(en
         assert not list(lines)  # the pipe ends when all processes have ended
 
 
+def test_child_is_restarted_although_sigchld_was_inherited_as_ignored() -> None:
+    ignore = "import signal; signal.signal(signal.SIGCHLD, signal.SIG_IGN)"
+    with supervising(ignore) as (_, lines):
+        os.kill(next(lines)["pid"], signal.SIGKILL)
+        assert next(lines)["status"] == -signal.SIGKILL
+        assert next(lines)["forked"]
+
+
 def test_child_outlives_fork_server_and_is_then_restarted_without_it() -> None:
     with supervising() as (supervisor, lines):
         pid = next(lines)["pid"]

@@ -1,10 +1,12 @@
 """`chibo serve`: its readiness message, and its errors when it cannot start."""
 
+import asyncio
 import signal
 import socket
 import time
-from contextlib import suppress
+from contextlib import redirect_stdout, suppress
 from errno import EACCES
+from io import TextIOWrapper
 from pathlib import Path
 
 import pytest
@@ -39,7 +41,7 @@ def forked_commands(supervisor: int) -> set[str]:
 
 
 def test_serve_prints_ready_url_admin_link_and_audio_echo_result(tmp_path: Path) -> None:
-    process = serve(tmp_path)
+    process = serve(tmp_path, "<&- 2>&-")  # as some init scripts start it
     assert process.stdout is not None
     lines = [process.stdout.readline() for _ in range(3)]
     forked = forked_commands(process.pid)
@@ -49,6 +51,16 @@ def test_serve_prints_ready_url_admin_link_and_audio_echo_result(tmp_path: Path)
     assert lines[0].startswith("Sẵn sàng: http://localhost:")
     assert "/mot-lan?dau-tien#" in lines[1]
     assert "nghe lại được tiếng của mình qua ws://localhost:" in lines[2]
+
+
+def test_announcement_runs_to_its_end_with_a_full_log_disk(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    done = tmp_path / "done"
+    monkeypatch.setattr(launch, "CHIBO", ("/bin/sh", "-c", 'echo ready; : > "$DONE"'))
+    with TextIOWrapper(Path("/dev/full").open("wb", buffering=0)) as full, redirect_stdout(full):
+        asyncio.run(launch.announce({"DONE": str(done)}, "https://hop.example.vn/mot-lan"))
+    assert done.exists()
 
 
 def test_serve_exits_cleanly_on_sigterm_during_startup(tmp_path: Path) -> None:
