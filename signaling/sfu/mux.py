@@ -62,6 +62,7 @@ class Mux:
         self._batching = False
         self._received = 0  # datagrams
         self.caught_up = 0.0  # when a read last began without a backlog from the one before
+        self._due = 0.0  # when the current poll was due
         self._full = False  # the last read filled a whole batch
         self._filter = IngressFilter()
         self._admitted: frozenset[str] | None = None
@@ -108,7 +109,7 @@ class Mux:
             self._read(sock)
         else:
             asyncio.get_running_loop().remove_reader(sock)
-            self._empty = 0
+            self._empty, self._due = 0, now
             self._poll()
 
     def _poll(self) -> None:
@@ -129,7 +130,10 @@ class Mux:
         if count == BATCH:
             loop.call_soon(self._poll)
         elif self._empty < EMPTY and self._batching:
-            loop.call_later(self.polling.next_delay(self._clock()), self._poll)
+            now = self._clock()
+            pause = self.polling.next_delay(now - self._due, now)
+            self._due = now + pause
+            loop.call_later(pause, self._poll)
         else:
             loop.add_reader(self._sock, self._wake)
 

@@ -1,12 +1,14 @@
 """Adaptive polling of a busy media port, and aligned timers for connections. Pure.
 
-Packets that arrive between two polls cost one wake-up and leave as one batch. That saves CPU
-time and adds delay, so the port is polled only under load.
+Packets that arrive between two polls cost one wake-up and leave as one batch. Under load the
+interval is therefore as long as MAX_LATENCY allows, and shrinks when polls start late or take long.
 """
 
-SHORTEST = 0.002  # seconds between polls
-LONGEST = 0.02  # the length of one audio packet; receivers buffer that or more
-HANDSHAKE = 0.5  # seconds of quick polls for a new connection
+# Seconds from a packet's arrival until it has left; receivers buffer 20 ms or more.
+MAX_LATENCY = 0.012
+SHORTEST = 0.002
+LONGEST = 0.02  # on an overloaded machine: the length of one audio packet
+HALF_LIFE = 0.25  # seconds after which a slow poll counts half
 # Seconds of lag that one large room causes by itself. Longer intervals for that would make larger
 # batches, and so more lag.
 NORMAL_LAG = 0.01
@@ -26,7 +28,7 @@ def next_aligned(now: float, interval: float) -> float:
 
 class PollScheduler:
     def __init__(self) -> None:
-        self._quick_until = 0.0
+        self._slowest = self._at = 0.0
         self._least = SHORTEST
         self._loaded = False
         self._total, self._counted_at = 0, float("-inf")
@@ -45,7 +47,7 @@ class PollScheduler:
 
     def expect_handshake(self, now: float) -> None:
         """Polls quickly for a while: a handshake would wait at each of its steps."""
-        self._quick_until = now + HANDSHAKE
+        self._slowest, self._at = 2 * MAX_LATENCY, now
 
     def set_lag(self, behind: float, many_rooms: bool = False) -> None:
         """Lengthens the minimum socket polling interval under lag or with many rooms.
@@ -55,6 +57,10 @@ class PollScheduler:
         lagging = min(LONGEST, max(SHORTEST, 3 * (behind - NORMAL_LAG)))
         self._least = LONGEST if many_rooms else lagging
 
-    def next_delay(self, now: float) -> float:
-        """Returns the seconds until the next poll."""
-        return LONGEST if self._loaded and now >= self._quick_until else self._least
+    def next_delay(self, took: float, now: float) -> float:
+        """Returns the seconds until the next poll; the last one ended `took` seconds late."""
+        if not self._loaded:
+            return self._least
+        self._slowest = max(took, self._slowest * 0.5 ** ((now - self._at) / HALF_LIFE))
+        self._at = now
+        return max(self._least, MAX_LATENCY - self._slowest)

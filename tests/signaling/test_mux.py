@@ -310,7 +310,7 @@ async def test_port_is_polled_only_under_load(loaded: bool, monkeypatch: pytest.
     monkeypatch.setattr(polling, "HEAVY_RATE", 3 if loaded else 100)
     mux, pauses = Mux(lambda: 0.0), []
     agent, client = mux.new_agent(), Client(mux.bind(HOST, 0))
-    mux.polling.next_delay = lambda now: pauses.append(now) or 0.001
+    mux.polling.next_delay = lambda took, now: pauses.append(took) or 0.001
     for second in range(2):
         mux.adapt_polling(0.0, False, second)
         for _ in range(3):

@@ -1,6 +1,22 @@
-"""Adaptive polling batches packets only under load."""
+"""Adaptive polling batches packets only as long as they stay on time."""
 
-from signaling.sfu.polling import HEAVY_RATE, LIGHT_RATE, LONGEST, SHORTEST, PollScheduler
+import pytest
+
+from signaling.sfu.polling import (
+    HEAVY_RATE,
+    LIGHT_RATE,
+    LONGEST,
+    MAX_LATENCY,
+    SHORTEST,
+    PollScheduler,
+)
+
+
+def loaded() -> PollScheduler:
+    polling = PollScheduler()
+    polling.count(0, 0.0)
+    polling.count(HEAVY_RATE, 1.0)
+    return polling
 
 
 def test_packets_are_batched_only_at_a_high_rate_or_under_lag() -> None:
@@ -13,18 +29,22 @@ def test_packets_are_batched_only_at_a_high_rate_or_under_lag() -> None:
     assert polling.batching
 
 
+def test_slow_poll_shortens_following_pauses() -> None:
+    polling = loaded()
+    assert polling.next_delay(0.001, 10.0) == pytest.approx(MAX_LATENCY - 0.001)
+    assert polling.next_delay(0.015, 10.03) == polling.next_delay(0.001, 10.04) == SHORTEST
+    assert polling.next_delay(0.001, 12.0) == pytest.approx(MAX_LATENCY - 0.001)
+
+
 def test_handshake_gets_fast_polling_unless_overloaded() -> None:
-    polling = PollScheduler()
-    polling.count(0, 0.0)
-    polling.count(HEAVY_RATE, 1.0)
+    polling = loaded()
     polling.expect_handshake(10.0)
-    assert polling.next_delay(10.25) == SHORTEST
-    assert polling.next_delay(11.0) == LONGEST
+    assert polling.next_delay(0.001, 10.25) == SHORTEST
     polling.set_lag(0.1)
-    assert polling.next_delay(10.26) == LONGEST
+    assert polling.next_delay(0.001, 10.26) == LONGEST
 
 
 def test_many_rooms_always_use_longest_poll_interval() -> None:
     polling = PollScheduler()
     polling.set_lag(0.0, many_rooms=True)
-    assert polling.next_delay(10.0) == LONGEST
+    assert polling.next_delay(0.015, 10.0) == LONGEST
