@@ -30,10 +30,14 @@ def running_seconds(pid: int) -> float:
     return sum(int(thread.read_text().split()[0]) for thread in threads) / 1e9
 
 
+def machine_ticks() -> list[int]:
+    """Returns the ticks that the cores have spent in each state; the last is steal time."""
+    return [int(word) for word in Path("/proc/stat").read_text().split()[1:9]]
+
+
 def machine_seconds() -> float:
     """Returns the CPU time used so far by all programs on this machine."""
-    words = Path("/proc/stat").read_text().partition("\n")[0].split()[1:]
-    user, nice, system, _idle, _waiting, interrupts, soft, *_ = map(int, words)
+    user, nice, system, _idle, _waiting, interrupts, soft, _steal = machine_ticks()
     return (user + nice + system + interrupts + soft) / TICKS
 
 

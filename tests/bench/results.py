@@ -12,9 +12,11 @@ from pathlib import Path
 from typing import Any
 
 from server.base.release import VERSION
+from tests.bench.processes import machine_ticks
 
 ROOT = Path(__file__).parents[2]
 RESULTS = ROOT / "bench/results"
+TICKS_AT_START = machine_ticks()
 
 
 def keep(name: str, results: Mapping[str, Any]) -> Path:
@@ -35,6 +37,7 @@ def kept(name: str) -> dict[str, Any]:
 
 def circumstances() -> dict[str, Any]:
     """Returns the time, version and machine details to store with a measurement."""
+    ticks = [now - then for now, then in zip(machine_ticks(), TICKS_AT_START, strict=True)]
     return {
         "at": datetime.now(UTC).isoformat(timespec="seconds"),
         "version": VERSION,
@@ -42,6 +45,7 @@ def circumstances() -> dict[str, Any]:
         "machine": _processor(),
         "cores": os.cpu_count(),
         "load_of_5_minutes": round(os.getloadavg()[1], 1),
+        "steal_percent": round(100 * ticks[-1] / max(1, sum(ticks))),
         "python": platform.python_version(),
         "system": f"{platform.system()} {platform.release()}",
     }
@@ -49,9 +53,10 @@ def circumstances() -> dict[str, Any]:
 
 def describe_circumstances(measured: Mapping[str, Any]) -> str:
     """Returns a sentence that says when and on which machine a result was measured."""
+    steal = f", steal time {measured['steal_percent']} %" if "steal_percent" in measured else ""
     return (
         f"Measured {measured['at'][:10]} on {measured['cores']} cores ({measured['machine']}), "
-        f"Python {measured['python']}, load average {measured['load_of_5_minutes']}. "
+        f"Python {measured['python']}, load average {measured['load_of_5_minutes']}{steal}. "
         f"Version of chibo: {measured['version']}."
     )
 
