@@ -1,0 +1,1 @@
+"""`chibo gateway`: lets room systems and telephones join sessions over SIP."""

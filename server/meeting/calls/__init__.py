@@ -1,0 +1,1 @@
+"""The application's side of SIP calls: room systems, and members by telephone."""
