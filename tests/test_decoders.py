@@ -30,6 +30,7 @@ IN_THE_RUNNER = {
     *names("server.documents.papers.pdf", "ocr_picture page_pictures pdf_pages pdf_text"),
     *names("server.documents.signatures", "modifications placement revocation_data signing"),
     *names("server.documents.signatures", "subprocess_main validation visible_text"),
+    "server.gateway.screen",
     *names("server.meeting.convening", "pictures render_subprocess"),
     *names("server.recordings", "decoding_subprocess presence.child"),
 }

@@ -83,6 +83,7 @@ class Screen(Model):
     heading: str = ""
     lines: list[str] = []
     page: str = Field(default="", repr=False)  # of the paper being shown: WebP in Base64
+    qr: str = Field(default="", repr=False)  # the content of a QR code beside the lines
     footer: str = ""
     names: dict[str, str] = {}  # by the pseudonym in a media identity
     floor: str = ""  # the pseudonym of the member who has the floor
