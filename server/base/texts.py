@@ -93,7 +93,7 @@ def _superseded() -> dict[str, list[tuple[int, str]]]:
 
 
 def text_files() -> list[Path]:
-    patterns = "*/texts.toml", "*/*/texts.toml", "*/texts/*.toml"
+    patterns = "*/texts.toml", "*/*/texts.toml", "*/*/*/texts.toml", "*/texts/*.toml"
     return sorted(file for pattern in patterns for file in Path(__file__).parents[1].glob(pattern))
 
 

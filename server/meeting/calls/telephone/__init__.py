@@ -1,0 +1,1 @@
+"""Members who attend by telephone: their codes, the keypad menu and the call's socket."""
