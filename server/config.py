@@ -11,6 +11,7 @@ from typing import Self
 from urllib.parse import quote, unquote, urlsplit
 
 from server.base.confined.paths import keep_private
+from server.base.settings.gateway import GatewaySettings
 from server.base.settings.messages import (
     BadGateway,
     BadMailServer,
@@ -109,6 +110,7 @@ class Config:
     signing: SigningSettings
     words: TranscriptionSettings
     voice: VoiceSettings
+    gateway: GatewaySettings = field(default_factory=GatewaySettings, kw_only=True)
     seat: str  # the supervisor's slot for this process, unique among running processes
     instance: str = field(default_factory=lambda: secrets.token_hex(8))
     own_engine: bool = False  # the media engine is known to be ours, not a LiveKit server
@@ -196,6 +198,7 @@ class Config:
             signing=SigningSettings.read(read, data),
             words=TranscriptionSettings.read(read),
             voice=VoiceSettings.read(read),
+            gateway=GatewaySettings.read(read, public_host),
             seat=read.text("CHIBO_SEAT"),
             name=read.text("CHIBO_NAME", "Sinh hoạt chi bộ trực tuyến"),
             operator=read.text("CHIBO_OPERATOR"),
@@ -214,6 +217,7 @@ class Config:
         return [
             *(self.data_dir, self.keys_dir, self.recording_dir, self.recording_identity_file),
             *(self.tls_key, self.upkeep.backup_dir, self.upkeep.backup_passphrase_file),
+            self.gateway.tls_key,
             *(unquote(urlsplit(url).path) for url in stores),
             *(database + suffix for suffix in ("", "-wal") if database),
         ]
@@ -228,6 +232,10 @@ class Config:
                 problems.append(say("config.no_media_key"))
             problems += _weak("LIVEKIT_API_SECRET", self.livekit_api_secret)
             problems += _weak("CHIBO_SERVICE_KEY", self.recorder_service_key)
+            if self.gateway.enabled:
+                problems += _weak("CHIBO_SIP_SERVICE_KEY", Secret(self.gateway.service_key))
+        if self.gateway.enabled and self.installation_kind != "cell":
+            problems.append(say("gateway_setting.committee"))
         if bool(self.tls_cert) != bool(self.tls_key):
             problems.append(say("config.half_tls"))
         for name, value, schemes in (

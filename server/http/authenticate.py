@@ -21,7 +21,7 @@ from server.store.database import Connection
 SEEN_EVERY = timedelta(minutes=5)  # how often "last seen" is written
 ANONYMOUS = Principal("anonymous")
 SAFE = ("GET", "HEAD", "OPTIONS")
-WITHOUT_COOKIE = (Who.RECORDER, Who.WORKER, *PEERS, Who.METRICS)
+WITHOUT_COOKIE = (Who.RECORDER, Who.GATEWAY, Who.WORKER, *PEERS, Who.METRICS)
 BEFORE_SIGN_IN = (Who.ANYONE, Who.PASSWORD_GIVEN)  # there is no Me yet to take the token from
 
 
@@ -56,6 +56,9 @@ async def authenticate(services: CoreServices, request: HTTPConnection, now: dat
         presented, recorder_key = bearer.encode(), config.recorder_service_key.value.encode()
         if recorder_key and hmac.compare_digest(presented, recorder_key):
             return Principal("recorder")
+        gateway_key = config.gateway.service_key.encode()
+        if gateway_key and hmac.compare_digest(presented, gateway_key):
+            return Principal("gateway")
         if hmac.compare_digest(presented, worker_key(services.keys).encode()):
             return Principal("worker")
         return ANONYMOUS

@@ -306,6 +306,12 @@ async def recorder(_: CoreServices, _path: Path, principal: Principal, _now: dat
     return principal
 
 
+async def gateway(_: CoreServices, _path: Path, principal: Principal, _now: datetime) -> Principal:
+    if principal.kind != "gateway":
+        raise NotSignedIn
+    return principal
+
+
 async def worker(_: CoreServices, _path: Path, principal: Principal, _now: datetime) -> Principal:
     if principal.kind != "worker":
         raise NotSignedIn
@@ -413,6 +419,7 @@ CHECKS: dict[Who, Check] = {
     Who.ADMINISTRATOR_OF_MEMBER: _administrator_of(administrators.member),
     Who.ADMINISTRATOR_OF_STAFF: _administrator_of(administrators.staff),
     Who.RECORDER: recorder,
+    Who.GATEWAY: gateway,
     Who.WORKER: worker,
     Who.PEER: _peer_of_kind("cell"),
     Who.LOWER_COMMITTEE: _peer_of_kind("lower_committee"),

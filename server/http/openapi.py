@@ -15,6 +15,7 @@ Mode = Literal["validation", "serialization"]
 SECURITY: dict[Who, list[dict[str, list[str]]]] = {
     Who.ANYONE: [],
     Who.RECORDER: [{"recorder": []}],
+    Who.GATEWAY: [{"gateway": []}],
     **{who: [{"peer": []}] for who in PEERS},
     Who.METRICS: [{"metrics": []}],
 }
@@ -43,6 +44,7 @@ def document(routes: Sequence[Route], title: str, version: str) -> dict[str, Any
             "securitySchemes": {
                 "cookie": {"type": "apiKey", "in": "cookie", "name": "chibo"},
                 "recorder": {"type": "http", "scheme": "bearer"},
+                "gateway": {"type": "http", "scheme": "bearer"},
                 "metrics": {"type": "http", "scheme": "bearer"},
                 "peer": {"type": "apiKey", "in": "header", "name": "X-Signature"},
             },

@@ -45,6 +45,7 @@ class Who(Enum):
     ADMINISTRATOR_OF_MEMBER = "administrator_of_member"  # {member_id}
     ADMINISTRATOR_OF_STAFF = "administrator_of_staff"  # {account_id}
     RECORDER = "recorder"  # service key
+    GATEWAY = "gateway"  # the SIP gateway's own service key
     WORKER = "worker"  # a key that only holders of the installation's key files can derive
     PEER = "peer"  # a cells' installation that reports here, by the signature of its paired key
     LOWER_COMMITTEE = "lower_committee"  # a committee's installation that reports here

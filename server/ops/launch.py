@@ -88,6 +88,8 @@ def with_secrets(env: Mapping[str, str]) -> dict[str, str]:
     read = settings_reader(env)
     if not read.has_secret("CHIBO_SERVICE_KEY"):
         full["CHIBO_SERVICE_KEY"] = ensure_secret(keys / "service.key")
+    if config.gateway.enabled and not config.gateway.service_key:
+        full["CHIBO_SIP_SERVICE_KEY"] = ensure_secret(keys / "gateway.key")
     if not read.has_secret("LIVEKIT_API_SECRET"):
         full["LIVEKIT_API_SECRET"] = ensure_secret(keys / "livekit.key")
     full.setdefault("LIVEKIT_API_KEY", API_KEY)

@@ -16,7 +16,7 @@ class Principal:
     `roles` are (role, cell id or None) pairs. An empty string never identifies a person.
     """
 
-    kind: str  # anonymous, account, recorder, peer
+    kind: str  # anonymous, account, recorder, gateway, peer
     account_id: str | None = None
     member_id: str | None = None
     cell_id: str | None = None

@@ -114,6 +114,7 @@ class Target:
         more: dict[str, Any] = {}
         keys = {
             Who.RECORDER: self.village.config.recorder_service_key.value,
+            Who.GATEWAY: self.village.config.gateway.service_key,
             Who.WORKER: worker_key(self.village.services.keys),
         }
         if key := keys.get(route.who):

@@ -15,7 +15,15 @@ from tests.support.desk import NOW, Desk
 from tests.support.working import concluded, full_marks
 
 # Programs, and people who act on their own account, have nobody to race with.
-ALONE = {Who.ANYONE, Who.PASSWORD_GIVEN, Who.SIGNED_IN, *PEERS, Who.WORKER, Who.RECORDER}
+ALONE = {
+    Who.ANYONE,
+    Who.PASSWORD_GIVEN,
+    Who.SIGNED_IN,
+    *PEERS,
+    Who.WORKER,
+    Who.RECORDER,
+    Who.GATEWAY,
+}
 # Requests and commands that add an entry, ask a question or perform an act. None is a form
 # that was filled from a stored record. A new one extends `Edit` or is listed here.
 NOT_EDITS = """

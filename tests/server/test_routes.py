@@ -55,7 +55,17 @@ OF_CELL = ON_ROSTER | {"removed", "newcomer"}
 ACCOUNTS = OF_CELL | {"former", "sibling", "sibling secretary", "stranger", "both cells"} | {
     "officer", "stale officer", "administrator", "stale administrator",
 }  # fmt: skip
-CALLERS = ["nobody", "expired", "half", *sorted(ACCOUNTS), "recorder", "worker", "peer", "new peer"]
+CALLERS = [
+    "nobody",
+    "expired",
+    "half",
+    *sorted(ACCOUNTS),
+    "recorder",
+    "worker",
+    "peer",
+    "new peer",
+    "gateway",
+]
 
 # Who may call what names our cell, a member of it, and its convened session.
 MAY: dict[Who, set[str]] = {
@@ -89,6 +99,7 @@ MAY: dict[Who, set[str]] = {
     Who.ADMINISTRATOR_OF_MEMBER: ADMINISTRATORS,
     Who.ADMINISTRATOR_OF_STAFF: ADMINISTRATORS,
     Who.RECORDER: {"recorder"},
+    Who.GATEWAY: {"gateway"},
     Who.WORKER: {"worker"},
     **{who: {"peer"} for who in PEERS},  # of the kind that the route is for
     Who.METRICS: set(),
@@ -238,9 +249,12 @@ class World(Site):
     async def status(self, caller: str, route: Route, path: str) -> int:
         """Returns the caller's refusal status for the route, or REACHED if permitted."""
         headers = headers_of(self.browsers[caller]) if caller in self.browsers else {}
-        if caller in ("recorder", "worker"):
-            recorder = self.config.recorder_service_key.value
-            key = recorder if caller == "recorder" else worker_key(self.services.keys)
+        service_keys = {
+            "recorder": self.config.recorder_service_key.value,
+            "gateway": self.config.gateway.service_key,
+            "worker": worker_key(self.services.keys),
+        }
+        if key := service_keys.get(caller):
             headers["Authorization"] = f"Bearer {key}"
         if keys := self.peer_keys.get(caller):
             headers |= signed_headers(

@@ -5,6 +5,8 @@ from pathlib import Path
 from tests.support.ports import free_port
 
 SERVICE_KEY = "r" * 40
+GATEWAY_KEY = "g" * 40
+GATEWAY_ON = {"CHIBO_SIP": "on", "CHIBO_SIP_SERVICE_KEY": GATEWAY_KEY}
 SECRETS = {
     "LIVEKIT_API_KEY": "key",
     "LIVEKIT_API_SECRET": "s" * 40,
