@@ -18,7 +18,8 @@ class Lost:
 class ReorderBuffer:
     """Puts RTP packets in sequence order, dropping duplicate and late ones."""
 
-    def __init__(self) -> None:
+    def __init__(self, wait_ns: int = WAIT_NS) -> None:
+        self._wait_ns = wait_ns
         self._unwrap = rtp.Unwrapper(16)
         self._next: int | None = None
         self._held: dict[int, tuple[rtp.Packet, int]] = {}  # with their arrivals
@@ -45,9 +46,9 @@ class ReorderBuffer:
         return self._in_order() + self.expire(now_ns)
 
     def expire(self, now_ns: int) -> list[rtp.Packet | Lost]:
-        """Declares packets lost after WAIT_NS; returns the losses and the packets behind them."""
+        """Declares packets lost after the wait; returns the losses and the packets behind them."""
         out: list[rtp.Packet | Lost] = []
-        while self._held and now_ns - self._since_ns >= WAIT_NS:
+        while self._held and now_ns - self._since_ns >= self._wait_ns:
             out += self._skip_hole()
             out += self._in_order()
         return out

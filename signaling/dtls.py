@@ -16,7 +16,7 @@ from aiortc import RTCCertificate, RTCDtlsTransport, RTCIceTransport
 from aiortc import RTCDtlsFingerprint as Fingerprint
 from aiortc import RTCDtlsParameters as DtlsParameters
 from OpenSSL import SSL
-from pylibsrtp import Session, _binding
+from pylibsrtp import Policy, Session, _binding
 
 from signaling import flights
 
@@ -191,6 +191,20 @@ class Transport(RTCDtlsTransport):
             material = self._ssl.export_keying_material(b"EXTRACTOR-dtls_srtp", size)
             gcm = profile.get_key_and_salt(material, int(self._role == "server"))
         return Srtp(self._rx_srtp, self._tx_srtp, gcm)
+
+
+SrtpSession = Session
+_SDES_PROFILES = {
+    "AES_CM_128_HMAC_SHA1_80": Policy.SRTP_PROFILE_AES128_CM_SHA1_80,
+    "AES_CM_128_HMAC_SHA1_32": Policy.SRTP_PROFILE_AES128_CM_SHA1_32,
+    "AEAD_AES_128_GCM": Policy.SRTP_PROFILE_AEAD_AES_128_GCM,
+}
+
+
+def keyed_session(suite: str, key: bytes, sending: bool) -> SrtpSession:
+    """Creates one direction of SRTP from a key that was exchanged in SDP (RFC 4568)."""
+    direction = Policy.SSRC_ANY_OUTBOUND if sending else Policy.SSRC_ANY_INBOUND
+    return Session(Policy(key=key, ssrc_type=direction, srtp_profile=_SDES_PROFILES[suite]))
 
 
 class Srtp:

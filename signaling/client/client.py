@@ -3,14 +3,16 @@
 import asyncio
 import contextlib
 import logging
+import time
 from collections.abc import Awaitable, Callable
 from urllib.parse import urlsplit
 
 from signaling.client.assets import Asset
 from signaling.client.connection import Connection
 from signaling.client.errors import ConnectionLost, Expelled
-from signaling.client.interface import BatchSink, ClientHandler
+from signaling.client.interface import BatchSink, ClientHandler, Kind
 from signaling.client.localhost import is_local
+from signaling.client.negotiation import SENT
 from signaling.client.publication import Publication
 from signaling.client.transport import now_ns
 from signaling.shared.tasks import spawn
@@ -43,7 +45,7 @@ class HeadlessClient:
     ) -> None:
         self._url, self._token, self._handler = url, token, handler
         self._auto_subscribe, self._on_batch = auto_subscribe, on_batch
-        self._epoch_ns = now_ns()
+        self._epoch_ns, self._epoch = now_ns(), time.monotonic()
         self._publications: list[Publication] = []
         self._connection: Connection | None = None
         self._task: asyncio.Task[None] | None = None
@@ -75,6 +77,22 @@ class HeadlessClient:
         subscriber = self._connection.subscriber if self._connection else None
         return subscriber.unread if subscriber else 0.0
 
+    @property
+    def publishing(self) -> bool:
+        """Whether the media connection for our own tracks is established."""
+        publisher = self._connection.publisher if self._connection else None
+        return publisher is not None and publisher.connected
+
+    def poll(self) -> None:
+        """Delivers the waiting packets. A client that is polled no longer reads by itself."""
+        if self._connection and self._connection.subscriber:
+            self._connection.subscriber.poll()
+
+    def subscribe(self, tracks: frozenset[str]) -> None:
+        """Receives exactly these tracks on this connection, if `auto_subscribe` is off."""
+        if self._connection and self._connection.subscriber:
+            self._connection.subscriber.subscribe(tracks)
+
     def take_layer(self, layer: int, small: frozenset[str] = frozenset()) -> None:
         """Selects the simulcast layer of all video, 0 (small) to 2; connections begin with 2.
         The tracks in `small` get layer 0."""
@@ -96,6 +114,21 @@ class HeadlessClient:
     ) -> Publication:
         """Sends the asset's Opus packets in a loop, now and after each reconnection."""
         return self._publish(asset, source, muted)
+
+    def publish_live(
+        self, source: str, size: tuple[int, int] | None = None, *, muted: bool = False
+    ) -> Publication:
+        """Publishes a track whose frames are given to `send`: VP8 of this size, or else Opus."""
+        kind: Kind = "video" if size else "audio"
+        return self._publish(Asset(kind, SENT[kind].clock, 0, *(size or (0, 0)), ()), source, muted)
+
+    def send(self, publication: Publication, frame: bytes, at: float, level: int = 0) -> None:
+        """Sends a live frame of the monotonic time `at`, unless muted or disconnected."""
+        publisher = self._connection.publisher if self._connection else None
+        if publisher and publisher.connected and publication.sid and not publication.muted:
+            rate = publication.asset.clock_rate
+            units = round(at * rate) - round(self._epoch * rate)
+            publisher.send(publication, publication.packetise(frame, units, level))
 
     def set_muted(self, publication: Publication, muted: bool) -> None:
         if self._connection and self._connection.publisher:

@@ -20,7 +20,10 @@ OPUS_SILENCE = b"\xf8\xff\xfe"
 
 
 class Publication:
-    """One published track; it survives reconnections, each of which calls `restart`."""
+    """One published track; it survives reconnections, each of which calls `restart`.
+
+    A live track has an asset without frames, and gets each frame through `packetise`.
+    """
 
     def __init__(self, asset: Asset, source: str, *, muted: bool) -> None:
         self.asset, self.source, self.muted = asset, source, muted
@@ -43,13 +46,14 @@ class Publication:
         """Starts a new RTP stream, with a new SSRC, for a new connection."""
         self.ssrc = secrets.randbits(31) | 1
         self.sid = ""
+        self.keyframe_wanted = True
         self.packets = self.octets = 0
         self._index = None
         self._silence_left = SILENCE_FIRST if self.muted and self.asset.kind == "audio" else 0
         self._sent.clear()
 
     def set_muted(self, muted: bool) -> None:
-        self.muted = muted
+        self.muted, self.keyframe_wanted = muted, True
         self._index = None
 
     def due(self, now: float) -> tuple[list[bytes], float | None]:
@@ -58,19 +62,32 @@ class Publication:
             self._silence_left -= 1
             stamp = self._base + int(now * self.asset.clock_rate)
             return [self._packet(stamp, True, OPUS_SILENCE, rtp.SILENT)], now + 0.02
-        if self.muted:
+        if self.muted or not self._times:
             return [], None
         if self._index is None:
             self._seek(now)
         packets: list[bytes] = []
         assert self._index is not None
         while (at := self._due_at()) <= now:
-            packets += self._frame(self._index)
+            frame = self.asset.frames[self._index]
+            time = self._lap * self.asset.duration + frame.time
+            packets += self.packetise(frame.data, time, frame.level)
             self._index += 1
             if self._index == len(self.asset.frames):
                 self._index = 0
                 self._lap += 1
         return packets, at
+
+    def packetise(self, frame: bytes, time: int, level: int) -> list[bytes]:
+        """Returns the packets of a VP8 frame or an Opus packet; `time` is in clock units."""
+        stamp = self._base + time
+        if self.asset.kind == "audio":
+            return [self._packet(stamp, False, frame, level)]
+        if not frame[0] & 1:
+            self.keyframe_wanted = False
+        self._picture_id = (self._picture_id + 1) & 0x7FFF
+        pieces = split_vp8(frame, self._picture_id)
+        return [self._packet(stamp, last, piece, None) for piece, last in pieces]
 
     def sender_report(self, now: float, ntp: int) -> bytes:
         stamp = (self._base + int(now * self.asset.clock_rate)) & 0xFFFFFFFF
@@ -94,15 +111,6 @@ class Publication:
         assert self._index is not None
         units = self._lap * self.asset.duration + self._times[self._index]
         return units / self.asset.clock_rate
-
-    def _frame(self, index: int) -> list[bytes]:
-        frame = self.asset.frames[index]
-        stamp = self._base + self._lap * self.asset.duration + frame.time
-        if self.asset.kind == "audio":
-            return [self._packet(stamp, False, frame.data, frame.level)]
-        self._picture_id = (self._picture_id + 1) & 0x7FFF
-        pieces = split_vp8(frame.data, self._picture_id)
-        return [self._packet(stamp, last, piece, None) for piece, last in pieces]
 
     def _packet(self, stamp: int, marker: bool, payload: bytes, level: int | None) -> bytes:
         self._sequence = (self._sequence + 1) & 0xFFFF

@@ -43,6 +43,10 @@ class Publisher:
         self._connecting: asyncio.Task[None] | None = None
         self._pumps: dict[str, asyncio.TimerHandle] = {}
 
+    @property
+    def connected(self) -> bool:
+        return self._transport is not None and self._transport.connected
+
     def publish(self, publication: Publication) -> None:
         publication.restart()
         self._asked[publication.cid] = publication
@@ -69,6 +73,8 @@ class Publisher:
         if publication is None:
             return
         publication.sid = track.sid
+        if track.muted != publication.muted:  # it changed while the server was being asked
+            self._send(SignalRequest(mute=MuteTrackRequest(sid=track.sid, muted=publication.muted)))
         self._offered.append(publication)
         self._offer()
 
@@ -108,6 +114,14 @@ class Publisher:
         for publication in self._offered:
             if publication.sid == sid and muted:
                 publication.set_muted(True)
+
+    def send(self, publication: Publication, packets: list[bytes]) -> None:
+        """Sends packets, and a sender report after a track's first."""
+        assert self._transport is not None
+        for packet in packets:
+            self._transport.send_rtp(packet)
+        if packets and len(packets) == publication.packets:
+            self.report()
 
     def report(self) -> None:
         """Sends sender reports for all tracks; call every few seconds."""
@@ -168,13 +182,8 @@ class Publisher:
 
     def _pump(self, publication: Publication) -> None:
         self._pumps.pop(publication.cid, None)
-        assert self._transport is not None
-        fresh = publication.packets == 0
         packets, again = publication.due((now_ns() - self._epoch_ns) / 1e9)
-        for packet in packets:
-            self._transport.send_rtp(packet)
-        if fresh and packets:
-            self.report()
+        self.send(publication, packets)
         if again is not None:
             delay = max(0.0, again - (now_ns() - self._epoch_ns) / 1e9)
             loop = asyncio.get_running_loop()
@@ -182,7 +191,10 @@ class Publisher:
 
     def _rtcp(self, data: bytes, arrival_ns: int) -> None:
         for message in rtcp.parse(data):
-            if isinstance(message, rtcp.Nack) and self._transport is not None:
+            if isinstance(message, rtcp.KeyframeRequest):
+                for publication in self._offered:
+                    publication.keyframe_wanted |= publication.ssrc == message.ssrc
+            elif isinstance(message, rtcp.Nack) and self._transport is not None:
                 for publication in self._offered:
                     if publication.ssrc == message.ssrc:
                         for packet in map(publication.resend, message.seqs):

@@ -10,7 +10,12 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
 from livekit.protocol.models import VideoQuality
-from livekit.protocol.rtc import SessionDescription, SignalRequest, UpdateTrackSettings
+from livekit.protocol.rtc import (
+    SessionDescription,
+    SignalRequest,
+    UpdateSubscription,
+    UpdateTrackSettings,
+)
 
 from signaling.client import negotiation
 from signaling.client.errors import ConnectionLost
@@ -141,7 +146,7 @@ class Subscriber:
         self._ufrag = ""
         self._version = 1
         self._quality = VideoQuality.HIGH
-        self._small = frozenset[str]()
+        self._small = self._chosen = frozenset[str]()
         self._offered: dict[str, tuple[int, int]] = {}  # track sid: ssrc, level extension id
         self._streams: dict[int, _Stream] = {}
         self._feed: FeedLag | None = None  # once a batch has come
@@ -220,6 +225,17 @@ class Subscriber:
         if self._feed is not None:
             return self._feed.seconds(time.monotonic_ns())
         return self._transport.unread if self._transport else 0.0
+
+    def poll(self) -> None:
+        if self._transport is not None:
+            self._transport.poll()
+
+    def subscribe(self, tracks: frozenset[str]) -> None:
+        for changed, wanted in ((self._chosen - tracks, False), (tracks - self._chosen, True)):
+            if changed:
+                update = UpdateSubscription(track_sids=sorted(changed), subscribe=wanted)
+                self._send(SignalRequest(subscription=update))
+        self._chosen = tracks
 
     def take_layer(self, layer: int, small: frozenset[str]) -> None:
         changed = set(small ^ self._small)

@@ -71,6 +71,7 @@ class MediaTransport:
         self._timer: asyncio.TimerHandle | None = None
         self._connected = False
         self._closed = False
+        self._polled = False
         self._heard = False
         self._due = NEVER  # when the next or current poll is due
         self._late = 0.0  # seconds by which the last poll ended after it was due
@@ -118,6 +119,14 @@ class MediaTransport:
     def unread(self) -> float:
         """The seconds by which reading the socket lags behind its schedule."""
         return max(self._late, self._loop.time() - self._due)
+
+    def poll(self) -> None:
+        """Reads the waiting packets. An owner that calls this once must go on calling it."""
+        if self.connected:
+            if not self._polled:
+                self._polled = True
+                self._loop.remove_reader(self._socket)
+            self._read()
 
     def note_media(self) -> None:
         """Notes that media arrived over the WebSocket, which shows that the server is alive."""
@@ -187,7 +196,7 @@ class MediaTransport:
             count = 0 if self._closed else self._read()
         finally:  # whatever goes wrong with one packet, the next ones are read
             self.behind = count == DATAGRAMS_PER_WAKE
-            if not self._closed:
+            if not self._closed and not self._polled:
                 if self.behind:
                     self._loop.call_soon(self._poll)
                 elif count:

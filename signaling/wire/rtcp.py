@@ -140,6 +140,10 @@ def pli(sender: int, ssrc: int) -> bytes:
     return _packet(PLI, PSFB, struct.pack("!II", sender, ssrc))
 
 
+def fir(sender: int, ssrc: int, number: int) -> bytes:
+    return _packet(FIR, PSFB, struct.pack("!IIIB3x", sender, 0, ssrc, number & 0xFF))
+
+
 def remb(sender: int, bitrate: int, ssrcs: Iterable[int]) -> bytes:
     exponent = max(0, bitrate.bit_length() - 18)
     mantissa = bitrate >> exponent

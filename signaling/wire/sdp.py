@@ -14,6 +14,7 @@ MAX_FEEDBACK = 16  # kinds for one codec; browsers know six
 PAYLOAD_TYPES = range(128)  # RFC 3550, section 5.1: seven bits
 # Registered spellings: comparison is case-insensitive, but not every parser knows it.
 SPELLING = {"vp8": "VP8", "vp9": "VP9", "h264": "H264", "av1": "AV1"}
+SPELLING |= {"g722": "G722", "pcma": "PCMA", "pcmu": "PCMU"}
 DIRECTIONS = ("sendrecv", "sendonly", "recvonly", "inactive")
 
 
@@ -136,6 +137,13 @@ def parse(text: str, bounded: bool = True) -> Description:
     return description
 
 
+def parse_codecs(section: str) -> list[Codec]:
+    """Reads only the codecs of one m= section, which needs no mid. Raises MalformedMessage."""
+    prefixes = ("m=", "a=rtpmap:", "a=fmtp:", "a=rtcp-fb:")
+    lines = [line for line in section.splitlines() if line.startswith(prefixes)]
+    return list(parse("\n".join([*lines, "a=mid:0"])).sections[0].codecs.values())
+
+
 def _section(value: str) -> Section:
     kind, port, _protocol, *formats = value.split()
     section = Section(kind, "", port=int(port.partition("/")[0]))
@@ -245,17 +253,21 @@ def _codec_line(section: Section, name: str, rest: str) -> None:
     section.codecs[codec.payload_type] = changed
 
 
+def codec_lines(codec: Codec) -> Iterable[str]:
+    suffix = f"/{codec.channels}" if codec.channels > 1 else ""
+    name = SPELLING.get(codec.name, codec.name)
+    yield f"a=rtpmap:{codec.payload_type} {name}/{codec.clock}{suffix}"
+    if codec.fmtp:
+        yield f"a=fmtp:{codec.payload_type} {codec.fmtp}"
+    for item in codec.feedback:
+        yield f"a=rtcp-fb:{codec.payload_type} {item}"
+
+
 def _media_lines(section: Section) -> Iterable[str]:
     for number, uri in section.extensions.items():
         yield f"a=extmap:{number} {uri}"
     for codec in section.codecs.values():
-        suffix = f"/{codec.channels}" if codec.channels > 1 else ""
-        name = SPELLING.get(codec.name, codec.name)
-        yield f"a=rtpmap:{codec.payload_type} {name}/{codec.clock}{suffix}"
-        if codec.fmtp:
-            yield f"a=fmtp:{codec.payload_type} {codec.fmtp}"
-        for item in codec.feedback:
-            yield f"a=rtcp-fb:{codec.payload_type} {item}"
+        yield from codec_lines(codec)
     yield "a=rtcp-mux"
     yield "a=rtcp-rsize"
     yield f"a={section.direction}"
