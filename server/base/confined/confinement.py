@@ -15,7 +15,6 @@ import signal
 import socket
 import sys
 from contextlib import suppress
-from functools import partial
 from pathlib import Path
 from types import ModuleType
 from typing import TypedDict
@@ -36,8 +35,12 @@ _ALLOWED = """
 # System calls that only fake success. LibreOffice does not start unless it can listen for a second
 # instance of itself, and does not save a file unless it can set its permissions.
 _IGNORED = "bind listen chmod fchmod fchmodat utime utimes utimensat"
+_NETWORK = """
+    bind connect shutdown sendto sendmsg sendmmsg recvmsg getsockname getpeername getsockopt
+    setsockopt
+"""
 _CLONE_THREAD = 0x10000
-_FIOCLEX, _FIONCLEX, _FIONBIO = 0x5451, 0x5450, 0x5421
+_FIOCLEX, _FIONCLEX, _FIONBIO, _FIONREAD = 0x5451, 0x5450, 0x5421, 0x541B
 _SOCKET_TYPE = 0xF  # without its flags
 _F_SETLKW = 7  # later commands of fcntl can direct signals to other processes
 _F_DUPFD_CLOEXEC = 1030
@@ -51,6 +54,7 @@ class Request(TypedDict):
     libraries: list[str]
     readable: dict[str, bool]  # by path; False: may only be listed
     writes: bool  # whether the working directory is writable
+    network: bool
     isolation: str
     background: bool
     memory: int
@@ -111,9 +115,9 @@ def _confine(request: Request) -> str:
     fault = ""
     with suppress(Exception):
         importlib.import_module("pyseccomp")  # it runs ldconfig, which Landlock would forbid
-    for restrict in (partial(_restrict_files, request), _restrict_calls):
+    for restrict in (_restrict_files, _restrict_calls):
         try:
-            restrict()
+            restrict(request)
         except Exception as error:
             fault = fault or f"{type(error).__name__}: {error}"
     return fault
@@ -137,7 +141,7 @@ def _restrict_files(request: Request) -> None:
     files.apply()
 
 
-def _restrict_calls() -> None:
+def _restrict_calls(request: Request) -> None:
     import pyseccomp  # here, because it fails on a system without libseccomp
 
     calls = pyseccomp.SyscallFilter(pyseccomp.ERRNO(errno.EPERM))
@@ -146,9 +150,10 @@ def _restrict_calls() -> None:
         calls.add_rule(pyseccomp.ALLOW, name, *(pyseccomp.Arg(*test) for test in conditions))
 
     equal, masked = pyseccomp.EQ, pyseccomp.MASKED_EQ
-    for name in _ALLOWED.split():
+    allowed = (_ALLOWED + _NETWORK if request["network"] else _ALLOWED).split()
+    for name in allowed:
         allow(name)
-    for name in _IGNORED.split():
+    for name in set(_IGNORED.split()).difference(allowed):
         calls.add_rule(pyseccomp.ERRNO(0), name)
     # Before Linux 6.2, Landlock lets a file that is opened for reading be truncated.
     for name, flags in (("open", 1), ("openat", 2)):
@@ -158,7 +163,9 @@ def _restrict_calls() -> None:
     # Threads, but no further process: nothing can outlive this one or escape its limits.
     allow("clone", (0, masked, _CLONE_THREAD, _CLONE_THREAD))
     calls.add_rule(pyseccomp.ERRNO(errno.ENOSYS), "clone3")  # the C library then uses clone
-    allow("socket", (0, equal, socket.AF_UNIX))  # which cannot connect
+    # No process may both open a Unix socket and connect: local services trust their peer's user.
+    for family in (socket.AF_INET, socket.AF_INET6) if request["network"] else (socket.AF_UNIX,):
+        allow("socket", (0, equal, family))
     # asyncio wakes itself through a pair of sockets. Nothing can be sent to an address.
     allow("socketpair", (0, equal, socket.AF_UNIX), (1, masked, _SOCKET_TYPE, socket.SOCK_STREAM))
     allow("sendto", (4, equal, 0))
@@ -168,7 +175,7 @@ def _restrict_calls() -> None:
     allow("prctl", (0, equal, _PR_SET_NAME))
     for command in (*range(_F_SETLKW + 1), _F_DUPFD_CLOEXEC):
         allow("fcntl", (1, equal, command))
-    for command in (_FIOCLEX, _FIONCLEX, _FIONBIO):
+    for command in (_FIOCLEX, _FIONCLEX, _FIONBIO, _FIONREAD):
         allow("ioctl", (1, equal, command))
     calls.load()
 

@@ -12,6 +12,10 @@ SYSTEM = (  # programs, libraries and fonts; no folder that holds settings or da
     *("/var/cache/fontconfig", "/etc/ld.so.cache", "/etc/localtime", "/dev/urandom"),
     *("/sys/devices/system/cpu", "/proc/cpuinfo"),
 )
+NETWORK = (  # for resolving names and checking certificates
+    *("/etc/hosts", "/etc/resolv.conf", "/etc/nsswitch.conf", "/etc/gai.conf", "/etc/ssl/certs"),
+    "/usr/local/share/ca-certificates",
+)
 # Only the code: `make run` keeps its data beside it.
 PACKAGES = {
     name: str(Path(__file__).parents[3] / name)

@@ -15,9 +15,9 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Literal
@@ -27,11 +27,13 @@ import structlog
 from server.base.confined import confinement, paths
 from server.base.confined.frames import pack
 from server.base.errors import Unavailable
+from signaling.shared.tasks import spawn
 
 MB = 1024 * 1024
 MAX_FILES = 20_000  # in the folder
 _TICK = 0.1  # seconds between two checks of the limits
 _AWAY = (os.EX_UNAVAILABLE, -signal.SIGTERM, -signal.SIGINT)  # exits not caused by the input
+_FINISH_WITHIN = 1.0  # seconds after the end of its input
 _CHUNK = 64 * 1024
 _ENVIRONMENT = {
     "LANG": "C.UTF-8",
@@ -68,6 +70,8 @@ class Job:
     # Called with the output so far, when it grows and at every tick. It may remove what it has
     # read, returns further input, and ends the process by raising.
     watch: Callable[[bytearray], bytes] | None = None
+    # Descriptors that it inherits, only with `running`. It may then also use the network.
+    sockets: Sequence[int] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,6 +127,45 @@ async def run(job: Job) -> Finished:
         raise
 
 
+@asynccontextmanager
+async def running(job: Job) -> AsyncIterator[asyncio.subprocess.Process]:
+    """Runs a confined job during the block, which talks to it through its standard streams.
+
+    The end of its input asks it to finish. Of its limits, only those of the kernel apply.
+    """
+    pipe = subprocess.PIPE
+    child = await asyncio.create_subprocess_exec(
+        *_command(job),
+        stdin=pipe,
+        stdout=pipe,
+        stderr=pipe,
+        cwd="/",
+        env={**_ENVIRONMENT, **job.env},
+        pass_fds=job.sockets,
+    )
+    assert child.stdin and child.stderr  # noqa: PT018
+    errors = spawn(_read_end(child.stderr))
+    try:
+        child.stdin.write(pack([json.dumps(_request(job)).encode()]))
+        yield child
+    finally:
+        child.stdin.close()
+        try:
+            if status := await asyncio.wait_for(child.wait(), _FINISH_WITHIN):
+                log.warning("job_failed", job=job.command[0], status=status, errors=await errors)
+        except TimeoutError:
+            with suppress(ProcessLookupError):
+                child.kill()
+            await child.wait()
+
+
+async def _read_end(stream: asyncio.StreamReader) -> str:
+    end = b""
+    while chunk := await stream.read(_CHUNK):
+        end = (end + chunk)[-2000:]
+    return end.decode(errors="replace")
+
+
 def decode_blocking(job: Job) -> bytes:
     """Runs a confined decoder; returns its output, empty if it failed or exceeded a limit.
 
@@ -164,10 +207,14 @@ def _output(job: Job, outcome: Finished | OSError | LimitExceeded) -> bytes:
     return b""
 
 
+def _command(job: Job) -> list[str]:
+    # The last argument is only for `ps`.
+    return [sys.executable, "-I", "-B", confinement.__file__, str(os.getpid()), job.command[0]]
+
+
 def _start(job: Job, env: Mapping[str, str]) -> subprocess.Popen[bytes]:
     return subprocess.Popen(
-        # The last argument is only for `ps`.
-        [sys.executable, "-I", "-B", confinement.__file__, str(os.getpid()), job.command[0]],
+        _command(job),
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,
@@ -179,13 +226,15 @@ def _start(job: Job, env: Mapping[str, str]) -> subprocess.Popen[bytes]:
 def _request(job: Job) -> confinement.Request:
     listable = {os.path.realpath(folder): False for folder in job.listable}
     program = paths.installed_with(job.command[0]) if os.path.isabs(job.command[0]) else []
-    readable = paths.read_rules((*paths.SYSTEM, *paths.PYTHON, *program, *job.readable))
+    network = paths.NETWORK if job.sockets else ()
+    readable = paths.read_rules((*paths.SYSTEM, *paths.PYTHON, *program, *network, *job.readable))
     return {
         "command": list(job.command),
         "packages": paths.PACKAGES,
         "libraries": paths.LIBRARIES,
         "readable": listable | readable,
         "writes": job.folder is not None,
+        "network": bool(job.sockets),
         "isolation": job.isolation,
         "background": job.background,
         "memory": job.limits.memory,
