@@ -30,7 +30,7 @@ CONFINED = {
     "aiortc": ("signaling",),
     "aioice": ("signaling",),
     "pylibsrtp": ("signaling",),
-    "av": ("recording",),
+    "av": ("recording", "server.gateway.media"),
 }
 
 

@@ -31,6 +31,7 @@ IN_THE_RUNNER = {
     *names("server.documents.signatures", "modifications placement revocation_data signing"),
     *names("server.documents.signatures", "subprocess_main validation visible_text"),
     "server.gateway.screen",
+    *names("server.gateway.media", "codecs pictures process room sound"),
     *names("server.meeting.convening", "pictures render_subprocess"),
     *names("server.recordings", "decoding_subprocess presence.child"),
 }

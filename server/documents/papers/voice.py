@@ -30,6 +30,12 @@ async def synthesise(program: str, model: Path, words: str, folder: Path) -> byt
     return await _output(Job(["recording.mp3", "speech.wav"], LIMITS, folder=folder))
 
 
+async def synthesise_plainly(words: str) -> bytes:
+    """Speaks the words with eSpeak NG, which sounds mechanical but needs no model. Returns WAV."""
+    command = [shutil.which("espeak-ng") or "/usr/bin/espeak-ng", "-v", "vi", "-s", "150"]
+    return await _output(Job([*command, "--stdout"], LIMITS, f"{words}\n".encode()))
+
+
 async def _output(job: Job) -> bytes:
     try:
         finished = await run(job)

@@ -1,0 +1,147 @@
+"""The confined process that carries one call's media. Its end ends the call.
+
+It wakes once every 20 ms and polls all its sockets, because waking costs more than the work.
+"""
+
+import asyncio
+import gc
+import os
+import socket
+import sys
+import time
+from pathlib import Path
+
+import uvloop
+
+from server.base.gateway_protocol import Admission, HangUp, Hearing, Key, Said, Say, Screen
+from server.gateway.media import messages
+from server.gateway.media.codecs import MIX_RATE, AudioEncoder, read_sound
+from server.gateway.media.jitter import FRAMES_PER_SECOND
+from server.gateway.media.keys import KeyEvents
+from server.gateway.media.messages import KeyframeWanted, Negotiated, Setup
+from server.gateway.media.negotiation import EVENTS
+from server.gateway.media.pictures import Camera, Display
+from server.gateway.media.room import Room
+from server.gateway.media.rtp_session import RtpSession
+from server.gateway.media.sound import Microphone, Mixer
+from signaling.shared.tasks import first_result
+
+# Seconds without RTP or RTCP. An exchange that suppresses silence sends RTCP every five.
+LOST_AFTER, HANG_UP_AFTER, HANG_UP_ON_HOLD_AFTER = 12, 30, 600
+MAX_CATCH_UP = 25  # frames that are sent late after the process had to wait
+
+
+def _report(report: messages.Report) -> None:
+    os.write(1, messages.as_line(report))
+
+
+class CallMedia:
+    def __init__(self, setup: Setup) -> None:
+        self._prompts = Path(setup.prompts)
+        self._sessions = {
+            kind: RtpSession(socket.socket(fileno=media), socket.socket(fileno=control))
+            for kind, (media, control) in setup.sockets.items()
+        }
+        self._audio, video = self._sessions["audio"], self._sessions.get("video")
+        self._mixer, self._keys = Mixer(), KeyEvents()
+        self._microphone: Microphone | None = None
+        self._encoder = AudioEncoder("pcma", MIX_RATE)
+        self._room = Room(setup.engine_url, self._mixer, camera=video is not None)
+        self._display = Display(video, self._room) if video else None
+        camera = Camera(video, self._room, lambda: _report(KeyframeWanted())) if video else None
+        self._video = [part for part in (camera, self._display) if part]
+        self._saying: int | None = None
+        self._hearing = self._ending = False
+
+    async def run(self, orders: asyncio.StreamReader) -> None:
+        await first_result(self._obey(orders), self._clock(), *(part.run() for part in self._video))
+        await self._room.apply(Admission())
+
+    async def _obey(self, orders: asyncio.StreamReader) -> None:
+        async for line in orders:
+            match order := messages.ORDER.validate_json(line):
+                case Negotiated():
+                    for kind, session in self._sessions.items():
+                        session.configure(order.streams.get(kind))
+                    if (codec := order.streams["audio"].codec.name) != self._encoder.name:
+                        self._encoder = AudioEncoder(codec, MIX_RATE)
+                case Admission():
+                    await self._room.apply(order)
+                case Say():
+                    files = [self._prompts / code for code in order.prompts]
+                    self._mixer.play([await asyncio.to_thread(read_sound, f) for f in files])
+                    self._saying = order.id
+                case Screen() if self._display:
+                    self._display.screen = order
+                case KeyframeWanted() if self._display:
+                    self._display.keyframe_wanted = True
+                case HangUp():
+                    await self._room.apply(Admission())
+                    self._ending = True
+
+    async def _clock(self) -> None:
+        """Carries the media until the call is silent, or has ended and played its prompts."""
+        frame = ticks = 0
+        while True:
+            now = time.monotonic()
+            frame, ticks = frame + 1, ticks + 1
+            if now * FRAMES_PER_SECOND - frame > MAX_CATCH_UP:
+                frame = int(now * FRAMES_PER_SECOND)
+            at = frame / FRAMES_PER_SECOND
+            await asyncio.sleep(at - now)
+            self._room.poll()
+            self._from_caller(at)
+            self._to_caller(at)
+            for part in self._video:
+                part.poll(at)
+            if ticks % (2 * FRAMES_PER_SECOND) == 10:
+                for session in self._sessions.values():
+                    session.report()
+            if ticks % 10 == 0 and not self._check(at):
+                return
+
+    def _from_caller(self, at: float) -> None:
+        # A new microphone for each turn, so that nothing from before it is heard.
+        self._microphone = (self._microphone or Microphone()) if self._room.microphone_on else None
+        microphone = self._microphone
+        for codec, packet in self._audio.receive():
+            if microphone:
+                microphone.push(codec, packet)
+            if codec == EVENTS and (key := self._keys.read(packet)):
+                _report(Key(key=key))
+                if microphone:
+                    microphone.note_key()
+        if microphone:
+            self._room.send_sound(*microphone.pull(), at)
+
+    def _to_caller(self, at: float) -> None:
+        if not self._audio.stream or not self._audio.stream.listens:
+            return  # a prompt waits until the caller is back
+        self._audio.send(self._encoder.encode(self._mixer.pull()), at)
+        if self._saying is not None and not self._mixer.prompting:
+            _report(Said(id=self._saying))
+            self._saying = None
+
+    def _check(self, now: float) -> bool:
+        """Reports whether the caller hears the session. Returns False if the call is over."""
+        self._audio.receive_control()
+        listens = self._audio.stream is not None and self._audio.stream.listens
+        silent = now - max(session.heard_at for session in self._sessions.values())
+        if (hearing := listens and silent < LOST_AFTER and self._room.joined) != self._hearing:
+            self._hearing = hearing
+            _report(Hearing(hearing=hearing))
+        if self._ending and not (listens and self._mixer.prompting):
+            return False
+        return silent < (HANG_UP_AFTER if listens else HANG_UP_ON_HOLD_AFTER)
+
+
+async def _run() -> None:
+    orders = asyncio.StreamReader(messages.MAX_LINE)
+    protocol = asyncio.StreamReaderProtocol(orders)
+    await asyncio.get_running_loop().connect_read_pipe(lambda: protocol, sys.stdin)
+    await CallMedia(Setup.model_validate_json(await orders.readline())).run(orders)
+
+
+def main() -> None:
+    gc.freeze()  # a full collection of the libraries' objects would interrupt the sound
+    uvloop.run(_run())
