@@ -15,6 +15,7 @@ from voting.rules_data import ENTRIES, LABEL
 from voting.rules_open import BEFORE
 from voting.rules_product import NO_WORDS, ONCE_FIXED, OUTSIDE_SESSIONS
 from voting.rules_roster import ROSTER
+from voting.rules_telephone import TELEPHONE
 from voting.ruleset import Confidence, Rule, RuleSet, RuleValue
 
 __all__ = [
@@ -40,6 +41,7 @@ UNSAID = (
     *BALLOTS_UNSAID,
     *ROSTER,
     *BOXES,
+    *TELEPHONE,
 )
 
 

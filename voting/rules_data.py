@@ -16,6 +16,7 @@ from voting.rules_open import OPEN
 from voting.rules_product import PRODUCT
 from voting.rules_renewed import renewed
 from voting.rules_roster import ROSTER
+from voting.rules_telephone import TELEPHONE
 from voting.ruleset import Confidence, Rule, dated
 
 LABEL = "vn-chibo"
@@ -395,4 +396,5 @@ ENTRIES: tuple[Rule, ...] = (
     )
     + ROSTER
     + BOXES
+    + TELEPHONE
 )

@@ -27,6 +27,7 @@ _MORE = (
     *("recording.handed_over_whole", "recording.kept_for_term", "recording.kept_months"),
     "register.recent_days",
     *("session.min_minutes", "session.min_minutes_with_theme"),
+    "telephone.barred_contents",
     "vote.wording_checked",
 )
 _LESS = (
@@ -44,6 +45,7 @@ _LESS = (
     *("recording.listeners_small", "recording.watching_minutes"),
     "session.last_regular_day",
     *("signature.remind_hours", "signature.server_key"),
+    "telephone.allowed",
 )
 
 # A rule that is missing here has no stricter value: a score's scale, or a term that protects

@@ -14,6 +14,7 @@ from voting.threshold import Comparison, Threshold
 class Origin(StrEnum):
     DEVICE = "device"  # signed by the member
     HAND = "hand"  # raised in the room, entered by name
+    TELEPHONE = "telephone"  # keyed in during a call; unsigned
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,7 +22,8 @@ class Vote:
     """One member's choice on one motion.
 
     `order` decides between several of one origin: a device ballot's counter, or the log seq of
-    the event that entered the hand. `ballot_hash` is None for a hand.
+    the event that entered the hand. `ballot_hash` is None for a hand. A ballot by telephone
+    replaces a signed one and the reverse, so a count is given only the later of the two.
     """
 
     member: str
@@ -85,7 +87,7 @@ class Tally:
 def tally(base: Base, votes: Iterable[Vote], threshold: Threshold) -> Tally:
     """Counts a motion's votes among the members who were eligible at its opening (`base`).
 
-    A member's own signed ballot outranks a hand entered for them; then the highest order counts.
+    A member's own ballot outranks a hand entered for them; then the highest order counts.
     Abstaining and not voting stay in the base, but for those who are in it only if they vote.
     Raises AmbiguousBallots when two different votes of a member hold the same place.
     """
@@ -110,7 +112,7 @@ def tally(base: Base, votes: Iterable[Vote], threshold: Threshold) -> Tally:
 def _prevailing(first: Vote, second: Vote) -> Vote:
     if first == second:
         return first
-    ranks = [(vote.origin is Origin.DEVICE, vote.order) for vote in (first, second)]
+    ranks = [(vote.origin is not Origin.HAND, vote.order) for vote in (first, second)]
     if ranks[0] == ranks[1]:
         raise AmbiguousBallots(f"two votes of {first.member} hold the same place")
     return first if ranks[0] > ranks[1] else second

@@ -78,6 +78,7 @@ class VoteWitnesses:
     tone: Tone
     label: str  # a few words for a table: "Vẫn thông qua", "Còn thiếu 2"
     box: SecretVote | None = None
+    by_telephone: int = 0  # of those in favour: keyed in during a call, so not `signed`
 
 
 @dataclass(frozen=True, slots=True)

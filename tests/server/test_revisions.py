@@ -47,6 +47,7 @@ NOT_EDITS = """
     NameSecretary NoteStanding Objection OpenVote PersonCommand PetitionCommand PhotographSheet
     PostponeItem ProposeMatter ProposeMotion Reason RemovePerson ReserveOpinion RevokeDevice Say
     TaskCommand VoidVote AmendmentCommand EnterHands MarkAllInRoom ShowPaper RequestBox AddItem
+    CallCommand HoldTelephones Vouch
 """
 OTHERWISE_GUARDED = {
     "CommentBody",  # only its author writes a comment

@@ -42,6 +42,7 @@ from server.session.minutes.vote_wording import (
     not_voted_text,
     override_paragraphs,
     paper_vote_paragraph,
+    telephone_paragraphs,
     voided_vote_text,
 )
 from voting.kinds import ONE_ROOM
@@ -150,6 +151,7 @@ def _procedure(facts: SessionFacts) -> Iterable[str]:
         yield f"{roll} {in_room}" if facts.in_room and facts.mode != ONE_ROOM else roll
     yield from removal_sentences(facts)
     yield from facts.corrected_steps
+    yield from facts.calls
 
 
 def _attendance(facts: SessionFacts) -> Iterable[str]:
@@ -185,6 +187,7 @@ def vote_blocks(facts: SessionFacts) -> Iterable[Block]:
         if vote.base is None:
             yield paragraph(voided_vote_text(vote))
         yield from override_paragraphs(vote)
+        yield from telephone_paragraphs(vote)
         if paper_ballot := vote.paper:
             yield from (
                 paper_vote_paragraph(vote),

@@ -11,7 +11,7 @@ def is_checked_in(case: CommandContext) -> bool:
 
 
 def not_remote(case: CommandContext) -> bool:
-    return _elsewhere(case, Place.REMOTE)
+    return _elsewhere(case, Place.REMOTE) or case.state.members[case.actor].checked_in_by_telephone
 
 
 def not_in_room(case: CommandContext) -> bool:

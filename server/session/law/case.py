@@ -199,9 +199,15 @@ def present_member(state: State, person: str) -> Member:
 
 
 def require_here(state: State, person: str) -> None:
-    """Raises Unlawful if the roll has been called and the person is not checked in."""
+    """Raises Unlawful if the roll has been called and the person is not checked in.
+
+    It guards the offices of chair and secretary, for which a telephone call is not enough.
+    """
     if state.stage in CALLED:
         present_member(state, person)
+    member = state.members[person]
+    if member.only_on_telephone or member.checked_in_by_telephone:
+        raise Unlawful("caller_takes_no_office", name=member.line.name)
 
 
 def item_of(state: State, item: str) -> Item:

@@ -29,6 +29,7 @@ from server.session.law import (
     showing,
     standing,
     tasks,
+    telephone_commands,
     votes,
 )
 from server.session.law.case import (
@@ -143,11 +144,12 @@ LAWS: Laws = {
     "vouch": Law(
         _BOTH,
         COUNTED,
-        requests.PersonCommand,
-        opening.vouch,
+        telephone_commands.Vouch,
+        telephone_commands.vouch,
         kinds.require_remote_participation,
         undo=Undo.FINAL,
     ),
+    **telephone_commands.TELEPHONE_LAWS,
     "finish-roll-call": Law(
         _CHAIR,
         _only(Stage.ROLL_CALL),

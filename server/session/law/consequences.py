@@ -1,4 +1,5 @@
-"""Warns before any command that loses the quorum, changes a threshold, or excuses unasked.
+"""Warns before any command that loses the quorum, changes a threshold, excuses unasked,
+or puts telephones on hold.
 
 The warnings compare the states before and after the command's events, so a new command needs no
 code here.
@@ -26,6 +27,7 @@ def require_no_warning(case: CommandContext, events: Events) -> None:
         return
     unanswered = _excused_without_answer(case, after)
     sentences = [*_quorum_lost(before, after), *_thresholds_changed(before, after)]
+    sentences[:0] = _telephones_held(before, after)
     if unanswered:
         sentences.insert(0, say("session.warning.unanswered", count=len(unanswered)))
     if sentences:
@@ -40,6 +42,16 @@ def _excused_without_answer(case: CommandContext, after: State) -> list[str]:
         and member.attendance is Attendance.ABSENT_REASON
         and case.state.members[person].attendance is Attendance.EXPECTED
     ]
+
+
+def _telephones_held(before: State, after: State) -> Iterator[str]:
+    heard = {person for person, call in before.calls.items() if call.in_room}
+    if held := [after.name(p) for p, call in after.calls.items() if call.held and p in heard]:
+        count = quorum_now(after)
+        figures = {"present": count.present, "base": count.base, "needed": needed_now(after)}
+        yield say("session.warning.telephones", names=", ".join(held))
+        if not any(_quorum_lost(before, after)):
+            yield say("session.warning.present", **figures)
 
 
 def _quorum_lost(before: State, after: State) -> Iterator[str]:

@@ -119,7 +119,8 @@ def require_may_attend(member: Member) -> None:
 def check_in(case: CommandContext) -> Events:
     body: CheckIn = case.body
     member = member_of(case.state, case.actor)
-    if member.present and not _goes_remote(member, body.statement):
+    counted = member.present and not member.checked_in_by_telephone
+    if counted and not _goes_remote(member, body.statement):
         return []
     require_factor(case, member)
     _check_statement(case, member, body.statement, body.signature)
@@ -280,7 +281,7 @@ def vouch(case: CommandContext) -> Events:
     name = member.line.name
     if body.person == case.actor:
         raise Unlawful("vouch_for_oneself")
-    if member.checked_in:
+    if member.checked_in and not member.checked_in_by_telephone:
         return []
     if member.attendance is Attendance.REMOVED:
         raise Unlawful("person_removed", name=name)

@@ -18,7 +18,7 @@ from pydantic import ValidationError
 
 from server.base.texts import in_wording, say
 from server.base.times import VIETNAM, from_text
-from server.session.law import box_entries, sheets
+from server.session.law import box_entries, sheets, telephone
 from server.session.law.box_follow_up import follow_up_events
 from server.session.law.case import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.commands import LAWS, decide
@@ -165,6 +165,7 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
     first = lines[0]
     events = [line.event for line in lines]
     try:
+        telephone.require_lawful_entry(state, first)
         if (due := box_events_due(state, first)) is not None:
             return "" if due == events else say("session.replay.differs")
     except Unlawful as refused:
@@ -257,6 +258,8 @@ def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -
 def _about_people(
     state: State, actor: str, now: datetime, events: Sequence[Event]
 ) -> ReplayedCommand | None:
+    if isinstance(first := events[0], log_events.CallVouched):
+        return "vouch", {"person": first.person, "call": first.call}
     match events[-1]:
         case log_events.CheckedIn(_, _, "device", statement, signature):
             return "check-in", {"statement": statement, "signature": signature}

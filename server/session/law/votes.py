@@ -290,6 +290,8 @@ def cast_ballot(case: CommandContext) -> Events:
     signed, motion, key = read_ballot(state, case.actor, body.ballot.model_dump(), body.signature)
     verdict = accept(signed, state.ledger, _as_opened_by_name(state, motion), key, case.now)
     match verdict:
+        case Accepted(repeated=True) if motion.ballots[case.actor].by_telephone:
+            raise Unlawful("ballot_superseded")
         case Accepted(repeated=True):
             return []
         case Accepted():
@@ -310,6 +312,8 @@ def enter_hand(case: CommandContext) -> Events:
     verdict = accept_hand(body.person, body.choice, state.ledger, opened, in_room)
     if not isinstance(verdict, Hand):
         raise Unlawful(f"hand_{verdict.code.value}", name=state.name(body.person))
+    if body.person in motion.ballots:
+        raise Unlawful("hand_voted_by_telephone", name=state.name(body.person))
     standing = motion.hands.get(body.person)
     if standing is not None and standing.choice is verdict.choice:
         return []

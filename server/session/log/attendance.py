@@ -80,7 +80,13 @@ def tally_of(motion: Motion) -> Tally:
     votes = [
         Vote(person, cast.choice, Origin.HAND, cast.seq) for person, cast in motion.hands.items()
     ] + [
-        Vote(person, cast.choice, Origin.DEVICE, cast.seq, cast.ballot_hash)
+        Vote(
+            person,
+            cast.choice,
+            Origin.TELEPHONE if cast.by_telephone else Origin.DEVICE,
+            cast.seq,
+            cast.ballot_hash,
+        )
         for person, cast in motion.ballots.items()
     ]
     return OpenBallot().count(motion.base, motion.rule.threshold, votes)

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Any, ClassVar, Literal
 
 Standing = Literal["suspended", "prosecuted", "as_convened"]
-CheckInHow = Literal["device", "code", "secretary", "vouch"]
+CheckInHow = Literal["device", "code", "secretary", "vouch", "telephone"]
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,6 +19,7 @@ from server.session.log.ballot_ledger import LogLedger
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_items import apply_showing_event, put_away_if_over
 from server.session.log.fold_people import amended
+from server.session.log.fold_telephone import apply_telephone_event, update_calls
 from server.session.log.stages import Stage, checked_transition
 from server.session.log.state import (
     AttachmentWithdrawal,
@@ -90,6 +91,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
     if logged.seq != state.seq + 1:
         raise BrokenLog(f"event {logged.seq} after {state.seq}")
     changed = put_away_if_over(state, _changed(state, logged), logged.time)
+    changed = update_calls(changed, logged)
     commands = changed.commands
     if logged.command is not None:
         commands = {**commands, (logged.actor, logged.command): logged.seq}
@@ -132,6 +134,7 @@ def _changed(state: State, logged: LoggedEvent) -> State:
         fold_drafts.apply_draft_event,
         fold_people.apply_guest_event,
         apply_showing_event,
+        apply_telephone_event,
     ):
         if (new := part(state, logged)) is not None:
             return new

@@ -127,7 +127,7 @@ def _with(state: State, person: str, member: Member) -> State:
 
 def _connected(member: Member, now: datetime) -> Member:
     member = replace(member, connected=True, came_at=member.came_at or now)
-    if member.attendance is not Attendance.DROPPED:
+    if member.attendance is not Attendance.DROPPED or member.checked_in_by_telephone:
         return member
     return start_presence(replace(member, attendance=Attendance.PRESENT, since=now), now)
 
@@ -135,7 +135,7 @@ def _connected(member: Member, now: datetime) -> Member:
 def _disconnected(member: Member, now: datetime) -> Member:
     member = replace(member, connected=False, cut_off_at=now)
     # Who sits in the meeting room is there whether their own phone is on or not.
-    if not member.present or member.place is Place.IN_ROOM:
+    if not member.present or member.place is Place.IN_ROOM or member.on_telephone:
         return member
     return replace(stop_presence(member, now), attendance=Attendance.DROPPED, since=now)
 
@@ -175,6 +175,7 @@ def _unmarked(member: Member, now: datetime) -> Member:
     before = replace(
         member.unmarked,
         connected=member.connected,
+        call=member.call,
         came_at=member.came_at,
         cut_off_at=member.cut_off_at,
         vouched_by=member.vouched_by,
@@ -210,7 +211,7 @@ def amended(state: State, event: events.SummonsAmended, actor: str, at: datetime
     """The state with the new roster. Those who stay keep their connection and device keys."""
     members = {line.id: _member(state, line) for line in event.roster}
     former = {
-        person: replace(member, connected=False)
+        person: replace(member, connected=False, call=None)
         for person, member in {**state.former, **state.members}.items()
         if person not in members
     }

@@ -11,6 +11,7 @@ from enum import StrEnum
 
 from server.session.log.ballot_ledger import LogLedger
 from server.session.log.box_state import Box, PaperCountProgress
+from server.session.log.call_state import CallStep, TelephoneCall
 from server.session.log.drafts import Draft
 from server.session.log.events import (
     AgendaLine,
@@ -125,6 +126,22 @@ class Member:
     asked_at: datetime | None = None
     barred: Exclusion | None = None  # why they take no part: convened so, or noted since
     noted: StandingNoted | None = None  # since the convening; `line` has it
+    call: TelephoneCall | None = None  # `connected` is about browsers only
+
+    @property
+    def on_telephone(self) -> bool:
+        return self.call is not None and self.call.counts
+
+    @property
+    def checked_in_by_telephone(self) -> bool:
+        """If so, a browser of theirs does not make them present until it checks in too."""
+        return self.how == "telephone"
+
+    @property
+    def only_on_telephone(self) -> bool:
+        """Whether the member is present, and would not be without their call."""
+        in_browser = self.connected and not self.checked_in_by_telephone
+        return self.on_telephone and self.present and self.place is Place.REMOTE and not in_browser
 
     @property
     def is_excluded(self) -> bool:
@@ -208,14 +225,15 @@ class MotionStage(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class CastChoice:
-    """A member's current vote: cast on their device, or a raised hand entered for them."""
+    """A member's current vote: cast on their device or by telephone, or a hand entered for them."""
 
     choice: Choice
     at: datetime
     seq: int
-    ballot_hash: str | None  # None: a hand
+    ballot_hash: str | None  # None: a hand, or by telephone
     changed: bool
     by_chair: bool = False  # a hand that the chair entered, and not the session secretary
+    by_telephone: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -460,6 +478,9 @@ class State:
     drafts: Mapping[str, Draft] = field(default_factory=dict)  # by item; withdrawn ones too
     recorder: Recorder = field(default_factory=Recorder)
     guests: Mapping[str, Guest] = field(default_factory=dict)
+    call_ids: frozenset[str] = frozenset()  # of all telephone calls so far
+    call_steps: tuple[CallStep, ...] = ()
+    telephones_held: bool = False  # by the chair
     chat_allowed: bool = False
     chat: tuple[Message, ...] = ()
     notes: tuple[Note, ...] = ()
@@ -493,6 +514,12 @@ class State:
         """The current attachments, in the order in which they were added."""
         gone = {withdrawal.document.id for withdrawal in self.withdrawn}
         return tuple(d for d in (*self.convened.documents, *self.added) if d.id not in gone)
+
+    @property
+    def calls(self) -> dict[str, TelephoneCall]:
+        """The telephone calls that are connected now, by person."""
+        members = self.members.items() if self.call_ids else ()
+        return {person: member.call for person, member in members if member.call}
 
     def document(self, document_id: str) -> DocumentLine | None:
         return next((doc for doc in self.documents if doc.id == document_id), None)

@@ -35,6 +35,7 @@ from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.course_facts import CourseFacts, course_facts
 from server.session.minutes.drafts import DraftFacts, draft_facts
 from server.session.minutes.origins import Origin, TypedText, members_own, noted, said_by_chair
+from server.session.minutes.telephone import call_sentences
 from server.session.minutes.vote_facts import VoteFacts as VoteFacts
 from server.session.minutes.vote_facts import in_order_held, vote_facts
 from voting.decision import DecisionKind
@@ -75,7 +76,7 @@ class Attendee:
     returns: tuple[tuple[datetime, datetime], ...]  # from leaving to coming back
     place: str  # remote, in_room; where they were last
     moves: tuple[tuple[datetime, str], ...]  # when they came to another place, and to which
-    how: str  # device, code, secretary, vouch; of the last check-in
+    how: str  # device, code, secretary, vouch, telephone; of the last check-in
     vouched: bool  # some check-in rests on chair and secretary
     seconds: int
     drops: int
@@ -186,6 +187,7 @@ class SessionFacts:
     amendments: tuple[Amendment, ...] = ()  # of the summons
     # A sentence for each. Without any, the data lacks the key, as in earlier releases.
     corrected_steps: Annotated[tuple[str, ...], Field(exclude_if=lambda steps: not steps)] = ()
+    calls: Annotated[tuple[str, ...], Field(exclude_if=lambda calls: not calls)] = ()  # likewise
     drafts: tuple[DraftFacts, ...] = ()
 
     @property
@@ -340,6 +342,7 @@ def session_facts(
         head=state.head,
         amendments=state.amendments,
         corrected_steps=tuple(correction_sentence(state, step) for step in state.corrected_steps),
+        calls=tuple(call_sentences(state)),
         drafts=draft_facts(state),
     )
 

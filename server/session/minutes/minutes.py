@@ -296,6 +296,7 @@ def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
             yield paragraph(text(f"to_{place}", name=attender.name, time=time_vi(at)))
         if attender.left_at:
             yield paragraph(_left(attender))
+    yield from map(paragraph, facts.calls)
 
 
 def own_attendance(facts: SessionFacts) -> AttendanceFigures:

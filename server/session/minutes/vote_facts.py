@@ -71,6 +71,7 @@ class VoteFacts:
     discarded: DiscardedCount | None = None  # of a voided open vote in which somebody had voted
     # Of a secret ballot on devices. The data of other votes lacks the key, as it always has.
     box: Annotated[BoxFacts | None, Field(exclude_if=lambda box: box is None)] = None
+    by_telephone: Annotated[tuple[str, ...], Field(exclude_if=lambda names: not names)] = ()
 
 
 def in_order_held(motions: Sequence[Motion]) -> Sequence[Motion]:
@@ -134,6 +135,9 @@ def vote_facts(state: State, motion: Motion) -> VoteFacts:
         abstaining=named(Choice.ABSTAIN),
         by_hand=tuple(state.name(person) for person in hands if person not in of_chair),
         by_hand_chair=tuple(map(state.name, of_chair)),
+        by_telephone=tuple(
+            state.name(v.member) for v in result.by_member if v.origin is Origin.TELEPHONE
+        ),
         away=sum(v.choice is None and _away(state, motion, v.member) for v in result.by_member),
     )
 

@@ -87,7 +87,14 @@ def vote_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
     ):
         if people:
             yield paragraph(text(key, names=names(map(comrade, people))))
+    yield from telephone_paragraphs(vote)
     yield from _objections(vote)
+
+
+def telephone_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
+    if vote.by_telephone:
+        callers = names(map(comrade, vote.by_telephone))
+        yield paragraph(cite("reports.telephone.ballots", text=quoted(vote.text), names=callers))
 
 
 def _objections(vote: VoteFacts) -> Iterable[Paragraph]:

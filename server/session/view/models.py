@@ -13,6 +13,7 @@ from server.session.view.draft_models import DraftShown
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
 from server.session.view.paper_models import PaperVote
 from server.session.view.tasks import WorkShown
+from server.session.view.telephone_models import Telephones
 from voting.kinds import LoggedKind
 
 Attendance = Literal["expected", "present", "dropped", "left", "absent_reason", "absent", "removed"]
@@ -105,6 +106,7 @@ class BallotShown(Model):
     choice: Choice
     at: datetime
     by_hand: bool
+    by_telephone: bool = False
     changed: bool
     seq: int
 
@@ -139,6 +141,7 @@ class Motion(Model):
     my_ballot_hash: str | None
     my_ballot_seq: int | None
     my_ballot_at: datetime | None
+    my_by_telephone: bool = False
     paper: PaperVote | None = None  # it is voted in secret: the four counts above say nothing
     box: BoxVote | None = None  # and on devices
     draft: DraftQuestion | None = None  # it is about that version of its item's draft
@@ -290,6 +293,7 @@ class SessionView(Model):
     recorder: RecorderState
     chat_allowed: bool
     guests: tuple[GuestShown, ...] = ()
+    telephones: Telephones | None = None  # None: nobody may attend by telephone
     chat: list[Message]
     notes: list[Note]
     work: WorkShown

@@ -129,6 +129,7 @@ def _own_ballot(motion: Motion, me: str | None) -> dict[str, object]:
         "my_ballot_hash": mine.ballot_hash,
         "my_ballot_seq": mine.seq,
         "my_ballot_at": mine.at,
+        "my_by_telephone": mine.by_telephone,
     }
 
 
@@ -142,7 +143,8 @@ def _ballots(motion: Motion) -> list[models.BallotShown]:
                     person=person,
                     choice=cast.choice.value,
                     at=cast.at,
-                    by_hand=cast.ballot_hash is None,
+                    by_hand=person not in motion.ballots,
+                    by_telephone=cast.by_telephone,
                     changed=cast.changed,
                     seq=cast.seq,
                 )

@@ -11,6 +11,8 @@ mute_microphone.
 
 From sequence.py: review_task, previous_item.
 
+From telephone.py: admit_call, vouch_call, end_call, resume_telephones.
+
 For paper ballots: propose_matter, propose_board, open_paper, repeat_paper, close_paper,
 announce_paper, propose_nominate, propose_withdraw, propose_second_round,
 propose_secretary.
@@ -241,7 +243,7 @@ def _other(case: CommandContext) -> NextStep:
     # The session secretary's, once nobody entitled to the chair has been here long enough.
     end = _if_lawful(case, make_act("end_leaderless", "end-leaderless"))
     others = [*take, *end]
-    may_check_in = state.roll_seq > 0 and not member.checked_in
+    may_check_in = state.roll_seq > 0 and (not member.checked_in or member.checked_in_by_telephone)
     if may_check_in and not member.is_excluded:
         return NextStep(act=make_act("check_in", "check-in"), blocked=None, others=others)
     motion = state.pending

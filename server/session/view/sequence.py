@@ -25,10 +25,15 @@ from server.session.view.closing_items import (
 )
 from server.session.view.models import Act, NextStep
 from server.session.view.next_step import next_step
+from server.session.view.telephone import with_call_steps
 from voting.kinds import MONTHLY
 
 
 def step_in_sequence(case: CommandContext) -> NextStep:
+    return with_call_steps(case, _agenda_step(case))
+
+
+def _agenda_step(case: CommandContext) -> NextStep:
     step = next_step(case)
     if step.act is None or case.actor != case.state.chair:
         return step

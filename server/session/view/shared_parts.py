@@ -25,6 +25,7 @@ from server.session.view.drafts import drafts_view
 from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
 from server.session.view.motions import MotionVisibility, motion_view
 from server.session.view.tasks import work_view
+from server.session.view.telephone import telephones_view
 from voting.electorate import may_vote
 
 _NOT_LIVE = PersonConnection(0, "none", False, False)
@@ -80,6 +81,7 @@ class SharedViewParts:
             "drafts": drafts_view(state),
             "work": work_view(state),
             "guests": _guests(state),
+            "telephones": telephones_view(state),
             "chat_allowed": state.chat_allowed,
             "chat": _chat(state),
             "minutes_agreed": state.minutes_agreed,

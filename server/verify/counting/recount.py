@@ -42,6 +42,7 @@ _NEEDED = (
     "rescheduled",
     AMENDED,
     "ballot-cast",
+    "telephone-ballot",
     "box-requested",
     "box-keyed",
     "box-ballot",
@@ -91,6 +92,8 @@ def recount(
         elif entry.type in ("ballot-cast", "box-ballot"):
             ballot = data["ballot"]
             piles[ballot["motion"]].ballots[ballot["member"]] = ballot["choice"]
+        elif entry.type == "telephone-ballot":
+            piles[data["motion"]].ballots[data["person"]] = data["choice"]
         elif entry.type == "hand-entered":
             piles[data["motion"]].hands[data["person"]] = data["choice"]
         elif entry.type == "hand-struck":

@@ -49,7 +49,13 @@ _SCORING = ("score-claimed", "score-agreed")  # since law 2 also under an agenda
 _STRANGER = "nêu người không có trong danh sách"
 _DURING_VOTE = "đổi chương trình khi đang biểu quyết"
 _INELIGIBLE = "ghi rằng chi bộ không đủ điều kiện họp trực tuyến"
-_PLACES = {"device": "remote", "vouch": "remote", "code": "in_room", "secretary": "in_room"}
+_PLACES = {
+    "device": "remote",
+    "vouch": "remote",
+    "telephone": "remote",
+    "code": "in_room",
+    "secretary": "in_room",
+}
 _VOTE = {
     "vote-opened": "open",
     "vote-closed": "closed",
@@ -213,6 +219,11 @@ class ProcedureChecker:
                         "ghi có mặt khi chủ trì và thư ký chưa cùng xác nhận",
                     ),
                 ]
+            case "call-vouched" if data["identified"]:
+                call = self.roll.telephones.calls.get(person)
+                vouchers = {line.actor, *(call.vouchers if call else ())} - {person}
+                alone = len(vouchers & {self.chair, self.secretary}) < 2
+                checks = [(alone, "nhận giọng khi chủ trì và thư ký chưa cùng xác nhận")]
             case "document-added":
                 checks = [(data["document"]["id"] in self.documents, "thêm tài liệu đã có")]
             case "document-withdrawn":

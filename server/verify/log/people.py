@@ -8,6 +8,7 @@ from typing import Any
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings
 from server.verify.log.amendments import names_of
+from server.verify.log.telephone import CallChecker
 from voting.electorate import Category, MemberStanding
 from voting.errors import VotingError
 from voting.signing import PublicKey
@@ -30,6 +31,7 @@ class Person:
     here: bool = False  # checked in, and neither dropped nor gone
     dropped: bool = False
     in_room: bool = False
+    by_telephone: bool = False  # the last check-in, so that a browser alone does not count
     attended: bool = False
     excused: bool = False
     gone: bool = False  # marked absent, left or removed
@@ -40,6 +42,10 @@ class Person:
     revoked: dict[str, int] = field(default_factory=dict)  # seq of the revocation, by key
     check_ins: dict[str, int] = field(default_factory=dict)  # last counter by key
     unmarked: "Person | None" = None  # before the secretary entered them in the meeting room
+
+    @property
+    def needs_call(self) -> bool:
+        return not self.in_room and (self.by_telephone or not self.connected)
 
 
 class AttendanceChecker:
@@ -56,6 +62,7 @@ class AttendanceChecker:
         self.revocations = 0
         self.signed_check_ins = 0
         self.roll_seq = 0
+        self.telephones = CallChecker(first)
 
     @property
     def present(self) -> list[str]:
@@ -70,7 +77,24 @@ class AttendanceChecker:
         """The members who checked in and have since been disconnected or removed."""
         return [n for n, p in self.people.items() if p.attended and (p.dropped or p.removed)]
 
+    @property
+    def callers(self) -> frozenset[str]:
+        """The members who are present only through a telephone call."""
+        return frozenset(name for name in self.telephones.counted if self.people[name].needs_call)
+
     def read(self, line: VerifiedEntry, heads: list[str]) -> None:
+        self._read(line, heads)
+        before = self.telephones.counted
+        if fault := self.telephones.read(line):
+            self.faults.append(f"Cuộc gọi điện thoại ở dòng {line.seq}: {fault}.")
+        for name in before ^ self.telephones.counted:
+            person = self.people[name]
+            if name not in before and person.dropped:
+                person.here, person.dropped = True, False
+            elif name in before and person.here and person.needs_call:
+                person.here, person.dropped = False, True
+
+    def _read(self, line: VerifiedEntry, heads: list[str]) -> None:
         data = line.data or {}
         person = self.people.get(str(data.get("person", "")))
         match line.type:
@@ -84,11 +108,12 @@ class AttendanceChecker:
                 self._revoked(line, person, data)
             case "connected" if person:
                 person.connected = True
-                if person.dropped:
+                if person.dropped and not person.by_telephone:
                     person.here, person.dropped = True, False
             case "disconnected" if person:
                 person.connected, person.cut_off = False, line.time
-                if person.here and not person.in_room:
+                calling = data["person"] in self.telephones.counted
+                if person.here and not person.in_room and not calling:
                     person.here, person.dropped = False, True
             case "checked-in" if person:
                 self._checked_in(line, person, data, heads)
@@ -187,13 +212,15 @@ class AttendanceChecker:
         person.here = person.attended = True
         person.dropped = person.gone = False
         person.in_room = data["place"] == "in_room"
+        person.by_telephone = data["how"] == "telephone"
 
     def _struck(self, line: VerifiedEntry, person: Person) -> None:
         before = person.unmarked
         if before is None or not person.here:
             self.faults.append(f"Dòng {line.seq} xóa một điểm danh không do thư ký ghi.")
             return
-        cut_off = before.dropped and not person.connected
+        cut_off = before.dropped and (before.by_telephone or not person.connected)
+        person.by_telephone = before.by_telephone
         person.here, person.dropped = before.dropped and not cut_off, cut_off
         person.in_room, person.attended = before.in_room, before.attended
         person.gone, person.unmarked = before.gone, None

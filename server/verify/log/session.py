@@ -15,6 +15,7 @@ from server.verify.log.drafts import DRAFT_ENTRY_TYPES
 from server.verify.log.people import AttendanceChecker, report_passkey_alone, report_single_sign_on
 from server.verify.log.rules import note_decision_mismatches, note_rule_differences
 from server.verify.log.tasks import VIETNAM as VIETNAM
+from server.verify.log.telephone import HOLD_ENTRY_TYPES
 from server.verify.log.votes import VoteChecker
 from voting.electorate import quorum, voting_base
 from voting.errors import VotingError
@@ -59,6 +60,12 @@ class RecomputedSession:
     erased: int  # the first entry whose destroyed content these figures lack, or 0
 
 
+def uncounted_types(log: Sequence[VerifiedEntry]) -> frozenset[str]:
+    """Returns the entry types whose content this log's attendance and votes do not depend on."""
+    calls = any(entry.type == "call-arrived" for entry in log)
+    return UNCOUNTED - HOLD_ENTRY_TYPES if calls else UNCOUNTED
+
+
 def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
     """Recomputes attendance and votes from the log; None if its first entry is unusable."""
     first = log[0].data
@@ -69,13 +76,13 @@ def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> Recomputed
     if rules.version != first["rule_version"]:
         findings.broken("Bộ quy định ghi ở dòng 1 không đúng phiên bản mà nó nêu.")
         return None
-    reader = SessionChecker(log, rules)
+    reader, uncounted = SessionChecker(log, rules), uncounted_types(log)
     for entry in log:
         if entry.data is not None:
             reader.read(entry)
             continue
         reader.course.note_erased(entry.type)
-        if entry.type not in UNCOUNTED:
+        if entry.type not in uncounted:
             reader.note_erased(entry)
     reader.count.end()
     return reader.report_findings(findings)
@@ -202,7 +209,10 @@ class SessionChecker:
         if data["standing"] == "as_convened":
             self.noted.append(f"Từ dòng {line.seq}, đồng chí {name} được tính lại: {document}.")
             return
-        voted = sum(member == person for _, member in self.count.ledger.counting)
+        voted = sum(
+            person in put.ballots or (motion, person) in self.count.ledger.counting
+            for motion, put in self.count.motions.items()
+        )
         before = f" Trước đó {voted} phiếu của đồng chí ấy đã được tính." if voted else ""
         since = date.fromisoformat(data["since"])
         self.noted.append(

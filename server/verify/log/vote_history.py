@@ -9,7 +9,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.session import ENDS
 from voting.ballot import Choice
-from voting.electorate import Base
+from voting.electorate import Base, voting_base
 from voting.tally import Origin, Tally, Vote, tally
 from voting.threshold import Threshold
 
@@ -25,12 +25,17 @@ def short_title(text: object) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Cast:
-    """A member's vote: signed by a device `key`, or a raised hand entered by the secretary."""
+    """A member's vote: signed by a device `key`, keyed in during a call, or a raised hand."""
 
     choice: Choice
     seq: int
     key: str = ""
     new_key: bool = False  # certified after the vote opened
+    by_telephone: bool = False
+
+    @property
+    def by_hand(self) -> bool:
+        return not (self.key or self.by_telephone)
 
 
 @dataclass(slots=True)
@@ -57,6 +62,8 @@ class HeldVote:
     put_out: frozenset[str] = frozenset()  # removed by the chair, or noted as barred
     here: frozenset[str] = frozenset()  # present
     here_at_opening: frozenset[str] = frozenset()
+    callers: frozenset[str] = frozenset()  # of those, present only by telephone
+    callers_kept_out: frozenset[str] = frozenset()  # by the chair, at the opening or the end
     came: frozenset[str] = frozenset()  # present at any time so far
     # Noted by another as gone just before or during the vote, or connected and not checked in.
     marked_away: frozenset[str] = frozenset()
@@ -84,9 +91,9 @@ class HeldVote:
 
     @property
     def counted(self) -> dict[str, Cast]:
-        """The counted vote of each member; a signed ballot overrides a recorded show of hands."""
+        """The counted vote of each member; their own ballot overrides a recorded show of hands."""
         return {
-            person: max(casts, key=lambda cast: (bool(cast.key), cast.seq))
+            person: max(casts, key=lambda cast: (not cast.by_hand, cast.seq))
             for person, casts in self.casts.items()
             if casts and person in self.base.members
         }
@@ -100,6 +107,8 @@ class HeldVote:
         overridden = {}
         for person, final in self.counted.items():
             casts = self.casts[person]
+            if final.by_telephone:  # compare it with what the member signed, if anything
+                casts = [cast for cast in casts if cast.key][-1:] or [final]
             earlier = [cast for cast in casts if cast.key == casts[0].key][-1]
             if earlier.choice is not final.choice and (earlier.key or final.new_key):
                 overridden[person] = earlier
@@ -147,6 +156,8 @@ class History:
     put_out: dict[str, VerifiedEntry] = field(default_factory=dict)  # the last such entry of each
     noted_gone: dict[str, VerifiedEntry] = field(default_factory=dict)  # last, by somebody else
     corrections: list[VerifiedEntry] = field(default_factory=list)
+    # The base and who else was present, if voters attended the roll call only by telephone.
+    roll_without_callers: tuple[Base, set[str]] | None = None
 
     def first(self, *types: str) -> VerifiedEntry | None:
         return next((entry for entry in self.log if entry.type in types), None)
@@ -209,7 +220,10 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 rule, secret = Threshold(data["threshold"]), bool(data.get("slip"))
                 vote = HeldVote(proposals[data["motion"]], entry, base, rule, secret, entry)
                 vote.here_at_opening = frozenset(history.roll.present)
+                vote.callers, vote.callers_kept_out = history.roll.callers, _kept_out(history)
                 history.votes[data["motion"]] = vote
+            case "roll-call-finished" if history.roll.callers:
+                history.roll_without_callers = _without_callers(history.roll)
             case "ballot-cast":
                 ballot = data["ballot"]
                 vote, key = history.votes[ballot["motion"]], ballot["device"]
@@ -228,13 +242,26 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
     return history
 
 
+def _kept_out(history: History) -> frozenset[str]:
+    return frozenset(history.roll.telephones.kept_out).difference(history.roll.present)
+
+
+def _without_callers(roll: AttendanceChecker) -> tuple[Base, set[str]]:
+    standings = [person.standing for person in roll.people.values()]
+    base = voting_base(standings, roll.present, roll.telephones.rules, came=roll.came)
+    return base, set(roll.present) - roll.callers
+
+
 def _continue(vote: HeldVote, entry: VerifiedEntry, data: Data, history: History) -> None:
     match entry.type:
-        case "hand-entered":
-            cast = Cast(Choice(data["choice"]), entry.seq)
+        case "hand-entered" | "telephone-ballot":
+            called = entry.type == "telephone-ballot"
+            cast = Cast(Choice(data["choice"]), entry.seq, by_telephone=called)
             vote.casts.setdefault(data["person"], []).append(cast)
         case "hand-struck":
-            vote.casts[data["person"]] = [old for old in vote.casts[data["person"]] if old.key]
+            vote.casts[data["person"]] = [
+                old for old in vote.casts[data["person"]] if not old.by_hand
+            ]
         case "box-share" if data["trustee"] in history.roll.people:
             vote.opened_by.append(data["trustee"])
         case "count-entered" | "box-counted":
@@ -258,6 +285,7 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     people = history.roll.people.items()
     vote.lasted = at - vote.opening.time
     vote.here = frozenset(n for n, p in people if p.here)
+    vote.callers_kept_out |= _kept_out(history)
     vote.came = frozenset(n for n, p in people if p.attended)
     vote.there = frozenset(n for n, p in people if p.here or p.dropped)
     vote.in_room = frozenset(n for n, p in people if p.here and p.in_room)

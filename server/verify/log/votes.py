@@ -26,7 +26,7 @@ from voting.electorate import Base, quorum, voting_base
 from voting.errors import VotingError
 from voting.methods import PaperBallot
 from voting.ruleset import RuleSet
-from voting.tally import Origin, Tally, Vote, device_vote, tally
+from voting.tally import Origin, Vote, device_vote, tally
 
 
 @dataclass(slots=True)
@@ -42,6 +42,7 @@ class MotionState:
     opened: Motion | None = None
     open: bool = False
     hands: dict[str, Vote] = field(default_factory=dict)
+    ballots: dict[str, Vote] = field(default_factory=dict)  # each member's last open ballot
     result: str = ""
 
 
@@ -105,6 +106,8 @@ class VoteChecker:
                 self._opened(line, data)
             case "ballot-cast" | "box-ballot":
                 self._cast(line, data)
+            case "telephone-ballot":
+                self._by_telephone(line, data)
             case "hand-entered":
                 self._hand(line, data)
             case "hand-struck":
@@ -273,10 +276,21 @@ class VoteChecker:
             return
         if put.box:
             self._box_fault(line, put.box.cast(ballot, data["credential"]))
+        else:
+            put.ballots[ballot.member] = device_vote(ballot)
         self.ballots += 1
         self.ledger.known[ballot.ballot_hash] = ballot
         self.ledger.last[ballot.member] = ballot
         self.ledger.counting[ballot.motion, ballot.member] = ballot
+
+    def _by_telephone(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        put, person = self.motions[data["motion"]], data["person"]
+        if put.box or put.paper:
+            self.faults.append(f"Dòng {line.seq} ghi phiếu qua cuộc gọi trong lần bỏ phiếu kín.")
+        elif put.opened is None or not put.open or person not in put.opened.base:
+            self.faults.append(f"Phiếu qua cuộc gọi ở dòng {line.seq} không hợp lệ.")
+        else:
+            put.ballots[person] = Vote(person, Choice(data["choice"]), Origin.TELEPHONE, line.seq)
 
     def _hand(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions.get(data["motion"])
@@ -299,7 +313,9 @@ class VoteChecker:
         if put is None or put.opened is None or put.open or put.paper or put.box:
             self.faults.append(f"Kết quả ở dòng {line.seq} công bố khi biểu quyết chưa kết thúc.")
             return
-        count = self._tally(motion, put, put.opened)
+        count = tally(
+            put.opened.base, [*put.ballots.values(), *put.hands.values()], put.opened.threshold
+        )
         claimed = {
             "motion": motion,
             "approve": count.approve,
@@ -320,9 +336,3 @@ class VoteChecker:
         if count.passed and put.matter.get("purpose") == "board":
             self.board = put.matter["names"]
         self.announced += 1
-
-    def _tally(self, motion: str, put: MotionState, opened: Motion) -> Tally:
-        cast = [
-            device_vote(ballot) for (of, _), ballot in self.ledger.counting.items() if of == motion
-        ]
-        return tally(opened.base, [*cast, *put.hands.values()], opened.threshold)

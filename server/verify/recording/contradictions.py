@@ -19,6 +19,7 @@ from server.verify.log.session_times import (
     format_clock,
     merge_spans,
     span_of,
+    subtract_spans,
     total_seconds,
 )
 from server.verify.recording.manifest import decrypted_name, person_of
@@ -116,6 +117,7 @@ def _recorded_while_absent(
 
 
 def _absences(log: Sequence[VerifiedEntry], times: SessionTimeline) -> Mapping[str, Sequence[Away]]:
+    calls = _call_times(log, times)
     absences, since = defaultdict[str, list[Away]](list), dict[str, tuple[float, str]]()
     for entry in log:
         at, person = entry.time.timestamp(), str((entry.data or {}).get("person", ""))
@@ -132,9 +134,28 @@ def _absences(log: Sequence[VerifiedEntry], times: SessionTimeline) -> Mapping[s
         absences[person].append((begin, times.ended, why))
     opened = times.opened
     return {
-        person: [(max(begin, opened), end, why) for begin, end, why in spans if end > opened]
+        person: [
+            (*part, why)
+            for begin, end, why in spans
+            if end > opened
+            for part in subtract_spans([(max(begin, opened), end)], calls.get(person, []))
+        ]
         for person, spans in absences.items()
     }
+
+
+def _call_times(log: Sequence[VerifiedEntry], times: SessionTimeline) -> dict[str, list[Span]]:
+    """Returns when each member had an admitted call, whose sound needs no page or check-in."""
+    spans, since = defaultdict[str, list[Span]](list), dict[str, float]()
+    for entry in log:
+        at, person = entry.time.timestamp(), str((entry.data or {}).get("person", ""))
+        if entry.type == "call-admitted":
+            since[person] = at
+        elif entry.type in ("call-ended", "left", "removed", "standing-noted") and person in since:
+            spans[person].append((since.pop(person), at))
+    for person, begin in since.items():
+        spans[person].append((begin, times.ended))
+    return spans
 
 
 def _tracks(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:

@@ -28,7 +28,7 @@ from server.verify.findings import (
     Topic,
     box_code,
 )
-from server.verify.log.session import UNCOUNTED
+from server.verify.log.session import uncounted_types
 from server.verify.log.vote_history import History, read_history
 from server.verify.verdict.box_grounds import secret_vote
 from server.verify.verdict.corrections import correction_grounds
@@ -64,6 +64,7 @@ _DOUBT_HEADLINES = {
     "chosen_anew": "Làm lại thì có người chọn khác",
     "voided_passed": "Có kết quả bị hủy",
     "put_out": "Có người không được dự",
+    "callers_kept_out": "Có cuộc gọi không được vào",
     "marked_away": "Có người bị ghi là vắng",
     "closed_early": "Biểu quyết đóng sớm",
     "eligibility_contradicted": "Cần xem điều kiện họp",
@@ -85,7 +86,7 @@ def answer(
     intact = _intact(checks, known.intact)
     lawful = [*_grounds(checks, "lawful"), *known.lawful]
     witnesses = [*_grounds(checks, "witnesses"), *known.witnesses]
-    if any(entry.data is None and entry.type not in UNCOUNTED for entry in log):
+    if {entry.type for entry in log if entry.data is None} - uncounted_types(log):
         return _without_history(_ERASED, lawful, intact, witnesses, outside)
     try:
         history = read_history(log)
@@ -116,9 +117,10 @@ def vote_sentence(vote: VoteWitnesses) -> str:
     if box := vote.box:
         return f"“{vote.title}”: {box.sentence}; bỏ phiếu kín trên máy, {box.voted} phiếu."
     outcome = "thông qua" if vote.outcome == "passed" else "không thông qua"
+    calls = f", {vote.by_telephone} qua cuộc gọi điện thoại" if vote.by_telephone else ""
     return (
         f"“{vote.title}”: {vote.in_favour}/{vote.base} tán thành, cần {vote.needed}, {outcome}; "
-        f"{vote.signed} tự ký trên máy riêng, {vote.by_hand} do thư ký ghi."
+        f"{vote.signed} tự ký trên máy riêng, {vote.by_hand} do thư ký ghi{calls}."
     )
 
 
@@ -216,7 +218,11 @@ def _summary(history: History, grounds: Sequence[Ground]) -> str:
     else:
         permit = "Họp trực tuyến"
     attended, expected = attendance(history)
-    return f"{permit}; {attended}/{expected} có mặt."
+    callers = len(history.roll.telephones.identified)
+    calls = f", {callers} qua cuộc gọi điện thoại" if callers else ""
+    if any(ground.code == "telephone_quorum" for ground in grounds):
+        calls += ", nhờ đó mới đủ người"
+    return f"{permit}; {attended}/{expected} có mặt{calls}."
 
 
 def _leading(grounds: Sequence[Ground]) -> str:

@@ -6,6 +6,7 @@ from datetime import date, datetime, timedelta
 from server.verify.answers import Ground
 from server.verify.log.session import VIETNAM
 from server.verify.log.vote_history import History
+from server.verify.verdict.telephone import telephone_grounds
 from voting.attendance import Attendee, attendance_figure
 from voting.electorate import barred_from_attending
 from voting.eligibility import Circumstance, MemberCircumstance, eligibility
@@ -25,6 +26,7 @@ def session_grounds(history: History) -> Iterator[Ground]:
         yield _eligibility(history, rules)
     yield from _notice(history, rules)
     yield from _quorum(history)
+    yield from telephone_grounds(history, rules)
     yield from _ending(history, rules)
 
 

@@ -82,7 +82,8 @@ def weigh_vote(
         base=ballots.base,
         needed=ballots.needed,
         in_favour=(vote.secret_in_favour or 0) if vote.secret else len(in_favour),
-        signed=len(in_favour - ballots.hands),
+        signed=len(in_favour - ballots.hands - ballots.callers),
+        by_telephone=len(in_favour & ballots.callers),
         by_hand=len(in_favour & ballots.hands),
         replaced=len(vote.replaced),
         unseen=len(in_favour & ballots.unseen),
@@ -120,7 +121,8 @@ class _Ballots:
         }
         counted = vote.counted
         self.in_favour = {who for who, cast in counted.items() if cast.choice is Choice.APPROVE}
-        self.hands = {who for who, cast in counted.items() if not cast.key}
+        self.hands = {who for who, cast in counted.items() if cast.by_hand}
+        self.callers = {who for who, cast in counted.items() if cast.by_telephone}
         self.room_recorded = recorded.shows_room(vote.opening.time, vote.last.time)
         self.room_unknown = not recorded.known and not self.one_room
         covered = vote.in_room | self.hands if self.room_recorded else frozenset()
@@ -129,7 +131,7 @@ class _Ballots:
         } - covered
         self.bare_hands = {who for who in self.hands - covered if not recorded.shows(who)}
         self.new_keys = vote.only_from_new_key - direct
-        unvouched = (self.unseen | self.bare_hands) - direct
+        unvouched = (self.unseen | self.bare_hands | self.callers) - direct
         self.doubtful = unvouched | self.new_keys | self.changed.keys()
 
     def decided_by(self, people: set[str]) -> bool:
@@ -171,6 +173,8 @@ class _Ballots:
             yield self._ground("open", "new_key", sentence)
         if self.hands:
             yield self._hands()
+        if self.callers:
+            yield self._by_telephone()
         if unseen := self.unseen - self.hands - self.direct:
             decides = self.decided_by(self.unseen - self.direct)
             sentence = (
@@ -178,6 +182,15 @@ class _Ballots:
                 f"trong bản ghi; {self._without(decides)}."
             )
             yield self._ground("open" if decides else "info", "unseen", sentence)
+
+    def _by_telephone(self) -> Ground:
+        decides = self.decided_by(self.callers)
+        sentence = (
+            f"{len(self.callers)}/{len(self.vote.counted)} phiếu qua cuộc gọi điện thoại, không ký "
+            f"trên máy riêng; {self._without(decides)}."
+        )
+        tone: Tone = "open" if self.decided_by(self.callers - self.direct) else "info"
+        return self._ground(tone, "telephone_decided" if decides else "telephone", sentence)
 
     def _in_box(self) -> Iterator[Ground]:
         voters = self.vote.box_voters

@@ -22,6 +22,7 @@ _HEADLINES = {
 _UNFOLDED = {
     "open": (
         "new_key",
+        "telephone_decided",
         "confirmed_cell_contact",
         "confirmation_held_back",
         "confirmation_nobody_enrolled",

@@ -28,6 +28,7 @@ from server.session.view.view import view_of
 from tests.server.session.reader import Reader, Showing, still
 from tests.server.session.walk import Walk, decided_once
 from tests.support.ballot_box import RULING, BoxHall
+from tests.support.callers import TELEPHONE_RULING, random_call_step
 from tests.support.evidence import faults
 from tests.support.hall import Hall
 from tests.support.meeting import AGENDA, START, Meeting, convened, meeting
@@ -63,6 +64,7 @@ FURTHER = {
     "step": st.sampled_from(["discussion", "questions", "self_criticism"]),
     "title": st.just("Sửa cầu treo"),
     "agreed": st.just(True),
+    "held": st.booleans(),
     "allowed": st.booleans(),
     "all_along": st.booleans(),
     "standing": st.sampled_from(["suspended", "prosecuted", "as_convened"]),
@@ -111,6 +113,7 @@ BODIES: dict[str, tuple[str, ...]] = {
     "void-vote": ("motion", "reason"),
     "repeat-vote": ("motion",),
     "allow-chat": ("allowed",),
+    "hold-telephones": ("held",),
     "say": ("text",),
     "conclude": ("text",),
     "hand-chair": ("person",),
@@ -118,6 +121,8 @@ BODIES: dict[str, tuple[str, ...]] = {
 NOT_BY_CHANCE = {
     *DRAFT_LAWS,  # drafts have random debates of their own
     "answer-guest",
+    "admit-call",
+    "end-call",
     "revoke-device",
     "propose-matter",
     "enter-count",
@@ -151,7 +156,7 @@ class Sessions(RuleBasedStateMachine):
         items = tuple(replace(i, decision="ordinary") if kind in PARTIAL else i for i in AGENDA)
         mode = "hybrid" if (kind, mode) == ("congress", "online") else mode
         options = {"kind": kind, "mode": mode, "items": items, "tasks": BROUGHT, "cell_members": 50}
-        self.m = meeting(official=4, probationary=1, **options).gather()
+        self.m = meeting(official=4, probationary=1, rules=TELEPHONE_RULING, **options).gather()
         if far == "paper" and mode != "online" and kind not in PARTIAL:
             self.m = _counting(self.m.state.convened)
             self.on_paper(seed, 4 + seed % 6)
@@ -202,6 +207,12 @@ class Sessions(RuleBasedStateMachine):
         for _ in range(steps):
             if self.m.state.stage is Stage.ITEMS and self.m.state.current:
                 walk.step()
+
+    @rule(seed=st.integers(0, 2**32))
+    def by_telephone(self, seed: int) -> None:
+        chance = random.Random(seed)
+        for _ in range(6):
+            random_call_step(self.m, chance)
 
     @rule(written=st.booleans())
     def the_instance_dies(self, written: bool) -> None:

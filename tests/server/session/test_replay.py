@@ -9,6 +9,7 @@ from server.session.log import events
 from server.session.minutes.minutes import text_hash
 from server.session.minutes.wording_law0 import first_version_minutes
 from tests.server.session.replaying import judged
+from tests.support.callers import call, dial, with_callers
 from tests.support.meeting import Meeting, at_vote, convened, meeting
 
 FORGED = "command-forged"
@@ -71,6 +72,13 @@ def too_few() -> Meeting:
     return m
 
 
+def unvouched_caller() -> Meeting:
+    m = dial(with_callers().open_vote(), "p04")
+    ballot = events.TelephoneBallot(**call(m, "p04"), motion="m1", choice="approve")
+    m.append([ballot], events.SYSTEM)
+    return m
+
+
 def by_no_command() -> Meeting:
     m = at_vote()
     m.append([events.ItemPostponed("i2", "Thiếu hồ sơ")], "p01")
@@ -93,6 +101,7 @@ def broken_off() -> Meeting:
         (struck_voter, "check-in-struck", "đã có phiếu biểu quyết"),
         (other_minutes, "minutes-read", "khác với điều đã ghi"),
         (too_few, "roll-call-finished", ""),
+        (unvouched_caller, "telephone-ballot", "chưa được xác nhận"),
         (by_no_command, "item-postponed", "không do một việc nào"),
         (broken_off, "abandoned", "không do một việc nào"),
     ],

@@ -15,6 +15,7 @@ from server.verify.log.authors import AUTHORS
 from server.verify.log.session import UNCOUNTED
 from tests.server.session.amending import amendment
 from tests.support.ballot_box import APPROVE, disciplined
+from tests.support.callers import called
 from tests.support.drafting import debated
 from tests.support.evidence import faults, forged
 from tests.support.hall import classified
@@ -125,7 +126,7 @@ def sessions() -> tuple[tuple[Entry, ...], ...]:
     put_off = begun().give("p01", "adjourn", reason="Mất điện", until=LATER)
     broken_off = begun().give("p01", "abandon", reason="Không còn ai")
     held = (reported(), put_off, broken_off, worked(), classified(), debated(), voted_secretly())
-    return tuple(tuple(m.entries) for m in (*held, corrected()))
+    return tuple(tuple(m.entries) for m in (*held, corrected(), called()))
 
 
 def with_kind(kind: str) -> list[Entry]:

@@ -1,0 +1,168 @@
+"""The verifier's independent check of telephone calls and of when they were on hold."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from server.verify.chain import VerifiedEntry
+from voting.kinds import ONE_ROOM
+from voting.rules import Confidence, RuleSet, rules_of_log
+from voting.telephone import barred_from_telephone
+
+Data = Mapping[str, Any]
+# These decide the hold, so in a session with calls attendance depends on their content.
+HOLD_ENTRY_TYPES = frozenset(
+    {"document-added", "document-withdrawn", "concluded"}
+    | {"item-started", "item-finished", "item-postponed"}
+)
+_ABOUT_A_CALL = ("call-admitted", "call-vouched", "call-interrupted", "call-ended")
+
+
+class BarredMatters:
+    """Follows the agenda, to tell whether the session is at a matter that callers may not hear."""
+
+    def __init__(self) -> None:
+        self.contents: dict[str, list[str]] = {}
+        self.decisions = defaultdict[str, set[str]](set)
+        self.documents: dict[str, Data] = {}
+        self.proposals: dict[str, Data] = {}
+        self.secret: set[str] = set()  # items at which the cell chose a secret ballot
+        self.started: set[str] = set()
+        self.heard: set[str] = set()  # the current item; after the conclusion, all started
+
+    def read(self, kind: str, data: Data) -> None:
+        match kind:
+            case "convened":
+                self.documents = {row["id"]: row for row in data["documents"]}
+                for item in data["items"]:
+                    self.contents[item["id"]] = item.get("contents", [])
+                    self.decisions[item["id"]].add(item.get("decision", "ordinary"))
+            case "document-added":
+                self.documents[data["document"]["id"]] = data["document"]
+            case "document-withdrawn":
+                self.documents.pop(data["document"]["id"], None)
+            case "item-started" | "item-reopened":
+                self.heard = {data["item"]}
+                self.started.add(data["item"])
+            case "item-finished" | "item-postponed":
+                self.heard.discard(data["item"])
+            case "concluded":
+                self.heard = set(self.started)
+            case "motion-proposed":
+                self.proposals[data["motion"]] = data
+                self.decisions[data["item"]].add(data["decision"])
+            case "vote-announced" if data["passed"]:
+                proposal = self.proposals.get(data["motion"], {})
+                if (proposal.get("matter") or {}).get("purpose") == "secret":
+                    self.secret.add(proposal["item"])
+            case _:
+                pass
+
+    def barred(self, rules: RuleSet) -> bool:
+        attached = (row for row in self.documents.values() if row["item_id"] in self.heard)
+        contents = [name for row in attached for name in row.get("contents", ())]
+        contents += [name for item in self.heard for name in self.contents.get(item, ())]
+        decisions = {kind for item in self.heard for kind in self.decisions[item]}
+        return bool(self.heard & self.secret) or barred_from_telephone(decisions, contents, rules)
+
+
+@dataclass(slots=True)
+class Call:
+    id: str
+    admitted: bool = False
+    vouchers: set[str] = field(default_factory=set)
+    identified: bool = False
+    interrupted: bool = False
+
+
+class CallChecker:
+    """Follows every call. `counted` holds the members whose call counts after the last entry."""
+
+    def __init__(self, first: Data) -> None:
+        self.first = first
+        self.rules = rules_of_log(first["rules"])
+        self.matters = BarredMatters()
+        self.calls: dict[str, Call] = {}
+        self.held = self.held_by_chair = False
+        self.counted: set[str] = set()
+        self.identified: set[str] = set()  # at any time
+        self.ended_by_chair: set[str] = set()  # and not identified again since
+        self.unidentified = 0  # calls that were admitted and never identified
+
+    def read(self, line: VerifiedEntry) -> str:
+        """Follows an entry of any type, and returns its fault or ""."""
+        data = line.data or {}
+        self.matters.read(line.type, data)
+        fault = self._follow(line, data, str(data.get("person", "")))
+        self.held = bool(self.calls) and (self.held_by_chair or self.matters.barred(self.rules))
+        self.counted = {
+            person
+            for person, call in self.calls.items()
+            if call.identified and not call.interrupted and not self.held
+        }
+        return fault
+
+    def _follow(self, line: VerifiedEntry, data: Data, person: str) -> str:
+        match line.type:
+            case "rescheduled" if data.get("rules"):
+                self.rules = rules_of_log(data["rules"])
+            case "call-arrived":
+                self.calls[person] = Call(data["call"])
+                return "" if self._allowed() else "chưa có văn bản cho phép"
+            case "telephones-held":
+                self.held_by_chair = bool(data["held"])
+            case kind if kind in _ABOUT_A_CALL:
+                call = self.calls.get(person)
+                if call is None or call.id != data["call"]:
+                    return "không có cuộc gọi ấy"
+                return self._change(line, data, person, call)
+            case kind if kind == "telephone-ballot" or data.get("how") == "telephone":
+                if person not in self.counted:
+                    return "chưa được xác nhận, đã kết thúc hoặc đang tạm ngắt tiếng"
+            case "left" | "removed":
+                self.calls.pop(person, None)
+            case "standing-noted" if data["standing"] != "as_convened":
+                self.calls.pop(person, None)
+            case "checked-in" if data["place"] == "in_room":
+                self.calls.pop(person, None)
+            case _:
+                pass
+        return ""
+
+    def _allowed(self) -> bool:
+        rule = self.rules.rule("telephone.allowed")
+        barred = self.first.get("kind") in self.rules.names("telephone.barred_contents")
+        ruled = rule.value is True and rule.confidence is Confidence.DECIDED
+        return ruled and not barred and self.first["mode"] != ONE_ROOM
+
+    def _change(self, line: VerifiedEntry, data: Data, person: str, call: Call) -> str:
+        if line.type == "call-ended":
+            del self.calls[person]
+            if line.actor != "system":
+                self.ended_by_chair.add(person)
+        elif line.type == "call-interrupted":
+            call.interrupted = bool(data["interrupted"])
+        elif self.held:
+            return "cho vào hoặc xác nhận khi đang tạm ngắt tiếng"
+        elif line.type == "call-admitted":
+            call.admitted = True
+            self.unidentified += 1
+        elif not call.admitted or call.interrupted:
+            return "xác nhận khi chưa nghe được tiếng"
+        else:
+            call.vouchers.add(line.actor)
+            if data["identified"] and not call.identified:
+                call.identified = True
+                self.unidentified -= 1
+                self.identified.add(person)
+                self.ended_by_chair.discard(person)
+        return ""
+
+    @property
+    def kept_out(self) -> set[str]:
+        """The callers whom the chair's choice, and no rule, keeps from voting now."""
+        if not (self.calls or self.ended_by_chair) or self.matters.barred(self.rules):
+            return set()
+        waiting = {who for who, call in self.calls.items() if self.held or not call.identified}
+        return waiting | self.ended_by_chair
