@@ -225,6 +225,20 @@ class RoomDeviceRow:
 room_device = table("room_device", RoomDeviceRow)
 
 
+# A member's code for attending one session by telephone, and the last call that used it.
+@dataclass(frozen=True, slots=True)
+class TelephoneCodeRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    member_id: Annotated[str, ref("member", index=False, primary_key=True)]
+    code_hash: Annotated[str, Sql(64, unique=True)]
+    device: Id | None  # the call, as its presence lease names it
+    socket_id: Id | None  # of the call's newest WebSocket
+    unmuted_seq: int  # the log's length when the caller unmuted; 0 while muted
+
+
+telephone_code = table("telephone_code", TelephoneCodeRow)
+
+
 # A person's device has reported that it sends from this source.
 @dataclass(frozen=True, slots=True)
 class RehearsalDeviceRow:
