@@ -21,6 +21,7 @@ from server.http.call import Call
 from server.http.openapi import document
 from server.http.rate_limits import PEER_RATE
 from server.http.routing import Route, Who
+from server.meeting.calls.room_systems import routes as room_systems
 from server.meeting.convening import routes as convening
 from server.meeting.followup import routes as followup
 from server.meeting.live import routes as live
@@ -82,6 +83,7 @@ ROUTES = [
     *convening.ROUTES,
     *followup.ROUTES,
     *live.ROUTES,
+    *room_systems.ROUTES,
     *notebook.ROUTES,
     *notebook_app.ROUTES,
     *checklist.ROUTES,

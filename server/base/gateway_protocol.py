@@ -81,11 +81,11 @@ class Screen(Model):
     # With "speaker", the card is displayed only while nobody sends a picture.
     shows: Literal["speaker", "card"] = "card"
     heading: str = ""
-    lines: list[str] = []
+    lines: list[str] = Field(default=[])
     page: str = Field(default="", repr=False)  # of the paper being shown: WebP in Base64
     qr: str = Field(default="", repr=False)  # the content of a QR code beside the lines
     footer: str = ""
-    names: dict[str, str] = {}  # by the pseudonym in a media identity
+    names: dict[str, str] = Field(default={})  # by the pseudonym in a media identity
     floor: str = ""  # the pseudonym of the member who has the floor
 
 

@@ -51,7 +51,7 @@ def banner(screen: Screen, name: str) -> Image.Image:
     """Draws the strip below the speaker's video: the name, then the footer."""
     image = Image.new("RGB", (WIDTH, BANNER_HEIGHT), BAR)
     left, font = MARGIN, _font(FOOTER_SIZES[0], "Bold")
-    if rows := _fit([name], font, 440 if screen.footer else WIDTH - 2 * MARGIN, 1)[0]:
+    if rows := _fit([name], font, 540 if screen.footer else WIDTH - 2 * MARGIN, 1)[0]:
         _write(image, rows, font, (left, 10), TEXT)
         left += int(font.getlength(rows[0])) + 32
     for size in FOOTER_SIZES:

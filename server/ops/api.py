@@ -43,7 +43,9 @@ async def readyz(call: Call) -> Response:
     services = call.services
     brief = call.request.query_params.get("processes") == "1" and session_service(services).hub.idle
     if brief and await are_processes_well(services, services.probes, call.now):
-        return JSONResponse({"checks": dict.fromkeys(("database", "recorder", "worker"), "ok")})
+        gateway = ["gateway"] if services.config.gateway.enabled else []
+        names = ["database", "recorder", "worker", *gateway]
+        return JSONResponse({"checks": dict.fromkeys(names, "ok")})
     health = await check_health(services, services.probes, call.now)
     alarms = evaluate_alarms(health, call.now)
     urgent = [alarm.code for alarm in alarms if alarm.urgent]
@@ -54,6 +56,8 @@ async def readyz(call: Call) -> Response:
         "recorder": health.recorder,
         "worker": health.worker,
     }
+    if health.gateway:
+        checks["gateway"] = health.gateway
     body = {
         "status": "not ready" if urgent else "ok",
         "checks": checks,
@@ -121,6 +125,8 @@ def gauges(health: HealthStatus, now: datetime) -> GaugeValues:
             _age(health.waiting_since, now),
         ),
     }
+    if health.gateway:
+        values["gateway_up"] = ("1 while the SIP gateway can take calls.", health.gateway == "ok")
     for place, free in health.disks.items():
         values[f"{place}_disk_free_bytes"] = (f"Room left on the disk of the {place}.", free)
     if health.certificate_ends:

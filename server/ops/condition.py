@@ -27,6 +27,7 @@ OF_FULL_DISK = (
     "worker_away",
     "scribe_away",
     "scribe_fails",
+    "gateway_away",
 )
 BACKUP_LATE = timedelta(hours=36)  # one is due every day
 
@@ -53,6 +54,7 @@ class HealthStatus:
     scribe_silent: timedelta = timedelta(0)  # likewise; zero if transcription is off
     scribe_problem: str = ""
     worker: str = "ok"  # ok, idle, away, unknown
+    gateway: str | None = None  # ok, away, unknown; None if it is switched off
     disks: dict[str, int] = field(default_factory=dict)  # free bytes, by the disk's purpose
     disk_needed: int = 0  # bytes, for the recordings of the coming week
     upload_waits: datetime | None = None  # since when the recording store refuses uploads
@@ -132,6 +134,8 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         alarms.append(Alarm("storage_away"))
     if health.worker in ("away", "idle"):
         alarms.append(Alarm("worker_away"))
+    if health.gateway == "away":
+        alarms.append(Alarm("gateway_away"))
     if health.scribe_silent > SCRIBE_SILENT:
         alarms.append(Alarm("scribe_away"))
     elif health.scribe_problem:

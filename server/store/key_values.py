@@ -19,7 +19,7 @@ from server.store.tables.ops import upkeep
 # recorded at a lower resolution), `history_differs` (the committee holds different entries of a
 # session), `formats/<peer id>` (the formats that this peer can verify), `failing/<channel>` (the
 # last failures of e-mail or SMS), `tree/<peer id>` (the version of its last answer about the tree),
-# `unmatched/<peer id>` (the bodies that it claims and we lack),
+# `unmatched/<peer id>` (the bodies that it claims and we lack), `gateway` (its last heartbeat),
 # `running` and `off/<time>` (see `store/downtime.py`).
 
 _GET = select(upkeep).where(upkeep.c.name == bindparam("key"))

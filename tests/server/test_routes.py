@@ -42,6 +42,7 @@ from tests.server.route_walk import (
 )
 from tests.support.installations import pair_for
 from tests.support.people import add_role
+from tests.support.settings import GATEWAY_ON
 from tests.support.site import ORIGIN, Browser, Site
 from voting.signing import to_base64url
 
@@ -288,7 +289,7 @@ async def world(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[World
     folder = tmp_path_factory.mktemp("world")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(server.app, "ROUTES", [replace(r, handler=_handler(r)) for r in ROUTES])
-        made = World(folder / "data", CHIBO_METRICS_TOKEN="m" * 40)
+        made = World(folder / "data", CHIBO_METRICS_TOKEN="m" * 40, **GATEWAY_ON)
     with capture_logs():  # the sessions have no logs, and the hub would print that at every turn
         async with made.running():
             await made.settle(folder)

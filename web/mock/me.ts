@@ -22,6 +22,7 @@ export const installation: Installation = {
   passkey_alone: false,
   demo: false,
   compact_audio: true,
+  gateway: true,
   web_bundle: 'a'.repeat(64),
   seal: key,
   witness: null,

@@ -129,6 +129,7 @@ def describe_installation(
         sso_label=config.sso.label if config.sso else None,
         passkey_alone=passkey_alone,
         compact_audio=config.own_engine,
+        gateway=config.gateway.enabled,
         web_bundle=services.web_bundle,
         seal=signing_key,
         witness=committee.key,

@@ -60,6 +60,7 @@ class Installation(Model):
     sso_label: str | None = None  # what people call the OpenID provider, if there is one
     passkey_alone: bool = False  # some body here lets a passkey sign in without the password
     compact_audio: bool = False  # true with our media engine, whose data saver uses less
+    gateway: bool = False  # the SIP gateway is switched on
     web_bundle: str  # SHA-256 of the web bundle served
     seal: SigningKey  # signs heads and acknowledgements
     witness: SigningKey | None  # the upper committee's, which countersigns heads

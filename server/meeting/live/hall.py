@@ -13,6 +13,7 @@ from server.base.errors import NotFound
 from server.base.keys import Keyring
 from server.base.model import Done
 from server.base.qr_codes import qr_svg
+from server.config import Config
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.meeting.live.context import ROOM_CODE_STEP, room_code
@@ -28,6 +29,7 @@ from server.store.meeting import sessions as store
 from server.store.tables.meeting import RoomDeviceRow
 
 PAIRING_CODE_TTL = timedelta(minutes=10)
+NO_CODE = ""  # the `code_hash` of a room system, which is listed with the status of its call
 
 
 def code_hash(code: str) -> str:
@@ -37,13 +39,8 @@ def code_hash(code: str) -> str:
 async def create_pairing_code(call: Call) -> models.RoomPairing:
     """Creates a one-time code that pairs a device as the room's camera and microphone."""
     services, session_id = call.services, call.path["session_id"]
-    state, person = await _require_chair_or_secretary(call)
-    if state.convened.one_room:
-        raise Unlawful("one_room")
-    if state.convened.mode != "hybrid":
-        raise Unlawful("no_meeting_room")
-    if state.stage in ENDED:
-        raise Unlawful("media_not_open")
+    state, person = await require_chair_or_secretary(call)
+    require_hall(state)
     device = services.new_id()
     code = f"{int(services.keys.mac('pairing', device.encode())[:12], 16) % 10**8:08d}"
     expires, actor = call.now + PAIRING_CODE_TTL, call.actor
@@ -63,7 +60,21 @@ async def create_pairing_code(call: Call) -> models.RoomPairing:
     return models.RoomPairing(code=f"{code[:4]} {code[4:]}", expires_at=expires)
 
 
-async def _require_chair_or_secretary(call: Call) -> tuple[State, str]:
+def require_hall(state: State) -> None:
+    """Raises Unlawful unless the session can have a hall device now."""
+    if state.convened.one_room:
+        raise Unlawful("one_room")
+    if state.convened.mode != "hybrid":
+        raise Unlawful("no_meeting_room")
+    if state.stage in ENDED:
+        raise Unlawful("media_not_open")
+
+
+def check_in_link(config: Config, session_id: str, code: str) -> str:
+    return f"{config.public_url}/phien/{session_id}/phong?ma={code}"
+
+
+async def require_chair_or_secretary(call: Call) -> tuple[State, str]:
     """Returns the state and the caller's pseudonym. Raises Unlawful unless chair or secretary."""
     session = session_service(call.services)
     person = await session.person(call.path["session_id"], call.principal)
@@ -74,20 +85,20 @@ async def _require_chair_or_secretary(call: Call) -> tuple[State, str]:
 
 async def list_hall_devices(call: Call) -> models.PairedRooms:
     """Lists the devices paired as the meeting room's camera and microphone, and who paired each."""
-    state, _ = await _require_chair_or_secretary(call)
+    state, _ = await require_chair_or_secretary(call)
     rows = await call.services.database.read(store.paired_rooms, call.path["session_id"])
     return models.PairedRooms(
         devices=[
             models.PairedRoom(id=row.id, at=row.paired_at, by=state.name(row.person or ""))
             for row in rows
-            if row.paired_at and is_pairing_valid(state, row.person)
+            if row.paired_at and row.code_hash != NO_CODE and is_pairing_valid(state, row.person)
         ]
     )
 
 
 async def unpair_hall_device(call: Call) -> Done:
     """Unpairs a meeting room's shared device, which loses its key and the call within seconds."""
-    await _require_chair_or_secretary(call)
+    await require_chair_or_secretary(call)
     session_id, device = call.path["session_id"], call.path["device_id"]
     if not await call.services.database.write(store.end_pairing, session_id, device, call.now):
         raise NotFound
@@ -146,7 +157,7 @@ async def _screen(call: Call, row: RoomDeviceRow) -> models.RoomDevice:
     code, picture = None, ""
     if state.stage in COUNTED:
         code = room_code(services.keys, session_id, call.now)
-        picture = qr_svg(f"{config.public_url}/phien/{session_id}/phong?ma={code}", sized=True)
+        picture = qr_svg(check_in_link(config, session_id, code), sized=True)
     return models.RoomDevice(
         key=f"{device}.{_mac(services.keys, device)}",
         media=models.MediaToken(

@@ -20,6 +20,7 @@ from server.base.probe_state import RECORDER_SILENCE, ProbeState
 from server.base.times import vietnam_day
 from server.config import Config
 from server.federation.peers.formats import FormatMismatches, format_mismatches
+from server.meeting.calls.room_systems.queries import is_gateway_up
 from server.ops.backup.schedule import backup_status
 from server.ops.condition import PEER_SILENT, BackupStatus, HealthStatus
 from server.ops.monitoring import alert_receivers
@@ -79,6 +80,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         scribe_silent=now - max(heartbeat.at, probes.listening_since),
         scribe_problem=heartbeat.text or heartbeat.captions,
         worker=stored.worker,
+        gateway=stored.gateway if config.gateway.enabled else None,
         disks=_free(config),
         disk_needed=stored.disk_needed,
         upload_waits=stored.upload_waits,
@@ -106,7 +108,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
 
 
 async def are_processes_well(services: CoreServices, probes: ProbeState, now: datetime) -> bool:
-    """Checks that the worker and recorder are running, far more cheaply than `check_health`."""
+    """Checks that the other processes are running, far more cheaply than `check_health`."""
     probes.listening_since = probes.listening_since or now
     probes.detect_clock_step(services.clock(), time.monotonic())
     if (
@@ -116,6 +118,9 @@ async def are_processes_well(services: CoreServices, probes: ProbeState, now: da
         return False
     with suppress(Unavailable, TimeoutError):
         async with asyncio.timeout(TIMEOUT):
+            has_gateway = services.config.gateway.enabled
+            if has_gateway and not await services.database.read(is_gateway_up, now):
+                return False
             return await services.database.read(_worker, now) == "ok"
     return False
 
@@ -125,6 +130,7 @@ class _StoredHealth:
     """Health data from the database. The defaults apply while it is unreachable."""
 
     worker: str = "unknown"
+    gateway: str = "unknown"
     recorder_at: datetime | None = None
     recorder_problem: str = ""
     scribe: transcription_health.TranscriberHeartbeat | None = None  # also None if switched off
@@ -151,6 +157,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
     upload, overloaded = key_values.get(conn, "upload_waits"), key_values.get(conn, "overloaded")
     return _StoredHealth(
         worker=_worker(conn, now),
+        gateway="ok" if config.gateway.enabled and is_gateway_up(conn, now) else "away",
         recorder_at=recorder[1] if recorder else None,
         recorder_problem=recorder[0]["problem"] if recorder else "",
         scribe=transcription_health.last_heartbeat(conn) if config.words.recognises else None,

@@ -17,6 +17,7 @@ from server.base.texts import say
 from server.base.times import vietnam_day
 from server.documents.issuing.tables import issued_draft
 from server.federation.queries import register
+from server.meeting.calls.room_systems import queries as room_systems
 from server.oversight.enrolment.queries import devices
 from server.oversight.enrolment.tables import member_device, verified_contact
 from server.session.log.chain import Entry
@@ -161,6 +162,10 @@ def _peer(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | No
     return Outcome("peer", row.name)
 
 
+def _room_system(conn: Connection, lost: RevocationRow, now: datetime) -> None:
+    room_systems.remove(conn, lost.subject, now)
+
+
 REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Outcome | None]] = {
     "member": _member,
     "role": _role,
@@ -173,6 +178,7 @@ REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Ou
     "member_device": _member_device,
     "verified_contact": _verified_contact,
     "peer": _peer,
+    "room_system": _room_system,
 }
 
 

@@ -20,6 +20,7 @@ RevocationKind = Literal[
     "member_device",
     "verified_contact",
     "peer",
+    "room_system",
 ]
 
 

@@ -22,7 +22,7 @@ ENDED = {statement.table.name for statement in ending_statements(datetime.now(UT
 # People need these to come in again. The other installation keeps their revocations.
 LASTING = {
     *("account", "passkey", "recovery_code", "outside_identity"),
-    *("role", "reading_grant", "member_device", "peer"),
+    *("role", "reading_grant", "member_device", "peer", "room_system"),
 }
 OPENS_NOTHING = {
     *("device_key", "signing_key", "rehearsal_device"),  # of use only within a sign-in

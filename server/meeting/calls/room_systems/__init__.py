@@ -1,0 +1,1 @@
+"""Room systems: video-conference equipment that acts as the hall device of a session."""

@@ -1,0 +1,128 @@
+"""The administrator's handlers: list, register and remove room systems."""
+
+import hashlib
+import re
+import secrets
+from ipaddress import ip_address
+
+from pydantic import Field
+
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.gateway_protocol import REALM
+from server.base.model import Done, Model
+from server.base.user_text import OneLine
+from server.http.call import Call
+from server.meeting.calls.room_systems import queries
+from server.store import revocations
+from server.store.bodies.tree import tree_on
+from server.store.database import Connection
+from server.store.tables.room_systems import RoomSystemRow
+
+ALPHABET = "abcdefghjkmnpqrstuvwxyz23456789"  # typed with a remote control: no look-alikes
+PASSWORD_LENGTH = 20  # 99 bits, because SIP's digest is fast to compute
+_LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
+_ADDRESS = re.compile(
+    r"(?:sips?:)?(?P<target>(?:[\w.+-]{1,64}@)?"
+    rf"(?:(?P<ip>[\d.]+)|(?:{_LABEL}\.)*(?=[a-z]){_LABEL})(?::(?P<port>[1-9]\d{{0,4}}))?)"
+    r"(?:;transport=tls)?",
+    re.ASCII | re.IGNORECASE,
+)
+
+
+class NewRoomSystem(Model):
+    name: OneLine = Field(max_length=80)
+    body_id: str = Field(default="", max_length=40)  # empty: all cells of the installation
+    address: str = Field(default="", max_length=200)  # empty: it only dials in
+
+
+class RegisteredRoomSystem(Model):
+    id: str
+    name: str
+    body_name: str
+    address: str
+    user: str
+
+
+class RegisteredRoomSystems(Model):
+    systems: list[RegisteredRoomSystem]
+    dial_in_address: str
+
+
+class RoomSystemCredentials(Model):
+    id: str
+    user: str
+    password: str = Field(repr=False)
+
+
+def sip_address(typed: str) -> str:
+    """Returns `sip:[user@]host[:port]`. Raises BadInput for anything but that and TLS."""
+    match = _ADDRESS.fullmatch(typed)
+    if not match or int(match["port"] or 0) > 65535 or (match["ip"] and not _is_host(match["ip"])):
+        raise BadInput("room_system_address")
+    return f"sip:{match['target']}"
+
+
+def _is_host(text: str) -> bool:
+    try:
+        ip = ip_address(text)
+    except ValueError:
+        return False
+    return not (ip.is_unspecified or ip.is_multicast or ip.is_link_local or ip.is_reserved)
+
+
+async def list_registered(call: Call) -> RegisteredRoomSystems:
+    """Lists the registered room systems, and the address that they dial."""
+    tree = await call.services.database.read(tree_on, call.actor.today)
+    systems = [
+        RegisteredRoomSystem.from_row(
+            row, user=row.sip_user, body_name=tree.bodies[tree.heir(row.body_id)].name
+        )
+        for row in await call.services.database.read(queries.all_rows)
+    ]
+    address = call.services.config.gateway.dial_in_address
+    return RegisteredRoomSystems(systems=systems, dial_in_address=address)
+
+
+async def register_system(call: Call[NewRoomSystem]) -> RoomSystemCredentials:
+    """Registers a room system. Only this response contains its password."""
+    name, typed, actor = call.body.name, call.body.address.strip(), call.actor
+    if not call.services.config.gateway.enabled:
+        raise Conflict("room_system_gateway_away")
+    if not name:
+        raise BadInput("room_system_name")
+    address = sip_address(typed) if typed else ""
+    system_id, user, password = actor.new_id(), f"phong{_random(8)}", _random(PASSWORD_LENGTH)
+    digest = hashlib.md5(f"{user}:{REALM}:{password}".encode()).hexdigest()
+
+    def add(conn: Connection) -> None:
+        tree = tree_on(conn, actor.today)
+        body_id = call.body.body_id or tree.root
+        if body_id not in tree.subtree([tree.root]):
+            raise BadInput("room_system_body")
+        for other in queries.all_rows(conn):
+            same_name = (other.body_id, other.name.casefold()) == (body_id, name.casefold())
+            if same_name or (address and other.address.lower() == address.lower()):
+                raise Conflict("room_system_exists", name=other.name)
+        queries.add(conn, RoomSystemRow(system_id, name, body_id, address, user, digest, call.now))
+        subject = filter(None, (name, tree.bodies[body_id].name, address))
+        actor.audit(conn, "room_system.register", ", ".join(subject))
+
+    await call.services.database.write(add)
+    return RoomSystemCredentials(id=system_id, user=user, password=password)
+
+
+async def remove_system(call: Call) -> Done:
+    """Removes a room system, which ends its call and invalidates its password."""
+
+    def remove(conn: Connection) -> None:
+        if (row := queries.remove(conn, call.path["system_id"], call.now)) is None:
+            raise NotFound
+        revocations.record(conn, "room_system", row.id, call.now)
+        call.actor.audit(conn, "room_system.remove", row.name)
+
+    await call.services.database.write(remove)
+    return Done()
+
+
+def _random(length: int) -> str:
+    return "".join(secrets.choice(ALPHABET) for _ in range(length))
