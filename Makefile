@@ -57,12 +57,12 @@ help:
 	echo 'make clean      delete what was installed and built'
 	echo 'docs/development/testing.md lists the parts of make test and make test-all.'
 
-run: .venv/installed web/dist/index.html native
+run: .venv/installed web/dist/index.html native $(if $(filter --sip,$(ARGS)),sip)
 	echo 'Starting; the addresses will appear below...'
 	exec $(BIN)/chibo demo --tour $(ARGS)
 
 # Vite takes the demo's usual addresses, so the installations listen on another loopback address.
-dev: .venv/installed-dev web/dist/index.html native
+dev: .venv/installed-dev web/dist/index.html native $(if $(filter --sip,$(ARGS)),sip)
 	export CHIBO_HOST=127.0.0.2
 	(cd web && exec node scripts/dev.js) &
 	trap "kill $$! 2> /dev/null || true" EXIT
@@ -105,7 +105,7 @@ test-rest: tools .venv/installed-dev web/dist/index.html native
 
 # The outside programs that tests start. `make test` needs none of them.
 .PHONY: tools
-tools: system build/belenios-tool build/minio build/livekit-server build/pion-client build/bench-load
+tools: system sip build/belenios-tool build/minio build/livekit-server build/pion-client build/bench-load
 
 # What `pip install` takes on another machine: one file with the web pages and the C part in it.
 wheel: .venv/bin/python web/dist/index.html
@@ -134,11 +134,11 @@ unit slow: .venv/installed-dev web/dist/index.html native
 postgres: .venv/installed-dev
 	tests/run --part $@ --numprocesses 2 $(BY_FILE)
 
-programs: .venv/installed-dev web/dist/index.html native build/livekit-server build/belenios-tool
+programs: sip .venv/installed-dev web/dist/index.html native build/livekit-server build/belenios-tool
 	tests/run --part $@ --numprocesses 2 $(BY_FILE)
 
 # Three parts with one collection. These tests often wait, so there are more processes than cores.
-integration: .venv/installed-dev web/dist/index.html native build/livekit-server build/belenios-tool
+integration: sip .venv/installed-dev web/dist/index.html native build/livekit-server build/belenios-tool
 	tests/run --part slow --part postgres --part programs --numprocesses 3 $(BY_FILE)
 
 .PHONY: fuzz-parsers fuzz-tests
@@ -165,7 +165,7 @@ browser: .venv/installed-dev web/dist/index.html native build/belenios-tool
 	tests/run --part $@ --numprocesses 2 $(BY_FILE)
 
 # Sessions with real-time media need the whole machine.
-media: .venv/installed-dev web/dist/index.html native build/livekit-server build/minio
+media: sip .venv/installed-dev web/dist/index.html native build/livekit-server build/minio
 	tests/run --part $@
 
 # Every slice, or only SLICE=n.
@@ -199,7 +199,7 @@ web: web/node_modules/.installed .venv/installed-dev web/dist/index.html
 web-format: web/node_modules/.installed
 	cd web && npx prettier --cache --check .
 
-bench: .venv/installed-dev web/dist/index.html build/belenios-tool build/livekit-server build/bench-load native
+bench: sip .venv/installed-dev web/dist/index.html build/belenios-tool build/livekit-server build/bench-load native
 	$(BIN)/python -m tests.bench $(ARGS)
 
 faults: .venv/installed-dev web/dist/index.html
@@ -290,6 +290,9 @@ lock: .venv/installed-dev
 		pyproject.toml -o requirements.txt
 	$(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
 		--extra dev -c requirements.txt pyproject.toml -o requirements-dev.txt
+	printf '%s\n' $$(grep -o 'sippy==[0-9.]*' pyproject.toml) elperiodic pycryptodome |
+		$(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
+			--no-deps - -o server/packaging/requirements-sip.txt
 
 clean:
 	rm -rf .venv web/node_modules web/dist signaling/native/_media-* build artifacts .mypy_cache .ruff_cache .pytest_cache
@@ -336,6 +339,19 @@ endef
 .venv/installed-dev: requirements-dev.txt requirements.txt | .venv/bin/python
 	$(call INSTALL,$<)
 	touch $@ .venv/installed
+
+# The SIP gateway's libraries, without those that only sippy's media and web interface need.
+# sippy also installs a package `tests`, which would hide ours.
+.PHONY: sip
+sip: .venv/sip
+.venv/sip: server/packaging/requirements-sip.txt | .venv/bin/python
+	echo 'Installing the SIP libraries...'
+	rm -rf $@ $@.new
+	$(PIP) install --no-deps --require-hashes --target $@.new -r $<
+	rm -r $@.new/tests
+	packages=$$($(BIN)/python -c 'import sysconfig; print(sysconfig.get_path("purelib"))')
+	echo ../../../sip > "$$packages/sip.pth"
+	mv $@.new $@
 
 # The web bundle, built only when something of it changed.
 web/node_modules/.installed: web/package-lock.json

@@ -121,6 +121,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
         "--once", action="store_true", help="họp một buổi mẫu, kiểm tra hồ sơ rồi thoát"
     )
     demo_command.add_argument("--lan", action="store_true", help="cho điện thoại cùng mạng vào họp")
+    demo_command.add_argument("--sip", action="store_true", help="nhận cuộc gọi SIP từ máy này")
     setup_command = add("setup", setup, "chuẩn bị chạy thật: hỏi vài điều, ghi tệp thiết đặt")
     if "setup" in argv:  # its questions load what no other command needs
         from server.ops.setup.command import add_flags
@@ -140,6 +141,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     add("media", media, "chỉ chạy máy chủ hình và tiếng, tương thích LiveKit")
     add("recorder", recorder, "chỉ chạy bộ phận ghi âm, ghi hình")
     add("scribe", scribe, "chỉ chạy bộ phận chép lời phát biểu thành chữ")
+    add("gateway", gateway, "chỉ chạy cổng SIP, cho thiết bị hội nghị và điện thoại")
     model_command = add("model", fetch_model, "tải mô hình nhận dạng lời nói, để có phụ đề")
     model_command.add_argument("action", choices=["fetch"], help="tải từ huggingface.co")
     model_command.add_argument("name", nargs="?", metavar="TÊN", help="mô hình khác mặc định")
@@ -287,6 +289,17 @@ def scribe(_options: argparse.Namespace) -> int:
     config = settings(at_work=False)
     configure("scribe")
     run(config)
+
+
+def gateway(_options: argparse.Namespace) -> int:
+    """Runs the SIP gateway, for room systems and telephones."""
+    from server.base.logs import configure
+    from server.ops.gateway import run_gateway
+
+    config = settings(at_work=False)
+    configure("gateway")
+    run_gateway(config)
+    return 0
 
 
 def fetch_model(options: argparse.Namespace) -> int:

@@ -53,12 +53,17 @@ class LanAddress:
 def prepare_lan(root: Path) -> LanAddress:
     """Finds this machine's address, and makes the authority and certificate when needed."""
     host, folder = local_address(), root / "lan"
+    prepare_certificate(folder, host)
+    return LanAddress(host, folder)
+
+
+def prepare_certificate(folder: Path, host: str) -> None:
+    """Writes server.pem and server.key, and authority.pem unless it exists."""
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
     if not (folder / "authority.pem").exists():
         _make_authority(folder)
     (folder / "server.key").unlink(missing_ok=True)
     _make_certificate(folder, host)  # anew at every start: the address may have changed
-    return LanAddress(host, folder)
 
 
 def _make_authority(folder: Path) -> None:

@@ -14,7 +14,7 @@ from typing import BinaryIO
 from server.base.logs import configure
 from server.base.settings.transcription import fetched_model_folder
 from server.base.texts import say
-from server.demo import folder, once, seed, terminal
+from server.demo import folder, once, seed, sip, terminal
 from server.demo.director import Director, directing
 from server.demo.follow_up import accept_dossiers
 from server.demo.history import seed_history, sign_documents
@@ -84,6 +84,7 @@ class Options:
     year: bool
     tour: bool
     once: bool
+    sip: bool
 
 
 def run_demo(options: Options, forker: Forker) -> int:
@@ -108,11 +109,15 @@ async def _run(
     root: Path, env: Mapping[str, str], output: BinaryIO, options: Options, forker: Forker
 ) -> int:
     network = prepare_lan(root) if options.lan else None
+    if options.sip:
+        env = {**sip.sip_settings(root / "sip"), **env}
     plans = make_plans(root, env, network)
     if network:  # the simulated people must trust the demo's certificate too
         os.environ["SSL_CERT_FILE"] = plans[0].env["SSL_CERT_FILE"]
     require_free_ports(plans)
     cell, committee = (plan.config for plan in plans)
+    if options.sip:
+        sip.require_gateway(cell)
     bypass_proxy(cell.hostname)
     for config, other in ((cell, committee), (committee, cell)):
         prepare_database(config)
@@ -123,7 +128,11 @@ async def _run(
     async def when_healthy() -> None:
         nonlocal results
         year = options.year or options.tour
+        if options.sip:  # before a session is convened
+            await sip.allow_telephones(cell, committee)
         await seed.seed_over_http(cell, committee, year=year, monthly=not options.once)
+        if options.sip:
+            await sip.register_room_system(cell)
         folder.mark_seeded(root)
         async with directing(cell, committee) as director:
             if options.once:
@@ -132,6 +141,8 @@ async def _run(
                 signal.raise_signal(signal.SIGTERM)
             else:
                 show_addresses(plans, network)
+                if options.sip:
+                    sip.show_sip_addresses(cell)
                 _start_background_work(director, options)
                 await asyncio.Event().wait()
 
@@ -236,6 +247,7 @@ def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -
         passed.get("CHIBO_SCRIBE_URL")
     ):
         passed.setdefault("CHIBO_SCRIBE_DIR", str(model.absolute()))
+    gateway = {name: value for name, value in env.items() if name.startswith("CHIBO_SIP")}
     plans = []
     for kind, other in (("cell", "committee"), ("committee", "cell")):
         settings = {
@@ -248,6 +260,7 @@ def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -
             "CHIBO_BLOB_URL": env.get(per_installation_setting("CHIBO_BLOB_URL", kind), ""),
             **NAMES[kind],
             **HELPER,
+            **(gateway if kind == "cell" else {"CHIBO_SIP": "off"}),
             **(network.env(int(passed.get("CHIBO_MEDIA_PORT", "7880"))) if network else {}),
             "CHIBO_DATA": str(root / kind),
             "CHIBO_DEMO": "1",

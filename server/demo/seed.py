@@ -301,16 +301,18 @@ def _give_account(conn: Connection, keys: Keyring, person: FictionalPerson, hash
     add_factor(conn, keys, account_id, new_id(), "totp", secret, now, confirmed=True)
 
 
-async def enter_ruling(administrator: Account, issuer: str) -> None:
-    """Enters the ruling that allows online secret ballots and passkeys without a password."""
+async def enter_ruling(
+    administrator: Account, issuer: str, rules: dict[str, str] = RULING, serial: int = 0
+) -> None:
+    """Enters a ruling, by default for online secret ballots and passkeys without a password."""
     today = datetime.now(VIETNAM).date()
     since = (today - timedelta(days=1)).isoformat()
     await administrator.post(
         "/api/admin/rulings",
-        settings=[{"key": key, "value": value} for key, value in RULING.items()],
+        settings=[{"key": key, "value": value} for key, value in rules.items()],
         effective_from=since,
         issuer=issuer,
-        number=f"{today.year % 100}-QĐ/ĐU",
+        number=f"{serial + today.year % 100}-QĐ/ĐU",
         date=since,
     )
 

@@ -145,6 +145,9 @@ def programs(plan: Plan) -> list[Program]:
     children.append(Program(f"{kind}/worker", ("worker",), env, ready, hangs=hangs))
     if config.words.recognises:
         children.append(Program(f"{kind}/scribe", ("scribe",), env, _always_ready))
+    if config.gateway.enabled:  # sessions do not wait for it, and start without it
+        hangs = _lost_heartbeat_probe(local, "gateway")
+        children.append(Program(f"{kind}/gateway", ("gateway",), env, _always_ready, hangs=hangs))
     return children
 
 
@@ -218,6 +221,19 @@ def missing_heartbeat_probe(url: str, check: str) -> Probe:
         readiness = await asyncio.to_thread(fetch_readiness, url, PROBE_SECONDS, "?processes=1")
         checks = readiness["checks"] if readiness else {}
         return checks.get("database") == "ok" and checks.get(check) == "away"
+
+    return hangs
+
+
+def _lost_heartbeat_probe(url: str, check: str) -> Probe:
+    """Like `missing_heartbeat_probe`, but false until the process has been ready once."""
+    ready, missing = readiness_probe(url, (check,)), missing_heartbeat_probe(url, check)
+    was_ready = False
+
+    async def hangs() -> bool:
+        nonlocal was_ready
+        was_ready = was_ready or await ready()
+        return was_ready and await missing()
 
     return hangs
 

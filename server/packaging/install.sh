@@ -70,6 +70,17 @@ if ! "$new/bin/chibo" --help > /dev/null 2>&1; then
 	pip --no-deps "$wheel"
 fi
 
+# The SIP gateway, once the settings turn it on. Releases before 0.3.0 have none.
+sip=$packaged/requirements-sip.txt
+if [ -f "$sip" ] && grep -Eqs "^[[:space:]]*CHIBO_SIP=[\"']?on" /etc/chibo/chibo.env; then
+	# The package's own service would listen on every address.
+	command -v kamailio > /dev/null || systemctl --quiet mask kamailio
+	dpkg -s kamailio-tls-modules espeak-ng > /dev/null 2>&1 ||
+		optional 'cổng SIP chưa chạy' kamailio kamailio-tls-modules espeak-ng
+	"$new/bin/pip" --quiet --disable-pip-version-check install --no-deps --require-hashes -r "$sip" ||
+		echo 'Chưa cài được sippy: cổng SIP chưa chạy. Các việc khác vẫn chạy.' >&2
+fi
+
 id chibo > /dev/null 2>&1 ||
 	useradd --system --user-group --home-dir /var/lib/chibo --shell /usr/sbin/nologin chibo
 install -d -m 700 -o chibo -g chibo /var/lib/chibo /var/backups/chibo

@@ -34,6 +34,22 @@ class GatewaySettings:
     telephone_number: str = ""
     dial_in_address: str = ""  # the SIP URI that room systems call
 
+    @property
+    def listeners(self) -> dict[str, int]:
+        """The SIP ports that callers can reach, by transport."""
+        plain = {"udp": self.port, "tcp": self.port} if self.exchanges else {}
+        return plain | ({"tls": self.tls_port} if self.tls_cert else {})
+
+    @property
+    def proxy_port(self) -> int:
+        """Kamailio's UDP port on loopback, for the gateway process."""
+        return self.tls_port
+
+    @property
+    def stack_port(self) -> int:
+        """The gateway process's UDP port on loopback, for Kamailio."""
+        return self.tls_port + 1
+
     @classmethod
     def read(cls, read: SettingsReader, public_host: str) -> Self:
         """Reads the gateway's settings, adding each invalid one to `read.problems`."""
@@ -42,13 +58,13 @@ class GatewaySettings:
             read.problems.append(say("gateway_setting.switch", value=switch))
         if switch != "on":
             return cls()
-        port = partial(read.number, invalid=partial(say, "config.port"), allowed=range(1, 65536))
+        port = partial(read.number, invalid=partial(say, "config.port"), allowed=range(1, 65535))
         count = partial(read.number, invalid=partial(say, "config.number"), allowed=range(1000))
-        host, tls_port = (
-            _address(read, "CHIBO_SIP_HOST", LOOPBACK),
-            port("CHIBO_SIP_TLS_PORT", 5061),
-        )
-        cert, key = map(read.optional_path, ("CHIBO_SIP_TLS_CERT", "CHIBO_SIP_TLS_KEY"))
+        host = _address(read, "CHIBO_SIP_HOST", LOOPBACK)
+        plain_port, tls_port = port("CHIBO_SIP_PORT", 5060), port("CHIBO_SIP_TLS_PORT", 5061)
+        if plain_port in (tls_port, tls_port + 1):
+            read.problems.append(say("gateway_setting.same_port"))
+        cert, key = _file(read, "CHIBO_SIP_TLS_CERT"), _file(read, "CHIBO_SIP_TLS_KEY")
         if bool(cert) != bool(key):
             read.problems.append(say("gateway_setting.half_tls"))
         telephones = count("CHIBO_SIP_TELEPHONES", 4)
@@ -58,12 +74,12 @@ class GatewaySettings:
             service_key=read.secret("CHIBO_SIP_SERVICE_KEY"),
             host=host,
             public_ip=_address(read, "CHIBO_SIP_PUBLIC_IP", host),
-            port=port("CHIBO_SIP_PORT", 5060),
+            port=plain_port,
             tls_port=tls_port,
             rtp_ports=_rtp_ports(read, telephones + room_systems),
             exchanges=_exchanges(read),
-            tls_cert=cert or read.optional_path("CHIBO_TLS_CERT"),
-            tls_key=key or read.optional_path("CHIBO_TLS_KEY"),
+            tls_cert=cert or _file(read, "CHIBO_TLS_CERT"),
+            tls_key=key or _file(read, "CHIBO_TLS_KEY"),
             trusted_ca=read.optional_path("CHIBO_SIP_CA_FILE"),
             max_telephones=telephones,
             max_room_systems=room_systems,
@@ -73,6 +89,11 @@ class GatewaySettings:
                 "CHIBO_SIP_ADDRESS", f"sip:hop@{public_host}:{tls_port};transport=tls"
             ),
         )
+
+
+def _file(read: SettingsReader, name: str) -> Path | None:
+    """Reads a path without resolving links, which a certificate's renewal may replace."""
+    return Path(read.text(name)).absolute() if read.text(name) else None
 
 
 def _address(read: SettingsReader, name: str, default: str) -> str:

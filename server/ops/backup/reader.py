@@ -13,6 +13,7 @@ from typing import IO, Self
 
 from server.base.settings.transcription import MODELS_FOLDER, VOICES_FOLDER
 from server.base.texts import say
+from server.gateway.sip.proxy_config import PROXY_FOLDER
 from server.ops.backup.pool import CHUNK, BackupPool, HashingReader
 from server.store.schema import head
 
@@ -113,9 +114,9 @@ def write_file(path: Path, data: IO[bytes]) -> str:
 
 
 def is_empty(folder: Path) -> bool:
-    """Checks that a folder tree has no files, ignoring downloaded models and `lost+found`."""
+    """Checks that a folder tree has no files, ignoring those of `chibo setup` and `lost+found`."""
     return not folder.exists() or all(
-        path.name in (OF_THE_DISK, MODELS_FOLDER, VOICES_FOLDER)
+        path.name in (OF_THE_DISK, MODELS_FOLDER, VOICES_FOLDER, PROXY_FOLDER)
         or (path.is_dir() and is_empty(path))
         for path in folder.iterdir()
     )

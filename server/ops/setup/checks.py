@@ -23,14 +23,16 @@ from server.base.machine import format_size
 from server.base.settings.signatures import SigningSettings
 from server.base.texts import say
 from server.base.times import stamp_vi
-from server.config import Config
+from server.config import Config, is_here
 from server.documents.papers.libreoffice import find_program
 from server.documents.papers.ocr import find_tesseract
 from server.documents.papers.office_formats import Kind
 from server.documents.signatures.trust_files import ALLOW_SHA1
+from server.gateway.prompts import voice_fault
 from server.ops.alarm_texts import describe_alarm, describe_code
 from server.ops.backup.backup import MIN_LENGTH
 from server.ops.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
+from server.ops.gateway import gateway_faults, port_faults
 from server.ops.launch import FORBIDDEN, Plan, port_problems
 from server.ops.monitoring.alert_receivers import receivers
 from server.ops.setting_names import SECRETS
@@ -172,6 +174,23 @@ def check_free_ports(plan: Plan) -> Iterator[CheckResult]:
     for code, sentence in port_problems([plan]).items():
         if code not in FORBIDDEN or not machine.has_service():  # systemd grants low ports
             yield CheckResult(FAULT, sentence)
+    if (gateway := plan.config.gateway).enabled:
+        yield from (CheckResult(FAULT, sentence) for sentence in port_faults(gateway))
+
+
+def check_gateway(config: Config) -> Iterator[CheckResult]:
+    settings = config.gateway
+    if not settings.enabled:
+        return
+    yield from [CheckResult(FAULT, text) for text in gateway_faults(config)] or [good("gateway")]
+    if settings.exchanges and (text := voice_fault(config)):
+        yield CheckResult(FAULT, text)
+    if is_here(settings.host):
+        yield note("gateway_loopback")
+    if settings.exchanges and not settings.tls_cert:
+        yield note("gateway_no_tls")
+    if settings.exchanges and not settings.telephone_number:
+        yield note("gateway_no_number")
 
 
 def check_components(config: Config, readiness: dict[str, Any]) -> Iterator[CheckResult]:

@@ -12,11 +12,13 @@ from dataclasses import asdict
 from pathlib import Path
 
 from server.base import machine
+from server.base.settings.gateway import GatewaySettings
 from server.base.settings.transcription import read_model_record, voice_in
 from server.base.texts import say
 from server.base.times import hour_vi
 from server.config import Config, is_here
 from server.documents.papers.voice import piper_program
+from server.gateway.sip.proxy_config import PROXY_FOLDER, write_proxy_config
 from server.ops.launch import Plan, fetch_readiness, plan_from_environment
 from server.ops.setting_names import is_path
 from server.ops.settings_file import (
@@ -84,6 +86,10 @@ def set_up(options: argparse.Namespace) -> int:
         print(say("setup.loopback_only"))
     else:
         print(say("setup.open_ports", ports=firewall_ports(plan)))
+    if config.gateway.enabled:
+        make_folder(config.data_dir / PROXY_FOLDER, user)
+        written = write_proxy_config(config.gateway, config.data_dir / PROXY_FOLDER)
+        print(say("setup.gateway", file=written, ports=_gateway_ports(config.gateway)))
     start = start_command(file, runs)
     copy = _restored_copy_hint(config, file, start)
     print(copy or say("setup.start" if passed else "setup.mend", command=start))
@@ -96,6 +102,7 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     yield from check_database(config)
     yield from check_speech_model(config)
     yield from checks.check_papers()
+    yield from checks.check_gateway(config)
     yield from checks.check_backups(config)
     yield from send_check.check_mail_server(config)
     yield from send_check.check_sms_gateway(config)
@@ -172,6 +179,11 @@ def firewall_ports(plan: Plan) -> str:
 
     tcp.append(span("CHIBO_MEDIA_TCP_PORT", 7881))
     return f"TCP {', '.join(tcp)}; UDP {span('CHIBO_MEDIA_UDP_PORT', 7882)}"
+
+
+def _gateway_ports(settings: GatewaySettings) -> str:
+    sip = (f"{'UDP' if by == 'udp' else 'TCP'} {port}" for by, port in settings.listeners.items())
+    return "; ".join((*sip, f"UDP {settings.rtp_ports[0]}-{settings.rtp_ports[-1]}"))
 
 
 def start_command(file: Path, runs: bool) -> str:

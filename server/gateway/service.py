@@ -1,0 +1,93 @@
+"""The gateway process: SIP signalling, Kamailio, and the control socket to the application."""
+
+import asyncio
+import signal
+from contextlib import suppress
+
+import structlog
+from websockets.asyncio.client import ClientConnection
+from websockets.exceptions import WebSocketException
+
+from server.base.gateway_protocol import (
+    CONTROL_ORDER,
+    CONTROL_PATH,
+    STATUS_INTERVAL,
+    Dial,
+    Directory,
+)
+from server.config import Config
+from server.gateway.app_socket import connect
+from server.gateway.prompts import FOLDER, prepare_prompts
+from server.gateway.sip.calls import Calls
+from server.gateway.sip.proxy import Proxy
+from signaling.shared.tasks import first_result, spawn
+
+log = structlog.get_logger()
+FIRST_BACKOFF, MAX_BACKOFF = 0.2, 3.0  # seconds
+
+
+async def serve(config: Config) -> None:
+    """Takes calls until SIGINT or SIGTERM, then hangs them up."""
+    prompts = (
+        await prepare_prompts(config) if config.gateway.exchanges else config.data_dir / FOLDER
+    )
+    calls = Calls(config, prompts)
+    await calls.stack.open()
+    proxy, stop = Proxy(config, calls.stack), asyncio.Event()
+    for number in (signal.SIGINT, signal.SIGTERM):
+        asyncio.get_running_loop().add_signal_handler(number, stop.set)
+
+    async def take_calls() -> None:
+        await first_result(stop.wait(), _Control(config, calls, proxy).run())
+        await calls.close()
+
+    await first_result(take_calls(), proxy.run(), calls.stack.run_timers())
+
+
+class _Control:
+    """The control socket. While it is closed, new calls are refused and running ones go on."""
+
+    def __init__(self, config: Config, calls: Calls, proxy: Proxy) -> None:
+        self._config, self._calls, self._proxy = config, calls, proxy
+        self._dialling: set[asyncio.Task[None]] = set()
+
+    async def run(self) -> None:
+        pause = 0.0
+        while True:
+            try:
+                async with connect(self._config, CONTROL_PATH) as socket:
+                    log.info("application_connected")
+                    pause = 0.0
+                    self._handle(socket, await socket.recv())  # the directory
+                    await first_result(self._receive(socket), self._send_status(socket))
+            except* (OSError, WebSocketException) as errors:
+                if pause < MAX_BACKOFF <= pause * 2:  # once, and not for a quick restart
+                    log.warning("application_away", reason=str(errors.exceptions[0]))
+            finally:
+                self._calls.systems = None
+            pause = min(max(pause * 2, FIRST_BACKOFF), MAX_BACKOFF)
+            await asyncio.sleep(pause)
+
+    async def _receive(self, socket: ClientConnection) -> None:
+        async for text in socket:
+            self._handle(socket, text)
+
+    def _handle(self, socket: ClientConnection, text: str | bytes) -> None:
+        order = CONTROL_ORDER.validate_json(text)
+        if isinstance(order, Directory):
+            self._calls.systems = {system.id: system for system in order.systems}
+        else:
+            task = spawn(self._dial(socket, order))
+            self._dialling.add(task)
+            task.add_done_callback(self._dialling.discard)
+
+    async def _dial(self, socket: ClientConnection, order: Dial) -> None:
+        if failure := await self._calls.dial(order):
+            with suppress(WebSocketException):
+                await socket.send(failure.model_dump_json())
+
+    async def _send_status(self, socket: ClientConnection) -> None:
+        while True:
+            await self._proxy.ready.wait()
+            await socket.send(self._calls.status().model_dump_json())
+            await asyncio.sleep(STATUS_INTERVAL)

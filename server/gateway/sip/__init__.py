@@ -1,0 +1,1 @@
+"""SIP signalling: Kamailio faces the network, and sippy holds the dialogs behind it."""

@@ -1,0 +1,115 @@
+"""sippy's user agent, bound to one peer, with the requests inside a dialog passed to its owner."""
+
+from collections.abc import Callable
+from typing import Any
+
+from sippy.CCEvents import CCEventTry
+from sippy.SipURL import SipURL
+from sippy.UA import UA
+from sippy.UaStateConnected import UaStateConnected
+
+from server.gateway.sip.messages import (
+    CAPABILITIES,
+    Message,
+    Refusal,
+    Source,
+    body,
+    header,
+    new_call_id,
+    response,
+    source_of,
+    value,
+)
+from server.gateway.sip.stack import Link, Stack, log_failure
+
+
+class _Connected(UaStateConnected):
+    """sippy would ignore UPDATE, and treat a re-INVITE without an offer as hold."""
+
+    def recvRequest(self, request: Message) -> Any:
+        if request.getMethod() in ("BYE", "OPTIONS"):
+            return super().recvRequest(request)
+        try:
+            self.ua.on_request(request)
+        except Refusal as refusal:
+            self.ua.respond(response(request, refusal.status, *refusal.headers))
+        except Exception as error:
+            log_failure(error)
+            self.ua.respond(response(request, 400))
+        return None
+
+
+class Agent(UA):
+    UaStateConnected = _Connected
+
+    def __init__(
+        self,
+        stack: Stack,
+        link: Link,
+        peer: Source,
+        on_event: Callable[[Any], None],
+        on_request: Callable[[Message], None],
+    ) -> None:
+        super().__init__(stack.context, lambda event, _: on_event(event), nh_address=link.remote)
+        self._stack, self._link, self.peer, self.on_request = stack, link, peer, on_request
+        settings = stack.settings
+        port = settings.tls_port if peer.transport == "tls" else settings.port
+        self.contact = (
+            f"Contact: <sip:chibo@{settings.public_ip}:{port};transport={peer.transport}>"
+        )
+        self.lContact = header(self.contact).getBody()
+        self.last_response: Message = None
+
+    def invite(self, address: str, offer: str) -> None:
+        def set_addresses(_agent: object) -> None:
+            self.rTarget = SipURL(address)
+            self.rUri = header(f"To: <{address.partition(';')[0]}>").getBody()
+            sender = f"From: <sip:chibo@{self._stack.settings.public_ip}>;tag={self.lTag}"
+            self.lUri = header(sender).getBody()
+
+        event = CCEventTry((new_call_id(), "chibo", None, body(offer), None, None))
+        event.extra_headers = list(map(header, CAPABILITIES))
+        event.onUacSetupComplete = set_addresses
+        self.recvEvent(event)
+
+    def send(
+        self,
+        method: str,
+        content: Any = None,
+        *headers: str,
+        on_response: Callable[[Message], None] | None = None,
+    ) -> None:
+        request = self.genRequest(method, content, extra_headers=list(map(header, headers)))
+        self.reqs.clear()  # kept by sippy for authentication, which we do not offer
+        self.newTransaction(request, resp_cb=on_response)
+
+    def respond(self, reply: Message, on_ack: Callable[[Message], None] | None = None) -> None:
+        self._stack.transactions.sendResponse(reply, ack_cb=on_ack)
+
+    def recvRequest(self, request: Message, transaction: Any) -> Any:
+        if transaction.userv is self._stack.proxy_link:
+            source = source_of(request)
+            downgraded = self.peer.transport == "tls" and source.transport != "tls"
+            if source.ip != self.peer.ip or downgraded:
+                return response(request, 403), None, None
+            if source.transport == "udp" and "rport" not in value(request, "via").split(",")[1]:
+                # Some exchanges send from another port than the one at which they listen.
+                source = source._replace(port=str(request.getHFBody("via", 1).getAddr()[1]))
+            self._link, self.peer = transaction.userv, source  # the peer may have reconnected
+        elif transaction.userv is not self._link:
+            return response(request, 403), None, None
+        return super().recvRequest(request, transaction)
+
+    def recvResponse(self, reply: Message, transaction: Any) -> None:
+        self.last_response = reply
+        super().recvResponse(reply, transaction)
+
+    def newTransaction(self, request: Message, **options: Any) -> Any:
+        transport, ip, port = self.peer
+        target = header(f"Chibo-Target: sip:{ip}:{port};transport={transport}")
+        routing = [target] if self._link is self._stack.proxy_link else []
+        request.appendHeaders(routing)
+        transaction = super().newTransaction(request, userv=self._link, **options)
+        if transaction.ack:
+            transaction.ack.appendHeaders(routing)
+        return transaction

@@ -1,0 +1,175 @@
+"""Accepts, refuses and places calls, within the gateway's capacity."""
+
+import asyncio
+import ssl
+from pathlib import Path
+from typing import Any, Literal
+
+import structlog
+from sippy.SipURL import SipURL
+
+from server.base.gateway_protocol import Dial, DialFailed, RoomSystem, Status
+from server.base.keys import new_id
+from server.config import Config
+from server.gateway.call import Call, Dialog
+from server.gateway.sip.dialog import SipDialog
+from server.gateway.sip.messages import CAPABILITIES, Message, Refusal, response, source_of, value
+from server.gateway.sip.senders import identify
+from server.gateway.sip.stack import Stack
+from signaling.shared.tasks import first_result, spawn
+
+Reason = Literal["unreachable", "certificate", "no_answer", "declined", "unsupported", "full"]
+log = structlog.get_logger()
+RING_FOR = 40.0  # seconds
+LINGER = 2.0  # seconds that a connection stays open after its call, for BYE or CANCEL
+REGISTER_FOR = 120  # seconds; shorter than the lifetime of an idle connection in kamailio.cfg
+_REASON_OF_STATUS: dict[int, Reason] = {
+    0: "no_answer",
+    404: "unreachable",
+    408: "no_answer",
+    480: "no_answer",
+    488: "unsupported",
+    606: "unsupported",
+}
+
+
+class Calls:
+    def __init__(self, config: Config, prompts: Path) -> None:
+        self._config, self._prompts = config, prompts
+        self.stack = Stack(config.gateway, self._on_request)
+        self.systems: dict[str, RoomSystem] | None = None  # None while the application is away
+        self._dialogs: dict[SipDialog, str | None] = {}  # with the room system's id
+        self._tasks: dict[SipDialog, asyncio.Task[None]] = {}
+
+    def status(self) -> Status:
+        ids = self._callers()
+        return Status(telephones=ids.count(None), room_systems=len(ids) - ids.count(None))
+
+    async def close(self) -> None:
+        """Hangs up every call."""
+        for dialog in self._dialogs:
+            dialog.hang_up()
+        if self._tasks:
+            await asyncio.wait(self._tasks.values(), timeout=2)
+        await self.stack.drain()
+
+    async def dial(self, order: Dial) -> DialFailed | None:
+        """Calls a room system of the directory. Returns when it has answered, or has not."""
+        reason = await self._dial(order)
+        log.info("dialled", result=reason or "answered")
+        return DialFailed(call_id=order.call_id, reason=reason) if reason else None
+
+    async def _dial(self, order: Dial) -> Reason | None:
+        system = (self.systems or {}).get(order.system_id)
+        if system is None or not system.address:
+            return "unreachable"
+        try:
+            url = SipURL(system.address)
+            link, connection = await self.stack.connect(url.host, url.port or 5061)
+        except ssl.SSLCertVerificationError:
+            return "certificate"
+        except (OSError, ValueError, OverflowError):
+            return "unreachable"
+
+        def close_link(_task: object = None) -> None:
+            asyncio.get_running_loop().call_later(LINGER, connection.cancel)
+
+        try:
+            dialog = self._open(order.call_id, system.id, secure=True)
+        except Refusal:
+            close_link()
+            return "full"
+        self._tasks[dialog].add_done_callback(close_link)
+        url.scheme, url.transport = "sip", "tls"
+        try:
+            dialog.invite(link, str(url))
+            lost_or_late = asyncio.wait([connection], timeout=RING_FOR)
+            await first_result(dialog.established.wait(), dialog.ended.wait(), lost_or_late)
+        finally:
+            if not dialog.established.is_set():
+                dialog.hang_up()
+        if dialog.established.is_set():
+            self._end_earlier_call(dialog, system.id)
+            return None
+        if connection.done() and not dialog.failure:
+            return "unreachable"
+        return _REASON_OF_STATUS.get(dialog.failure, "declined")
+
+    def _on_request(self, request: Message, transaction: Any) -> Any:
+        try:
+            return self._handle(request, transaction)
+        except Refusal as refusal:
+            if refusal.status in (403, 486, 488):
+                log.info("sip_refused", status=refusal.status)
+            return response(request, refusal.status, *refusal.headers), None, None
+
+    def _handle(self, request: Message, transaction: Any) -> Any:
+        method = request.getMethod()
+        if method != "REGISTER" and request.getHFBody("to").getTag():
+            raise Refusal(481)
+        if method not in ("INVITE", "REGISTER", "OPTIONS"):
+            raise Refusal(405, *CAPABILITIES)
+        if self.systems is None:
+            raise Refusal(503, "Retry-After: 5")
+        if method == "OPTIONS":
+            return response(request, 200, *CAPABILITIES), None, None
+        if transaction.userv is not self.stack.proxy_link:  # only Kamailio notes the sender
+            raise Refusal(403)
+        system_id = identify(request, self._config.gateway, self.systems.values())
+        if method == "REGISTER":
+            return response(request, 200, *_bindings(request)), None, None
+        dialog = self._open(new_id(), system_id, secure=source_of(request).transport == "tls")
+        try:
+            callbacks = dialog.accept(request, transaction)
+        except Exception:
+            dialog.hang_up()
+            raise
+        if system_id:
+            self._end_earlier_call(dialog, system_id)
+        return callbacks
+
+    def _callers(self) -> list[str | None]:
+        return [caller for dialog, caller in self._dialogs.items() if not dialog.ended.is_set()]
+
+    def _open(self, call_id: str, system_id: str | None, *, secure: bool) -> SipDialog:
+        settings, callers = self._config.gateway, self._callers()
+        if system_id:
+            full = len(set(callers) - {None, system_id}) >= settings.max_room_systems
+        else:
+            full = callers.count(None) >= settings.max_telephones
+        if full:
+            raise Refusal(486)
+
+        def make_call(dialog: Dialog) -> Call:
+            return Call(self._config, self._prompts, dialog, call_id, system_id, secure=secure)
+
+        try:
+            dialog = SipDialog(self.stack, make_call)
+        except OSError as error:
+            log.warning("no_rtp_ports", reason=error.strerror)
+            raise Refusal(503) from None
+        self._dialogs[dialog], self._tasks[dialog] = system_id, spawn(self._run(dialog))
+        return dialog
+
+    async def _run(self, dialog: SipDialog) -> None:
+        try:
+            await dialog.run()
+        finally:
+            del self._dialogs[dialog], self._tasks[dialog]
+
+    def _end_earlier_call(self, new: SipDialog, system_id: str) -> None:
+        """A room system that lost power calls again before its earlier call has timed out."""
+        for dialog, caller in self._dialogs.items():
+            if caller == system_id and dialog is not new:
+                dialog.hang_up()
+
+
+def _bindings(request: Message) -> list[str]:
+    """Confirms a registration without storing it: only the directory's addresses are called."""
+    lines = []
+    for contact in request.getHFBodys("contact"):
+        if not contact.asterisk:
+            asked = contact.getUri().params.get("expires") or value(request, "expires")
+            if seconds := min(int(asked or REGISTER_FOR), REGISTER_FOR):
+                lines.append(f"Contact: <{contact.getUrl()}>;expires={seconds}")
+    return lines

@@ -1,0 +1,71 @@
+"""Reads and builds sippy's messages."""
+
+import secrets
+from typing import Any, NamedTuple
+
+from sippy.MsgBody import MsgBody
+from sippy.SipHeader import SipHeader
+
+Message = Any  # sippy has no type annotations
+CAPABILITIES = ("Allow: INVITE, ACK, CANCEL, BYE, OPTIONS, INFO, UPDATE", "Supported: timer")
+_REASONS = {
+    200: "OK",
+    400: "Bad Request",
+    401: "Unauthorized",
+    403: "Forbidden",
+    405: "Method Not Allowed",
+    420: "Bad Extension",
+    422: "Session Interval Too Small",
+    481: "Call/Transaction Does Not Exist",
+    486: "Busy Here",
+    488: "Not Acceptable Here",
+    491: "Request Pending",
+    503: "Service Unavailable",
+}
+
+
+class Refusal(Exception):
+    """A request is answered with this status and these headers, and changes nothing."""
+
+    def __init__(self, status: int, *headers: str) -> None:
+        super().__init__(status)
+        self.status, self.headers = status, headers
+
+
+class Source(NamedTuple):
+    transport: str
+    ip: str
+    port: str
+
+
+def source_of(request: Message) -> Source:
+    """Returns the sender that Kamailio noted in a request."""
+    (noted,) = request.getHFs("chibo-source")
+    return Source(*str(noted.body).split())
+
+
+def header(line: str) -> Any:
+    return SipHeader(line)
+
+
+def new_call_id() -> Any:
+    return header(f"Call-ID: {secrets.token_hex(16)}").getBody()
+
+
+def value(message: Message, *names: str) -> str:
+    """Returns the values of the headers with these names, joined by commas, in lower case."""
+    return ",".join(str(found.body) for name in names for found in message.getHFs(name)).lower()
+
+
+def body(text: str, content_type: str = "application/sdp") -> Any:
+    return MsgBody(text, header(f"Content-Type: {content_type}").getBody()) if text else None
+
+
+def text_of(message: Message) -> str:
+    return str(message.getBody() or "")
+
+
+def response(request: Message, status: int, *headers: str, sdp: str = "") -> Message:
+    reply = request.genResponse(status, _REASONS[status], body(sdp))
+    reply.appendHeaders(map(header, headers))
+    return reply

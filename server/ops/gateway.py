@@ -1,0 +1,85 @@
+"""What the SIP gateway needs from this machine, and its start once nothing is missing."""
+
+import asyncio
+import os
+import socket
+import ssl
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from importlib import invalidate_caches
+from importlib.util import find_spec
+
+import structlog
+
+from server.base.settings.gateway import LOOPBACK, GatewaySettings
+from server.base.texts import say
+from server.config import Config, ConfigError
+from server.gateway.sip.proxy_config import find_kamailio
+from server.ops.supervisor import bind_errno
+
+log = structlog.get_logger()
+RETRY_EVERY = 5.0  # seconds
+
+
+def run_gateway(config: Config) -> None:
+    """Runs the gateway. Under the supervisor it waits for what is missing, as restarts cost CPU."""
+    if not (config.gateway.enabled and config.gateway.service_key):
+        raise ConfigError([say("gateway_fault.off")])
+    logged: list[str] = []
+    while faults := [*gateway_faults(config), *port_faults(config.gateway)]:
+        if not config.seat:
+            raise ConfigError(faults)
+        if faults != logged:
+            log.error("gateway_cannot_start", reason=" ".join(faults))
+        logged = faults
+        time.sleep(RETRY_EVERY)
+        invalidate_caches()
+    # sippy prints each message that it cannot parse, with its numbers and keys.
+    os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+    from server.gateway.service import serve
+
+    asyncio.run(serve(config))
+
+
+def gateway_faults(config: Config) -> Iterator[str]:
+    """Yields a sentence, with the remedy, for each missing program, library or file."""
+    settings, kamailio = config.gateway, find_kamailio()
+    if not settings.listeners:
+        yield say("gateway_fault.no_callers")
+    if not kamailio or (settings.tls_cert and not _has_tls_module(kamailio)):
+        yield say("gateway_fault.no_kamailio")
+    if not find_spec("sippy"):
+        yield say("gateway_fault.no_library")
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    try:
+        if settings.tls_cert:
+            context.load_cert_chain(settings.tls_cert, settings.tls_key, password="")
+    except OSError:
+        yield say("gateway_fault.certificate", cert=settings.tls_cert, key=settings.tls_key)
+    try:
+        if settings.trusted_ca:
+            context.load_verify_locations(settings.trusted_ca)
+    except OSError:
+        yield say("gateway_fault.authority", file=settings.trusted_ca)
+
+
+def _has_tls_module(kamailio: str) -> bool:
+    script = (
+        b'listen=udp:127.0.0.1\nauto_aliases=no\nloadmodule "tls.so"\nrequest_route { exit; }\n'
+    )
+    check = (kamailio, "-c", "-E", "-Y", "/", "-f", "-")  # only parses the script
+    return subprocess.run(check, input=script, capture_output=True).returncode == 0
+
+
+def port_faults(settings: GatewaySettings) -> Iterator[str]:
+    """Yields a sentence for each SIP port that cannot be opened now."""
+    wanted = [(settings.host, port, transport) for transport, port in settings.listeners.items()]
+    wanted += [(LOOPBACK, port, "udp") for port in (settings.proxy_port, settings.stack_port)]
+    for host, port, transport in wanted:
+        kind = socket.SOCK_DGRAM if transport == "udp" else socket.SOCK_STREAM
+        if code := bind_errno(host, port, kind):
+            name = "CHIBO_SIP_PORT" if port == settings.port else "CHIBO_SIP_TLS_PORT"
+            place = f"{transport.upper()} {host}:{port}"
+            yield say("gateway_fault.port", place=place, name=name, reason=os.strerror(code))

@@ -1,0 +1,312 @@
+"""SIPp calls the real gateway and its Kamailio. A stand-in takes the application's place."""
+
+import asyncio
+import os
+import signal
+import socket
+import ssl
+from pathlib import Path
+
+import pytest
+import pytest_asyncio
+
+from server.base.gateway_protocol import CONTROL_PATH, Dial, Directory, HangUp
+from server.demo.lan import prepare_certificate
+from server.gateway.sip.info import KEYFRAME_REQUEST
+from server.ops.gateway import port_faults
+from tests.server.gateway.sip.sipp import (
+    AUDIO,
+    BYE,
+    CALL,
+    CALLER,
+    HUNG_UP,
+    SECURE,
+    SESSION,
+    SRTP_KEY,
+    accepted,
+    credentials,
+    expect,
+    invite,
+    keys,
+    pause,
+    refused,
+    reply,
+    request,
+    sipp,
+    tls_relay,
+)
+from tests.support.gateway import USER, gateway_with_stand_in, room_system
+from tests.support.ports import free_port
+from tests.support.stack import children
+from tests.support.waiting import until
+
+pytestmark = [pytest.mark.needs("kamailio", "sipp"), pytest.mark.asyncio(loop_scope="module")]
+G729 = SESSION + "m=audio [media_port] RTP/AVP 18\n"
+TIMER = "Supported: timer"
+CHALLENGED = invite(body=SECURE) + refused(401)
+ROOM_CALL = CHALLENGED + invite(credentials(), body=SECURE) + accepted("a=crypto", "transport=tls")
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="module")
+async def running(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("cổng sip")
+    async with gateway_with_stand_in(folder, CHIBO_SIP_TELEPHONES="1") as pair:
+        yield pair
+
+
+@pytest_asyncio.fixture(loop_scope="module")
+async def app(running):
+    running[1].reports.clear()
+    yield running[1]
+    await until(lambda: not calls(running[1]))
+
+
+@pytest.fixture
+def gateway(running, app):
+    yield running[0]
+    log = running[0].log.read_text()
+    assert not [text for text in (CALLER, SRTP_KEY, "Signal", "SIP/2", "Traceback") if text in log]
+
+
+@pytest.fixture
+def port(gateway):
+    return gateway.settings.port
+
+
+def calls(app):
+    return [path for path in app.sockets if path != CONTROL_PATH]
+
+
+async def hang_up(app):
+    (path,) = await until(lambda: calls(app))
+    await app.order(HangUp(), path)
+    return path
+
+
+async def over_tls(gateway, *steps, user=USER):
+    trust = ssl.create_default_context(cafile=gateway.settings.trusted_ca)
+    async with tls_relay(gateway.settings.tls_port, trust) as port:
+        await sipp(port, *steps, tcp=True, user=user)
+
+
+SCENARIOS = {
+    "invitation without offer": (invite(body=""), accepted("PCMA", answer=AUDIO), keys("1"), BYE),
+    "unusable answer": (invite(body=""), accepted(answer=G729), HUNG_UP),
+    "hold and resume": (
+        CALL,
+        request("INVITE", body=AUDIO + "a=sendonly") + accepted("a=recvonly"),
+        request("INVITE") + accepted("a=sendrecv", answer=AUDIO),
+        request("UPDATE", body=AUDIO + "a=inactive") + expect(200, "a=inactive"),
+        BYE,
+    ),
+    "unusable second offer": (CALL, request("INVITE", body=G729), refused(488), keys("1"), BYE),
+    "large offer": (invite(body=AUDIO + f"a=x-long:{'x' * 90}\n" * 120), accepted(), BYE),
+    "Vietnamese session name": (
+        invite(body=AUDIO.replace("s=-", "s=" + "Tổng đài " * 9)),
+        accepted(),
+        BYE,
+    ),
+    "caller refreshes, then stops": (
+        invite(TIMER, "Session-Expires: 3") + accepted("3;refresher=uac", "Require: timer"),
+        (pause(0.8) + request("UPDATE", TIMER, "x: 3;refresher=uac") + expect(200)) * 3,
+        HUNG_UP,
+    ),
+    "gateway refreshes by UPDATE": (
+        invite(TIMER, "Allow: UPDATE", "Session-Expires: 2;refresher=uas") + accepted("=uas"),
+        expect("UPDATE", "2;refresher=uac") + reply(200),
+        expect("UPDATE") + reply(481),
+        HUNG_UP,
+    ),
+    "gateway refreshes by INVITE": (
+        invite("Session-Expires: 2") + accepted("refresher=uas"),
+        expect("INVITE", "m=audio") + reply(200, "x: 90", body=AUDIO) + expect("ACK"),
+        BYE,
+    ),
+    "late CANCEL": (
+        invite(TIMER, "x: 2") + accepted(),
+        request("CANCEL", new=True, via="[last_Via:]") + expect(200),
+        HUNG_UP,
+    ),
+    "no transfer": (CALL, request("REFER", "Refer-To: <sip:a@127.0.0.1>"), expect(405), BYE),
+    "unsupported codec": (invite(body=G729), refused(488)),
+    "malformed offer": (invite(body="Signal=1"), refused(488)),
+    "unknown extension": (invite("Require: precondition"), refused(420)),
+    "interval too small": (invite("Session-Expires: 0"), refused(422)),
+    "malformed request": (invite().replace("[cseq] INVITE", "x INVITE"), expect(400)),
+    "malformed credentials": (invite(f"Authorization: {CALLER}"), refused(400)),
+    "malformed Contact": (invite().replace("<sip:sipp@", "<x:"), refused(400), CALL, BYE),
+    "malformed Expires": (invite("Expires: x"), refused(400)),
+    "unknown method": (request("MESSAGE", new=True), expect(405)),
+}
+
+
+@pytest.mark.parametrize("name", SCENARIOS)
+async def test_telephone(port, name):
+    await sipp(port, *SCENARIOS[name])
+
+
+@pytest.mark.parametrize("tcp", [False, True])
+async def test_repeated_keys_arrive_once_each_and_application_ends_the_call(port, app, tcp):
+    call = asyncio.create_task(sipp(port, CALL, keys("1100*A##"), HUNG_UP, tcp=tcp))
+    await until(lambda: len(app.reported("key")) >= 7)
+    assert "/telephones/" in await hang_up(app)
+    await call
+    assert "".join(report["key"] for report in app.reported("key")) == "1100*##"
+
+
+@pytest.mark.parametrize("tcp", [False, True])
+async def test_unknown_sender_is_refused(port, tcp):
+    await sipp(port, invite(), refused(403), source="127.0.0.9", tcp=tcp)
+
+
+async def test_sender_cannot_claim_tls(port):
+    await sipp(port, invite("Chibo-Source: tls 127.0.0.1 1", body=SECURE), refused(403), user=USER)
+
+
+async def test_nothing_is_relayed_to_addresses_in_a_message(port):
+    with socket.socket(type=socket.SOCK_DGRAM) as other:
+        other.bind(("127.0.0.1", 0))
+        place = f"127.0.0.1:{other.getsockname()[1]}"
+        routing = (f"Route: <sip:{place};lr>", f"Chibo-Target: sip:{place}")
+        vias = f"Via: SIP/2.0/UDP 127.0.0.1:{port};branch=z9hG4bK1\nVia: SIP/2.0/UDP {place}"
+        await sipp(
+            port,
+            request("OPTIONS", *routing, new=True, uri=f"sip:{place}") + expect(200),
+            reply(200).replace("[last_Via:]", vias),
+            invite(body="").replace("sipp@[local_ip]:[local_port]", place),
+            accepted(answer=G729) + HUNG_UP,
+        )
+        with pytest.raises(BlockingIOError):
+            other.recv(1, socket.MSG_DONTWAIT)
+
+
+async def test_call_beyond_capacity_is_refused(port, app):
+    first = asyncio.create_task(sipp(port, CALL, HUNG_UP))
+    await until(lambda: calls(app))
+    await sipp(port, invite(), refused(486))
+    await asyncio.gather(first, hang_up(app))
+
+
+async def test_calls_are_refused_while_application_is_away(port, app):
+    app.away = True
+    await app.sockets[CONTROL_PATH].close()
+    await sipp(port, pause(0.2), invite(), refused(503))
+    app.away, app.reports = False, []
+    await until(lambda: app.reported("status"))
+    await sipp(port, CALL, BYE)
+
+
+async def test_room_system_registers(gateway):
+    await over_tls(
+        gateway,
+        request("OPTIONS", new=True) + expect(200),
+        request("REGISTER", new=True) + expect(401),
+        request("REGISTER", credentials(), "Expires: 3600", new=True) + expect(200, "expires=120"),
+    )
+
+
+@pytest.mark.parametrize(
+    ("proof", "offer", "status"),
+    [
+        (credentials(password="sai"), SECURE, 403),
+        (credentials("ai"), SECURE, 403),
+        (credentials(), AUDIO, 488),
+    ],
+    ids=["password", "user", "no SRTP"],
+)
+async def test_room_system_is_refused(gateway, proof, offer, status):
+    await over_tls(gateway, CHALLENGED, invite(proof, body=offer), refused(status))
+
+
+async def test_room_system_replaces_only_its_own_call(gateway, app):
+    first = asyncio.create_task(over_tls(gateway, ROOM_CALL, HUNG_UP))
+    assert f"/room-systems/id-{USER}/" in (await until(lambda: calls(app)))[0]
+    await over_tls(gateway, CHALLENGED, invite(credentials("phong2"), body=SECURE), refused(486))
+    keyframe = request("INFO", body=KEYFRAME_REQUEST, kind="media_control+xml") + expect(200)
+    await over_tls(gateway, ROOM_CALL, keyframe, BYE)
+    await first
+
+
+def serving(folder: Path) -> ssl.SSLContext:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(folder / "server.pem", folder / "server.key")
+    return context
+
+
+async def dial(app, address):
+    app.reports.clear()
+    await app.order(Directory(systems=[room_system(address), app.systems[1]]))
+    await app.order(Dial(call_id="c1", system_id=f"id-{USER}"))
+
+
+async def failure(app):
+    return (await until(lambda: app.reported("dial-failed")))[0]["reason"]
+
+
+async def answer_call(gateway, app, *steps):
+    port = free_port()
+    async with tls_relay(port, serving(gateway.settings.tls_cert.parent)) as tls_port:
+        await dial(app, f"sip:phong@127.0.0.1:{tls_port}")
+        ringing = expect("INVITE", "SIP/2.0/TLS", "RTP/SAVP") + reply(180, tag=True)
+        await sipp(port, ringing, *steps, tcp=True, listens=True)
+
+
+async def test_room_system_is_called(gateway, app):
+    steps = (reply(200, body=SECURE, tag=True), expect("ACK"), HUNG_UP)
+    _, path = await asyncio.gather(answer_call(gateway, app, *steps), hang_up(app))
+    assert path.endswith(f"/id-{USER}/c1")
+
+
+async def test_failed_call_reports_its_reason(gateway, app):
+    await answer_call(gateway, app, reply(603, tag=True), expect("ACK"))
+    assert await failure(app) == "declined"
+    await answer_call(gateway, app, reply(200, body=AUDIO, tag=True), expect("ACK"), HUNG_UP)
+    assert await failure(app) == "unsupported"
+    await dial(app, "")
+    assert await failure(app) == "unreachable"
+
+
+async def test_certificate_of_another_authority_or_host_is_refused(gateway, app, tmp_path):
+    prepare_certificate(tmp_path, "127.0.0.1")
+    for folder, host in ((tmp_path, "127.0.0.1"), (gateway.settings.tls_cert.parent, "127.0.0.9")):
+        async with tls_relay(free_port(), serving(folder), host) as port:
+            await dial(app, f"sip:{host}:{port}")
+            assert await failure(app) == "certificate"
+
+
+async def test_renewed_certificate_is_served_without_ending_calls(gateway, app):
+    settings = gateway.settings
+    call = asyncio.create_task(over_tls(gateway, ROOM_CALL, HUNG_UP))
+    await until(lambda: calls(app))
+    prepare_certificate(settings.tls_cert.parent, "127.0.0.1")
+    await until(lambda: "certificate_reloaded" in gateway.log.read_text(), 15)
+    served = ssl.get_server_certificate((settings.host, settings.tls_port), timeout=10)
+    assert served in settings.tls_cert.read_text()
+    await asyncio.gather(call, hang_up(app))
+
+
+async def test_killed_kamailio_is_restarted(gateway, app, port):
+    os.kill(children(gateway.process.pid)[0], signal.SIGKILL)
+    await until(lambda: "kamailio_ended" in gateway.log.read_text())
+    app.reports.clear()
+    await until(lambda: app.reported("status"))
+    await sipp(port, CALL, BYE)
+
+
+async def test_stopped_gateway_ends_running_and_ringing_calls(tmp_path):
+    more = {"CHIBO_SIP_EXCHANGE": "", "CHIBO_SIP_ROOM_SYSTEMS": "2"}
+    async with gateway_with_stand_in(tmp_path, **more) as (gateway, app):
+        ringing = asyncio.create_task(answer_call(gateway, app, expect("CANCEL"), reply(200)))
+        steps = (CHALLENGED, invite(credentials("phong2"), body=SECURE), accepted(), HUNG_UP)
+        call = asyncio.create_task(over_tls(gateway, *steps, user=CALLER))
+        await until(lambda: [s for s in app.reported("status") if s["room_systems"] == 2])
+        gateway.process.terminate()
+        await asyncio.gather(ringing, call)
+        assert await gateway.process.wait() == 0
+
+
+async def test_kamailio_ends_with_a_killed_gateway(tmp_path):
+    async with gateway_with_stand_in(tmp_path, CHIBO_SIP_EXCHANGE="") as (gateway, _):
+        assert list(port_faults(gateway.settings))
+        gateway.process.kill()
+        await until(lambda: not list(port_faults(gateway.settings)))
