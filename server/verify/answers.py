@@ -79,6 +79,7 @@ class VoteWitnesses:
     label: str  # a few words for a table: "Vẫn thông qua", "Còn thiếu 2"
     box: SecretVote | None = None
     by_telephone: int = 0  # of those in favour: keyed in during a call, so not `signed`
+    telephone_ballots: int = 0  # of any choice
 
 
 @dataclass(frozen=True, slots=True)

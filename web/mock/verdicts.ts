@@ -36,6 +36,8 @@ function vote(
     in_favour: signed + by_hand,
     signed,
     by_hand,
+    by_telephone: 0,
+    telephone_ballots: 0,
     replaced: 0,
     unseen: 0,
     confirmed,

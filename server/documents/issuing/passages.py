@@ -70,6 +70,8 @@ def _remarks(state: State, member: Member) -> Iterator[str]:
         yield text("roll.exempt")
     if line.temporary != "none":
         yield text(f"roll.{line.temporary}")
+    if state.attended_by_telephone(line.id):
+        yield text("roll.telephone")
     if member.attended and state.came_late(member):
         yield text("roll.came", time=time_vi(member.intervals[0].start))
     if member.attended and gone and member.since:

@@ -65,6 +65,7 @@ class StatedVote(Model):
     # Omitted when empty, so that a statement from a release without them keeps its hash.
     adopted: StatedText | None = Field(default=None, exclude_if=not_)
     people: tuple[StatedPerson, ...] | None = Field(default=None, exclude_if=not_)
+    by_telephone: bool | None = Field(default=None, exclude_if=not_)
 
 
 class MemberStatement(Model):
@@ -81,6 +82,7 @@ class MemberStatement(Model):
     came_at: str | None
     left_at: str | None
     votes: tuple[StatedVote, ...]
+    by_telephone: bool | None = Field(default=None, exclude_if=not_)  # at any time
 
     @property
     def digest(self) -> str:
@@ -144,6 +146,7 @@ def statement_of(state: State, person: str) -> MemberStatement:
         update={
             "part": "put_out" if member.is_excluded else "attended",
             "place": "both" if len(places) > 1 else places.pop().value,
+            "by_telephone": state.attended_by_telephone(person) or None,
             "came_at": to_text(member.intervals[0].start),
             "left_at": to_text(left_at),
             "votes": tuple(_vote(state, motion, person) for motion in visible),
@@ -187,6 +190,7 @@ def _vote(state: State, motion: Motion, person: str) -> StatedVote:
             "at": to_text(motion.opened_at),
             "title": "" if "state_secret" in contents else _short(motion.text, MAX_MOTION),
             "own": own,
+            "by_telephone": (cast and cast.by_telephone) or None,
             "outcome": outcome,
             "in_favour": in_favour,
             "base": None if result is None or in_favour is None else result.base,

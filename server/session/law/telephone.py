@@ -34,7 +34,7 @@ def require_may_call(state: State, person: str) -> None:
         raise Unlawful("not_participant")
 
 
-def _logged_id(call_id: str) -> str:
+def hash_call_id(call_id: str) -> str:
     return hashlib.sha256(call_id.encode()).hexdigest()[:16]
 
 
@@ -42,7 +42,7 @@ def call_of(state: State, person: str, call_id: str) -> TelephoneCall | None:
     """Returns this call of the member, or None once it is over."""
     member = state.member(person)
     call = member.call if member else None
-    return call if call and call.id == _logged_id(call_id) else None
+    return call if call and call.id == hash_call_id(call_id) else None
 
 
 def require_call(state: State, person: str, logged_id: str) -> TelephoneCall:
@@ -56,7 +56,7 @@ def arrival_events(state: State, person: str, call_id: str, now: datetime) -> Ev
     """Puts a caller who keyed in this member's code into the waiting room."""
     if call_of(state, person, call_id):
         return []
-    arrived = events.CallArrived(person, _logged_id(call_id))
+    arrived = events.CallArrived(person, hash_call_id(call_id))
     _require_arrival(state, arrived, now)
     return [events.WaitingOpened(), arrived] if state.stage is Stage.CONVENED else [arrived]
 
@@ -95,7 +95,7 @@ def _require_counted(state: State, person: str, logged_id: str) -> None:
 
 def hand_command(state: State, person: str, call_id: str) -> str:
     """Returns the command with which the caller raises the hand, lowers it or ends their turn."""
-    _require_counted(state, person, _logged_id(call_id))
+    _require_counted(state, person, hash_call_id(call_id))
     if state.floor and state.floor.person == person:
         return "leave-floor"
     return "withdraw-floor" if person in state.queue else "ask-floor"
@@ -128,11 +128,11 @@ def ballot_events(
     state: State, person: str, call_id: str, motion_id: str, choice: events.Choice
 ) -> Events:
     """Casts a ballot. Repeating one's choice logs nothing, so a signed ballot stays signed."""
-    _require_votable(state, person, _logged_id(call_id), motion_id)
+    _require_votable(state, person, hash_call_id(call_id), motion_id)
     last = state.motions[motion_id].ballots.get(person)
     if last and last.choice == choice:
         return []
-    return [events.TelephoneBallot(person, _logged_id(call_id), motion_id, choice)]
+    return [events.TelephoneBallot(person, hash_call_id(call_id), motion_id, choice)]
 
 
 def require_lawful_entry(state: State, line: events.LoggedEvent) -> None:

@@ -521,6 +521,9 @@ class State:
         members = self.members.items() if self.call_ids else ()
         return {person: member.call for person, member in members if member.call}
 
+    def attended_by_telephone(self, person: str) -> bool:
+        return any((step.kind, step.person) == ("identified", person) for step in self.call_steps)
+
     def document(self, document_id: str) -> DocumentLine | None:
         return next((doc for doc in self.documents if doc.id == document_id), None)
 

@@ -121,7 +121,8 @@ def _title(state: State, member: Member) -> str:
 
 def _person(state: State, member: Member, context: ViewContext) -> models.Person:
     line = member.line
-    live = context.people.get(line.id, _NOT_LIVE) if member.connected else _NOT_LIVE
+    heard = member.connected or (member.call and member.call.in_room)
+    live = context.people.get(line.id, _NOT_LIVE) if heard else _NOT_LIVE
     barred = member.barred if member.noted else None
     return models.Person(
         id=line.id,

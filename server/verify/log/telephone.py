@@ -87,7 +87,7 @@ class CallChecker:
         self.held = self.held_by_chair = False
         self.counted: set[str] = set()
         self.identified: set[str] = set()  # at any time
-        self.ended_by_chair: set[str] = set()  # and not identified again since
+        self.ended_by_chair: set[str] = set()  # and not back since
         self.unidentified = 0  # calls that were admitted and never identified
 
     def read(self, line: VerifiedEntry) -> str:
@@ -124,8 +124,10 @@ class CallChecker:
                 self.calls.pop(person, None)
             case "standing-noted" if data["standing"] != "as_convened":
                 self.calls.pop(person, None)
-            case "checked-in" if data["place"] == "in_room":
-                self.calls.pop(person, None)
+            case "checked-in":
+                self.ended_by_chair.discard(person)
+                if data["place"] == "in_room":
+                    self.calls.pop(person, None)
             case _:
                 pass
         return ""

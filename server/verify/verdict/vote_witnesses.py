@@ -84,6 +84,7 @@ def weigh_vote(
         in_favour=(vote.secret_in_favour or 0) if vote.secret else len(in_favour),
         signed=len(in_favour - ballots.hands - ballots.callers),
         by_telephone=len(in_favour & ballots.callers),
+        telephone_ballots=len(ballots.callers),
         by_hand=len(in_favour & ballots.hands),
         replaced=len(vote.replaced),
         unseen=len(in_favour & ballots.unseen),

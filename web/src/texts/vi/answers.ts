@@ -42,6 +42,7 @@ export const answers = {
   'box.opened': 'Người mở hòm phiếu: {names}.',
   'votes.replaced': '{n} phiếu được đổi bằng khóa mới.',
   'votes.unseen': '{n} phiếu của người không rõ hình, tiếng.',
+  'votes.by_telephone': '{n} phiếu tán thành qua cuộc gọi điện thoại, không ký trên máy riêng.',
   'votes.others': 'Số đã xác nhận ở đây là của những người không tán thành.',
   'votes.stands': 'Bỏ đi, kết quả vẫn vậy.',
   'votes.falls': 'Bỏ các phiếu chưa chắc chắn thì kết quả khác.',

@@ -12,6 +12,7 @@ export const confirm = {
   'place.remote': 'dự trực tuyến',
   'place.in_room': 'dự tại phòng họp',
   'place.both': 'dự trực tuyến và tại phòng họp',
+  by_telephone: 'qua cuộc gọi điện thoại',
   unfinished: 'Buổi họp dừng giữa chừng.',
   untitled: 'Biểu quyết lúc {time}',
   'own.approve': 'Đồng chí tán thành',

@@ -15,7 +15,11 @@
     to: clock(statement.left_at ?? statement.ended_at),
     day: day(statement.opened_at).slice(0, 5),
   });
-  const place = $derived(statement.place ? `, ${t(`place.${statement.place}`)}` : '');
+  const call = (of: { by_telephone?: boolean | null }) =>
+    of.by_telephone ? `, ${t('by_telephone')}` : '';
+  const place = $derived(
+    statement.place ? `, ${t(`place.${statement.place}`)}${call(statement)}` : '',
+  );
 
   function result({ outcome, in_favour, base }: MemberStatement['votes'][number]) {
     const word = t(`outcome.${outcome}`);
@@ -37,7 +41,7 @@
     {#each statement.votes as vote, index (index)}
       <li>
         <p>{vote.adopted?.title || vote.title || t('untitled', { time: clock(vote.at) })}</p>
-        <b>{t(`own.${vote.own}`)}</b>
+        <b>{t(`own.${vote.own}`)}{call(vote)}</b>
         {#if !vote.people}<p>{result(vote)}</p>{/if}
         <ConfirmDecision {vote} />
       </li>

@@ -38,11 +38,12 @@
   /** A show of hands in one room is the ordinary way to vote, and no cause for a warning. */
   function weight(vote: VoteWitnesses) {
     if (vote.stands_without_doubtful) return 'stands';
-    return vote.replaced || vote.unseen ? 'falls' : 'hands';
+    return vote.replaced || vote.unseen || vote.telephone_ballots ? 'falls' : 'hands';
   }
 
   const doubts = (vote: VoteWitnesses) =>
     [
+      vote.by_telephone && t('votes.by_telephone', { n: vote.by_telephone }),
       vote.replaced && t('votes.replaced', { n: vote.replaced }),
       vote.unseen && t('votes.unseen', { n: vote.unseen }),
       (vote.replaced || vote.unseen || !vote.stands_without_doubtful) && t(`votes.${weight(vote)}`),
