@@ -177,6 +177,7 @@ class Call:
         except asyncio.CancelledError:
             with suppress(WebSocketException):
                 await app.send(HangUp().model_dump_json())
+                await app.close()
             raise
         finally:
             sender.cancel()

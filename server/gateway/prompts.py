@@ -75,7 +75,7 @@ def _is_playable(file: Path) -> bool:
         with wave.open(str(file)) as sound:
             frames, size = sound.getnframes(), sound.getnchannels() * sound.getsampwidth()
             in_limits = 0 < frames <= MAX_SECONDS * sound.getframerate()
-            return in_limits and len(sound.readframes(frames)) == frames * size
+            return bool(in_limits and len(sound.readframes(frames)) == frames * size)
     except (OSError, EOFError, RuntimeError, wave.Error):
         return False
 

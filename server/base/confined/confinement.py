@@ -113,8 +113,9 @@ def _follow_parent(parent: int) -> None:
 def _confine(request: Request) -> str:
     """Applies Landlock and seccomp where possible; returns the first failure, or ""."""
     fault = ""
-    with suppress(Exception):
-        importlib.import_module("pyseccomp")  # it runs ldconfig, which Landlock would forbid
+    for library in ("pyseccomp", "ifaddr") if request["network"] else ("pyseccomp",):
+        with suppress(Exception):
+            importlib.import_module(library)  # it runs ldconfig, which Landlock would forbid
     for restrict in (_restrict_files, _restrict_calls):
         try:
             restrict(request)

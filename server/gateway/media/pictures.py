@@ -10,6 +10,7 @@ from collections.abc import Callable
 from contextlib import suppress
 
 import av
+import numpy as np
 
 from recording.reorder import Lost, ReorderBuffer
 from recording.vp8 import PictureAssembler
@@ -198,7 +199,8 @@ class Display:
         changed, self._drawn = self._drawn != (encoder, screen, name), (encoder, screen, name)
         if changed:
             image = drawing.card(screen) if name is None else drawing.banner(screen, name)
-            encoder.draw(av.VideoFrame.from_image(image), 0 if name is None else BANNER_TOP)
+            drawn = av.VideoFrame.from_ndarray(np.asarray(image), "rgb24")
+            encoder.draw(drawn, 0 if name is None else BANNER_TOP)
         if self._picture and (frames or changed):
             encoder.draw(self._picture, 0, BANNER_TOP)
         return encoder.encode(keyframe)
