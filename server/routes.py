@@ -22,6 +22,7 @@ from server.http.openapi import document
 from server.http.rate_limits import PEER_RATE
 from server.http.routing import Route, Who
 from server.meeting.calls.room_systems import routes as room_systems
+from server.meeting.calls.telephone import routes as telephone
 from server.meeting.convening import routes as convening
 from server.meeting.followup import routes as followup
 from server.meeting.live import routes as live
@@ -84,6 +85,7 @@ ROUTES = [
     *followup.ROUTES,
     *live.ROUTES,
     *room_systems.ROUTES,
+    *telephone.ROUTES,
     *notebook.ROUTES,
     *notebook_app.ROUTES,
     *checklist.ROUTES,

@@ -18,11 +18,11 @@ from server.base.errors import Unavailable
 from server.base.keys import Keyring
 from server.meeting.live.context import (
     changes_since_convening,
-    connected_people,
     load_view_contexts,
     recently_witnessed,
     room_code,
 )
+from server.meeting.live.telephones import LostCalls, is_telephone
 from server.meeting.live.writer import SessionLog
 from server.session.law import guests, recording, system
 from server.session.law.case import ExternalFacts
@@ -91,6 +91,7 @@ class SessionHub:
         self._devices: dict[tuple[str, str, str], DeviceHeartbeat] = {}
         self._seen: dict[str, _ObservedContext] = {}
         self._versions: dict[str, int] = {}  # of the views of watched sessions
+        self._event_deciders = partial(_event_deciders, LostCalls())
         self._tasks: list[asyncio.Task[None]] = []
         self._renewed = 0.0  # monotonic
         self._told = False  # whether other processes' appends are notified
@@ -203,7 +204,7 @@ class SessionHub:
         state = await self.log.state(session_id)
         if state.stage in ENDED:
             return
-        decide = await self._database.read_batched(_event_deciders, session_id)
+        decide = await self._database.read_batched(self._event_deciders, session_id)
         if decide(state, self._clock()):
             await self.log.append(session_id, SYSTEM, None, self._clock(), decide)
         state = self.log.cached(session_id) or state
@@ -290,7 +291,7 @@ class SessionHub:
     async def _reconcile_all(self, session_ids: list[str]) -> None:
         """Reads all sessions' presence at once, and reconciles those that need a log event."""
         states = await self.log.states(session_ids)
-        signs = await self._database.read(_event_deciders, session_ids)
+        signs = await self._database.read(self._event_deciders, session_ids)
         now = self._clock()
         for state, decide in zip(states, signs, strict=True):
             if decide(state, now) or leaderless_timeout_events(state, self.serving_since, now):
@@ -430,14 +431,22 @@ def _roster_changes(conn: Connection, states: list[State]) -> list[tuple[tuple[s
 
 
 def _event_deciders(
-    conn: Connection, session_ids: list[str]
+    lost_calls: LostCalls, conn: Connection, session_ids: list[str]
 ) -> list[Callable[[State, datetime], list[system.Event]]]:
     """Returns for each session a function that computes its join, drop and timeout events."""
-    people, polling = connected_people(conn, session_ids), waiting_guests.polling(conn)
+    polling = waiting_guests.polling(conn)
+    people: dict[str, set[str]] = {key: set() for key in session_ids}
+    telephones = set[str]()
+    for lease in presence.devices(conn, people):
+        if is_telephone(lease.device):
+            telephones.add(lease.device)
+        else:
+            people[lease.session].add(lease.person)
 
     def decide(checkpoint_at: datetime | None, state: State, now: datetime) -> list[system.Event]:
         return [
             *system.presence_events(state, frozenset(people[state.session]), now),
+            *lost_calls.events(state, telephones, now),
             *guests.timeout_events(state, polling, now),
             *system.silence(state, checkpoint_at, now),
         ]

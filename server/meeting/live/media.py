@@ -20,6 +20,7 @@ from server.base.errors import NotFound
 from server.base.keys import new_id
 from server.config import Config
 from server.meeting.live.context import person_of
+from server.meeting.live.telephones import device_of_call, is_telephone
 from server.meeting.live.writer import SessionLog
 from server.session.law import guests
 from server.session.law.case import ROOM
@@ -68,8 +69,10 @@ def new_test_room(now: datetime) -> str:
     return f"device-test-{int((now + TEST_ROOM_LASTS).timestamp())}-{new_id()}"
 
 
-def member_token(config: Config, session_id: str, identity: str) -> str:
-    """Returns a media token that can only publish camera, microphone, screen, and subscribe."""
+def member_token(
+    config: Config, session_id: str, identity: str, sources: list[str] = SOURCES
+) -> str:
+    """Returns a media token that can only publish these sources, and subscribe."""
     grants = _Grants(
         room_join=True,
         room=session_id,
@@ -77,7 +80,7 @@ def member_token(config: Config, session_id: str, identity: str) -> str:
         can_subscribe=True,
         can_publish_data=False,
         can_update_own_metadata=False,
-        can_publish_sources=SOURCES,
+        can_publish_sources=sources,
     )
     return _token(config, identity, grants, TOKEN_TTL)
 
@@ -146,6 +149,9 @@ def may_join_media_room(state: State, identity: str, known: AuthorisedDevices) -
         return guests.stage_of(state, device) == "in"
     if person == ROOM:
         return device in known.rooms and is_pairing_valid(state, known.rooms[device])
+    if is_telephone(device):
+        call = state.calls.get(person)
+        return call is not None and call.in_room and device == device_of_call(call)
     return _takes_part(state, person) and identity in known.members
 
 
@@ -166,6 +172,7 @@ _FOR_THE_ENGINE = (
     events.Muted,
     events.AllMuted,
     events.Removed,
+    events.CallEnded,
     events.GuestAnswered,
     events.StandingNoted,
     events.SummonsAmended,
@@ -207,6 +214,7 @@ class MediaReconciler:
             tuple[str, events.Muted | events.AllMuted]
         ] = []  # by session, not yet applied
         self._refused: set[str] = set()  # rooms in which the engine does not do what we ask
+        self._holding: set[str] = set()  # sessions with a telephone on hold
         self._has_rooms = True  # until the first listing
         self.down = False
 
@@ -235,6 +243,12 @@ class MediaReconciler:
         for event in (entry.logged().event for entry in entries if entry.type in _ENGINE_TYPES):
             if isinstance(event, events.Muted | events.AllMuted):
                 self._orders.append((session_id, event))
+            self._now.set()
+        state = self._log.cached(session_id)  # a hold can follow from many types of entry
+        if state is None or all(call.stage != "held" for call in state.calls.values()):
+            self._holding.discard(session_id)
+        elif session_id not in self._holding:
+            self._holding.add(session_id)
             self._now.set()
 
     async def _run(self) -> None:
@@ -310,11 +324,10 @@ class MediaReconciler:
         )
         for person in listed.participants:
             if not may_join_media_room(state, person.identity, known):
-                who = api.RoomParticipantIdentity(
-                    room=session_id,
-                    identity=person.identity,
-                    revoke_token_ts=int(self._clock().timestamp()),  # all tokens issued so far
-                )
+                who = api.RoomParticipantIdentity(room=session_id, identity=person.identity)
+                # Only the gateway has a telephone's tokens, and a hold may end within this second.
+                if not is_telephone(person.identity.partition(".")[2]):
+                    who.revoke_token_ts = int(self._clock().timestamp())  # all issued so far
                 with _ignore_departed_participant():
                     await engine.room.remove_participant(who)
         sending = frozenset(

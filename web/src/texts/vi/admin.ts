@@ -196,6 +196,7 @@ export const admin = {
   'audit.do.session.amend': 'Sửa danh sách triệu tập',
   'audit.do.session.cancel': 'Hủy buổi họp',
   'audit.do.member.create': 'Thêm đảng viên',
+  'audit.do.member.telephone_code': 'Cấp mã dự họp qua điện thoại',
   'audit.do.member.change': 'Sửa đảng viên',
   'audit.do.member.import': 'Nhập danh sách đảng viên',
   'audit.do.role.grant': 'Giao chức vụ, nhiệm vụ',
