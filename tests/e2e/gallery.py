@@ -115,6 +115,7 @@ SCREENS = {
     "truy-cap": ("/phien/da-be-mac/truy-cap",),
     "cap-lai": ("/quan-tri?phan=resets",),
     "so-viec": ("/quan-tri/nhat-ky",),
+    "thiet-bi-hoi-nghi": ("/quan-tri/may-chu?phan=rooms", "Đăng ký thiết bị"),
     "tinh-trang": ("/quan-tri?phan=health",),
     "phong-hop": ("/phong-hop",),
     "trinh-dien": ("/trinh-dien",),

@@ -35,6 +35,7 @@ import { chapters, recording } from './recording.ts';
 import { listedPaper, paperText, showing, showings } from './papers.ts';
 import * as review from './review.ts';
 import { crowdedView, resultView } from './room.ts';
+import { callableSystems, registeredSystems } from './room-systems.ts';
 import { slipScene, withCommittee } from './secret.ts';
 import { baseView } from './session.ts';
 import {
@@ -194,6 +195,7 @@ const plain: Record<string, () => unknown> = {
   '/api/admin/peers': peers,
   '/api/admin/reporting': () => ({ committees: [], bodies: [] }),
   '/api/admin/resets': resets,
+  '/api/admin/room-systems': registeredSystems,
   ...treeAnswers,
   '/api/admin/list': latestList,
   '/api/admin/bodies/tinh/invitations': invitationProgress,
@@ -249,6 +251,7 @@ const bySession: Record<string, (id: string) => unknown> = {
   [`papers/${listedPaper.sha256}/text`]: () => paperText(),
   'documents/d1/text': () => paperText(),
   'documents/d1/read': () => ({ done: true }),
+  'room-systems': callableSystems,
   'tally-sheets': () => ({ sheets: [] }),
   purpose: () => ({ done: true }),
   recognition: () => ({ recognised: true, captions: true, stopped: false }),

@@ -25,6 +25,7 @@
   import PeersPart from '$features/federation/PeersPart.svelte';
   import AccessAlertsPart from '$features/accounts/access/AccessAlertsPart.svelte';
   import ResetsPart from '$features/accounts/identity/ResetsPart.svelte';
+  import RoomSystemsPart from './RoomSystemsPart.svelte';
   import RulesPart from '$features/accounts/rules/RulesPart.svelte';
 
   const t = texts(admin);
@@ -41,6 +42,7 @@
     readings: AccessAlertsPart,
     keeping: RetentionPart,
     health: HealthPart,
+    rooms: RoomSystemsPart,
   };
   // The page is made anew for each place.
   const path = router.path;
@@ -65,7 +67,9 @@
     else part = first;
   });
   const tabs = $derived(
-    parts.filter((one) => !atCommittee || one !== 'cells' || one === part || own.value?.cells[0]),
+    parts
+      .filter((one) => one !== 'rooms' || one === part || self.installation?.gateway)
+      .filter((one) => !atCommittee || one !== 'cells' || one === part || own.value?.cells[0]),
   );
   const Shown = $derived(PARTS[part]);
 

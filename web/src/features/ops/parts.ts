@@ -5,7 +5,7 @@ const PLACES = {
   '/quan-tri/ket-noi': ['peers', 'followers'],
   '/quan-tri/quy-dinh': ['rules'],
   '/quan-tri/nhat-ky': ['audit', 'readings'],
-  '/quan-tri/may-chu': ['health', 'keeping'],
+  '/quan-tri/may-chu': ['health', 'keeping', 'rooms'],
   '/quan-tri/theo-doi': ['followers'],
 } as const;
 
@@ -14,7 +14,14 @@ export type Part = (typeof PLACES)[keyof typeof PLACES][number];
 const places: [string, readonly Part[]][] = Object.entries(PLACES);
 
 /** What the administrator of a body may not use. */
-export const OF_INSTALLATION: readonly Part[] = ['peers', 'audit', 'readings', 'health', 'keeping'];
+export const OF_INSTALLATION: readonly Part[] = [
+  'peers',
+  'audit',
+  'readings',
+  'health',
+  'keeping',
+  'rooms',
+];
 
 export const partsAt = (path: string): readonly Part[] =>
   places.find(([one]) => one === path)?.[1] ?? PLACES['/quan-tri'];

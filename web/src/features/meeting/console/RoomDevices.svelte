@@ -4,10 +4,12 @@
   import { del, get, post } from '$lib/api/client';
   import type { RoomPairing } from '$lib/api/types';
   import { clock } from '$lib/i18n/format';
+  import { self } from '$lib/state/me.svelte';
   import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/chair';
+  import RoomSystems from './RoomSystems.svelte';
 
   /** `action` is the caller's, whose `StepUp` must stand outside of any form. */
   let { session, action }: { session: string; action: Action } = $props();
@@ -38,6 +40,7 @@
 
 <div class="pair">
   <b>{t('waiting.room')}</b>
+  {#if self.installation?.gateway}<RoomSystems {session} {action} />{/if}
   {#each devices as device (device.id)}
     <p class="device">
       <span>

@@ -1,0 +1,65 @@
+"""Browser test of registering, admitting and removing a room system."""
+
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+from playwright.async_api import Page, expect
+from websockets.asyncio.client import connect
+
+from server.base.gateway_protocol import ROOM_SYSTEM_PATH, Hearing
+from server.config import Config
+from server.meeting.calls.room_systems import queries
+from tests.e2e.counting_board import seat
+from tests.e2e.eyes import flaws
+from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, chromium
+from tests.support.live_session import inhabited
+from tests.support.people import add_role
+from tests.support.settings import GATEWAY_KEY, GATEWAY_ON, settings
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
+
+
+async def press(page: Page, name: str) -> None:
+    await page.get_by_role("button", name=name, exact=True).click()
+
+
+async def shows(page: Page, text: str, picture: str) -> None:
+    for size in (PHONE, DESKTOP):
+        await page.set_viewport_size(size)
+        await expect(page.get_by_text(text)).to_be_visible(timeout=15_000)
+        await page.screenshot(path=ARTEFACTS / f"room-system-{picture}-{size['width']}.png")
+        assert await flaws(page) == []
+
+
+async def test_room_system_is_registered_admitted_and_removed(tmp_path: Path):
+    config = Config.load(settings(tmp_path, **GATEWAY_ON))
+    async with inhabited(config) as (people, services), chromium() as browser:
+        await services.database.write(add_role, "account1", "administrator", datetime.now(UTC))
+        address, chair = people["p01"].address, await seat(browser, people["p01"])
+        admin = await chair.context.new_page()
+        await admin.goto(f"http://{address}/quan-tri/may-chu")
+        await admin.get_by_role("tab", name="Thiết bị hội nghị").click()
+        await press(admin, "Đăng ký thiết bị")
+        await admin.get_by_label("Tên phòng họp").fill("Hội trường")
+        await admin.get_by_label("Địa chỉ SIP").fill("hội trường")
+        await press(admin, "Đăng ký")
+        await shows(admin, "không đúng dạng", "form")
+        await admin.get_by_label("Địa chỉ SIP").fill("hall@127.0.0.1")
+        await press(admin, "Đăng ký")
+        await shows(admin, "Mật khẩu chỉ hiện lần này", "registered")
+
+        (system,) = await services.database.read(queries.all_rows)
+        url = f"ws://{address}{ROOM_SYSTEM_PATH.format(system_id=system.id, call_id='1')}"
+        key = {"Authorization": f"Bearer {GATEWAY_KEY}"}
+        async with connect(url, additional_headers=key, proxy=None) as call:
+            await press(chair.page, "Cho vào Hội trường")
+            await call.send(Hearing(hearing=True).model_dump_json())
+            await shows(chair.page, "Hội trường: Đã kết nối", "connected")
+            await press(chair.page, "Ngắt Hội trường")
+            await call.wait_closed()
+
+        await press(admin, "Gỡ Hội trường")
+        await press(admin, "Gỡ")
+        await expect(admin.get_by_text("Chưa có thiết bị nào")).to_be_visible()
+        await expect(admin.get_by_text("Mật khẩu:")).to_be_hidden()

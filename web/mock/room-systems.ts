@@ -1,0 +1,14 @@
+/** A registered room system, as the administrator and the chair see it. */
+
+const hall = { id: 'hoi-truong', name: 'Hội trường xã' };
+
+export const registeredSystems = () => ({
+  systems: [
+    { ...hall, body_name: 'Đảng ủy xã', address: 'sip:hall.example', user: 'phong7k2m9x4a' },
+  ],
+  dial_in_address: 'sip:hop@chibo.example',
+});
+
+export const callableSystems = () => ({
+  systems: [{ ...hall, has_address: true, status: 'idle', device: null, muted: false }],
+});

@@ -1,0 +1,42 @@
+/** Room systems: their registration, and calling one into a session. */
+import { texts } from '$lib/i18n';
+
+export const roomSystems = {
+  none: 'Chưa có thiết bị nào. Thiết bị đã đăng ký làm máy ảnh, micrô và màn hình của phòng họp.',
+  add: 'Đăng ký thiết bị',
+  save: 'Đăng ký',
+  cancel: 'Thôi',
+  name: 'Tên phòng họp',
+  body: 'Dùng cho các chi bộ thuộc',
+  address: 'Địa chỉ SIP của thiết bị',
+  addressHint: 'Ví dụ: hoitruong@10.0.0.5. Để trống nếu thiết bị chỉ gọi vào.',
+  dialsIn: 'Chỉ gọi vào',
+  credentials: 'Nhập vào thiết bị “{name}”',
+  dial: 'Địa chỉ gọi vào:',
+  user: 'Tài khoản:',
+  password: 'Mật khẩu:',
+  once: 'Mật khẩu chỉ hiện lần này. Thiết bị phải bật TLS và SRTP.',
+  remove: 'Gỡ',
+  removeTitle: 'Gỡ “{name}”?',
+  removeEffect: 'Cuộc gọi của thiết bị sẽ bị ngắt và mật khẩu hết hiệu lực.',
+  call: 'Gọi',
+  admit: 'Cho vào',
+  hangUp: 'Ngắt',
+  muted: 'Micrô đang tắt. Phòng họp bấm phím * để bật.',
+  'status.idle': 'Chưa kết nối.',
+  'status.waiting': 'Đã gọi đến, đang chờ vào.',
+  'status.busy': 'Đang dùng cho buổi họp khác.',
+  'status.ringing': 'Đang gọi…',
+  'status.expected': 'Mời phòng họp gọi vào trong 10 phút.',
+  'status.joining': 'Đã nhận cuộc gọi, chưa có tiếng.',
+  'status.connected': 'Đã kết nối.',
+  'status.dropped': 'Mất kết nối. Phòng họp gọi lại là vào được.',
+  'status.unreachable': 'Không gọi được. Mời đồng chí xem thiết bị đã bật và có mạng chưa.',
+  'status.certificate': 'Chứng chỉ của thiết bị không hợp lệ. Mời đồng chí báo người quản trị.',
+  'status.no_answer': 'Không ai trả lời. Mời đồng chí báo phòng họp rồi gọi lại.',
+  'status.declined': 'Thiết bị bận hoặc từ chối. Mời đồng chí báo phòng họp rồi gọi lại.',
+  'status.unsupported': 'Thiết bị chưa bật SRTP hoặc khác chuẩn. Mời đồng chí báo người quản trị.',
+  'status.full': 'Máy chủ đã đủ số cuộc gọi. Mời đồng chí dùng máy tính làm máy chung.',
+} as const;
+
+export const t = texts(roomSystems);
