@@ -56,9 +56,9 @@ class _Control:
         while True:
             try:
                 async with connect(self._config, CONTROL_PATH) as socket:
+                    self._handle(socket, await socket.recv())  # the directory
                     log.info("application_connected")
                     pause = 0.0
-                    self._handle(socket, await socket.recv())  # the directory
                     await first_result(self._receive(socket), self._send_status(socket))
             except* (OSError, WebSocketException) as errors:
                 if pause < MAX_BACKOFF <= pause * 2:  # once, and not for a quick restart

@@ -185,6 +185,9 @@ def check_gateway(config: Config) -> Iterator[CheckResult]:
     yield from [CheckResult(FAULT, text) for text in gateway_faults(config)] or [good("gateway")]
     if settings.exchanges and (text := voice_fault(config)):
         yield CheckResult(FAULT, text)
+    if settings.tls_cert and settings.tls_cert != Path(config.tls_cert).absolute():
+        served = ServedCertificate(settings.tls_cert, settings.tls_key, "")
+        yield from _certificate(served, machine.service_user(config.data_dir), datetime.now(UTC))
     if is_here(settings.host):
         yield note("gateway_loopback")
     if settings.exchanges and not settings.tls_cert:

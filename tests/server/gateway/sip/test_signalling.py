@@ -65,6 +65,7 @@ async def app(running):
 def gateway(running, app):
     yield running[0]
     log = running[0].log.read_text()
+    assert "job_failed" not in log
     assert not [text for text in (CALLER, SRTP_KEY, "Signal", "SIP/2", "Traceback") if text in log]
 
 
@@ -132,7 +133,7 @@ SCENARIOS = {
     "malformed offer": (invite(body="Signal=1"), refused(488)),
     "unknown extension": (invite("Require: precondition"), refused(420)),
     "interval too small": (invite("Session-Expires: 0"), refused(422)),
-    "malformed request": (invite().replace("[cseq] INVITE", "x INVITE"), expect(400)),
+    "malformed request": (invite().replace("[len]", "9999"), expect(400)),
     "malformed credentials": (invite(f"Authorization: {CALLER}"), refused(400)),
     "malformed Contact": (invite().replace("<sip:sipp@", "<x:"), refused(400), CALL, BYE),
     "malformed Expires": (invite("Expires: x"), refused(400)),

@@ -1,0 +1,55 @@
+"""The SIP gateway's settings, and what `chibo setup` says and writes for them."""
+
+import subprocess
+import sys
+
+import pytest
+
+from server.config import Config, ConfigError
+from server.ops.backup.reader import is_empty
+from server.ops.launch import plan_from_environment, programs
+from tests.support.gateway import gateway_settings
+from tests.support.ports import free_port
+from tests.support.settings import GATEWAY_ON, settings
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("CHIBO_SIP", "1"),
+        ("CHIBO_SIP_HOST", "0.0.0.0"),
+        ("CHIBO_SIP_PUBLIC_IP", "hop.example"),
+        ("CHIBO_SIP_EXCHANGE", "0.0.0.0/0"),
+        ("CHIBO_SIP_EXCHANGE", "127.0.0.1:5060"),
+        ("CHIBO_SIP_PORT", "5061"),
+        ("CHIBO_SIP_RTP_PORTS", "20000-20010"),
+        ("CHIBO_SIP_TLS_CERT", "alone.pem"),
+        ("CHIBO_SIP_SERVICE_KEY", "short"),
+    ],
+)
+def test_bad_setting_is_named(tmp_path, name, value):
+    with pytest.raises(ConfigError, match=name):
+        Config.load(settings(tmp_path, **GATEWAY_ON | {name: value}))
+
+
+def test_gateway_runs_only_when_turned_on_and_has_its_own_key(tmp_path):
+    off = plan_from_environment({"CHIBO_DATA": str(tmp_path)})
+    on = plan_from_environment({"CHIBO_DATA": str(tmp_path), "CHIBO_SIP": "on"})
+    assert {p.name for p in programs(on)} - {p.name for p in programs(off)} == {"cell/gateway"}
+    assert on.config.gateway.service_key not in ("", on.config.recorder_service_key.value)
+
+
+@pytest.mark.needs("kamailio")
+def test_setup_writes_the_configuration_and_reports_an_unreadable_authority(tmp_path):
+    data, file = tmp_path / "data", tmp_path / "chibo.env"
+    env = gateway_settings(tmp_path / "sip", CHIBO_SIP_CA_FILE=str(tmp_path / "none.pem"))
+    port = free_port()
+    file.write_text(f"CHIBO_DATA={data}\nCHIBO_PUBLIC_URL=http://localhost:{port}\n")
+    command = [sys.executable, "-m", "server.cli", "setup", "--settings", str(file)]
+    command += [f"{name}={value}" for name, value in env.items()]
+    done = subprocess.run(command, input="", capture_output=True, text=True)
+    assert "CHIBO_SIP_CA_FILE" in done.stdout, done.stderr
+    assert f"UDP {env['CHIBO_SIP_RTP_PORTS']}" in done.stdout
+    listener = f"listen=tls:127.0.0.1:{env['CHIBO_SIP_TLS_PORT']}"
+    assert listener in (data / "kamailio/kamailio.cfg").read_text()
+    assert is_empty(data)  # so that a backup can still be restored into it
