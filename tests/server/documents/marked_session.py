@@ -16,7 +16,7 @@ NOT_TEXT = frozenset(
     """amendment asked_by ballot code command_id comment decision guest id item key_id minutes_hash
     motion names note of part people person petition photo revision signature statement task
     without add-item.before claim-score.points photograph-sheet.jpeg show-paper.document
-    show-paper.mark edit-draft.text.parts.parent""".split()  # noqa: SIM905
+    show-paper.mark edit-draft.text.parts.parent call""".split()  # noqa: SIM905
 )
 DUE = "2026-12-20"
 # The law asks why a vote on these words is an ordinary one; for the second, it insists.
