@@ -97,7 +97,8 @@ class Cell:
         assert not phone.admission["token"]
         online = [self.people[person] for person in ("p01", "p02", "p03")]
         for person in online:
-            await self.running.enter_async_context(person.live())
+            socket = await self.running.enter_async_context(person.live())
+            socket.close_timeout = 0  # nobody reads it, so it would not see the close frame
         await self.until(lambda state: state.members["p03"].connected)
         await self.chair.give("open")
         await self.chair.give("name-secretary", person="p03")
@@ -194,14 +195,16 @@ async def test_call_survives_a_second_call_and_a_restart_and_counts_only_while_h
     await phone.hears("unmuted")
 
     await cell.running.aclose()
+    await cell.services.database.write(presence.drop_person, SESSION, CALLER)
     await cell.start()
+    await cell.until(lambda state: not state.members[CALLER].present)
     stale = await cell.dial("first")
     await stale.hears("admitted")
     assert not stale.admission["muted"]
     phone = await cell.dial("first")
     await phone.send("hearing", hearing=True)
     await asyncio.wait_for(stale.socket.wait_closed(), PATIENCE)
-    for hearing in (False, True):
+    for hearing in (True, False, True):
         await phone.send("hearing", hearing=hearing)
         await cell.until(lambda state, wanted=hearing: state.members[CALLER].present == wanted)
 
