@@ -26,6 +26,8 @@ SCREENS = {
     "luoi": ("/phien/dang-vien-hop/phong", "Thêm", "Xem dạng lưới"),
     "thiet-bi": ("/phien/dang-vien-hop/phong", "Thêm", "Thiết bị, nền"),
     "thao-luan-tiep": ("/phien/dang-vien-thao-luan-tiep/phong",),
+    "ma-goi-dien": ("/phien/dang-vien-goi-dien", "Lấy mã"),
+    "chu-tri-goi-dien": ("/phien/goi-dien/chu-tri",),
     "ve-nha": ("/phien/dang-vien-ve-nha/phong",),
     "bi-lo": ("/phien/dang-vien-vua-noi-lai/phong", "Xem đủ lời nhắc", "Đọc phần bị lỡ"),
     "bieu-quyet": ("/phien/dang-vien-bieu-quyet/phong",),

@@ -57,6 +57,7 @@ import {
   writingView,
 } from './sequence.ts';
 import { words } from './transcription.ts';
+import { telephoneView } from './telephone.ts';
 
 /** As a member without office sees it. */
 const member = (view: SessionView): SessionView => ({
@@ -131,6 +132,8 @@ const scenes: Record<string, () => SessionView> = {
   'dang-bieu-quyet': votingView,
   'bieu-quyet-truc-tuyen': onlineVoteView,
   'phat-bieu': discussionView,
+  'goi-dien': telephoneView,
+  'dang-vien-goi-dien': () => member(telephoneView()),
   'mot-phong': oneRoomView,
   'ghi-chep': writingView,
   'nghe-bien-ban': readingView,
@@ -244,6 +247,12 @@ const bySession: Record<string, (id: string) => unknown> = {
   figures: () => desk.history(1),
   dispatches: desk.threads,
   keeping,
+  telephone: (id) => ({
+    offered: id.endsWith('goi-dien'),
+    number: '0212 3000 000',
+    has_code: false,
+  }),
+  'telephone/my-code': () => ({ code: '402 918 7735' }),
   space: () => ({ warning: '' }),
   issued,
   resolutions,

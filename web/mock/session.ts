@@ -75,6 +75,7 @@ export function baseView(): SessionView {
       disk_free: 40_000_000_000,
     },
     guests: [],
+    telephones: null,
     chat_allowed: false,
     chat: [],
     notes: [

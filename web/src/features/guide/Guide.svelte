@@ -16,6 +16,7 @@
     'thu-ky',
     'can-bo',
     'phieu-kin',
+    'goi-dien',
     'su-co',
   ] as const;
   const written = import.meta.glob<{ html: string }>('../../../../docs/guide/[a-z]*.md');

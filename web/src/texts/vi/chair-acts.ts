@@ -335,6 +335,26 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Xác nhận đã thấy mặt, nghe tiếng {name}',
     line: 'Chủ trì và thư ký cùng bấm; biên bản ghi rõ.',
   },
+  admit_call: {
+    button: 'Mời người gọi vào',
+    head: 'Có người gọi bằng mã của {name}',
+    line: 'Người gọi sẽ nghe được buổi họp, nhưng chưa được điểm danh.',
+  },
+  vouch_call: {
+    button: 'Xác nhận đúng giọng',
+    head: 'Người gọi có đúng là {name}?',
+    line: 'Mời người gọi bấm phím 6 và xưng tên. Chủ trì và thư ký cùng xác nhận.',
+  },
+  end_call: {
+    button: 'Ngắt cuộc gọi',
+    head: 'Ngắt cuộc gọi dùng mã của {name}',
+    line: 'Nếu người gọi là người lạ, bí thư cần cấp mã mới.',
+  },
+  resume_telephones: {
+    button: 'Cho điện thoại nghe lại',
+    head: 'Điện thoại đang giữ máy',
+    line: 'Người gọi sẽ lại nghe được buổi họp.',
+  },
   remove: {
     button: 'Mời rời phòng họp',
     head: 'Mời đồng chí {name} rời phòng họp',

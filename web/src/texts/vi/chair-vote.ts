@@ -22,6 +22,7 @@ export const chairVote = {
   'vote.mine.none': 'Đồng chí chưa biểu quyết.',
   'vote.cast': 'Biểu quyết',
   'vote.change': 'Đổi ý kiến',
+  'vote.by_telephone': 'qua điện thoại',
   'vote.by_hand': 'giơ tay, thư ký ghi',
   'vote.disconnected': 'Đang mất kết nối, chưa biểu quyết: {names}.',
   'vote.objections': 'Đề nghị xem lại kết quả',

@@ -7,6 +7,7 @@ export const guide = {
   'thu-ky': 'Thư ký',
   'can-bo': 'Cán bộ cấp trên',
   'phieu-kin': 'Phiếu kín',
+  'goi-dien': 'Gọi điện',
   'su-co': 'Khi gặp sự cố',
   address: 'Địa chỉ trang: {address}',
   helper: 'Người hỗ trợ: {name}, {phone}',

@@ -19,6 +19,7 @@ export const roomSheets = {
   minutesTitle: 'Biên bản đang được đọc',
   resultTitle: 'Ý kiến từng đồng chí',
   resultWhy: 'Mời đồng chí xem tên mình. Nếu ghi sai, mời báo trước khi công bố.',
+  byTelephone: 'qua điện thoại',
   byHand: 'giơ tay',
   notVoted: 'Không biểu quyết',
   object: 'Đề nghị xem lại kết quả',

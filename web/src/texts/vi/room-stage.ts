@@ -55,6 +55,8 @@ export const roomStage = {
   page: '{page}/{pages}',
   voted: 'đã biểu quyết',
   notVoted: 'chưa biểu quyết',
+  telephone: 'qua điện thoại',
+  held: 'giữ máy',
   droppedNow: 'mất kết nối',
   inRoomNow: 'tại phòng họp',
   speak: 'Xin phát biểu',

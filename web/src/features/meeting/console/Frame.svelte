@@ -34,6 +34,7 @@
   import Warnings from './Warnings.svelte';
   import Work from './Work.svelte';
   import { workOf } from './work';
+  import CallNotices from '../telephone/CallNotices.svelte';
 
   interface Props {
     controller: ConsoleController;
@@ -120,6 +121,7 @@
       {#if media}<OwnSpeech {live} {media} />{/if}
       <KeyChange {live} />
       {@render children()}
+      <CallNotices {view} onhold={(held) => controller.send('hold-telephones', { held })} />
       <Guests {view} onanswer={(body) => controller.send('answer-guest', body)} />
     </div>
     {#if !compact}

@@ -19,6 +19,8 @@
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { hasVoted } from '$features/secret_ballots/box';
   import { ballotOf } from './groups';
+  import { callOf, callStatus } from '../telephone/calls';
+  import { labelsOf } from './labels';
 
   /** How long it is said that somebody was reminded; then it can be done again. */
   const REMINDED_MS = 15_000;
@@ -38,6 +40,7 @@
   const id = $props.id();
 
   const ballot = $derived(ballotOf(motion, person.id));
+  const call = $derived(callOf(controller.view, person.id));
   const away = $derived(person.attendance !== 'present');
   /** The roll is not called yet, so that to be connected is to be here. */
   const uncounted = $derived(
@@ -86,9 +89,10 @@
   const detail = $derived(
     [
       role(),
-      standing(),
+      call && away ? '' : standing(),
+      callStatus(controller.view, person.id),
       grouped(phone),
-      away || (person.place === 'in_room' && !person.connected) ? '' : where(),
+      away || ((call || person.place === 'in_room') && !person.connected) ? '' : where(),
       person.votes ? '' : t('person.no_vote'),
       person.devices > 1 ? t('person.devices', { n: person.devices }) : '',
       person.vouched_by.length === 1
@@ -109,6 +113,22 @@
     press: () => void;
     /** What one press in the row may do: nothing that could record a false place or put out. */
     plain?: boolean;
+  }
+  function callActs(): Choice[] {
+    if (!call) return [];
+    const body = { person: person.id, call: call.call };
+    const vouched = [person.id, ...call.vouched_by].includes(controller.view.me ?? '');
+    return [
+      { code: 'admit_call', command: 'admit-call', body, due: call.stage === 'waiting' },
+      { code: 'vouch_call', command: 'vouch', body, due: call.stage === 'identifying' && !vouched },
+      { code: 'end_call', command: 'end-call', body, due: true },
+    ]
+      .filter((act) => act.due && controller.may(act.command))
+      .map((act) => ({
+        label: labelsOf(controller, act).button,
+        press: () => controller.press(act),
+        plain: act.code !== 'end_call',
+      }));
   }
   const acts = $derived.by((): Choice[] => {
     const found: Choice[] = [];
@@ -136,6 +156,7 @@
       return found;
     }
     const self = person.id === controller.view.me;
+    found.push(...callActs());
     if (!person.checked_in || away) {
       if (!self && person.connected && !person.vouched_by.includes(controller.view.me ?? '')) {
         offer('vouch', t('roll.vouch'));
@@ -168,7 +189,7 @@
       offer('mark-absent', t('roll.gone'), { with_reason: false, reason: '' });
       if (person.entered) offer('strike-check-in', t('roll.strike'));
     }
-    if (!self && person.connected && controller.may('remove')) {
+    if (!self && (person.connected || call) && controller.may('remove')) {
       const press = () => controller.do('remove', { person: person.id });
       found.push({ label: t('act.remove'), press, plain: false });
     }
@@ -215,7 +236,7 @@
       </div>
     {/if}
     <div class="end">
-      {#if phone}
+      {#if phone && !call}
         <Button small kind="quiet" href="tel:{phone}">
           {#snippet icon()}<Phone size={18} />{/snippet}
           {t('person.call')}<span class="sr"> {person.name}</span>

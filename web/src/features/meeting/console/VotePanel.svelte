@@ -177,7 +177,9 @@
                 {#if ballot.choice === 'approve'}<Check size={18} />
                 {:else if ballot.choice === 'disapprove'}<X size={18} />
                 {:else}<Minus size={18} />{/if}
-                {words[ballot.choice]}{#if ballot.by_hand}, {t('vote.by_hand')}{/if}
+                {words[ballot.choice]}{#if ballot.by_hand}, {t(
+                    'vote.by_hand',
+                  )}{:else if ballot.by_telephone}, {t('vote.by_telephone')}{/if}
               </span>
             </li>
           {/each}

@@ -10,7 +10,7 @@ export interface Bar {
   places: [Act | undefined, Act | undefined];
 }
 
-const HOLDS_BACK = /^(set-aside-amendment|extend-vote|void-vote|postpone-item|adjourn)$/;
+const HOLDS_BACK = /^(set-aside-amendment|end-call|extend-vote|void-vote|postpone-item|adjourn)$/;
 
 /** `dues` is a step that the session's own state does not know. */
 export function barOf(view: SessionView, dues: Act | null = null): Bar {

@@ -15,6 +15,7 @@
   import Card from '$lib/ui/Card.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { convene } from '$texts/vi/convene';
+  import TelephoneCode from '../telephone/TelephoneCode.svelte';
 
   let { session, onchange }: { session: SessionDetail; onchange: () => unknown } = $props();
   const summons = $derived(session.summons);
@@ -115,6 +116,7 @@
     <p class="meta">{t('summons.left_out', { names: session.not_summoned.join(' ') })}</p>
   {/if}
 </section>
+<TelephoneCode id={session.id} members={summons} />
 
 <style>
   section {

@@ -13,6 +13,7 @@
   import { listedName } from '$features/session/listed-name';
   import { roomStage } from '$texts/vi/room-stage';
   import { roomSheets } from '$texts/vi/room-sheets';
+  import { callStatus } from '../telephone/calls';
 
   interface Props {
     view: SessionView;
@@ -36,9 +37,10 @@
   ] as const);
 
   function detail(person: Person): string {
-    const parts = [person.title];
+    const call = callStatus(view, person.id);
+    const parts = [person.title, call];
     if (!person.official) parts.push(s('probationary'));
-    if (person.attendance === 'dropped' && person.since) {
+    if (person.attendance === 'dropped' && person.since && !call) {
       parts.push(s('lostAt', { time: clock(person.since) }));
     }
     if (person.reason) parts.push(person.reason);

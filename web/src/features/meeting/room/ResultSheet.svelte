@@ -90,7 +90,7 @@
         {@const Icon = icons[ballot.choice]}
         <PersonRow
           name={live.name(ballot.person)}
-          detail={ballot.by_hand ? s('byHand') : ''}
+          detail={ballot.by_hand ? s('byHand') : ballot.by_telephone ? s('byTelephone') : ''}
           current={ballot.person === live.view?.me}
         >
           {#snippet end()}<span class="choice"><Icon size={20} />{v(ballot.choice)}</span>{/snippet}

@@ -64,6 +64,9 @@
     text={course(`step.${view.work.step}.help`)}
   />
 {/if}
+{#if view.telephones}
+  <Lazy of={() => import('../telephone/CallNotices.svelte')} given={{ view }} />
+{/if}
 {#each view.guests ?? [] as { id, name, committee, admitted } (id)}
   {#if admitted}<PostNotice priority="info" title={texts(guest)('in', { name, committee })} />{/if}
 {/each}

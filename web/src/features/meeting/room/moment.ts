@@ -34,7 +34,9 @@ export function moment(view: SessionView): Moment {
   const may = (command: string) => view.may.includes(command);
   const mine = view.people.find((person) => person.id === me);
   if (OVER.includes(stage)) return { kind: 'over' };
-  if (may('check-in') && mine && !mine.checked_in) return { kind: 'check-in' };
+  // A member who was checked in by telephone is asked to check in on this device too.
+  if (may('check-in') && mine && (!mine.checked_in || view.next.act?.code === 'check_in'))
+    return { kind: 'check-in' };
   if (motion?.state === 'open') {
     if (motion.my_choice) return { kind: 'voted', motion };
     return may('cast-ballot') && mine?.votes

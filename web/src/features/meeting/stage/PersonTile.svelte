@@ -2,6 +2,7 @@
 <script lang="ts">
   import Hand from '@lucide/svelte/icons/hand';
   import MicOff from '@lucide/svelte/icons/mic-off';
+  import Phone from '@lucide/svelte/icons/phone';
   import type { Snippet } from 'svelte';
   import Tile from '$lib/ui/Tile.svelte';
   import type { SessionView } from '$lib/api/types';
@@ -46,6 +47,7 @@
     if (large) return [name, role].filter(Boolean).join(', ');
     return spot.own ? t('me') : as === 'full' ? name : givenName(name);
   });
+  const call = $derived(view.telephones?.calls.find(({ person }) => person === spot.key));
   const place = $derived(view.queue.indexOf(spot.key) + 1);
   const now = $derived(large ? '' : standing(view, spot));
 </script>
@@ -54,7 +56,7 @@
   {name}
   plate={large ? why : called}
   plateBold={large ? (spot.room && holder ? holder.name : called) : ''}
-  note={now && t(now)}
+  note={call?.stage === 'held' ? t('held') : now && t(now)}
   marked={now === 'notVoted'}
   picture={spot.screen ? spot.seat?.screen : spot.seat?.camera}
   paused={spot.seat?.paused}
@@ -70,6 +72,8 @@
   {onpress}
 >
   {#snippet end()}
+    {#if call && call.stage !== 'waiting'}<Phone size={16} /><span class="sr">{t('telephone')}</span
+      >{/if}
     {#if holder && time}{time}
     {:else if place}<Hand size={16} /><span class="sr">{t('queue')}</span>{place}
     {:else if as !== 'tiny' && spot.seat && !spot.screen && !spot.seat.microphone}

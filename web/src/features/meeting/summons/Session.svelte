@@ -18,7 +18,6 @@
   import { stages } from '$texts/vi/stages';
   import { vote } from '$texts/vi/vote';
   import TranscriptionNotice from '$features/recordings/transcription/TranscriptionNotice.svelte';
-  import Outcome from './Outcome.svelte';
   import Withdrawn from '$features/documents/papers/Withdrawn.svelte';
   import { entryPath, isOver, memberStep } from '$features/session/sessions';
   import DeviceKeys from './DeviceKeys.svelte';
@@ -26,6 +25,7 @@
   import DraftRow from './DraftRow.svelte';
   import Reply from './Reply.svelte';
   import Earlier from '../followup/Earlier.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
 
   const say = texts(stages);
   let { id, detail }: { id: string; detail: Resource<SessionDetail> } = $props();
@@ -147,7 +147,7 @@
       <Banner kind="quiet" title={t('ended')}>
         {#if session.end_reason}{t('why', { reason: session.end_reason })}{/if}
       </Banner>
-      {#if outcome}<Outcome view={outcome} />{/if}
+      {#if outcome}<Lazy of={() => import('./Outcome.svelte')} given={{ view: outcome }} />{/if}
     {/if}
 
     {#if joining}{@render summons()}{/if}
@@ -191,7 +191,12 @@
       <Earlier session={session.id} tasks={session.tasks} answers={session.answers} />
     </section>
 
-    {#if mine && !isOver(session) && session.stage !== 'draft'}<DeviceKeys {id} />{/if}
+    {#if mine && !isOver(session) && session.stage !== 'draft'}
+      {#if self.installation?.gateway}
+        <Lazy of={() => import('../telephone/TelephoneCode.svelte')} given={{ id }} />
+      {/if}
+      <DeviceKeys {id} />
+    {/if}
 
     {#if ballots.length}
       <section>

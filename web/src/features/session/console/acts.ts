@@ -34,6 +34,7 @@ const ASKS: Record<string, PromptKind> = {
   'void-vote': 'reason',
   'mark-absent': 'reason',
   remove: 'reason',
+  'end-call': 'confirm',
   'note-standing': 'standing',
   abandon: 'reason',
   'end-leaderless': 'reason',

@@ -55,7 +55,7 @@ export async function receiptsOf(account: string, session: string): Promise<Rece
 
 /**
  * The ballot that counts, if it is a later one than this device knows of: sent from another device
- * of the same member, or a raised hand that was entered for them (then it has no hash).
+ * of the same member, or without a hash: by telephone, or a raised hand entered for them.
  */
 export function sentElsewhere(motion: Motion, known: Receipt | null | undefined): Receipt | null {
   const {

@@ -158,7 +158,17 @@
     <ReceiptView
       receipt={shown}
       missed={motion.state !== 'open' && motion.my_ballot_hash !== shown.hash}
-      note={!later ? '' : !later.hash ? t('byHand') : receipt ? t('replaced') : t('elsewhere')}
+      note={later
+        ? t(
+            motion.my_by_telephone
+              ? 'byTelephone'
+              : !later.hash
+                ? 'byHand'
+                : receipt
+                  ? 'replaced'
+                  : 'elsewhere',
+          )
+        : ''}
     />
   {:else if receiptLoaded}
     {#if step === 'choosing'}
