@@ -98,7 +98,8 @@ def _wrap(lines: list[str], font: Font, width: float) -> Iterator[str]:
         for character in " ".join(line.split()):
             row, used = row + character, used + _advance(font, character)
             if used > width:
-                full, row = row.rsplit(" ", 1) if " " in row else (row[:-1], row[-1])
+                gap = " · " if " · " in row[len(row) // 3 :] else " "  # keeps a count's label whole
+                full, row = row.rsplit(gap, 1) if gap in row else (row[:-1], row[-1])
                 used = font.getlength(row)
                 yield full
         if row:

@@ -167,6 +167,8 @@ def _draft(view: SessionView, turns: int) -> Screen | None:
         if t.change != "deleted"
     ]
     heading = say("room_screen.draft", version=draft.version, title=draft.title)
+    if draft.state == "adopted":
+        heading = draft.title
     return _paged(heading, lines or [*parts.values(), *tasks], turns)
 
 
