@@ -8,14 +8,18 @@ from websockets.asyncio.client import connect
 
 from server.config import Config
 from server.http import sockets
+from server.http.routing import Who
+from server.meeting.calls.gateway_socket import GatewaySocket
 from server.routes import ROUTES
 from server.store.tables.people import role
 from tests.support.live_session import SESSION, inhabited
-from tests.support.settings import settings
+from tests.support.settings import GATEWAY_KEY, GATEWAY_ON, settings
 from tests.support.waiting import until
 
+SOCKETS = [route for route in ROUTES if route.method == "WS"]
 
-@pytest.mark.parametrize("path", [route.path for route in ROUTES if route.method == "WS"])
+
+@pytest.mark.parametrize("path", [route.path for route in SOCKETS if route.who is not Who.GATEWAY])
 async def test_websocket_handler_error_is_logged_and_closes_with_1011(
     path, tmp_path, monkeypatch, caplog
 ):
@@ -47,3 +51,24 @@ async def test_websocket_handler_error_is_logged_and_closes_with_1011(
     assert socket.close_code == 1011
     assert f"the socket {path} failed" in caplog.text
     assert "injected fault" in caplog.text
+
+
+@pytest.mark.parametrize("path", [route.path for route in SOCKETS if route.who is Who.GATEWAY])
+async def test_gateway_socket_error_is_logged_and_closes_with_1011(
+    path, tmp_path, monkeypatch, caplog
+):
+    async def fail(*_: object) -> None:
+        raise RuntimeError("injected fault")
+
+    async with inhabited(Config.load(settings(tmp_path, **GATEWAY_ON))) as (people, _):
+        url = f"ws://{people['p01'].address}{path.format(system_id='1', call_id='1')}"
+        key = {"Authorization": f"Bearer {GATEWAY_KEY}"}
+        async with connect(url, additional_headers=key, proxy=None) as socket:
+            await socket.recv()
+        assert "failed" not in caplog.text
+
+        monkeypatch.setattr(GatewaySocket, "send", fail)
+        async with connect(url, additional_headers=key, proxy=None) as socket, asyncio.timeout(10):
+            await socket.wait_closed()
+    assert socket.close_code == 1011
+    assert f"the socket {path} failed" in caplog.text

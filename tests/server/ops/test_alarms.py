@@ -69,6 +69,7 @@ def test_every_alarm_can_be_triggered_and_has_message_and_documentation() -> Non
     worst = [
         HealthStatus(app="away", database="away", media="away", recorder="refused", worker="away"),
         HealthStatus(database="old schema", recorder="away", recorder_silent=hour, storage="full"),
+        HealthStatus(gateway="away"),
         HealthStatus(disks={"data": GB // 8}, certificate_faults=dict.fromkeys(CERTIFICATE, "")),
         HealthStatus(disks={"data": 2 * GB}, certificate_ends=NOW + day, waiting_since=NOW - day),
         HealthStatus(
