@@ -247,8 +247,8 @@ const bySession: Record<string, (id: string) => unknown> = {
   figures: () => desk.history(1),
   dispatches: desk.threads,
   keeping,
-  telephone: (id) => ({
-    offered: id.endsWith('goi-dien'),
+  telephone: () => ({
+    offered: true,
     number: '0212 3000 000',
     has_code: false,
   }),

@@ -11,6 +11,7 @@ const vote = (time: string): MemberStatement['votes'][number] => ({
   base: null,
   adopted: null,
   people: null,
+  by_telephone: null,
 });
 
 const statement = (name: string): MemberStatement => ({
@@ -22,6 +23,7 @@ const statement = (name: string): MemberStatement => ({
   completed: true,
   part: 'attended',
   place: 'remote',
+  by_telephone: null,
   came_at: '2026-12-03T12:30:00.000Z',
   left_at: '2026-12-03T14:05:00.000Z',
   votes: [vote('13:24'), { ...vote('13:39'), own: 'secret' }],
