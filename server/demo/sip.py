@@ -49,7 +49,7 @@ def require_gateway(cell: Config) -> None:
 async def allow_telephones(cell: Config, committee: Config) -> None:
     for config, slug in ((cell, "van"), (committee, "phong")):
         async with acting_as(config, BY_SLUG[slug]) as administrator:
-            rules = (await administrator.get("/api/admin/rules"))["rules"]
+            rules = (await administrator.get("/api/rules"))["rules"]
             if {rule["key"]: rule["value"] for rule in rules}[RULE] != "true":
                 await enter_ruling(administrator, CELL["committee"], {RULE: "true"}, serial=100)
 
