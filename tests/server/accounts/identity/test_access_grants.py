@@ -292,4 +292,6 @@ def test_routes_returning_secrets_are_listed_as_privilege_grants() -> None:
     # A cell's number in the Party's lists; a code that opens nothing until a key is confirmed.
     harmless = {"POST /api/cells", "PUT /api/cells/{cell_id}", "POST /api/admin/peers/code"}
     harmless.add("POST /api/peer/boxes/{box}/key")  # the public half of a trustee's key
+    # A telephone code leads only to the waiting room, from which the chair admits the caller.
+    harmless |= {f"POST /api/sessions/{{session_id}}/telephone/{to}" for to in ("my-code", "codes")}
     assert giving - redeemed - harmless <= {way.route for way in access_grants.PRIVILEGE_GRANTS}
