@@ -3,6 +3,7 @@ export const telephoneCode = {
   title: 'Dự họp qua điện thoại',
   dial: 'Gọi số {number}, bấm mã rồi bấm phím #.',
   dialUnknown: 'Gọi tổng đài của cơ quan, bấm mã rồi bấm phím #.',
+  code: 'Mã: {code}',
   get: 'Lấy mã',
   replace: 'Lấy mã mới',
   replaces: 'Lấy mã mới thì mã cũ hết hiệu lực, cuộc gọi đang dùng mã cũ bị ngắt.',

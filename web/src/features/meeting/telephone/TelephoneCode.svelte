@@ -47,7 +47,7 @@
         />
       {/if}
       {#if codes[chosen]}
-        <p class="code" role="status">{codes[chosen]}</p>
+        <p class="code" role="status">{t('code', { code: codes[chosen]! })}</p>
         <p class="second">{name ? t('tell', { name }) : t('once')}</p>
       {:else if replaces}
         <p class="second">{t('replaces')}</p>
