@@ -49,10 +49,11 @@ START_PROCESSES = {
     *names("server.base.confined", "confinement runner"),
     # chibo's own commands, and tools that get no outside bytes
     *names("server.ops", "backup.dumps backup.schedule launch onboarding.jobs setup.command"),
-    *names("server", "base.child_processes ops.forking ops.supervisor"),
+    *names("server", "base.child_processes ops.forking ops.gateway ops.supervisor"),
     *names("server", "base.machine demo.once demo.seed packaging.audit packaging.wheel"),
     *names("signaling", "native.build workers.fork_server"),
     *("recording.synthetic", "server.recordings.recogniser.transducer"),
+    "server.gateway.sip.proxy",  # Kamailio, a network server, which is not confined
 }
 
 

@@ -9,6 +9,7 @@ import json
 import subprocess
 import sys
 from functools import partial
+from glob import glob
 from typing import Any
 
 TIMEOUT = 600  # seconds for each tool
@@ -20,6 +21,7 @@ class NotChecked(Exception):
 
 def python_advisories(osv_url: str | None) -> list[str]:
     command = [sys.executable, "-m", "pip_audit", "-r", "requirements.txt", "--disable-pip"]
+    command += [f"--requirement={file}" for file in glob("server/packaging/requirements-*.txt")]
     command += ["--strict", "--format=json", "--vulnerability-service=osv"]
     command += ["--osv-url", osv_url] if osv_url else []
     return [

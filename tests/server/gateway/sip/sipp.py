@@ -104,6 +104,7 @@ async def sipp(
     tcp: bool = False,
     user: str = CALLER,
     source: str = "127.0.0.1",
+    host: str = "127.0.0.1",
     listens: bool = False,
 ) -> None:
     """Runs one call to the port or, with `listens`, at it. Fails unless every step succeeds."""
@@ -111,7 +112,7 @@ async def sipp(
         scenario, messages = Path(folder, "scenario.xml"), Path(folder, "messages")
         text = f'<?xml version="1.0"?>\n<scenario name="test">{"".join(steps)}</scenario>'
         await asyncio.to_thread(scenario.write_text, text)
-        own = f"-p {port}" if listens else f"-p {free_port()} 127.0.0.1:{port}"
+        own = f"-p {port}" if listens else f"-p {free_port()} {host}:{port}"
         process = await asyncio.create_subprocess_exec(
             *f"sipp -sf {scenario} -m 1 -r 1000 -s {user} -t {'t1' if tcp else 'u1'}".split(),
             *f"-i {source} -bind_local -mi 127.0.0.1 -mp {free_port()} {own}".split(),

@@ -5,20 +5,25 @@ import os
 import signal
 import socket
 import ssl
+import subprocess
+from base64 import b64decode
 from pathlib import Path
 
 import pytest
 import pytest_asyncio
+from pylibsrtp import Policy, Session
 
-from server.base.gateway_protocol import CONTROL_PATH, Dial, Directory, HangUp
+from server.base.gateway_protocol import CONTROL_PATH, Admission, Dial, Directory, HangUp
 from server.demo.lan import prepare_certificate
 from server.gateway.sip.info import KEYFRAME_REQUEST
 from server.ops.gateway import port_faults
+from server.ops.supervisor import bind_errno
 from tests.server.gateway.sip.sipp import (
     AUDIO,
     BYE,
     CALL,
     CALLER,
+    CRYPTO,
     HUNG_UP,
     SECURE,
     SESSION,
@@ -35,6 +40,7 @@ from tests.server.gateway.sip.sipp import (
     sipp,
     tls_relay,
 )
+from tests.support import media_engine
 from tests.support.gateway import USER, gateway_with_stand_in, room_system
 from tests.support.ports import free_port
 from tests.support.stack import children
@@ -311,3 +317,46 @@ async def test_kamailio_ends_with_a_killed_gateway(tmp_path):
         assert list(port_faults(gateway.settings))
         gateway.process.kill()
         await until(lambda: not list(port_faults(gateway.settings)))
+
+
+@pytest.fixture
+def engine_url():
+    port = free_port()
+    env = os.environ | media_engine.settings(port, CHIBO_MEDIA_HOST="127.0.0.1")
+    with subprocess.Popen(media_engine.COMMAND, env=env) as engine:
+        yield f"http://127.0.0.1:{port}"
+        engine.terminate()
+
+
+async def test_picture_without_keyframe_makes_gateway_ask_for_one(tmp_path, engine_url):
+    first = free_port()
+    more = {"CHIBO_SIP_TELEPHONES": "0", "CHIBO_SIP_RTP_PORTS": f"{first}-{first + 3}"}
+    more["LIVEKIT_INTERNAL_URL"] = engine_url
+    srtp = Session(Policy(b64decode(SRTP_KEY), Policy.SSRC_ANY_OUTBOUND))
+    async with gateway_with_stand_in(tmp_path, **more) as (gateway, app):
+        with socket.socket(type=socket.SOCK_DGRAM) as camera:
+            camera.bind(("127.0.0.1", 0))
+            offer = SECURE.replace("video 0", f"video {camera.getsockname()[1]}")
+            offer += "a=rtpmap:96 H264/90000\na=sendonly\n" + CRYPTO
+            steps = (CHALLENGED, invite(credentials(), body=offer), accepted())
+            asked = expect("INFO", "media_control", "picture_fast_update") + reply(200)
+            call = asyncio.create_task(over_tls(gateway, *steps, asked))
+            (path,) = await until(lambda: calls(app))
+            await app.order(Admission(token=media_engine.token("hall", "room")), path)
+            for number in range(200):
+                p_frame = bytes.fromhex(f"80e0 {number:04x} {number * 9000:08x} 00000007 419a0000")
+                camera.sendto(srtp.protect(p_frame), ("127.0.0.1", first + 2))
+                if (await asyncio.wait([call], timeout=0.1))[0]:
+                    break
+            await call
+
+
+async def test_gateway_on_another_address_names_its_public_one(tmp_path):
+    more = {"CHIBO_SIP_HOST": "127.0.0.2", "CHIBO_SIP_PUBLIC_IP": "127.0.0.3"}
+    without_tls = {"CHIBO_SIP_TLS_CERT": "", "CHIBO_SIP_TLS_KEY": ""}
+    async with gateway_with_stand_in(tmp_path, **more, **without_tls) as (gateway, _):
+        answered = accepted("c=IN IP4 127.0.0.3", "chibo@127.0.0.3", answer=G729)
+        steps = (invite(body=""), answered, expect("BYE", "P 127.0.0.3"), reply(200))
+        for tcp in (False, True):
+            await sipp(gateway.settings.port, *steps, host="127.0.0.2", tcp=tcp)
+        assert not bind_errno("127.0.0.1", gateway.settings.port)
