@@ -26,6 +26,7 @@ from signaling.shared.tasks import first_result, spawn
 
 LIMITS = runner.Limits(seconds=24 * 3600, memory=3072 * runner.MB)
 RETRY_INTERVAL = 1.0  # seconds between two attempts to reach the application
+START_WITHIN, HANGS_AFTER = 90.0, 15.0  # seconds without a report of the media process
 FAREWELL = 30.0  # seconds that the last prompts may take
 MAX_UNSENT = 64  # reports
 RECEIVE_BUFFER = 1 << 20  # bytes; a keyframe arrives between two polls
@@ -75,6 +76,7 @@ class Call:
         self._closed = asyncio.Event()
         self._reports = asyncio.Queue[protocol.CallReport](MAX_UNSENT)
         self._hearing = Hearing(hearing=False)
+        self._ordered_at = 0.0  # when the application last sent anything
 
     def offer(self) -> str:
         return self._negotiation.offer()
@@ -128,26 +130,31 @@ class Call:
                 self._order(setup)
                 self._send_streams()
                 await first_result(
-                    self._read_reports(), self._stay_connected(), self._until_closed()
+                    self._read_reports(), self._stay_connected(), self._closed.wait()
                 )
         finally:
             self._process = None
             if not self._closed.is_set():
                 self._dialog.hang_up()
 
-    async def _until_closed(self) -> None:
-        await self._closed.wait()
-
     async def _read_reports(self) -> None:
+        """Returns when the media process has ended, or hangs."""
         assert self._process and self._process.stdout  # noqa: PT018
-        async for line in self._process.stdout:
-            report = messages.REPORT.validate_json(line)
-            if isinstance(report, KeyframeWanted):
-                self._dialog.request_keyframe()
-                continue
-            if isinstance(report, Hearing):
-                self._hearing = report
-            self._report(report)
+        limit = START_WITHIN
+        try:
+            while line := await asyncio.wait_for(self._process.stdout.readline(), limit):
+                limit = HANGS_AFTER
+                match report := messages.REPORT.validate_json(line):
+                    case KeyframeWanted():
+                        self._dialog.request_keyframe()
+                    case Hearing():
+                        if report != self._hearing:
+                            self._report(report)
+                        self._hearing = report
+                    case _:
+                        self._report(report)
+        except TimeoutError:
+            log.warning("call_ended", call=self._id, reason="its media process does not answer")
 
     async def _stay_connected(self) -> None:
         """Returns if the application stays away, or has ended the call."""

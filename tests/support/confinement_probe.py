@@ -53,7 +53,7 @@ with open("outcomes", "w") as file:
 POSSIBLE = ["read input", "write output", "start thread"]
 
 
-async def probe(root: Path) -> list[str]:
+async def probe(root: Path, network: bool = False) -> list[str]:
     """Runs the probe in the sandbox and returns the names of the attempts that succeeded."""
     (folder := root / "inside").mkdir()
     (folder / "input").write_text("paper")
@@ -73,7 +73,9 @@ async def probe(root: Path) -> list[str]:
         targets.append(tcp.fileno())
         tcp.set_inheritable(True)
         command = [sys.executable, "-I", "-c", INSIDE, json.dumps(targets)]
-        assert (await run(Job(command, Limits(memory=200 << 20), folder=folder))).status == 0
+        sockets = [udp.fileno()] if network else []
+        job = Job(command, Limits(memory=200 << 20), folder=folder, sockets=sockets)
+        assert (await run(job)).status == 0
     outcomes = json.loads((folder / "outcomes").read_text())
     outcomes["change mode outside"] = outside.exists() and outside.stat().st_mode & 0o777 != 0o600
     return [attempt for attempt, worked in outcomes.items() if worked]

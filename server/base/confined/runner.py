@@ -70,7 +70,7 @@ class Job:
     # Called with the output so far, when it grows and at every tick. It may remove what it has
     # read, returns further input, and ends the process by raising.
     watch: Callable[[bytearray], bytes] | None = None
-    # Descriptors that it inherits, only with `running`. It may then also use the network.
+    # Descriptors that it inherits. It may then also use the network.
     sockets: Sequence[int] = ()
 
 
@@ -220,6 +220,7 @@ def _start(job: Job, env: Mapping[str, str]) -> subprocess.Popen[bytes]:
         stderr=subprocess.PIPE,
         cwd=job.folder or "/",
         env=env,
+        pass_fds=job.sockets,
     )
 
 

@@ -97,6 +97,7 @@ class CallMedia:
             if ticks % (2 * FRAMES_PER_SECOND) == 10:
                 for session in self._sessions.values():
                     session.report()
+                _report(Hearing(hearing=self._hearing))  # as a heartbeat
             if ticks % 10 == 0 and not self._check(at):
                 return
 

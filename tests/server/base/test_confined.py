@@ -156,3 +156,7 @@ async def test_cancelling_caller_kills_sandboxed_program(tmp_path: Path) -> None
     running.cancel()
     await asyncio.gather(running, return_exceptions=True)
     assert not await asyncio.to_thread(Path("/proc", folders[0].name).exists)
+
+
+async def test_job_with_sockets_gains_only_tcp_and_udp(tmp_path: Path) -> None:
+    assert await probe(tmp_path, network=True) == [*POSSIBLE, "tcp", "udp"]
