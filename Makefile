@@ -42,7 +42,7 @@ help:
 	echo 'make ahead      the tests with the clock set ahead'
 	echo 'make faults     sessions in which processes are killed'
 	echo 'make honest     honest sessions with mishaps, which the verdict must accept'
-	echo 'make soak       long, ahead, fuzz and honest, then an hour of media and faults'
+	echo 'make soak       long, ahead, fuzz and honest, then 100 minutes of media, calls and faults'
 	echo 'make bench      the benchmarks'
 	echo 'make packages   install, upgrade and roll back on a bare Debian'
 	echo 'make pdfa       check each kind of document with veraPDF'
@@ -240,6 +240,7 @@ honest: system .venv/installed-dev web/dist/index.html native
 soak: long ahead fuzz honest web/dist/index.html build/bench-load
 	$(BIN)/python -m tests.bench soak --minutes $(MINUTES)
 	$(BIN)/python -m tests.faults.secret_vote
+	$(BIN)/python -m tests.faults.long_call
 	$(BIN)/python -m tests.faults --soak $(MINUTES) $(ARGS)
 
 # On a bare Debian of its own, under systemd and without a network; as root, some minutes.

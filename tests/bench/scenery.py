@@ -64,7 +64,7 @@ def _encoded(width: int, height: int, rate: int, bits: int) -> Asset:
     }
     frames = []
     for number in [*range(rate * SECONDS), None]:
-        picture = None if number is None else _picture(width, height, number / rate)
+        picture = None if number is None else noisy_picture(width, height, number / rate)
         if picture is not None:
             picture.pts, picture.time_base = number, Fraction(1, rate)
         for packet in context.encode(picture):
@@ -73,7 +73,7 @@ def _encoded(width: int, height: int, rate: int, bits: int) -> Asset:
     return Asset("video", CLOCK, SECONDS * CLOCK, width, height, tuple(frames))
 
 
-def _picture(width: int, height: int, seconds: float) -> av.VideoFrame:
+def noisy_picture(width: int, height: int, seconds: float) -> av.VideoFrame:
     """Returns a frame of moving waves, with noise like that of a camera in a dim room."""
     grain = np.random.default_rng(int(seconds * 1000))
     y, x = np.mgrid[0:height, 0:width] / height
