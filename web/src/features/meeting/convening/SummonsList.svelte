@@ -6,6 +6,7 @@
   import Phone from '@lucide/svelte/icons/phone';
   import UserMinus from '@lucide/svelte/icons/user-minus';
   import { Action } from '$lib/state/action.svelte';
+  import { self } from '$lib/state/me.svelte';
   import { post } from '$lib/api/client';
   import type { SessionDetail, Summons } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -116,7 +117,7 @@
     <p class="meta">{t('summons.left_out', { names: session.not_summoned.join(' ') })}</p>
   {/if}
 </section>
-<TelephoneCode id={session.id} members={summons} />
+{#if self.installation?.gateway}<TelephoneCode id={session.id} members={summons} />{/if}
 
 <style>
   section {

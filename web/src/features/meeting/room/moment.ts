@@ -35,8 +35,8 @@ export function moment(view: SessionView): Moment {
   const mine = view.people.find((person) => person.id === me);
   if (OVER.includes(stage)) return { kind: 'over' };
   // A member who was checked in by telephone is asked to check in on this device too.
-  if (may('check-in') && mine && (!mine.checked_in || view.next.act?.code === 'check_in'))
-    return { kind: 'check-in' };
+  const again = view.telephones && view.next.act?.code === 'check_in';
+  if (may('check-in') && mine && (!mine.checked_in || again)) return { kind: 'check-in' };
   if (motion?.state === 'open') {
     if (motion.my_choice) return { kind: 'voted', motion };
     return may('cast-ballot') && mine?.votes
