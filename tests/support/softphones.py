@@ -126,7 +126,7 @@ class RoomSystem(Softphone):
                 self.command("snapshot")  # ignored while the last one is being taken
                 await asyncio.sleep(1)
         await until(lambda: b"IEND" in file.read_bytes()[-12:])
-        return Image.open(file).convert("RGB")
+        return Image.open(file).convert("RGB").resize((1280, 720))
 
 
 class Telephone(Softphone):

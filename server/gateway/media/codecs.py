@@ -17,13 +17,14 @@ AUDIO = {
     "g722": ("g722", 16_000),
     "opus": ("libopus", 48_000),
 }
+G711 = ("pcmu", "pcma")  # these have no state, and a table is faster than a call of FFmpeg
 MIX_RATE = AUDIO["opus"][1]
 OPUS_BITRATE = 32_000
 FRAME_RATE = 15  # at most, in both directions
 MAX_PIXELS = 2560 * 1600  # of a decoded picture
 
 _VIDEO_OPTIONS = {
-    "libvpx": {"deadline": "realtime", "cpu-used": "-12", "lag-in-frames": "0"},
+    "libvpx": {"deadline": "realtime", "cpu-used": "-16", "lag-in-frames": "0"},
     # Each slice fits into one packet, which both packetisation modes of RFC 6184 allow.
     "libx264": {
         "preset": "ultrafast",
@@ -41,8 +42,13 @@ class AudioDecoder:
         library, self.rate = AUDIO[name]
         self._codec = cast(av.AudioCodecContext, av.CodecContext.create(library, "r"))
         self._codec.sample_rate, self._codec.layout = self.rate, "mono"
+        self._table: Samples | None = None
+        if name in G711:
+            self._table = self.decode(bytes(range(256)))
 
     def decode(self, payload: bytes) -> Samples:
+        if self._table is not None:
+            return self._table.take(np.frombuffer(payload, np.uint8))
         try:
             (frame,) = self._codec.decode(av.Packet(payload))
         except (av.FFmpegError, ValueError):
@@ -60,7 +66,7 @@ class AudioEncoder:
         codec.sample_rate, codec.layout, codec.format = own_rate, "mono", "s16"
         if name == "opus":
             codec.bit_rate = OPUS_BITRATE if rate > 8000 else OPUS_BITRATE * 3 // 4
-            codec.options = {"application": "lowdelay", "compression_level": "2"}
+            codec.options = {"application": "lowdelay", "compression_level": "0"}
         self._frame = av.AudioFrame("s16", "mono", own_rate // 50)
         self._frame.sample_rate = own_rate
         self._input = _samples(self._frame)

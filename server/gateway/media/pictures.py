@@ -23,6 +23,7 @@ from server.gateway.media.rtp_session import RtpSession
 from signaling.wire import rtcp, rtp
 
 CAMERA_BITRATE = 400_000
+SPEAKER_SIZE = (768, 432)  # enough for a member's camera, at a third of the cost of 720p
 MIN_BITRATE = 128_000
 MAX_BACKLOG = 30  # frames; more are dropped, and a keyframe is requested
 REORDER_WAIT_NS = 80_000_000
@@ -152,6 +153,8 @@ class Display:
                 self.keyframe_wanted = True
                 continue
             size = h264.largest_size(stream.codec, FRAME_RATE)
+            if self._track and self._picture and self._picture.width <= SPEAKER_SIZE[0]:
+                size = min(size, SPEAKER_SIZE)
             bitrate = max(MIN_BITRATE, int(stream.bitrate * round(self._share, 1)))
             if not self._encoder or (self._encoder.size, self._encoder.bitrate) != (size, bitrate):
                 self._encoder = VideoEncoder("libx264", size, bitrate)

@@ -1,6 +1,7 @@
 """The confined process that carries one call's media. Its end ends the call.
 
-It wakes once every 20 ms and polls all its sockets, because waking costs more than the work.
+It polls all its sockets every 40 ms and handles two frames of sound, because the first frame after
+waking costs far more than the second. The caller still gets a packet every 20 ms.
 """
 
 import asyncio
@@ -28,6 +29,7 @@ from signaling.shared.tasks import first_result
 
 # Seconds without RTP or RTCP. An exchange that suppresses silence sends RTCP every five.
 LOST_AFTER, HANG_UP_AFTER, HANG_UP_ON_HOLD_AFTER = 12, 30, 600
+REPORT_INTERVAL = 2.0  # seconds
 MAX_CATCH_UP = 25  # frames that are sent late after the process had to wait
 
 
@@ -81,7 +83,7 @@ class CallMedia:
 
     async def _clock(self) -> None:
         """Carries the media until the call is silent, or has ended and played its prompts."""
-        frame = ticks = 0
+        frame, ticks, second, reported_at = 0, 0, b"", 0.0
         while True:
             now = time.monotonic()
             frame, ticks = frame + 1, ticks + 1
@@ -89,16 +91,21 @@ class CallMedia:
                 frame = int(now * FRAMES_PER_SECOND)
             at = frame / FRAMES_PER_SECOND
             await asyncio.sleep(at - now)
-            self._room.poll()
-            self._from_caller(at)
-            self._to_caller(at)
-            for part in self._video:
-                part.poll(at)
-            if ticks % (2 * FRAMES_PER_SECOND) == 10:
+            if ticks % 2:
+                self._room.poll()
+                first, second = self._to_caller(), self._to_caller()
+                self._audio.send(first, at)
+                self._from_caller(at)
+                for part in self._video:
+                    part.poll(at)
+            elif second:
+                self._audio.send(second, at)
+            if now - reported_at >= REPORT_INTERVAL:
+                reported_at = now
                 for session in self._sessions.values():
                     session.report()
                 _report(Hearing(hearing=self._hearing))  # as a heartbeat
-            if ticks % 10 == 0 and not self._check(at):
+            if ticks % 10 == 9 and not self._check(at):
                 return
 
     def _from_caller(self, at: float) -> None:
@@ -113,15 +120,17 @@ class CallMedia:
                 if microphone:
                     microphone.note_key()
         if microphone:
-            self._room.send_sound(*microphone.pull(), at)
+            first, second = microphone.pull_two()
+            self._room.send_sound(*first, at - 1 / FRAMES_PER_SECOND)
+            self._room.send_sound(*second, at)
 
-    def _to_caller(self, at: float) -> None:
+    def _to_caller(self) -> bytes:
         if not self._audio.stream or not self._audio.stream.listens:
-            return  # a prompt waits until the caller is back
-        self._audio.send(self._encoder.encode(self._mixer.pull()), at)
+            return b""  # a prompt waits until the caller is back
         if self._saying is not None and not self._mixer.prompting:
             _report(Said(id=self._saying))
             self._saying = None
+        return self._encoder.encode(self._mixer.pull())
 
     def _check(self, now: float) -> bool:
         """Reports whether the caller hears the session. Returns False if the call is over."""

@@ -32,16 +32,19 @@ class Microphone:
     def note_key(self) -> None:
         self._tones.note_key()
 
-    def pull(self) -> tuple[bytes, int]:
-        """Returns the next Opus packet and its level in -dBov."""
-        frame, power = self._tones.process(self._buffer.pull())
-        level = round(-10 * math.log10(power / 32768**2)) if power else rtp.SILENT
-        return self._encoder.encode(frame), min(level, rtp.SILENT)
+    def pull_two(self) -> list[tuple[bytes, int]]:
+        """Returns the next two Opus packets, each with its level in -dBov."""
+        frames = [self._tones.process(each) for each in (self._buffer.pull(), self._buffer.pull())]
+        return [(self._encoder.encode(frame), _level(power)) for frame, power in frames]
 
     def _start(self, codec: str, ssrc: int) -> None:
         self._codec, self._ssrc, decoder = codec, ssrc, AudioDecoder(codec)
         self._buffer = JitterBuffer(decoder.decode, decoder.rate)
         self._tones, self._encoder = ToneFilter(decoder.rate), AudioEncoder("opus", decoder.rate)
+
+
+def _level(power: float) -> int:
+    return min(round(-10 * math.log10(power / 32768**2)), rtp.SILENT) if power else rtp.SILENT
 
 
 def _opus_buffer() -> JitterBuffer:
