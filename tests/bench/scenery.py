@@ -7,10 +7,10 @@ from fractions import Fraction
 from pathlib import Path
 
 import av
-import numpy as np
 
 from recording import synthetic
 from signaling.client.assets import Asset, Frame, write
+from tests.support.noisy_picture import noisy_picture
 
 CLOCK = 90_000
 SECONDS = 4
@@ -71,14 +71,3 @@ def _encoded(width: int, height: int, rate: int, bits: int) -> Asset:
             time = int(packet.pts or 0) * CLOCK // rate
             frames.append(Frame(time, packet.is_keyframe, 0, bytes(packet)))
     return Asset("video", CLOCK, SECONDS * CLOCK, width, height, tuple(frames))
-
-
-def noisy_picture(width: int, height: int, seconds: float) -> av.VideoFrame:
-    """Returns a frame of moving waves, with noise like that of a camera in a dim room."""
-    grain = np.random.default_rng(int(seconds * 1000))
-    y, x = np.mgrid[0:height, 0:width] / height
-    wave = np.sin(9 * x + 2 * seconds) + np.sin(7 * y - 3 * seconds + 4 * x * y)
-    light = 128 + 45 * wave + grain.normal(0, 6, (height, width))
-    planes = np.full((height * 3 // 2, width), 128, np.uint8)
-    planes[:height] = np.clip(light, 16, 235).astype(np.uint8)
-    return av.VideoFrame.from_ndarray(planes, format="yuv420p")

@@ -12,7 +12,7 @@ import av
 import numpy as np
 
 from server.gateway.media.codecs import AUDIO
-from tests.bench.scenery import noisy_picture
+from tests.support.noisy_picture import noisy_picture
 
 LOOP, FRAME_RATE = 2, 25
 SOFT, LOUD = 2000, 9000
