@@ -28,6 +28,7 @@ LIMITS = runner.Limits(seconds=24 * 3600, memory=3072 * runner.MB)
 RETRY_INTERVAL = 1.0  # seconds between two attempts to reach the application
 START_WITHIN, HANGS_AFTER = 90.0, 15.0  # seconds without a report of the media process
 FAREWELL = 30.0  # seconds that the last prompts may take
+SAME_KEYS_WITHIN = 5.0  # seconds between a key's RTP event and its SIP INFO
 MAX_UNSENT = 64  # reports
 RECEIVE_BUFFER = 1 << 20  # bytes; a keyframe arrives between two polls
 log = structlog.get_logger()
@@ -77,9 +78,10 @@ class Call:
         self._reports = asyncio.Queue[protocol.CallReport](MAX_UNSENT)
         self._hearing = Hearing(hearing=False)
         self._ordered_at = 0.0  # when the application last sent anything
+        self._key_by_sip, self._key_at = False, 0.0  # of the last key
 
-    def offer(self) -> str:
-        return self._negotiation.offer()
+    def offer(self, *, refresh: bool = False) -> str:
+        return self._negotiation.offer(refresh=refresh)
 
     def answer(self, offer: str) -> str:
         """Raises Unsupported, after which the call goes on unchanged."""
@@ -101,7 +103,7 @@ class Call:
     def press(self, key: str) -> None:
         """Takes a key that came by SIP INFO."""
         with suppress(ValueError):  # the keys A to D
-            self._report(Key(key=key))
+            self._report_key(Key(key=key), by_sip=True)
 
     def send_keyframe(self) -> None:
         self._order(KeyframeWanted())
@@ -147,6 +149,8 @@ class Call:
                 match report := messages.REPORT.validate_json(line):
                     case KeyframeWanted():
                         self._dialog.request_keyframe()
+                    case Key():
+                        self._report_key(report, by_sip=False)
                     case Hearing():
                         if report != self._hearing:
                             self._report(report)
@@ -193,6 +197,13 @@ class Call:
     async def _send_reports(self, app: ClientConnection) -> None:
         while True:
             await app.send((await self._reports.get()).model_dump_json())
+
+    def _report_key(self, key: Key, *, by_sip: bool) -> None:
+        """Some exchanges send each key both by RTP and by SIP. Only the first way counts."""
+        now = time.monotonic()
+        if by_sip == self._key_by_sip or now - self._key_at > SAME_KEYS_WITHIN:
+            self._key_by_sip, self._key_at = by_sip, now
+            self._report(key)
 
     def _report(self, report: protocol.CallReport) -> None:
         with suppress(asyncio.QueueFull):

@@ -1,6 +1,6 @@
 """Telephone keys: reads them from RTP events (RFC 4733), and removes their tones. Pure."""
 
-from collections import deque
+from typing import NamedTuple
 
 import numpy as np
 
@@ -11,22 +11,52 @@ KEYS = "0123456789*#"
 ROWS, COLUMNS = (697, 770, 852, 941), (1209, 1336, 1477)  # Hz (ITU-T Q.23)
 BOTH_TONES, EACH_TONE = 0.7, 0.08  # least shares of a frame's energy
 _MAX_DURATION = 0xFFFF  # a key that is held longer continues with a new timestamp
+_REMEMBERED = 32  # presses
+
+
+class _Progress(NamedTuple):
+    """The newest packet of a press."""
+
+    sequence: int
+    duration: int
+    ended: bool
 
 
 class KeyEvents:
-    """Reports each press once, although its packets repeat and may be lost or reordered."""
+    """Reports each press once, although its packets repeat and may be lost or reordered.
+
+    Some exchanges change the timestamp within a press, and some keep it for the next press.
+    """
 
     def __init__(self) -> None:
-        self._seen = deque[tuple[int, int, int]](maxlen=32)
+        self._seen: dict[tuple[int, int, int], _Progress] = {}  # by SSRC, event and timestamp
 
     def read(self, packet: rtp.Packet) -> str | None:
-        if len(packet.payload) < 4 or (event := packet.payload[0]) >= len(KEYS):
+        payload = packet.payload
+        if len(payload) < 4 or (event := payload[0]) >= len(KEYS):
             return None
-        if (packet.ssrc, event, packet.timestamp) in self._seen:
+        press = packet.ssrc, event, packet.timestamp
+        now = _Progress(packet.seq, int.from_bytes(payload[2:4], "big"), payload[1] >= 0x80)
+        if (before := self._seen.get(press)) is None:
+            is_new = not self._continues(packet, now.duration)
+        elif 0 < now.sequence - before.sequence & 0xFFFF < 0x8000:
+            is_new = before.ended and not now.ended and bool(packet.marker)
+        else:
             return None
-        self._seen.append((packet.ssrc, event, packet.timestamp))
-        continued = (packet.ssrc, event, packet.timestamp - _MAX_DURATION & 0xFFFFFFFF)
-        return None if continued in self._seen else KEYS[event]
+        self._seen[press] = now
+        if len(self._seen) > _REMEMBERED:
+            del self._seen[next(iter(self._seen))]
+        return KEYS[event] if is_new else None
+
+    def _continues(self, packet: rtp.Packet, duration: int) -> bool:
+        """Returns whether a packet with a new timestamp belongs to a press that is known."""
+        for (ssrc, event, began), known in self._seen.items():
+            if (ssrc, event) == (packet.ssrc, packet.payload[0]):
+                later = packet.timestamp - began & 0xFFFFFFFF
+                overlaps = later <= known.duration <= duration and not packet.marker
+                if overlaps or later == _MAX_DURATION:
+                    return True
+        return False
 
 
 class ToneFilter:

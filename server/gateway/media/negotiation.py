@@ -77,8 +77,14 @@ class Negotiation:
         self._sections = [_Section(k, protocol, codecs=_OURS[k], crypto=crypto) for k in ports]
         self._id, self._version, self._lines = secrets.randbits(31), 0, list[str]()
         self.streams: dict[str, Stream] = {}
+        self._last_used: dict[str, tuple[int, _Section]] = {}  # with its position, by kind
 
-    def offer(self) -> str:
+    def offer(self, *, refresh: bool = False) -> str:
+        """Unless it only refreshes the session, it restores what an exchange removed for hold."""
+        if not refresh:
+            for kind, (at, used) in self._last_used.items():
+                if at < len(self._sections) and self._sections[at].kind == kind:
+                    self._sections[at] = _with_static_codecs(used) if kind == "audio" else used
         return self._write([replace(part, direction="sendrecv") for part in self._sections])
 
     def answer(self, offer: str) -> str:
@@ -161,6 +167,7 @@ class Negotiation:
         return self._address.is_loopback or not host.is_loopback
 
     def _write(self, sections: Sequence[_Section]) -> str:
+        self._last_used |= {s.kind: (at, s) for at, s in enumerate(sections) if s.codecs}
         lines = [line for section in sections for line in self._section_lines(section)]
         self._version += lines != self._lines  # a session refresh must keep its version
         self._lines = lines
@@ -202,6 +209,12 @@ def _usable_codecs(kind: str, part: str) -> list[Codec]:
         and re.fullmatch("((42|4d|64)[0-9a-f]{4})?", codec.parameter("profile-level-id").lower())
         and codec.parameter("packetization-mode") in ("", "0", "1")
     ]
+
+
+def _with_static_codecs(section: _Section) -> _Section:
+    taken = {codec.payload_type for codec in section.codecs}
+    codecs = [*section.codecs, *(_STATIC[number] for number in _STATIC if number not in taken)]
+    return replace(section, codecs=sorted(codecs, key=lambda codec: codec.name == EVENTS))
 
 
 def _as_answered(codec: Codec) -> Codec:

@@ -30,6 +30,7 @@ REORDER_WAIT_NS = 80_000_000
 REPAIR_WAIT_NS = 500_000_000  # for a member's packet, which the engine may have to ask for
 CAMERA_OFF_AFTER = 3.0  # seconds without a picture
 KEYFRAME_INTERVAL = 1.0  # least seconds between two requests, and between two answers
+FIRST_KEYFRAMES = 3  # after a negotiation; a caller may miss the first and never ask
 STILL_INTERVAL = 0.2  # seconds between two frames of a picture that does not move
 BANNER_TOP = 656 / 720
 
@@ -144,13 +145,14 @@ class Display:
                 self._share = min(1.0, self._share * 1.1)
 
     async def run(self) -> None:
-        keyframe_at = 0.0
+        keyframe_at, unasked, negotiated = 0.0, FIRST_KEYFRAMES, self._caller.stream
         while True:
             frames, now = await self._frames.take(), time.monotonic()
             stream, person = self._caller.stream, self._person
             self._follow_speaker(now, stream is not None and stream.listens)
+            if stream is not negotiated:
+                negotiated, unasked = stream, FIRST_KEYFRAMES
             if not stream or not stream.listens:
-                self.keyframe_wanted = True
                 continue
             size = h264.largest_size(stream.codec, FRAME_RATE)
             if self._track and self._picture and self._picture.width <= SPEAKER_SIZE[0]:
@@ -158,8 +160,9 @@ class Display:
             bitrate = max(MIN_BITRATE, int(stream.bitrate * round(self._share, 1)))
             if not self._encoder or (self._encoder.size, self._encoder.bitrate) != (size, bitrate):
                 self._encoder = VideoEncoder("libx264", size, bitrate)
+            self.keyframe_wanted |= unasked > 0
             if keyframe := self.keyframe_wanted and now - keyframe_at >= KEYFRAME_INTERVAL:
-                self.keyframe_wanted, keyframe_at = False, now
+                self.keyframe_wanted, keyframe_at, unasked = False, now, unasked - 1
             data = await asyncio.to_thread(self._compose, self._encoder, frames, person, keyframe)
             units = h264.payloads(data)
             for number, unit in enumerate(units, 1):

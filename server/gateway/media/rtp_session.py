@@ -25,14 +25,17 @@ class RtpSession:
             each.setblocking(False)
         self.stream: Stream | None = None
         self.heard_at = time.monotonic()
-        self._ssrc, self._origin = secrets.randbits(31) | 1, secrets.randbits(31)
-        self._sequence = secrets.randbits(15)
-        self._packets = self._octets = self._keyframe_requests = 0
         self._sources: dict[bool, tuple[str, int]] = {}  # where RTP and RTCP (True) come from
         self._srtp: Srtp | None = None
         # A key keeps its context for the whole call: a new one would reset the rollover counter.
         self._contexts: dict[tuple[str, str, bool], SrtpSession] = {}
         self._receiver: StreamReceiver | None = None
+        self._new_source()
+
+    def _new_source(self) -> None:
+        self._ssrc, self._origin = secrets.randbits(31) | 1, secrets.randbits(31)
+        self._sequence = secrets.randbits(15)
+        self._packets = self._octets = self._keyframe_requests = 0
         self._history: dict[int, bytes] = {}
 
     def configure(self, stream: Stream | None) -> None:
@@ -41,6 +44,10 @@ class RtpSession:
         self.stream, self._srtp, self.heard_at = stream, None, time.monotonic()
         self._sources.clear()
         if stream and (keys := stream.keys):
+            # Some callers forget the rollover counter now, and others keep it. All of them
+            # count from zero for a new source.
+            if self._packets > self._sequence:  # the sequence number has rolled over
+                self._new_source()
             theirs = self._context(keys.suite, keys.theirs, False)
             self._srtp = Srtp(theirs, self._context(keys.suite, keys.ours, True))
 

@@ -83,6 +83,11 @@ class Agent(UA):
         self.reqs.clear()  # kept by sippy for authentication, which we do not offer
         self.newTransaction(request, resp_cb=on_response)
 
+    def follow_contact(self, request: Message) -> None:
+        """Names the request's Contact in our later requests. They still go to the same peer."""
+        if request.countHFs("contact") and all(route.getUrl().lr for route in self.routes):
+            self.rTarget = request.getHFBody("contact").getUrl().getCopy()
+
     def respond(self, reply: Message, on_ack: Callable[[Message], None] | None = None) -> None:
         self._stack.transactions.sendResponse(reply, ack_cb=on_ack)
 

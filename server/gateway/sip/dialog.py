@@ -52,11 +52,11 @@ class SipDialog:
         """Answers an INVITE, and returns sippy's callbacks for it. Raises Refusal."""
         sdp, headers = self._negotiate(request)
         self._begin(self._stack.proxy_link, source_of(request))
-        callbacks = self._agent.recvRequest(request, transaction)
+        _, on_cancel, _ = self._agent.recvRequest(request, transaction)
         event = CCEventPreConnect((200, "OK", body(sdp)))
         event.extra_headers = list(map(header, headers))
         self._agent.recvEvent(event)
-        return callbacks
+        return None, on_cancel, self._on_missing_ack
 
     def invite(self, link: Link, address: str) -> None:
         self._begin(link, Source("tls", *map(str, link.remote)))
@@ -92,24 +92,36 @@ class SipDialog:
 
     def _on_event(self, event: Any) -> None:
         if isinstance(event, CCEventConnect):  # the ACK of our 200, or the 200 to our INVITE
+            if self.established.is_set():  # a later request overtook the ACK
+                return
             self._take_answer(str(event.getData()[2] or ""))
             if self.ended.is_set():
                 return
             if reply := self._agent.last_response:
                 self._peer_allows_update = "update" in value(reply, "allow")
                 self._set_timer(_granted_timer(reply))
-            self.established.set()
-            self._call.start()
+            self._establish()
         elif isinstance(event, CCEventFail | CCEventRedirect):
             self.failure = event.getData()[0]
             self.hang_up()
         elif isinstance(event, CCEventDisconnect):
             self.hang_up()
 
+    def _establish(self) -> None:
+        self.established.set()
+        self._call.start()
+
+    def _on_missing_ack(self) -> None:
+        if not self.established.is_set():
+            self.hang_up()
+
     def _on_request(self, request: Message) -> None:
         if self.ended.is_set():
             raise Refusal(481)
+        if not self._awaits_answer:  # the caller has our 200, even if its ACK was lost
+            self._establish()
         if request.getMethod() in ("INVITE", "UPDATE"):
+            self._agent.follow_contact(request)
             sdp, headers = self._negotiate(request)
             reply = response(request, 200, self._agent.contact, *headers, sdp=sdp)
             self._agent.respond(reply, None if text_of(request) else self._on_ack)
@@ -150,9 +162,9 @@ class SipDialog:
             headers += [timer.header("uas"), *(["Require: timer"] if supports else [])]
         return sdp, headers
 
-    def _offer(self) -> str:
+    def _offer(self, *, refresh: bool = False) -> str:
         self._awaits_answer = True
-        return self._call.offer()
+        return self._call.offer(refresh=refresh)
 
     def _take_answer(self, answer: str) -> None:
         if self._awaits_answer and not self.ended.is_set():
@@ -178,7 +190,8 @@ class SipDialog:
             self._refresh(timer)
 
     def _refresh(self, timer: SessionTimer) -> None:
-        method, offer = ("UPDATE", "") if self._peer_allows_update else ("INVITE", self._offer())
+        offer = "" if self._peer_allows_update else self._offer(refresh=True)
+        method = "INVITE" if offer else "UPDATE"
 
         def on_response(reply: Message) -> None:
             status = reply.getSCode()[0]

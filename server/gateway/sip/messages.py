@@ -62,7 +62,11 @@ def body(text: str, content_type: str = "application/sdp") -> Any:
 
 
 def text_of(message: Message) -> str:
-    return str(message.getBody() or "")
+    """Returns the body, or nothing if it has several parts of which none is SDP."""
+    content = message.getBody()
+    text = str(content or "")
+    is_multipart = text and content.getType().startswith("multipart/")
+    return "" if is_multipart and "application/sdp" not in text.lower() else text
 
 
 def response(request: Message, status: int, *headers: str, sdp: str = "") -> Message:

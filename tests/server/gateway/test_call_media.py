@@ -145,6 +145,25 @@ async def test_call_survives_hold_and_restarts_but_not_its_process(engine, tmp_p
         assert rig.member.client.connected
 
 
+async def test_key_that_comes_by_both_rtp_and_sip_counts_once(engine, tmp_path):
+    async with calling(tmp_path, engine.url, "pcma") as rig:
+        for key in "11#":
+            rig.call.press(key)
+            await rig.caller.press(key)
+        await rig.order(Say(id=1, prompts=["beep"]))
+        await until(lambda: Said(id=1) in rig.reports)
+        assert keys_of(rig) == "11#"
+
+
+async def test_keyframe_is_repeated_unasked_after_each_negotiation(engine, tmp_path):
+    async with calling(tmp_path, engine.url, "pcma", SMALL) as rig:
+        frames = rig.caller.received.frames
+        for change in ("", "\r\na=rtcp-fb:* ccm fir"):
+            rig.call.answer(rig.caller.offer() + change)
+            await until(lambda: sum(b"\0\0\1\x65" in data for _, data in frames) >= 3, 20)
+            frames.clear()
+
+
 async def test_silent_call_counts_as_lost_and_then_ends(engine, tmp_path):
     async with calling(tmp_path, engine.url, "pcma") as rig:
         await rig.admit()

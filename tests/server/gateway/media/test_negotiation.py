@@ -94,10 +94,26 @@ def test_every_form_of_hold_ends_with_an_invitation_without_offer(held):
     assert call.streams["audio"].listens
 
 
+def test_offer_after_hold_restores_the_picture_and_the_choice_of_codecs():
+    call = room_system()
+    call.answer(ROOM_SYSTEM)
+    before = call.streams
+    call.answer(ROOM_SYSTEM.replace("video 4002", "video 0").replace("107 9 0", "0"))
+    offer = call.offer()
+    assert lines("m=", offer)[:3] == [
+        "audio 20000 RTP/SAVP 0 9 8",
+        "video 0 RTP/SAVP 97",
+        "video 20002 RTP/SAVP 126",
+    ]
+    call.accept(ROOM_SYSTEM)
+    assert call.streams["video"] == before["video"]
+    assert call.offer(refresh=True) == offer
+
+
 def test_version_changes_only_with_the_description():
     call = room_system()
     first = call.answer(ROOM_SYSTEM)
-    assert call.answer(ROOM_SYSTEM) == call.offer() == first
+    assert call.answer(ROOM_SYSTEM) == call.offer(refresh=True) == first
     held = call.answer(ROOM_SYSTEM.replace("b=AS:768", "a=sendonly"))
     assert lines("o=", held) != lines("o=", first)
 
@@ -128,7 +144,7 @@ def test_unusable_offer_is_refused_and_changes_nothing(offer):
     answer, streams = call.answer(ROOM_SYSTEM), call.streams
     with pytest.raises(Unsupported):
         call.answer(offer)
-    assert (call.offer(), call.streams) == (answer, streams)
+    assert (call.offer(refresh=True), call.streams) == (answer, streams)
 
 
 @given(st.integers(0, len(ROOM_SYSTEM)), st.integers(0, 9), st.text(max_size=6))

@@ -66,6 +66,28 @@ def test_each_press_counts_once_however_its_packets_arrive():
     assert "".join(filter(None, keys)) == "11#"
 
 
+@pytest.mark.parametrize(
+    ("packets", "presses"),
+    [  # sequence number, timestamp, duration, and Marker or End
+        ([(1, 0, 160, "M"), (2, 0, 800, "E"), (3, 800, 800, "E"), (4, 960, 800, "E")], 1),
+        ([(1, 0, 160, ""), (2, 160, 320, ""), (3, 320, 480, "E")], 1),
+        ([(2, 0, 800, "E"), (1, 0, 160, "M"), (3, 0, 800, "E")], 1),
+        ([(1, 0, 160, "M"), (2, 0, 160, "M"), (3, 0, 800, "ME"), (4, 0, 800, "ME")], 1),
+        ([(65534, 0, 160, "M"), (65535, 0, 800, "E"), (0, 0, 160, "M"), (1, 0, 800, "E")], 2),
+        ([(1, 0, 800, "E"), (2, 1200, 800, "E")], 2),
+        ([(1, 0, 800, "E"), (2, 160, 160, "")], 2),
+    ],
+    ids=["moved ends", "moving", "reordered", "markers", "one timestamp", "only ends", "overlap"],
+)
+def test_presses_of_one_key_are_counted_despite_wrong_timestamps(packets, presses):
+    events, keys = KeyEvents(), ""
+    for sequence, at, duration, flags in packets:
+        payload = bytes([5, 0x80 * ("E" in flags), *divmod(duration, 256)])
+        packet = rtp.Packet(101, 0x80 * ("M" in flags), sequence, at, 7, {}, payload)
+        keys += events.read(packet) or ""
+    assert keys == "5" * presses
+
+
 def filtered(samples, rate):
     tones = ToneFilter(rate)
     frames = [*samples.astype(np.int16).reshape(-1, rate // 50), None]

@@ -96,6 +96,11 @@ async def over_tls(gateway, *steps, user=USER):
         await sipp(port, *steps, tcp=True, user=user)
 
 
+def multipart(parts):
+    request = invite(body=f"{parts}--b\nContent-Type: application/gtd\n\nIAM,\n--b--")
+    return request.replace("application/sdp", "multipart/mixed;boundary=b", 1)
+
+
 SCENARIOS = {
     "invitation without offer": (invite(body=""), accepted("PCMA", answer=AUDIO), keys("1"), BYE),
     "unusable answer": (invite(body=""), accepted(answer=G729), HUNG_UP),
@@ -106,6 +111,22 @@ SCENARIOS = {
         request("UPDATE", body=AUDIO + "a=inactive") + expect(200, "a=inactive"),
         BYE,
     ),
+    "first ACK overtaken by a second INVITE": (
+        invite() + expect(200) + request("INVITE") + expect(200),
+        request("ACK").replace("[cseq]", "1") + request("ACK", body=AUDIO),
+        keys("1") + BYE,
+    ),
+    "new Contact behind a proxy": (
+        invite("Record-Route: <sip:proxy@[local_ip]:[local_port];lr>") + accepted("Record-Route"),
+        request("INVITE").replace("sip:sipp@", "sip:moved@") + accepted(answer=G729),
+        expect("BYE", "BYE sip:moved@", "Route: .sip:proxy@") + reply(200),
+    ),
+    "multipart offer": (
+        multipart(f"--b\nContent-Type: application/sdp\n\n{AUDIO}\n"),
+        accepted(),
+        BYE,
+    ),
+    "multipart without offer": (multipart(""), accepted("PCMA", answer=AUDIO), BYE),
     "unusable second offer": (CALL, request("INVITE", body=G729), refused(488), keys("1"), BYE),
     "large offer": (invite(body=AUDIO + f"a=x-long:{'x' * 90}\n" * 120), accepted(), BYE),
     "Vietnamese session name": (
@@ -164,6 +185,15 @@ async def test_repeated_keys_arrive_once_each_and_application_ends_the_call(port
 @pytest.mark.parametrize("tcp", [False, True])
 async def test_unknown_sender_is_refused(port, tcp):
     await sipp(port, invite(), refused(403), source="127.0.0.9", tcp=tcp)
+
+
+async def test_call_begins_although_its_first_ack_is_lost(port, app):
+    again = request("INVITE", body=AUDIO) + accepted()
+    await sipp(port, invite(), expect(200), again, keys("1"))
+    await until(lambda: app.reported("key"))
+    app.reports.clear()
+    await hang_up(app)
+    await until(lambda: [s for s in app.reported("status") if not s["telephones"]], 45)
 
 
 async def test_sender_cannot_claim_tls(port):
