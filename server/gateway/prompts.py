@@ -1,5 +1,6 @@
 """The telephone's spoken prompts: the body's own recordings, or else synthesised ones."""
 
+import asyncio
 import hashlib
 import shutil
 import wave
@@ -15,7 +16,9 @@ from server.documents.papers.voice import VoiceFailed, piper_program, synthesise
 
 TABLE = "telephone_prompt."
 FOLDER = "telephone-prompts"  # in the data folder
+STAMP = ".sources"  # in that folder: a hash of what the prompts were made from
 MAX_SECONDS = 30  # of one recording
+FIRST_BACKOFF, MAX_BACKOFF = 5.0, 300.0  # seconds
 log = structlog.get_logger()
 
 
@@ -24,9 +27,20 @@ def prompt_texts() -> dict[str, str]:
     return {code.removeprefix(TABLE): text for code, text in texts if code.startswith(TABLE)}
 
 
+def prompts_folder(config: Config) -> Path:
+    """The folder with a sound file for each code. Telephones are refused until it exists."""
+    return config.data_dir.absolute() / FOLDER
+
+
+def unrecorded_prompts(config: Config) -> list[str]:
+    return sorted(prompt_texts().keys() - _recordings(config).keys())
+
+
 def voice_fault(config: Config) -> str | None:
     """Says why not every prompt can be spoken, or returns None."""
     recordings = _recordings(config)
+    if config.gateway.prompts and not recordings:
+        return say("gateway_voice.no_recordings", folder=config.gateway.prompts)
     for file in recordings.values():
         if not _is_playable(file):
             return say("gateway_voice.bad_recording", file=file, seconds=MAX_SECONDS)
@@ -36,38 +50,47 @@ def voice_fault(config: Config) -> str | None:
 
 
 async def prepare_prompts(config: Config) -> Path:
-    """Returns a folder with a sound file for each code. It is made again when a source changes.
+    """Makes the prompts' folder unless it is up to date, trying until it succeeds."""
+    folder, pause = prompts_folder(config), FIRST_BACKOFF
+    while True:
+        try:
+            await _prepare(config, folder)
+        except (VoiceFailed, OSError) as error:
+            log.error("telephone_prompts_failed", reason=str(error), again_in=pause)
+        else:
+            return folder
+        await asyncio.sleep(pause)
+        pause = min(pause * 2, MAX_BACKOFF)
 
-    If that fails, the folder does not exist, and only room systems can call.
-    """
+
+async def _prepare(config: Config, folder: Path) -> None:
     piper, texts, recordings = _piper(config), prompt_texts(), _recordings(config)
-    stamps = [(file, file.stat().st_size, file.stat().st_mtime) for file in recordings.values()]
-    name = hashlib.sha256(repr((piper, texts, stamps)).encode()).hexdigest()[:16]
-    folder = config.data_dir.absolute() / FOLDER / name
-    if folder.is_dir():
-        return folder
-    try:
-        if fault := voice_fault(config):
-            raise VoiceFailed(fault)
-        with scratch_folder(config.data_dir) as made, scratch_folder(config.data_dir) as work:
-            for code, text in texts.items():
-                if code in recordings:
-                    shutil.copyfile(recordings[code], made / code)
-                else:
-                    sound = synthesise(*piper, text, work) if piper else synthesise_plainly(text)
-                    (made / code).write_bytes(await sound)
-            shutil.rmtree(folder.parent, ignore_errors=True)
-            folder.parent.mkdir()
-            made.rename(folder)
-    except (VoiceFailed, OSError) as error:
-        log.error("telephone_prompts_failed", reason=str(error))
-    return folder
+    files = [(file, file.stat().st_size, file.stat().st_mtime) for file in recordings.values()]
+    stamp = hashlib.sha256(repr((piper, texts, config.gateway.prompts, files)).encode()).digest()
+    if (folder / STAMP).is_file() and (folder / STAMP).read_bytes() == stamp:
+        return
+    shutil.rmtree(folder, ignore_errors=True)  # older prompts may name other keys
+    if fault := voice_fault(config):
+        raise VoiceFailed(fault)
+    with scratch_folder(config.data_dir) as made, scratch_folder(config.data_dir) as work:
+        for code, text in texts.items():
+            if code in recordings:
+                shutil.copyfile(recordings[code], made / code)
+            else:
+                sound = synthesise(*piper, text, work) if piper else synthesise_plainly(text)
+                (made / code).write_bytes(await sound)
+        (made / STAMP).write_bytes(stamp)
+        made.rename(folder)
+    log.info("telephone_prompts_ready")
 
 
 def _recordings(config: Config) -> dict[str, Path]:
-    folder = config.gateway.prompts
-    files = {code: folder / f"{code}.wav" for code in prompt_texts()} if folder else {}
-    return {code: file for code, file in files.items() if file.is_file()}
+    try:
+        files = sorted(config.gateway.prompts.iterdir()) if config.gateway.prompts else []
+    except OSError:
+        return {}
+    named = {file.stem.lower(): file for file in files if file.suffix.lower() == ".wav"}
+    return {code: named[code] for code in prompt_texts() if code in named}
 
 
 def _is_playable(file: Path) -> bool:

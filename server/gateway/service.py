@@ -17,7 +17,7 @@ from server.base.gateway_protocol import (
 )
 from server.config import Config
 from server.gateway.app_socket import connect
-from server.gateway.prompts import FOLDER, prepare_prompts
+from server.gateway.prompts import prepare_prompts, prompts_folder
 from server.gateway.sip.calls import Calls
 from server.gateway.sip.proxy import Proxy
 from signaling.shared.tasks import first_result, spawn
@@ -28,17 +28,19 @@ FIRST_BACKOFF, MAX_BACKOFF = 0.2, 3.0  # seconds
 
 async def serve(config: Config) -> None:
     """Takes calls until SIGINT or SIGTERM, then hangs them up."""
-    prompts = (
-        await prepare_prompts(config) if config.gateway.exchanges else config.data_dir / FOLDER
-    )
-    calls = Calls(config, prompts)
+    calls = Calls(config, prompts_folder(config))
     await calls.stack.open()
     proxy, stop = Proxy(config, calls.stack), asyncio.Event()
     for number in (signal.SIGINT, signal.SIGTERM):
         asyncio.get_running_loop().add_signal_handler(number, stop.set)
 
+    async def prepare_telephones() -> None:  # takes minutes, and room systems do not need it
+        if config.gateway.exchanges:
+            await prepare_prompts(config)
+        await stop.wait()
+
     async def take_calls() -> None:
-        await first_result(stop.wait(), _Control(config, calls, proxy).run())
+        await first_result(stop.wait(), prepare_telephones(), _Control(config, calls, proxy).run())
         await calls.close()
 
     await first_result(take_calls(), proxy.run(), calls.stack.run_timers())

@@ -1,6 +1,7 @@
 """What the SIP gateway needs from this machine, and its start once nothing is missing."""
 
 import asyncio
+import errno
 import os
 import socket
 import ssl
@@ -48,6 +49,8 @@ def gateway_faults(config: Config) -> Iterator[str]:
     settings, kamailio = config.gateway, find_kamailio()
     if not settings.listeners:
         yield say("gateway_fault.no_callers")
+    if bind_errno(settings.host, 0) == errno.EADDRNOTAVAIL:
+        yield say("gateway_fault.host", host=settings.host)
     if not kamailio or (settings.tls_cert and not _has_tls_module(kamailio)):
         yield say("gateway_fault.no_kamailio")
     if not find_spec("sippy"):
@@ -74,12 +77,12 @@ def _has_tls_module(kamailio: str) -> bool:
 
 
 def port_faults(settings: GatewaySettings) -> Iterator[str]:
-    """Yields a sentence for each SIP port that cannot be opened now."""
+    """Yields a sentence for each SIP port that is taken or forbidden."""
     wanted = [(settings.host, port, transport) for transport, port in settings.listeners.items()]
     wanted += [(LOOPBACK, port, "udp") for port in (settings.proxy_port, settings.stack_port)]
     for host, port, transport in wanted:
         kind = socket.SOCK_DGRAM if transport == "udp" else socket.SOCK_STREAM
-        if code := bind_errno(host, port, kind):
+        if (code := bind_errno(host, port, kind)) not in (0, errno.EADDRNOTAVAIL):
             name = "CHIBO_SIP_PORT" if port == settings.port else "CHIBO_SIP_TLS_PORT"
             place = f"{transport.upper()} {host}:{port}"
             yield say("gateway_fault.port", place=place, name=name, reason=os.strerror(code))

@@ -108,7 +108,7 @@ async def gateway_with_stand_in(
 ) -> AsyncIterator[tuple[Gateway, StandIn]]:
     app, port = StandIn(), free_port()
     env = settings(folder, CHIBO_PORT=str(port), **gateway_settings(folder / "sip", **more))
-    gateway = Gateway(env | short_prompts(folder / "sip"), folder / "gateway.log")
+    gateway = Gateway(env | short_prompts(folder / "sip") | more, folder / "gateway.log")
     async with serve(app.handle, "127.0.0.1", port), gateway.running():
         await until(lambda: app.reported("status") or gateway.process.returncode is not None)
         assert gateway.process.returncode is None

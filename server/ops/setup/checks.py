@@ -28,7 +28,7 @@ from server.documents.papers.libreoffice import find_program
 from server.documents.papers.ocr import find_tesseract
 from server.documents.papers.office_formats import Kind
 from server.documents.signatures.trust_files import ALLOW_SHA1
-from server.gateway.prompts import voice_fault
+from server.gateway.prompts import prompts_folder, unrecorded_prompts, voice_fault
 from server.ops.alarm_texts import describe_alarm, describe_code
 from server.ops.backup.backup import MIN_LENGTH
 from server.ops.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
@@ -185,6 +185,8 @@ def check_gateway(config: Config) -> Iterator[CheckResult]:
     yield from [CheckResult(FAULT, text) for text in gateway_faults(config)] or [good("gateway")]
     if settings.exchanges and (text := voice_fault(config)):
         yield CheckResult(FAULT, text)
+    elif settings.exchanges and settings.prompts and (codes := unrecorded_prompts(config)):
+        yield note("gateway_unrecorded", files=", ".join(f"{code}.wav" for code in codes))
     if settings.tls_cert and settings.tls_cert != Path(config.tls_cert).absolute():
         served = ServedCertificate(settings.tls_cert, settings.tls_key, "")
         yield from _certificate(served, machine.service_user(config.data_dir), datetime.now(UTC))
@@ -202,6 +204,9 @@ def check_components(config: Config, readiness: dict[str, Any]) -> Iterator[Chec
         for code in codes:
             if not code.startswith(MACHINE_ALARMS):
                 yield CheckResult(mark, _alarm(config, code))
+    takes_telephones = config.gateway.exchanges and readiness["checks"].get("gateway") == "ok"
+    if takes_telephones and not prompts_folder(config).is_dir():
+        yield fault("gateway_no_prompts")
     if set(readiness["checks"].values()) == {"ok"}:
         yield good("parts")
     if config.tls:

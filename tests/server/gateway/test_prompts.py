@@ -1,11 +1,14 @@
 """The sources of the telephone's prompts."""
 
+import asyncio
+
 import pytest
 
 from recording.audio import RATE, wav
 from server.config import Config
+from server.gateway import prompts
 from server.gateway.media.codecs import MIX_RATE, read_sound
-from server.gateway.prompts import prepare_prompts, prompt_texts, voice_fault
+from server.gateway.prompts import prepare_prompts, prompt_texts, prompts_folder, voice_fault
 from tests.support.call_signals import share_of, tone
 from tests.support.settings import GATEWAY_ON, settings
 
@@ -31,10 +34,22 @@ async def test_a_replaced_recording_is_played(config, tmp_path):
 
 
 @pytest.mark.parametrize("length", [0, 20, 44, 3000])
-async def test_a_truncated_recording_is_named_and_telephones_stay_off(config, tmp_path, length):
+async def test_a_truncated_recording_is_named_and_telephones_stay_off_until_it_is_replaced(
+    config, tmp_path, length, monkeypatch
+):
+    monkeypatch.setattr(prompts, "FIRST_BACKOFF", 0.01)
     (tmp_path / f"{FIRST}.wav").write_bytes(recording(700)[:length])
     assert f"{FIRST}.wav" in voice_fault(config)
-    assert not (await prepare_prompts(config)).exists()
+    preparing = asyncio.create_task(prepare_prompts(config))
+    await asyncio.sleep(0)
+    assert not prompts_folder(config).exists()
+    (tmp_path / f"{FIRST}.wav").write_bytes(recording(700))
+    assert (await preparing / FIRST).read_bytes() == recording(700)
+
+
+async def test_a_recording_may_be_named_in_capitals(config, tmp_path):
+    (tmp_path / f"{FIRST}.wav".upper()).write_bytes(recording(700))
+    assert (await prepare_prompts(config) / FIRST).read_bytes() == recording(700)
 
 
 @pytest.mark.needs("espeak-ng")

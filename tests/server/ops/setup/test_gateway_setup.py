@@ -6,9 +6,11 @@ import sys
 import pytest
 
 from server.config import Config, ConfigError
+from server.gateway.prompts import prepare_prompts
 from server.ops.backup.reader import is_empty
 from server.ops.launch import plan_from_environment, programs
-from tests.support.gateway import gateway_settings
+from server.ops.setup.checks import check_components, check_gateway
+from tests.support.gateway import gateway_settings, short_prompts
 from tests.support.ports import free_port
 from tests.support.settings import GATEWAY_ON, settings
 
@@ -37,6 +39,34 @@ def test_gateway_runs_only_when_turned_on_and_has_its_own_key(tmp_path):
     on = plan_from_environment({"CHIBO_DATA": str(tmp_path), "CHIBO_SIP": "on"})
     assert {p.name for p in programs(on)} - {p.name for p in programs(off)} == {"cell/gateway"}
     assert on.config.gateway.service_key not in ("", on.config.recorder_service_key.value)
+
+
+def with_telephones(folder, **more):
+    return Config.load(settings(folder, **GATEWAY_ON | {"CHIBO_SIP_EXCHANGE": "127.0.0.1"} | more))
+
+
+def printed(results):
+    return "\n".join(map(str, results))
+
+
+def test_check_names_a_missing_folder_of_recordings(tmp_path):
+    config = with_telephones(tmp_path, CHIBO_SIP_PROMPTS_DIR=str(tmp_path / "none"))
+    assert "CHIBO_SIP_PROMPTS_DIR" in printed(check_gateway(config))
+
+
+@pytest.mark.needs("espeak-ng")
+def test_check_names_a_prompt_without_recording(tmp_path):
+    config = with_telephones(tmp_path, **short_prompts(tmp_path))
+    (tmp_path / "help.wav").rename(tmp_path / "help.wav.wav")
+    assert ": help.wav." in printed(check_gateway(config))
+
+
+async def test_check_fails_while_a_running_gateway_has_no_prompts(tmp_path):
+    config = with_telephones(tmp_path, **short_prompts(tmp_path))
+    readiness = {"checks": {"gateway": "ok"}}
+    assert "✗ Điện thoại" in printed(check_components(config, readiness))
+    await prepare_prompts(config)
+    assert "✗" not in printed(check_components(config, readiness))
 
 
 @pytest.mark.needs("kamailio")

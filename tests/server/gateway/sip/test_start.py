@@ -1,0 +1,22 @@
+"""The gateway while it prepares the telephone's prompts."""
+
+import os
+import sys
+
+import pytest
+
+from tests.server.gateway.sip.sipp import invite, refused, sipp
+from tests.support.gateway import gateway_with_stand_in
+
+
+@pytest.mark.needs("kamailio", "sipp")
+async def test_slow_synthesis_delays_neither_start_nor_stop(tmp_path):
+    voice = tmp_path / "voice/bin/espeak-ng"
+    voice.parent.mkdir(parents=True)
+    voice.write_text(f"#!{sys.executable}\nimport time\ntime.sleep(600)\n")
+    voice.chmod(0o755)
+    more = {"CHIBO_SIP_PROMPTS_DIR": "", "PATH": f"{voice.parent}:{os.environ['PATH']}"}
+    async with gateway_with_stand_in(tmp_path, **more) as (gateway, _):
+        await sipp(gateway.settings.port, invite(), refused(503))
+    assert gateway.process.returncode == 0
+    assert "telephone_prompts_failed" not in gateway.log.read_text()
