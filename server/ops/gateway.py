@@ -3,21 +3,24 @@
 import asyncio
 import errno
 import os
+import signal
 import socket
 import ssl
 import subprocess
 import sys
 import time
 from collections.abc import Iterator
+from contextlib import suppress
 from importlib import invalidate_caches
 from importlib.util import find_spec
+from pathlib import Path
 
 import structlog
 
 from server.base.settings.gateway import LOOPBACK, GatewaySettings
 from server.base.texts import say
 from server.config import Config, ConfigError
-from server.gateway.sip.proxy_config import find_kamailio
+from server.gateway.sip.proxy_config import PROXY_FOLDER, find_kamailio, proxy_command
 from server.ops.supervisor import bind_errno
 
 log = structlog.get_logger()
@@ -28,6 +31,8 @@ def run_gateway(config: Config) -> None:
     """Runs the gateway. Under the supervisor it waits for what is missing, as restarts cost CPU."""
     if not (config.gateway.enabled and config.gateway.service_key):
         raise ConfigError([say("gateway_fault.off")])
+    if config.seat:  # so the previous gateway is dead
+        _kill_orphaned_proxy(config)
     logged: list[str] = []
     while faults := [*gateway_faults(config), *port_faults(config.gateway)]:
         if not config.seat:
@@ -42,6 +47,15 @@ def run_gateway(config: Config) -> None:
     from server.gateway.service import serve
 
     asyncio.run(serve(config))
+
+
+def _kill_orphaned_proxy(config: Config) -> None:
+    """Kills this data folder's Kamailio, which outlives a gateway if it hangs or is killed too."""
+    command = [os.fsencode(part) for part in proxy_command(config.data_dir / PROXY_FOLDER)]
+    for pid in filter(str.isdigit, os.listdir("/proc")):
+        with suppress(OSError):
+            if Path(f"/proc/{pid}/cmdline").read_bytes().split(b"\0")[:-1] == command:
+                os.kill(int(pid), signal.SIGKILL)
 
 
 def gateway_faults(config: Config) -> Iterator[str]:

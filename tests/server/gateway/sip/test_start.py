@@ -1,12 +1,16 @@
-"""The gateway while it prepares the telephone's prompts."""
+"""The gateway's start, with slow prompts or after a crash."""
 
 import os
+import signal
 import sys
+from contextlib import suppress
 
 import pytest
 
 from tests.server.gateway.sip.sipp import invite, refused, sipp
 from tests.support.gateway import gateway_with_stand_in
+from tests.support.stack import children
+from tests.support.waiting import until
 
 
 @pytest.mark.needs("kamailio", "sipp")
@@ -20,3 +24,19 @@ async def test_slow_synthesis_delays_neither_start_nor_stop(tmp_path):
         await sipp(gateway.settings.port, invite(), refused(503))
     assert gateway.process.returncode == 0
     assert "telephone_prompts_failed" not in gateway.log.read_text()
+
+
+@pytest.mark.needs("kamailio")
+async def test_supervised_gateway_replaces_an_orphaned_kamailio(tmp_path):
+    async with gateway_with_stand_in(tmp_path, CHIBO_SEAT="gateway") as (gateway, app):
+        kamailio = children(gateway.process.pid)[0]
+        try:
+            os.kill(kamailio, signal.SIGSTOP)
+            gateway.process.kill()
+            await until(lambda: not app.sockets)
+            app.reports.clear()
+            async with gateway.running():
+                await until(lambda: app.reported("status"))
+        finally:
+            with suppress(ProcessLookupError):
+                os.killpg(kamailio, signal.SIGKILL)
