@@ -108,12 +108,15 @@ def raise_file_limit() -> None:
 
 
 class SocketProtocol(WebSocketsSansIOProtocol):
-    """Counts a refusal with an HTTP response as the end of the handshake.
+    """Corrects two faults of uvicorn 0.54."""
 
-    uvicorn 0.54 does not, and logs an error for each refused socket.
-    """
+    def shutdown(self) -> None:
+        """Skips a socket that its client has closed, which would abort the server's shutdown."""
+        if self.close_sent or not self.transport.is_closing():
+            super().shutdown()
 
     async def send(self, message: Any) -> None:
+        """Counts an HTTP refusal as the end of the handshake, so that no error is logged."""
         await super().send(message)
         if message["type"] == "websocket.http.response.body" and not message.get("more_body"):
             self.handshake_complete = True
