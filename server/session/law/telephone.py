@@ -4,7 +4,7 @@
 """
 
 import hashlib
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from server.base.texts import say
 from server.base.times import clock_vi, date_vi
@@ -14,7 +14,9 @@ from server.session.law.refusal import Unlawful
 from server.session.log import events
 from server.session.log.call_state import TelephoneCall
 from server.session.log.stages import ENDED, Stage
-from server.session.log.state import Motion, MotionStage, State
+from server.session.log.state import MotionStage, State
+
+IDENTIFY_WITHIN = timedelta(minutes=3)
 
 
 def allowed(state: State) -> bool:
@@ -76,9 +78,12 @@ def ending_events(state: State, person: str, call_id: str) -> Events:
     return [events.CallEnded(person, call.id)] if call else []
 
 
-def lost_call_events(state: State, alive: frozenset[str]) -> Events:
-    """Ends the calls of all members except those in `alive`."""
-    return [events.CallEnded(who, call.id) for who, call in state.calls.items() if who not in alive]
+def overdue_events(state: State, person: str, call_id: str, now: datetime) -> Events:
+    """Ends a call that has heard the session for too long without both vouches."""
+    call = call_of(state, person, call_id)
+    if call is None or call.identified or not call.in_room or call.entered_at is None:
+        return []
+    return [events.CallEnded(person, call.id)] if now - call.entered_at >= IDENTIFY_WITHIN else []
 
 
 def hearing_events(state: State, person: str, call_id: str, hearing: bool) -> Events:
@@ -99,18 +104,6 @@ def hand_command(state: State, person: str, call_id: str) -> str:
     if state.floor and state.floor.person == person:
         return "leave-floor"
     return "withdraw-floor" if person in state.queue else "ask-floor"
-
-
-def votable(state: State, person: str) -> Motion | None:
-    """Returns the motion on which the member can vote by telephone now."""
-    motion, member = state.pending, state.member(person)
-    if motion is None or member is None or member.call is None:
-        return None
-    try:
-        _require_votable(state, person, member.call.id, motion.id)
-    except Unlawful:
-        return None
-    return motion
 
 
 def _require_votable(state: State, person: str, logged_id: str, motion_id: str) -> None:

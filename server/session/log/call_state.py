@@ -16,6 +16,7 @@ class TelephoneCall:
     identified: bool = False
     interrupted: bool = False
     held: bool = False
+    entered_at: datetime | None = None  # when it was admitted, or last resumed
 
     @property
     def stage(self) -> CallStage:

@@ -76,7 +76,11 @@ def _call(state: State, person: str) -> TelephoneCall:
 
 
 def _change(state: State, person: str, now: datetime, **change: Any) -> State:
-    return _with_call(state, person, replace(_call(state, person), **change), now)
+    before = _call(state, person)
+    call = replace(before, **change)
+    if call.in_room and not before.in_room:
+        call = replace(call, entered_at=now)
+    return _with_call(state, person, call, now)
 
 
 def _ended(state: State, person: str, now: datetime) -> State:

@@ -87,7 +87,7 @@ class CallChecker:
         self.held = self.held_by_chair = False
         self.counted: set[str] = set()
         self.identified: set[str] = set()  # at any time
-        self.ended_by_chair: set[str] = set()  # and not back since
+        self.turned_away: set[str] = set()  # ended by the chair or unidentified, and not back
         self.unidentified = 0  # calls that were admitted and never identified
 
     def read(self, line: VerifiedEntry) -> str:
@@ -125,7 +125,7 @@ class CallChecker:
             case "standing-noted" if data["standing"] != "as_convened":
                 self.calls.pop(person, None)
             case "checked-in":
-                self.ended_by_chair.discard(person)
+                self.turned_away.discard(person)
                 if data["place"] == "in_room":
                     self.calls.pop(person, None)
             case _:
@@ -141,8 +141,8 @@ class CallChecker:
     def _change(self, line: VerifiedEntry, data: Data, person: str, call: Call) -> str:
         if line.type == "call-ended":
             del self.calls[person]
-            if line.actor != "system":
-                self.ended_by_chair.add(person)
+            if line.actor != "system" or (call.admitted and not call.identified):
+                self.turned_away.add(person)
         elif line.type == "call-interrupted":
             call.interrupted = bool(data["interrupted"])
         elif self.held:
@@ -158,13 +158,13 @@ class CallChecker:
                 call.identified = True
                 self.unidentified -= 1
                 self.identified.add(person)
-                self.ended_by_chair.discard(person)
+                self.turned_away.discard(person)
         return ""
 
     @property
     def kept_out(self) -> set[str]:
         """The callers whom the chair's choice, and no rule, keeps from voting now."""
-        if not (self.calls or self.ended_by_chair) or self.matters.barred(self.rules):
+        if not (self.calls or self.turned_away) or self.matters.barred(self.rules):
             return set()
         waiting = {who for who, call in self.calls.items() if self.held or not call.identified}
-        return waiting | self.ended_by_chair
+        return waiting | self.turned_away

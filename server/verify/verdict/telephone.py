@@ -47,7 +47,7 @@ def _kept_out(history: History) -> Iterator[Ground]:
         if people and vote.could_change(people):
             sentence = (
                 f"Khi biểu quyết “{vote.title}”, cuộc gọi dùng mã của {len(people)} đồng chí "
-                f"({history.names(people)}) bị chủ trì ngắt hoặc để chờ. Số phiếu ấy có thể làm "
-                "đổi kết quả."
+                f"({history.names(people)}) bị chủ trì ngắt, để chờ hoặc chưa được nhận giọng. "
+                "Số phiếu ấy có thể làm đổi kết quả."
             )
             yield Ground("doubt", "callers_kept_out", sentence, vote.last.seq)

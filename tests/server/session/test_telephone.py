@@ -81,12 +81,31 @@ def test_dropped_call_is_lost_connection_and_next_call_needs_new_vouches() -> No
     with pytest.raises(Unlawful, match="call_in_progress"):
         dial(m, "p04")
     assert hears(m, "p04", False).view("p01").motion.disconnected == ["p04"]
-    assert telephone.votable(hears(m, "p04", True).state, "p04")
+    assert stages(hears(m, "p04", True)) == ["attending"]
     assert hang_up(m, "p04").view("p01").motion.disconnected == ["p04"]
     dial(m, "p04").give("p01", "admit-call", **call(m, "p04"))
     assert m.refused("p03", "vouch", **first).code == "call_over"
     m.give("p01", "vouch", **call(m, "p04")).give("p01", "vouch", **call(m, "p04"))
-    assert telephone.votable(m.state, "p04") is None
+    with pytest.raises(Unlawful, match="call_not_counted"):
+        press(m, "p04", "approve")
+
+
+def test_unidentified_caller_hears_for_three_minutes_at_most() -> None:
+    m = dial(with_callers(), "p04")
+
+    def overdue_after(seconds: int) -> bool:
+        now = m.wait(seconds).now
+        return bool(telephone.overdue_events(m.state, "p04", call_id(m, "p04"), now))
+
+    assert not overdue_after(600)
+    m.give("p01", "admit-call", **call(m, "p04")).give("p01", "hold-telephones", held=True)
+    assert not overdue_after(600)
+    m.give("p01", "hold-telephones", held=False)
+    assert not overdue_after(150)
+    hears(hears(m, "p04", False), "p04", True).give("p01", "vouch", **call(m, "p04"))
+    assert overdue_after(30)
+    m.give("p03", "vouch", **call(m, "p04"))
+    assert not overdue_after(600)
 
 
 def test_callers_hold_no_office() -> None:

@@ -89,6 +89,12 @@ def test_decisive_caller_whom_the_chair_cut_off_is_a_doubt() -> None:
     assert ground_of(verdict.lawful, "callers_kept_out").tone == "doubt"
 
 
+def test_decisive_caller_whose_call_ended_without_vouches_is_a_doubt() -> None:
+    m = dial(two_in_favour(with_callers()), "p04")
+    hang_up(m.give("p01", "admit-call", **call(m, "p04")), "p04")
+    assert ground_of(answers(announced(m)).lawful, "callers_kept_out").tone == "doubt"
+
+
 def test_telephone_that_reverses_a_decisive_signed_ballot_is_a_doubt() -> None:
     m = two_in_favour(with_callers("p02")).cast("p02", "disapprove")
     verdict = answers(announced(press(m, "p02", "approve")))

@@ -68,13 +68,24 @@ class Caller:
             while True:
                 subscription.dirty.clear()
                 async with self._lock:
+                    if await self._end_if_unidentified():
+                        await self._prompter.hang_up("not_identified")
+                        return
                     if not await self._synchronise():
                         ended = (await self._state()).stage in ENDED
                         await self._prompter.hang_up("session_ended" if ended else "call_ended")
                         return
+                    await self._prompter.remind(*self._menu.reminder())
                 with contextlib.suppress(TimeoutError):
                     async with asyncio.timeout(CHECK_SECONDS):
                         await subscription.dirty.wait()
+
+    async def _end_if_unidentified(self) -> bool:
+        overdue = partial(telephone.overdue_events, now=self._services.clock())
+        if not overdue(await self._state(), self._person, self._call_id):
+            return False
+        await self._append(overdue)
+        return telephone.call_of(await self._state(), self._person, self._call_id) is None
 
     async def _check_code(self) -> None:
         """Ends the call if its code is withdrawn. Returns if a newer socket has the call."""

@@ -54,10 +54,23 @@ class Menu:
             return ["confirm"]
         return []
 
+    def reminder(self) -> Prompts:
+        """Returns what to repeat to a caller who hears only silence, or has a key to press."""
+        now = self._situation
+        if now is None or now.place != "admitted":
+            return _why_outside(now) if now else []
+        if self._chosen:
+            return ["ballot_refused", f"chose_{self._chosen.choice}"]
+        if now.muted and (now.floor or not now.vouched):
+            return ["muted"]
+        if now.motion and not now.voted:
+            return ["vote_open"]
+        return ["recess"] if now.recess else []
+
     def press(self, key: str) -> Prompts | Cast | SetMuted | ToggleHand:
         now = self._situation
         if now is None or now.place != "admitted":
-            return [now.place] if now else []
+            return _why_outside(now) if now else []
         if key == MICROPHONE_KEY:
             return SetMuted(not now.muted)
         if key == CONFIRM_KEY and self._chosen and not self._read_back:
@@ -73,19 +86,23 @@ class Menu:
             self._chosen, self._read_back = Cast(now.motion, CHOICE_KEYS[key]), False
             return [f"chose_{self._chosen.choice}"]
         if key in CHOICE_KEYS:
-            return ["secret_vote" if now.secret_vote else "no_vote"]
+            return ["no_vote"]
         if key == CONFIRM_KEY:
             return []  # a repeated press must not cut off the answer to the first
         return ["vote_open", "help"] if now.motion else ["help"]
 
 
+def _why_outside(now: Situation) -> Prompts:
+    return ["secret_vote", now.place] if now.secret_vote else [now.place]
+
+
 def _announcements(old: Situation | None, new: Situation) -> Prompts:
     if new.place != "admitted":
-        return [] if old and old.place == new.place else [new.place]
+        return [] if old == new else _why_outside(new)
     prompts = []
     if old is None or old.place != "admitted":
         prompts = ["admitted", "recording", *([] if new.vouched else ["not_vouched"])]
-        old = replace(new, muted=not new.muted, floor=False, motion="", secret_vote=False)
+        old = replace(new, muted=not new.muted, floor=False, motion="", recess=False)
     given_floor = new.floor and not old.floor
     due = {
         "vouched": new.vouched and not old.vouched,
@@ -96,6 +113,7 @@ def _announcements(old: Situation | None, new: Situation) -> Prompts:
         "unmuted": old.muted and not new.muted,
         "vote_closed": old.motion not in ("", new.motion),
         "vote_open": new.motion not in ("", old.motion),
-        "secret_vote": new.secret_vote and not old.secret_vote,
+        "recess": new.recess and not old.recess,
+        "recess_over": old.recess and not new.recess,
     }
     return prompts + [prompt for prompt, is_due in due.items() if is_due]

@@ -1,6 +1,7 @@
 """Sends prompts to one caller, and tracks which were played to their end."""
 
 import secrets
+import time
 
 from server.base.gateway_protocol import HangUp, Said, Say
 from server.meeting.calls.gateway_socket import GatewaySocket
@@ -8,6 +9,7 @@ from server.meeting.calls.gateway_socket import GatewaySocket
 # A `Say` interrupts the one before. These prompts are repeated until the caller has heard them.
 REPEATED = ("recording",)
 BALLOT_ANSWERS = ("ballot_recorded", "ballot_refused")
+REMIND_SECONDS = 20.0  # without a prompt
 
 
 class Prompter:
@@ -16,6 +18,7 @@ class Prompter:
         # A `Said` that was meant for the call's previous socket must match nothing here.
         self._id = secrets.randbelow(2**30)
         self._playing: list[str] = []
+        self._silent_since = time.monotonic()
 
     async def say(self, *prompts: str) -> None:
         if not prompts:
@@ -29,11 +32,16 @@ class Prompter:
         if prompts:
             await self.say(*(p for p in self._playing if p in BALLOT_ANSWERS), *prompts)
 
+    async def remind(self, *prompts: str) -> None:
+        if not self._playing and time.monotonic() - self._silent_since >= REMIND_SECONDS:
+            await self.say(*prompts)
+
     def finished(self, said: Said) -> list[str]:
         """Returns the prompts that have ended; none if newer ones have replaced them."""
         if said.id != self._id:
             return []
         played, self._playing = self._playing, []
+        self._silent_since = time.monotonic()
         return played
 
     async def hang_up(self, prompt: str) -> None:

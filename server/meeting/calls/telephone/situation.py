@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from server.session.law import telephone
+from server.session.log.stages import Stage
 from server.session.log.state import MotionStage, State
 
 
@@ -15,7 +16,9 @@ class Situation:
     hand: bool = False
     floor: bool = False
     motion: str = ""  # the open vote in which the caller has a ballot
-    secret_vote: bool = False
+    voted: bool = False
+    secret_vote: bool = False  # the reason for a hold
+    recess: bool = False
 
 
 def situation_of(state: State, person: str, call_id: str, unmuted_seq: int) -> Situation | None:
@@ -26,8 +29,9 @@ def situation_of(state: State, person: str, call_id: str, unmuted_seq: int) -> S
     vote = state.pending if state.pending and state.pending.stage is MotionStage.OPEN else None
     secret = vote is not None and vote.slip is not None
     if not call.in_room:
-        return Situation("held" if call.stage == "held" else "waiting")
-    # Not `telephone.votable`: a short interruption must not be announced as the vote's end.
+        told = secret and call.identified
+        return Situation("held" if call.stage == "held" else "waiting", secret_vote=told)
+    # Not `call.counts`: a short interruption must not be announced as the vote's end.
     votes = call.identified and vote and not secret and vote.base and person in vote.base
     return Situation(
         "admitted",
@@ -36,7 +40,8 @@ def situation_of(state: State, person: str, call_id: str, unmuted_seq: int) -> S
         hand=person in state.queue,
         floor=state.floor is not None and state.floor.person == person,
         motion=vote.id if vote and votes else "",
-        secret_vote=secret,
+        voted=vote is not None and vote.cast_of(person) is not None,
+        recess=state.stage is Stage.RECESS,
     )
 
 

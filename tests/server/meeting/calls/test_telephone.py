@@ -222,6 +222,27 @@ async def test_call_survives_a_second_call_and_a_restart_and_counts_only_while_h
     await (await cell.dial("fourth", code)).hears("waiting")
 
 
+async def test_caller_is_told_of_a_recess_a_wait_and_missing_vouches(
+    cell: Cell, monkeypatch: pytest.MonkeyPatch
+):
+    code = await cell.code()
+    phone = await cell.attending(code)
+    monkeypatch.setattr("server.session.law.telephone.IDENTIFY_WITHIN", timedelta())
+    monkeypatch.setattr("server.meeting.calls.telephone.prompter.REMIND_SECONDS", 0)
+    await cell.chair.give("recess")
+    await phone.hears("recess")
+    await cell.chair.give("resume")
+    await phone.hears("recess_over")
+    await phone.send("hang-up")
+    await cell.until(lambda state: not state.calls)
+    phone = await cell.dial("second", code)
+    for _ in range(2):
+        await phone.hears("waiting")
+    await cell.chair.give("admit-call", person=CALLER, call=(await cell.state()).calls[CALLER].id)
+    await phone.is_hung_up_with("not_identified")
+    assert not (await cell.state()).calls
+
+
 async def test_guesses_are_limited_and_block_only_similar_codes(
     cell: Cell, monkeypatch: pytest.MonkeyPatch
 ):

@@ -53,9 +53,17 @@ def test_announcement_is_followed_by_the_read_back_again(menu: Menu):
         (Situation("held"), "held"),
         (Situation("admitted"), "not_vouched"),
         (Situation("admitted", vouched=True), "no_vote"),
-        (Situation("admitted", vouched=True, secret_vote=True), "secret_vote"),
+        (Situation("held", secret_vote=True), "secret_vote"),
     ],
 )
 def test_caller_without_a_ballot_hears_why(menu: Menu, situation: Situation, answer: str):
     menu.update(situation)
-    assert menu.press("1") == [answer]
+    assert menu.press("1")[0] == answer
+
+
+def test_caller_is_reminded_until_the_ballot_is_cast(menu: Menu):
+    assert menu.played(menu.reminder()) == ["confirm"]
+    menu.press("*")
+    assert menu.reminder() == ["vote_open"]
+    menu.update(replace(VOTING, voted=True))
+    assert menu.reminder() == []
