@@ -4,6 +4,8 @@ import { recording } from '../mock/recording';
 import { act, discussionView } from '../mock/sequence';
 import { baseView } from '../mock/session';
 import { closedView, rollCallView, votingView } from '../mock/stages';
+import { telephoneView } from '../mock/telephone';
+import { allPresent } from '../src/features/session/console/marks';
 import type { SessionView } from '../src/lib/api/types';
 import { plainBody, promptFor } from '../src/features/session/console/acts';
 import { barOf } from '../src/features/meeting/console/bar';
@@ -397,5 +399,21 @@ describe('a recording', () => {
     const after = { ...before, marks: [{ ...gap, kind: 'late' as const }] };
     expect([...stillHeard(new Set([15, 70]), before, after)]).toEqual([70]);
     expect([...stillHeard(new Set([15]), after, after)]).toEqual([15]);
+  });
+});
+
+describe('a caller who is not yet identified', () => {
+  const view = structuredClone(telephoneView());
+  const caller = view.people.find(({ id }) => id === view.next.first?.body.person)!;
+  Object.assign(caller, { attendance: 'expected', connected: false, reason: '' });
+
+  it.each([true, false])('can be vouched for only with the microphone on: %s', (on) => {
+    caller.microphone = on;
+    expect(!barOf(view).blocked).toBe(on);
+  });
+
+  it('is not marked as in the hall with everybody else', () => {
+    expect(allPresent({ ...view, telephones: null })).toHaveProperty(caller.id);
+    expect(allPresent(view)).not.toHaveProperty(caller.id);
   });
 });

@@ -157,7 +157,8 @@ def give_floor(case: CommandContext) -> Events:
     state = case.state
     member = present_member(state, body.person)
     if not member.present:
-        raise Unlawful("person_dropped", name=member.line.name)
+        code = "call_not_counted" if member.call else "person_dropped"
+        raise Unlawful(code, name=member.line.name)
     if state.floor is not None and state.floor.person == body.person:
         return []
     return [*end_turn(state), events.FloorGiven(body.person)]

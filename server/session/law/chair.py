@@ -116,6 +116,6 @@ def hand_chair(case: CommandContext) -> Events:
     if not may_vote(member.standing, state.rules):
         raise Unlawful("chair_must_be_official", name=name)
     if not member.connected:
-        raise Unlawful("person_dropped", name=name)
+        raise Unlawful("caller_takes_no_office" if member.call else "person_dropped", name=name)
     require_here(state, body.person)
     return [ChairHanded(body.person)]

@@ -1,5 +1,5 @@
 """Warns before any command that loses the quorum, changes a threshold, excuses unasked,
-or puts telephones on hold.
+puts telephones on hold, or overlooks a caller.
 
 The warnings compare the states before and after the command's events, so a new command needs no
 code here.
@@ -27,7 +27,7 @@ def require_no_warning(case: CommandContext, events: Events) -> None:
         return
     unanswered = _excused_without_answer(case, after)
     sentences = [*_quorum_lost(before, after), *_thresholds_changed(before, after)]
-    sentences[:0] = _telephones_held(before, after)
+    sentences[:0] = [*_telephones_held(before, after), *_callers_overlooked(before, after)]
     if unanswered:
         sentences.insert(0, say("session.warning.unanswered", count=len(unanswered)))
     if sentences:
@@ -52,6 +52,17 @@ def _telephones_held(before: State, after: State) -> Iterator[str]:
         yield say("session.warning.telephones", names=", ".join(held))
         if not any(_quorum_lost(before, after)):
             yield say("session.warning.present", **figures)
+
+
+def _callers_overlooked(before: State, after: State) -> Iterator[str]:
+    for person in before.calls:
+        was, now = before.members[person], after.members[person]
+        if now.attendance is was.attendance:
+            continue
+        if now.attendance in (Attendance.ABSENT, Attendance.ABSENT_REASON):
+            yield say("session.warning.caller_absent", name=now.line.name)
+        elif now.present and now.call is None:
+            yield say("session.warning.caller_in_room", name=now.line.name)
 
 
 def _quorum_lost(before: State, after: State) -> Iterator[str]:

@@ -112,6 +112,16 @@ def test_callers_hold_no_office() -> None:
     m = dial(with_callers("p04"), "p03")
     assert m.refused("p01", "admit-call", **call(m, "p03")).code == "caller_holds_office"
     assert m.refused("p01", "name-secretary", person="p04").code == "caller_takes_no_office"
+    assert m.refused("p01", "hand-chair", person="p04").code == "caller_takes_no_office"
+
+
+def test_roll_call_warns_before_it_overlooks_a_caller() -> None:
+    m = meeting(rules=TELEPHONE_RULING).gather(*THREE).open().give("p01", "start-roll-call")
+    for person in THREE:
+        m.check_in(person)
+    dial(m, "p04")
+    assert "sẽ ghi vắng" in m.refused("p01", "finish-roll-call", warn=True).reason
+    assert "bị ngắt" in m.refused("p03", "mark-in-room", person="p04", warn=True).reason
 
 
 def test_vouch_for_voice_does_not_let_a_browser_in() -> None:

@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import time
 from collections.abc import AsyncIterator, Callable
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
@@ -50,7 +51,7 @@ class Caller:
         self._code_hash, self._unmuted_seq = row.code_hash, row.unmuted_seq
         self._device, self._socket_id = device_of_call_id(self._call_id), call.services.new_id()
         self._heartbeat = DeviceHeartbeat(time.monotonic())
-        self._hearing = False
+        self._hearing = self._had_floor = False
         self._join_by: float | None = None  # monotonic; None while kept out of the media room
         self._lock = asyncio.Lock()  # reports and changes of the session are handled one by one
 
@@ -119,6 +120,9 @@ class Caller:
         now = situation_of(state, self._person, self._call_id, self._unmuted_seq)
         if now is None:
             return False
+        if self._had_floor and not now.floor:  # as a browser does at the end of a turn
+            now = replace(now, muted=True)
+        self._had_floor = now.floor
         admitted = now.place == "admitted"
         await self._gateway.admit(self._token if admitted else None, now.muted)
         await self._prompter.announce(*self._menu.update(now))

@@ -155,7 +155,10 @@ async def test_caller_speaks_is_held_and_votes(cell: Cell, capfd: pytest.Capture
     await chair.give("mute", person=CALLER, source="microphone")
     await phone.hears("muted")
     assert phone.admission["muted"]
-    await phone.press("56")
+    await phone.press("65")  # the end of the turn mutes the caller
+    await phone.hears("hand_lowered")
+    assert phone.admission["muted"]
+    await phone.press("6")
     await phone.hears("unmuted")
 
     await chair.give("hold-telephones", held=True)

@@ -343,7 +343,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   vouch_call: {
     button: 'Xác nhận đúng giọng',
     head: 'Người gọi có đúng là {name}?',
-    line: 'Mời người gọi bấm phím 6 và xưng tên. Chủ trì và thư ký cùng xác nhận.',
+    line: 'Chủ trì và thư ký cùng xác nhận; để lâu, cuộc gọi tự ngắt.',
   },
   end_call: {
     button: 'Ngắt cuộc gọi',

@@ -60,6 +60,7 @@ export const chairConsole = {
   'agenda.done': 'Xong, {minutes} phút',
   'agenda.current': 'Đang bàn',
   'agenda.current.needs': 'Đang bàn, cần {needs}',
+  'agenda.no_telephone': 'Không họp qua điện thoại: còn {n} người biểu quyết',
   'agenda.voting': 'Đang biểu quyết',
   'agenda.postponed': 'Chuyển xuống sau: {why}',
   'agenda.planned': 'Dự kiến {minutes} phút',

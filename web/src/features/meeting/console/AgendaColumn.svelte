@@ -17,6 +17,7 @@
   let { controller }: { controller: ConsoleController } = $props();
   let unfolded = $state('');
   const items = $derived(inOrder(controller.view.items));
+  const telephones = $derived(controller.view.telephones);
   const end = $derived(expectedEnd(controller.view, controller.now));
   const over = $derived(['closed', 'adjourned', 'abandoned'].includes(controller.view.stage));
 
@@ -102,6 +103,9 @@
               {planned(state)}
             {/if}
           </p>
+          {#if state.state !== 'done' && telephones?.calls.length && telephones.barred_items.includes(state.item.id)}
+            <p class="state">{t('agenda.no_telephone', { n: telephones.present_on_hold })}</p>
+          {/if}
           {#if open && acts.length}
             <div
               class="acts"

@@ -118,9 +118,10 @@
     if (!call) return [];
     const body = { person: person.id, call: call.call };
     const vouched = [person.id, ...call.vouched_by].includes(controller.view.me ?? '');
+    const heard = call.stage === 'identifying' && person.microphone;
     return [
       { code: 'admit_call', command: 'admit-call', body, due: call.stage === 'waiting' },
-      { code: 'vouch_call', command: 'vouch', body, due: call.stage === 'identifying' && !vouched },
+      { code: 'vouch_call', command: 'vouch', body, due: heard && !vouched },
       { code: 'end_call', command: 'end-call', body, due: true },
     ]
       .filter((act) => act.due && controller.may(act.command))

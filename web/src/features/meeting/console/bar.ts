@@ -2,6 +2,7 @@
 import type { Act, SessionView } from '$lib/api/types';
 import { isSecret } from '$features/session/types';
 import { tooFewToOpen } from '$features/secret_ballots/box';
+import { whyUnheard } from '../telephone/calls';
 
 export interface Bar {
   main: Act | null;
@@ -29,16 +30,17 @@ export function barOf(view: SessionView, dues: Act | null = null): Bar {
   const back = alternatives.filter(({ command }) => HOLDS_BACK.test(command));
   const onward = alternatives.filter((other) => !back.includes(other));
   const previous = others.find(({ command }) => command === 'reopen-item');
+  const unheard = main?.code === 'vouch_call' ? whyUnheard(view, main.body.person) : null;
   return {
     main,
-    blocked: main === act ? blocked : null,
+    blocked: main === act ? blocked : unheard,
     places: [back[0] ?? previous, onward[0] ?? back[1]],
   };
 }
 
-/** Others are at work on the box as they should be: the step waits, and nothing is wrong. */
+/** Others are at work as they should be: the step waits, and nothing is wrong. */
 export const isUnderWay = (blocked: Bar['blocked']) =>
-  /^box_(keying|not_opened|counting)$/.test(blocked?.code ?? '');
+  /^(box_(keying|not_opened|counting)|caller_muted)$/.test(blocked?.code ?? '');
 
 /** What does not stand in the bar is among the other acts. */
 function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {

@@ -14,7 +14,11 @@
     (view.telephones?.calls ?? [])
       .filter(({ stage }) => stages.includes(stage))
       .map(({ stage, person }) =>
-        stage === 'identifying' ? t('unknown') : listedName(view, person),
+        stage === 'identifying'
+          ? t('unknown')
+          : stage === 'interrupted'
+            ? t('cutOff', { name: listedName(view, person) })
+            : listedName(view, person),
       )
       .join(', ');
   const listening = $derived(namesAt('identifying', 'attending', 'interrupted'));
@@ -32,7 +36,7 @@
     priority="info"
     title={t('connected', { names: listening })}
     text={t('carrier')}
-    actions={holdActions(true)}
+    actions={view.motion?.state === 'open' ? [] : holdActions(true)}
   />
 {/if}
 {#if held}

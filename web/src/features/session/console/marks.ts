@@ -58,9 +58,10 @@ export const uncounted = (view: SessionView): Person[] =>
     view.people.filter((one) => !one.barred && /^(expected|absent)/.test(one.attendance)),
   );
 
-/** A device that is connected to a hybrid session may be anywhere. */
+/** A device or telephone that is connected to a hybrid session may be anywhere. */
 export const mayBeRemote = (view: SessionView, person: Person) =>
-  view.mode !== 'in_room' && person.connected;
+  view.mode !== 'in_room' &&
+  (person.connected || !!view.telephones?.calls.some((call) => call.person === person.id));
 
 export const loggedPresence = (person: Person): Presence | undefined =>
   person.attendance === 'absent_reason' ? 'excused' : undefined;
