@@ -26,7 +26,7 @@ from signaling.shared.tasks import first_result, spawn
 
 LIMITS = runner.Limits(seconds=24 * 3600, memory=3072 * runner.MB)
 RETRY_INTERVAL = 1.0  # seconds between two attempts to reach the application
-START_WITHIN, HANGS_AFTER = 90.0, 15.0  # seconds without a report of the media process
+STALLS_AFTER, HANGS_AFTER = 10.0, 90.0  # seconds without a report of the media process
 FAREWELL = 30.0  # seconds that the last prompts may take
 SAME_KEYS_WITHIN = 5.0  # seconds between a key's RTP event and its SIP INFO
 MAX_UNSENT = 64  # reports
@@ -142,23 +142,26 @@ class Call:
     async def _read_reports(self) -> None:
         """Returns when the media process has ended, or hangs."""
         assert self._process and self._process.stdout  # noqa: PT018
-        limit = START_WITHIN
-        try:
-            while line := await asyncio.wait_for(self._process.stdout.readline(), limit):
-                limit = HANGS_AFTER
-                match report := messages.REPORT.validate_json(line):
-                    case KeyframeWanted():
-                        self._dialog.request_keyframe()
-                    case Key():
-                        self._report_key(report, by_sip=False)
-                    case Hearing():
-                        if report != self._hearing:
-                            self._report(report)
-                        self._hearing = report
-                    case _:
-                        self._report(report)
-        except TimeoutError:
-            log.warning("call_ended", call=self._id, reason="its media process does not answer")
+        reported_at = time.monotonic()
+        while time.monotonic() - reported_at < HANGS_AFTER:
+            try:
+                line = await asyncio.wait_for(self._process.stdout.readline(), STALLS_AFTER)
+            except TimeoutError:  # on an overloaded machine it may yet recover
+                self._report_hearing(Hearing(hearing=False))
+                continue
+            if not line:
+                return
+            reported_at = time.monotonic()
+            match report := messages.REPORT.validate_json(line):
+                case KeyframeWanted():
+                    self._dialog.request_keyframe()
+                case Hearing():
+                    self._report_hearing(report)
+                case Key():
+                    self._report_key(report, by_sip=False)
+                case _:
+                    self._report(report)
+        log.warning("call_ended", call=self._id, reason="its media process does not answer")
 
     async def _stay_connected(self) -> None:
         """Returns if the application stays away, or has ended the call."""
@@ -197,6 +200,11 @@ class Call:
     async def _send_reports(self, app: ClientConnection) -> None:
         while True:
             await app.send((await self._reports.get()).model_dump_json())
+
+    def _report_hearing(self, hearing: Hearing) -> None:
+        if hearing != self._hearing:
+            self._hearing = hearing
+            self._report(hearing)
 
     def _report_key(self, key: Key, *, by_sip: bool) -> None:
         """Some exchanges send each key both by RTP and by SIP. Only the first way counts."""

@@ -174,9 +174,16 @@ async def test_silent_call_counts_as_lost_and_then_ends(engine, tmp_path):
         await until(lambda: not rig.member.others)
 
 
-async def test_call_whose_process_hangs_is_ended(engine, tmp_path, monkeypatch):
-    monkeypatch.setattr("server.gateway.call.HANGS_AFTER", 4)
+async def test_call_is_uncounted_while_its_process_stalls_and_ends_if_it_hangs(
+    engine, tmp_path, monkeypatch
+):
+    monkeypatch.setattr("server.gateway.call.STALLS_AFTER", 3)
     async with calling(tmp_path, engine.url, "pcma") as rig:
         await rig.admit()
+        os.kill(rig.pid, signal.SIGSTOP)
+        await until(lambda: not rig.hearing, 10)
+        os.kill(rig.pid, signal.SIGCONT)
+        await until(lambda: rig.hearing, 10)
+        monkeypatch.setattr("server.gateway.call.HANGS_AFTER", 3)
         os.kill(rig.pid, signal.SIGSTOP)
         await until(lambda: rig.hung_up and HangUp() in rig.reports, 10)
