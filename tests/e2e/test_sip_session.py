@@ -51,14 +51,15 @@ def is_mostly(channel, picture):
     return colour[channel] > max(100, 0.7 * colour.sum())
 
 
-async def test_room_system_and_telephone_take_part_and_reach_the_committee(tmp_path):
+@pytest.mark.parametrize("site", ["embedded", "scaled"], indirect=True)
+async def test_calls_take_part_and_reach_the_committee(site, tmp_path):
     pulses = tone(BROWSER_HERTZ, RATE) * (np.arange(2 * RATE) // 3200 % 2 == 0)  # or it is "noise"
     (microphone := tmp_path / "microphone.wav").write_bytes(wav(pulses.tobytes()))
     devices = (
         f"--use-file-for-fake-audio-capture={microphone}",
         "--use-fake-device-for-media-stream=fps=5",
     )
-    async with sip_session(tmp_path) as session:
+    async with sip_session(tmp_path, **site) as session:
         await asyncio.gather(session.connect_hall(), session.dial())
         assert not session.telephone.hears(HALL_HERTZ), "nothing reaches the waiting room"
 

@@ -89,14 +89,16 @@ def cell_config(stack):
 
 
 @asynccontextmanager
-async def sip_session(folder, minutes=10):
+async def sip_session(folder, minutes=10, **site):
     sip = folder / "sip"
-    stack = Stack(folder / "data", **gateway_settings(sip), **short_prompts(sip))
+    stack = Stack(folder / "data", **gateway_settings(sip), **short_prompts(sip), **site)
     stack.program += ("--sip",)
     hall, telephone = RoomSystem(folder / "hall", minutes), Telephone(folder / "phone", minutes)
     async with AsyncExitStack() as leaving:
         leaving.callback(stack.stop)
         await asyncio.to_thread(stack.start)
+        if site:
+            await asyncio.to_thread(stack.add_application)
         async with acting_as(cell_config(stack), BY_SLUG["van"]) as administrator:
             system = await administrator.post(
                 "/api/admin/room-systems", name="Hội trường", address=hall.address
