@@ -40,7 +40,9 @@ async def serve(config: Config) -> None:
         await stop.wait()
 
     async def take_calls() -> None:
-        await first_result(stop.wait(), prepare_telephones(), _Control(config, calls, proxy).run())
+        await first_result(
+            stop.wait(), prepare_telephones(), _Control(config, calls, proxy).run(stop)
+        )
         await calls.close()
 
     await first_result(take_calls(), proxy.run(), calls.stack.run_timers())
@@ -53,9 +55,10 @@ class _Control:
         self._config, self._calls, self._proxy = config, calls, proxy
         self._dialling: set[asyncio.Task[None]] = set()
 
-    async def run(self) -> None:
+    async def run(self, stop: asyncio.Event) -> None:
         pause = 0.0
-        while True:
+        # Before Python 3.13, a task group loses a cancellation that coincides with an error.
+        while not stop.is_set():
             try:
                 async with connect(self._config, CONTROL_PATH) as socket:
                     self._handle(socket, await socket.recv())  # the directory

@@ -1,5 +1,6 @@
-"""The gateway's start, with slow prompts or after a crash."""
+"""The gateway's start and stop."""
 
+import asyncio
 import os
 import signal
 import sys
@@ -40,3 +41,19 @@ async def test_supervised_gateway_replaces_an_orphaned_kamailio(tmp_path):
         finally:
             with suppress(ProcessLookupError):
                 os.killpg(kamailio, signal.SIGKILL)
+
+
+@pytest.mark.needs("kamailio")
+async def test_gateway_stops_when_the_application_leaves_at_the_same_moment(tmp_path):
+    async with gateway_with_stand_in(tmp_path) as (gateway, app):
+        gateway.process.send_signal(signal.SIGSTOP)
+        try:
+            (control,) = app.sockets.values()
+            control.transport.abort()
+            await until(lambda: not app.sockets)
+            gateway.process.terminate()
+            gateway.process.send_signal(signal.SIGCONT)
+            assert await asyncio.wait_for(gateway.process.wait(), 15) == 0
+        finally:
+            with suppress(ProcessLookupError):
+                gateway.process.kill()
