@@ -160,6 +160,8 @@ async def committee_has_it_all(officer, path):
         sound = np.frombuffer(decoded(await longest_segment("audio", wanted)), "h")
         assert share_of(hertz, sound, RATE) > 0.7
     with av.open(io.BytesIO(await longest_segment("video", of_hall))) as film:
-        assert is_mostly(BLUE, next(film.decode(video=0)).to_image())
+        frames = list(film.decode(video=0))
+    assert is_mostly(BLUE, frames[-1].to_image())
+    assert len(frames) > 50
     verdict = await officer.post(f"{path}/verdict")
     assert "cuộc gọi điện thoại" in str(verdict)

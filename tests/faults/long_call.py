@@ -7,6 +7,7 @@ after a third of the time, and the engine after two. At the end the telephone vo
 import asyncio
 import sys
 import tempfile
+import time
 from functools import partial
 from pathlib import Path
 
@@ -30,10 +31,11 @@ def has_moved(before, picture):
 
 async def stay_connected(session, minutes, _chair):
     hall, telephone, stack = session.hall, session.telephone, session.stack
+    began = time.monotonic()
     for minute in range(1, minutes + 1):
         if role := {minutes // 3: "app", 2 * minutes // 3: "media"}.get(minute):
             stack.kill(role)
-        await asyncio.sleep(60)
+        await asyncio.sleep(began + 60 * minute - time.monotonic())
         assert not hall.call_ended
         assert not telephone.call_ended
         await until(lambda: hall.hears(TELEPHONE_HERTZ) and telephone.hears(HALL_HERTZ))
@@ -63,6 +65,7 @@ async def main(folder, minutes):
         )
         await member.stop()
         assert [motion["disapprove"] for motion in session.chair.view["motions"]] == [1, 1]
+        await until(lambda: session.hall.call_ended and session.telephone.call_ended)
         print("Both calls lasted, and the telephone voted.")
 
 

@@ -69,17 +69,18 @@ class RoomSystem(Softphone):
 
     def __init__(self, folder, minutes=10):
         super().__init__(folder, HALL_HERTZ, minutes)
+        scene = "color=blue:640x360:15:d=4[a];testsrc=160x90:15:d=4,[a]overlay,format=yuv420p"
+        # baresip repeats a file only in bursts, so it must last for the whole call.
+        for arguments in (
+            f"-filter_complex {scene} -c mpeg4 loop.mkv",
+            f"-stream_loop {15 * minutes} -i loop.mkv -c copy camera.mkv",
+        ):
+            subprocess.run(["ffmpeg", "-v", "error", *arguments.split()], cwd=folder, check=True)
         self.address = f"sip:hall@127.0.0.1:{self.port + 1};transport=tls"
 
     @contextmanager
     def running(self, certificates, user, password):
         folder, self._user = self.folder, user
-        scene = "color=blue:640x360:15:d=4[a];testsrc=160x90:15:d=4,[a]overlay,format=yuv420p"
-        subprocess.run(
-            ["ffmpeg", "-v", "error", "-filter_complex", scene, "camera.y4m"],
-            cwd=folder,
-            check=True,
-        )
         own = [(certificates / name).read_text() for name in ("server.pem", "server.key")]
         (folder / "own.pem").write_text("".join(own))
         account = "@127.0.0.1;transport=tls>;regint=0;mediaenc=srtp-mand;answermode=auto"
@@ -92,7 +93,7 @@ class RoomSystem(Softphone):
             *(f"sip_listen 127.0.0.1:{self.port}", "net_interface 127.0.0.1"),
             *("sip_certificate own.pem", f"sip_cafile {certificates}/authority.pem"),
             *("audio_source aufile,tone.wav", "audio_player aubridge,a", "audio_alert aubridge,b"),
-            *("video_source avformat,camera.y4m", "video_display fakevideo,nil"),
+            *("video_source avformat,camera.mkv", "video_display fakevideo,nil"),
             *("video_size 640x360", "video_fps 15", f"ctrl_tcp_listen 127.0.0.1:{self.port + 2}"),
             "module_path /usr/lib/baresip/modules",
             *(f"module {name}.so" for name in modules.split()),
