@@ -157,6 +157,8 @@ class Call:
                     self._dialog.request_keyframe()
                 case Hearing():
                     self._report_hearing(report)
+                case messages.JoinFailed():
+                    log.warning("call_without_engine", call=self._id, reason=report.reason)
                 case Key():
                     self._report_key(report, by_sip=False)
                 case _:

@@ -48,6 +48,7 @@ class HeadlessClient:
         self._epoch_ns, self._epoch = now_ns(), time.monotonic()
         self._publications: list[Publication] = []
         self._connection: Connection | None = None
+        self.failure = ""  # why the last connection ended, or could not be made
         self._task: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
@@ -85,8 +86,9 @@ class HeadlessClient:
 
     def poll(self) -> None:
         """Delivers the waiting packets. A client that is polled no longer reads by itself."""
-        if self._connection and self._connection.subscriber:
+        if self._connection and self._connection.subscriber and self._connection.publisher:
             self._connection.subscriber.poll()
+            self._connection.publisher.poll()
 
     def subscribe(self, tracks: frozenset[str]) -> None:
         """Receives exactly these tracks on this connection, if `auto_subscribe` is off."""
@@ -168,6 +170,7 @@ class HeadlessClient:
             if connection.joined:
                 delay = FIRST_RETRY
                 self._handler.on_closed(reason, False)
+            self.failure = reason
             await asyncio.sleep(delay)
             delay = min(delay * 1.5, LAST_RETRY)
 

@@ -123,6 +123,10 @@ class Publisher:
         if packets and len(packets) == publication.packets:
             self.report()
 
+    def poll(self) -> None:
+        if self._transport is not None:
+            self._transport.poll()
+
     def report(self) -> None:
         """Sends sender reports for all tracks; call every few seconds."""
         if self._transport is None:

@@ -1,5 +1,6 @@
 """Real-time encoders and decoders, by PyAV. A damaged packet decodes to nothing."""
 
+from collections.abc import Sequence
 from fractions import Fraction
 from pathlib import Path
 from typing import cast
@@ -65,15 +66,28 @@ class AudioEncoder:
         self._codec = codec = cast(av.AudioCodecContext, av.CodecContext.create(library, "w"))
         codec.sample_rate, codec.layout, codec.format = own_rate, "mono", "s16"
         if name == "opus":
-            codec.bit_rate = OPUS_BITRATE if rate > 8000 else OPUS_BITRATE * 3 // 4
+            codec.bit_rate = OPUS_BITRATE if rate > 8000 else OPUS_BITRATE * 5 // 8
             codec.options = {"application": "lowdelay", "compression_level": "0"}
-        self._frame = av.AudioFrame("s16", "mono", own_rate // 50)
-        self._frame.sample_rate = own_rate
-        self._input = _samples(self._frame)
-        self._decimator = _Decimator(rate // own_rate, rate // 50) if rate != own_rate else None
-        self._count = 0
+        self._factor, self._count = rate // own_rate, 0
+        self._resize(rate // 50)
 
-    def encode(self, samples: Samples) -> bytes:
+    def encode(self, frames: Sequence[Samples]) -> list[bytes]:
+        """Returns a packet for each frame."""
+        if self.name == "opus":
+            return list(map(self._encode, frames))
+        data = self._encode(np.concatenate(frames))  # the other codecs have no frames of their own
+        size = len(data) // len(frames)
+        return [data[at : at + size] for at in range(0, len(data), size)]
+
+    def _resize(self, size: int) -> None:
+        self._frame = av.AudioFrame("s16", "mono", size // self._factor)
+        self._frame.sample_rate = self._codec.sample_rate
+        self._input = _samples(self._frame)
+        self._decimator = _Decimator(self._factor, size) if self._factor > 1 else None
+
+    def _encode(self, samples: Samples) -> bytes:
+        if len(samples) != self._factor * len(self._input):
+            self._resize(len(samples))
         self._input[:] = self._decimator.process(samples) if self._decimator else samples
         self._frame.pts = self._count
         self._count += len(self._input)
@@ -84,7 +98,7 @@ class _Decimator:
     """Lowers the sample rate by a whole factor. FFmpeg's resampler would delay by a frame."""
 
     def __init__(self, factor: int, size: int) -> None:
-        self._overlap = 24 * factor
+        self._overlap = 16 * factor - 1
         offsets = np.arange(self._overlap + 1) - self._overlap / 2
         taps = np.sinc(0.9 * offsets / factor) * np.hamming(len(offsets))
         self._taps = (taps / taps.sum()).astype(np.float32)

@@ -55,8 +55,13 @@ class KeyframeWanted(Model):
     type: Literal["keyframe"] = "keyframe"
 
 
+class JoinFailed(Model):
+    type: Literal["join-failed"] = "join-failed"
+    reason: str
+
+
 Order = CallOrder | Negotiated | KeyframeWanted
-Report = CallReport | KeyframeWanted
+Report = CallReport | KeyframeWanted | JoinFailed
 ORDER = TypeAdapter[Order](Annotated[Order, Field(discriminator="type")])
 REPORT = TypeAdapter[Report](Annotated[Report, Field(discriminator="type")])
 

@@ -23,7 +23,7 @@ from server.gateway.media.rtp_session import RtpSession
 from signaling.wire import rtcp, rtp
 
 CAMERA_BITRATE = 400_000
-SPEAKER_SIZE = (768, 432)  # enough for a member's camera, at a third of the cost of 720p
+SPEAKER_SIZE = (640, 360)  # that of a member's camera, at a quarter of the cost of 720p
 MIN_BITRATE = 128_000
 MAX_BACKLOG = 30  # frames; more are dropped, and a keyframe is requested
 REORDER_WAIT_NS = 80_000_000

@@ -1,7 +1,7 @@
 """The confined process that carries one call's media. Its end ends the call.
 
-It polls all its sockets every 40 ms and handles two frames of sound, because the first frame after
-waking costs far more than the second. The caller still gets a packet every 20 ms.
+It polls its sockets and handles sound in batches, because the first frame after waking costs far
+more than the next. The caller still gets a packet every 20 ms.
 """
 
 import asyncio
@@ -10,6 +10,7 @@ import os
 import socket
 import sys
 import time
+from collections import deque
 from pathlib import Path
 
 import uvloop
@@ -29,6 +30,7 @@ from signaling.shared.tasks import first_result
 
 # Seconds without RTP or RTCP. An exchange that suppresses silence sends RTCP every five.
 LOST_AFTER, HANG_UP_AFTER, HANG_UP_ON_HOLD_AFTER = 12, 30, 600
+BATCH, VIDEO_BATCH = 3, 2  # frames; pictures must be polled more often
 REPORT_INTERVAL = 2.0  # seconds
 MAX_CATCH_UP = 25  # frames that are sent late after the process had to wait
 
@@ -52,6 +54,8 @@ class CallMedia:
         self._display = Display(video, self._room) if video else None
         camera = Camera(video, self._room, lambda: _report(KeyframeWanted())) if video else None
         self._video = [part for part in (camera, self._display) if part]
+        self._unsent = deque[tuple[bytes, float]]()
+        self._failure = ""
         self._saying: int | None = None
         self._hearing = self._ending = False
 
@@ -67,6 +71,7 @@ class CallMedia:
                         session.configure(order.streams.get(kind))
                     if (codec := order.streams["audio"].codec.name) != self._encoder.name:
                         self._encoder = AudioEncoder(codec, MIX_RATE)
+                        self._unsent.clear()
                 case Admission():
                     await self._room.apply(order)
                 case Say():
@@ -83,32 +88,28 @@ class CallMedia:
 
     async def _clock(self) -> None:
         """Carries the media until the call is silent, or has ended and played its prompts."""
-        frame, ticks, second, reported_at = 0, 0, b"", 0.0
+        batch = VIDEO_BATCH if self._video else BATCH
+        frame, reported_at = 0, 0.0
         while True:
-            now = time.monotonic()
-            frame, ticks = frame + 1, ticks + 1
+            now, frame = time.monotonic(), frame + batch
             if now * FRAMES_PER_SECOND - frame > MAX_CATCH_UP:
                 frame = int(now * FRAMES_PER_SECOND)
             at = frame / FRAMES_PER_SECOND
             await asyncio.sleep(at - now)
-            if ticks % 2:
-                self._room.poll()
-                first, second = self._to_caller(), self._to_caller()
-                self._audio.send(first, at)
-                self._from_caller(at)
-                for part in self._video:
-                    part.poll(at)
-            elif second:
-                self._audio.send(second, at)
+            self._room.poll()
+            self._from_caller(frame, batch)
+            self._to_caller(frame, batch)
+            for part in self._video:
+                part.poll(at)
             if now - reported_at >= REPORT_INTERVAL:
                 reported_at = now
                 for session in self._sessions.values():
                     session.report()
                 _report(Hearing(hearing=self._hearing))  # as a heartbeat
-            if ticks % 10 == 9 and not self._check(at):
+            if frame % 24 < batch and not self._check(at):
                 return
 
-    def _from_caller(self, at: float) -> None:
+    def _from_caller(self, last: int, count: int) -> None:
         # A new microphone for each turn, so that nothing from before it is heard.
         self._microphone = (self._microphone or Microphone()) if self._room.microphone_on else None
         microphone = self._microphone
@@ -120,17 +121,26 @@ class CallMedia:
                 if microphone:
                     microphone.note_key()
         if microphone:
-            first, second = microphone.pull_two()
-            self._room.send_sound(*first, at - 1 / FRAMES_PER_SECOND)
-            self._room.send_sound(*second, at)
+            for frame, (sound, level) in enumerate(microphone.pull(count), last - count + 1):
+                self._room.send_sound(sound, level, frame / FRAMES_PER_SECOND)
 
-    def _to_caller(self) -> bytes:
+    def _to_caller(self, first: int, count: int) -> None:
         if not self._audio.stream or not self._audio.stream.listens:
-            return b""  # a prompt waits until the caller is back
+            return  # a prompt waits until the caller is back
         if self._saying is not None and not self._mixer.prompting:
             _report(Said(id=self._saying))
             self._saying = None
-        return self._encoder.encode(self._mixer.pull())
+        packets = self._encoder.encode([self._mixer.pull() for _ in range(count)])
+        now, loop = time.monotonic(), asyncio.get_running_loop()
+        for frame, packet in enumerate(packets, first):
+            self._unsent.append((packet, frame / FRAMES_PER_SECOND))
+            if frame > first:
+                loop.call_later(frame / FRAMES_PER_SECOND - now, self._send_next)
+        self._send_next()
+
+    def _send_next(self) -> None:
+        if self._unsent:
+            self._audio.send(*self._unsent.popleft())
 
     def _check(self, now: float) -> bool:
         """Reports whether the caller hears the session. Returns False if the call is over."""
@@ -140,6 +150,9 @@ class CallMedia:
         if (hearing := listens and silent < LOST_AFTER and self._room.joined) != self._hearing:
             self._hearing = hearing
             _report(Hearing(hearing=hearing))
+        if (failure := self._room.failure) and failure != self._failure:
+            self._failure = failure
+            _report(messages.JoinFailed(reason=failure))
         if self._ending and not (listens and self._mixer.prompting):
             return False
         return silent < (HANG_UP_AFTER if listens else HANG_UP_ON_HOLD_AFTER)

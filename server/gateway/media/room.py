@@ -30,6 +30,11 @@ class Room(QuietHandler):
         return bool(self._token) and self._client.publishing
 
     @property
+    def failure(self) -> str:
+        """Why an admitted call is not in the room, if that is known."""
+        return self._client.failure if self._token and not self._client.connected else ""
+
+    @property
     def microphone_on(self) -> bool:
         return self.joined and not self._microphone.muted
 

@@ -88,8 +88,9 @@ class RtpSession:
             data = bytes(self._srtp.protect(data) or b"")
         self._packets += 1
         self._octets += len(payload)
-        self._history[self._sequence] = data
-        self._history.pop(self._sequence - HISTORY & 0xFFFF, None)
+        if self.stream.codec.feedback:
+            self._history[self._sequence] = data
+            self._history.pop(self._sequence - HISTORY & 0xFFFF, None)
         self._send(data, control=False)
 
     def report(self) -> None:

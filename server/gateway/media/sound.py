@@ -32,10 +32,11 @@ class Microphone:
     def note_key(self) -> None:
         self._tones.note_key()
 
-    def pull_two(self) -> list[tuple[bytes, int]]:
-        """Returns the next two Opus packets, each with its level in -dBov."""
-        frames = [self._tones.process(each) for each in (self._buffer.pull(), self._buffer.pull())]
-        return [(self._encoder.encode(frame), _level(power)) for frame, power in frames]
+    def pull(self, count: int) -> list[tuple[bytes, int]]:
+        """Returns the next Opus packets, each with its level in -dBov."""
+        heard = [self._buffer.pull() for _ in range(count)]
+        frames, powers = zip(*map(self._tones.process, heard), strict=True)
+        return list(zip(self._encoder.encode(frames), map(_level, powers), strict=True))
 
     def _start(self, codec: str, ssrc: int) -> None:
         self._codec, self._ssrc, decoder = codec, ssrc, AudioDecoder(codec)

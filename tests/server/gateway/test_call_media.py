@@ -94,7 +94,7 @@ async def test_room_system_exchanges_pictures_and_sound(engine, codec, tmp_path)
         await rig.admit()
         await rig.order(Screen(shows="speaker", names={"member": "Lường Thị Sen"}))
         await hear_each_other(rig)
-        for end, size in ((rig.member, (640, 360)), (rig.caller, (768, 432))):
+        for end, size in ((rig.member, (640, 360)), (rig.caller, (640, 360))):
             await eventually(lambda end=end: len(end.received.picture_delays(0)) >= 2)
             assert end.received.pictures(0)[-1][1] == size
 

@@ -123,7 +123,9 @@ def test_speech_over_a_telephone_line_passes_the_tone_filter(voice):
 def test_mix_keeps_its_pitch_in_each_codec_and_high_tones_do_not_alias(codec):
     encoder, decoder = AudioEncoder(codec, MIX_RATE), AudioDecoder(codec)
     mix = tone(1000, MIX_RATE, 1) + (0 if codec == "opus" else tone(10_500, MIX_RATE, 1))
-    sound = np.concatenate([decoder.decode(encoder.encode(f)) for f in mix.reshape(-1, FRAME)])
+    packets = [packet for pair in mix.reshape(-1, 2, FRAME) for packet in encoder.encode(pair)]
+    assert len(packets) == 50
+    sound = np.concatenate([decoder.decode(packet) for packet in packets])
     assert len(sound) == decoder.rate
     assert share_of(1000, sound, decoder.rate) > 0.98
 
