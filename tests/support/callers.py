@@ -2,12 +2,13 @@
 
 import random
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 from server.session.law import telephone
 from server.session.law.refusal import Unlawful
 from server.session.log.events import SYSTEM
-from tests.support.meeting import Meeting, meeting
+from tests.support.meeting import Meeting, convened
 
 TELEPHONE_RULING = {"telephone.allowed": True}
 
@@ -54,7 +55,8 @@ def press(m: Meeting, person: str, choice: Any) -> Meeting:
 
 def with_callers(*callers: str, browsers: str = "p01 p02 p03", **settings: Any) -> Meeting:
     """Returns a session of five voters, at item 2 with motion m1 proposed."""
-    m = meeting(**{"rules": TELEPHONE_RULING, **settings})
+    documents = settings.pop("documents", ())
+    m = Meeting(replace(convened(**{"rules": TELEPHONE_RULING, **settings}), documents=documents))
     m.gather(*browsers.split()).open().give("p01", "start-roll-call")
     for person in m.connected():
         m.check_in(person)

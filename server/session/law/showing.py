@@ -11,6 +11,7 @@ from server.session.law.requests import Command
 from server.session.log.events import AgendaLine, DocumentLine, PaperPutAway, PaperShown
 from server.session.log.stages import Stage
 from server.session.log.state import State
+from server.session.log.telephone_hold import paper_is_barred
 from voting.decision import DecisionKind
 
 STAGES = frozenset({Stage.OPEN, Stage.AGENDA, Stage.ITEMS, Stage.CONCLUDING})
@@ -40,6 +41,8 @@ def show_paper(case: CommandContext) -> Events:
         raise Unlawful("shown_paper_unknown")
     if body.page > paper.pages:
         raise Unlawful("shown_page_unknown", pages=paper.pages)
+    if any(call.in_room for call in state.calls.values()) and paper_is_barred(state, paper.id):
+        raise Unlawful("shown_paper_callers_listen")
     place = PaperShown(paper.id, body.page, body.block, body.mark)
     if place == state.shown:
         return []

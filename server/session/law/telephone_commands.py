@@ -7,7 +7,7 @@ from server.session.law.requests import Command, PersonCommand
 from server.session.log import events
 from server.session.log.stages import COUNTED, GATHERING, RUNNING
 from server.session.log.state import MotionStage, Place
-from server.session.log.telephone_hold import hold_of
+from server.session.log.telephone_hold import hold_of, paper_is_barred
 
 
 class CallCommand(PersonCommand):
@@ -24,9 +24,16 @@ class HoldTelephones(Command):
     held: bool
 
 
-def _require_no_hold(case: CommandContext) -> None:
+def _ready_to_admit(case: CommandContext) -> None:
     if case.state.call_ids and hold_of(case.state):
         raise Unlawful("telephones_on_hold")
+    _require_no_barred_paper(case)
+
+
+def _require_no_barred_paper(case: CommandContext) -> None:
+    state = case.state
+    if state.calls and state.shown and paper_is_barred(state, state.shown.document):
+        raise Unlawful("telephone_paper_barred")
 
 
 def _require_no_office(case: CommandContext, person: str) -> None:
@@ -79,6 +86,8 @@ def hold_telephones(case: CommandContext) -> Events:
         return []
     if body.held and motion and motion.stage is MotionStage.OPEN:
         raise Unlawful("vote_still_open", number=state.items[motion.item].line.number)
+    if not body.held:
+        _require_no_barred_paper(case)
     return [events.TelephonesHeld(body.held)]
 
 
@@ -88,7 +97,7 @@ TELEPHONE_LAWS: Laws = {
         COUNTED,
         CallCommand,
         admit_call,
-        _require_no_hold,
+        _ready_to_admit,
         useful=lambda case: any(not call.admitted for call in case.state.calls.values()),
         makes=events.CallAdmitted,
         undo="end-call",

@@ -278,6 +278,8 @@ def read_ballot(
         raise Unlawful("ballot_of_another")
     motion = motion_of(state, ballot.motion)
     member = present_member(state, person)
+    if member.checked_in_by_telephone:
+        raise Unlawful("checked_in_by_telephone")
     certificate = member.certificate(ballot.device)
     require_not_revoked(certificate)
     key = DeviceKey(person, PublicKey(certificate.spki)) if certificate else None

@@ -18,6 +18,14 @@ def item_is_barred(state: State, item: str) -> bool:
     return secret or barred_from_telephone(decisions, (*line.contents, *attached), state.rules)
 
 
+def paper_is_barred(state: State, document: str) -> bool:
+    """Whether the attachment, or the item that it belongs to, is barred from the telephone."""
+    paper = state.document(document)
+    if paper and paper.item_id and paper.item_id in state.items:
+        return item_is_barred(state, paper.item_id)
+    return paper is not None and barred_from_telephone((), paper.contents, state.rules)
+
+
 def hold_of(state: State) -> Hold:
     """Returns why telephones are on hold. The minutes, when read, repeat every item."""
     if (state.resume_to or state.stage) in (Stage.CONCLUDING, Stage.MINUTES):

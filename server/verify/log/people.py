@@ -28,6 +28,7 @@ class Person:
     name: str
     connected: bool = False
     cut_off: datetime | None = None
+    call_lost: int = 0  # the last entry at which their call failed; not by the chair
     here: bool = False  # checked in, and neither dropped nor gone
     dropped: bool = False
     in_room: bool = False
@@ -93,6 +94,10 @@ class AttendanceChecker:
                 person.here, person.dropped = True, False
             elif name in before and person.here and person.needs_call:
                 person.here, person.dropped = False, True
+                if line.actor == "system":
+                    person.call_lost = line.seq
+        if self.telephones.turned_away:
+            self.telephones.turned_away.difference_update(self.present)
 
     def _read(self, line: VerifiedEntry, heads: list[str]) -> None:
         data = line.data or {}

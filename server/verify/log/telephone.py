@@ -94,6 +94,7 @@ class CallChecker:
         """Follows an entry of any type, and returns its fault or ""."""
         data = line.data or {}
         self.matters.read(line.type, data)
+        self._follow_summons(line.type, data)
         fault = self._follow(line, data, str(data.get("person", "")))
         self.held = bool(self.calls) and (self.held_by_chair or self.matters.barred(self.rules))
         self.counted = {
@@ -103,10 +104,16 @@ class CallChecker:
         }
         return fault
 
+    def _follow_summons(self, kind: str, data: Data) -> None:
+        if kind == "rescheduled" and data.get("rules"):
+            self.rules = rules_of_log(data["rules"])
+        elif kind == "summons-amended":
+            listed = {row["id"] for row in data["roster"]}
+            self.calls = {who: call for who, call in self.calls.items() if who in listed}
+            self.turned_away &= listed
+
     def _follow(self, line: VerifiedEntry, data: Data, person: str) -> str:
         match line.type:
-            case "rescheduled" if data.get("rules"):
-                self.rules = rules_of_log(data["rules"])
             case "call-arrived":
                 self.calls[person] = Call(data["call"])
                 return "" if self._allowed() else "chưa có văn bản cho phép"
@@ -124,10 +131,8 @@ class CallChecker:
                 self.calls.pop(person, None)
             case "standing-noted" if data["standing"] != "as_convened":
                 self.calls.pop(person, None)
-            case "checked-in":
-                self.turned_away.discard(person)
-                if data["place"] == "in_room":
-                    self.calls.pop(person, None)
+            case "checked-in" if data["place"] == "in_room":
+                self.calls.pop(person, None)
             case _:
                 pass
         return ""
@@ -160,6 +165,11 @@ class CallChecker:
                 self.identified.add(person)
                 self.turned_away.discard(person)
         return ""
+
+    @property
+    def barred(self) -> set[str]:
+        """The callers whom a barred matter keeps from voting now."""
+        return set(self.calls) if self.held and self.matters.barred(self.rules) else set()
 
     @property
     def kept_out(self) -> set[str]:

@@ -64,6 +64,7 @@ class HeldVote:
     here_at_opening: frozenset[str] = frozenset()
     callers: frozenset[str] = frozenset()  # of those, present only by telephone
     callers_kept_out: frozenset[str] = frozenset()  # by the chair, at the opening or the end
+    callers_barred: frozenset[str] = frozenset()  # on hold for a barred matter, at the end
     came: frozenset[str] = frozenset()  # present at any time so far
     # Noted by another as gone just before or during the vote, or connected and not checked in.
     marked_away: frozenset[str] = frozenset()
@@ -286,6 +287,7 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
     vote.lasted = at - vote.opening.time
     vote.here = frozenset(n for n, p in people if p.here)
     vote.callers_kept_out |= _kept_out(history)
+    vote.callers_barred = frozenset(history.roll.telephones.barred) - vote.here
     vote.came = frozenset(n for n, p in people if p.attended)
     vote.there = frozenset(n for n, p in people if p.here or p.dropped)
     vote.in_room = frozenset(n for n, p in people if p.here and p.in_room)
@@ -297,6 +299,8 @@ def _end_voting(vote: HeldVote, at: datetime, history: History) -> None:
             if step.seq > vote.opening.seq or person not in vote.here_at_opening:
                 vote.put_out |= {person}
     lost = {n for n, p in people if p.dropped or (p.cut_off and p.cut_off >= vote.opening.time)}
+    lost -= vote.callers_kept_out | vote.callers_barred  # their connection did not fail
+    lost |= {n for n, p in people if p.call_lost > vote.opening.seq}
     vote.cut_off = (vote.there - vote.in_room) & lost
     vote.why_gone = {
         name: str((entry.data or {})["reason"]).rstrip(". ")

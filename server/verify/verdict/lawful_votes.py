@@ -181,7 +181,9 @@ def missing_ballot_grounds(history: History) -> Iterator[Ground]:
             yield _marked_away(history, vote, marked)
         elif _may_lack_votes(vote):
             silent = (vote.came - casting - vote.put_out).intersection(vote.base.members)
-            if silent and vote.could_change(silent):
+            # The grounds on telephone calls already report a vote that lacks only these callers.
+            only_callers = silent <= vote.callers_barred or silent <= vote.callers_kept_out
+            if not only_callers and vote.could_change(silent):
                 yield _not_voted(vote, silent)
 
 
@@ -221,7 +223,8 @@ def _not_voted(vote: HeldVote, silent: frozenset[str]) -> Ground:
         )
         return Ground("doubt", "closed_early", sentence, vote.last.seq)
     away = len(silent - waiting)
-    why = f", trong đó {away} người mất kết nối hoặc đã rời buổi họp" if away else ""
+    held = ", bị ngắt cuộc gọi" if silent & (vote.callers_barred | vote.callers_kept_out) else ""
+    why = f", trong đó {away} người mất kết nối{held} hoặc đã rời buổi họp" if away else ""
     outcome = "có kết quả" if vote.for_names else "không được thông qua"
     sentence = (
         f"“{vote.title}” {outcome} khi {len(silent)} đồng chí dự họp không biểu "

@@ -2,10 +2,15 @@
 
 from collections.abc import Iterator
 
-from server.verify.answers import Ground
-from server.verify.log.vote_history import History
+from server.verify.answers import Ground, Tone
+from server.verify.log.vote_history import HeldVote, History
 from voting.electorate import quorum
 from voting.ruleset import RuleSet
+
+_WHY_MISSED = {
+    "callers_kept_out": "bị chủ trì ngắt, để chờ hoặc chưa được nhận giọng",
+    "callers_barred": "tạm ngắt tiếng vì mục này có nội dung không được nghe qua điện thoại",
+}
 
 
 def telephone_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
@@ -23,7 +28,9 @@ def telephone_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
         sentence = f"{calls.unidentified} cuộc gọi được cho vào nghe mà không được xác nhận là ai."
         yield Ground("info", "call_unidentified", sentence, first.seq)
     yield from _quorum(history, rules)
-    yield from _kept_out(history)
+    for vote in history.announced:
+        yield from _missed(history, vote, vote.callers_kept_out, "doubt", "callers_kept_out")
+        yield from _missed(history, vote, vote.callers_barred, "info", "callers_barred")
 
 
 def _quorum(history: History, rules: RuleSet) -> Iterator[Ground]:
@@ -40,14 +47,14 @@ def _quorum(history: History, rules: RuleSet) -> Iterator[Ground]:
             yield Ground("info", "telephone_quorum", sentence, vote.opening.seq)
 
 
-def _kept_out(history: History) -> Iterator[Ground]:
-    for vote in history.announced:
-        silent = vote.callers_kept_out - vote.counted.keys() - vote.secret_voters
-        people = sorted(person for person in silent if history.could_vote(vote, person))
-        if people and vote.could_change(people):
-            sentence = (
-                f"Khi biểu quyết “{vote.title}”, cuộc gọi dùng mã của {len(people)} đồng chí "
-                f"({history.names(people)}) bị chủ trì ngắt, để chờ hoặc chưa được nhận giọng. "
-                "Số phiếu ấy có thể làm đổi kết quả."
-            )
-            yield Ground("doubt", "callers_kept_out", sentence, vote.last.seq)
+def _missed(
+    history: History, vote: HeldVote, callers: frozenset[str], tone: Tone, code: str
+) -> Iterator[Ground]:
+    silent = callers - vote.counted.keys() - vote.secret_voters
+    people = sorted(person for person in silent if history.could_vote(vote, person))
+    if people and vote.could_change(people):
+        sentence = (
+            f"Khi biểu quyết “{vote.title}”, cuộc gọi dùng mã của {len(people)} đồng chí "
+            f"({history.names(people)}) {_WHY_MISSED[code]}. Số phiếu ấy có thể làm đổi kết quả."
+        )
+        yield Ground(tone, code, sentence, vote.last.seq)

@@ -20,6 +20,7 @@ from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.log.people import AttendanceChecker
 from tests.server.session.replaying import judged
+from tests.server.session.showing import REPORT
 from tests.support.callers import (
     TELEPHONE_RULING,
     call,
@@ -130,7 +131,23 @@ def test_vouch_for_voice_does_not_let_a_browser_in() -> None:
     m.factor_at = m.now.replace(year=2020)
     assert m.refused("p04", "check-in", **m.check_in_of("p04")).code == "factor_stale"
     m.factor_at = None
-    assert "p04" in present(m.check_in("p04").state)
+    ballot = m.open_vote().ballot("p04", "approve")
+    assert m.refused("p04", "cast-ballot", **ballot).code == "checked_in_by_telephone"
+    assert "p04" in present(m.check_in("p04").cast("p04", "approve").state)
+
+
+@pytest.mark.parametrize("about", [{"item_id": "i3"}, {"item_id": None, "contents": ("election",)}])
+def test_no_caller_listens_while_a_barred_attachment_is_shown(about: dict[str, Any]) -> None:
+    general = replace(REPORT, item_id=None, uploaded_at="2020-01-01T00:00:00.000Z")
+    papers = (general, replace(general, id="d2", **about))
+    m = with_callers("p04", items=ELECTION_LAST, documents=papers)
+    m.give("p01", "show-paper", document="d1")
+    assert m.refused("p01", "show-paper", document="d2").code == "shown_paper_callers_listen"
+    m.give("p01", "hold-telephones", held=True).give("p01", "show-paper", document="d2")
+    assert m.refused("p01", "hold-telephones", held=False).code == "telephone_paper_barred"
+    dial(hang_up(m, "p04").give("p01", "hold-telephones", held=False), "p04")
+    assert m.refused("p01", "admit-call", **call(m, "p04")).code == "telephone_paper_barred"
+    assert_lawful(m.give("p01", "put-paper-away").give("p01", "admit-call", **call(m, "p04")))
 
 
 def test_barred_item_warns_then_holds_callers_also_for_the_minutes() -> None:

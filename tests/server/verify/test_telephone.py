@@ -9,11 +9,19 @@ from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.log.session_times import session_timeline
 from server.verify.recording.contradictions import find_contradictions
-from tests.server.verify.answering import announced, answers, confirmed, ground_of, manifest
+from tests.server.session.amending import amendment
+from tests.server.verify.answering import (
+    announced,
+    answers,
+    confirmed,
+    ground_of,
+    manifest,
+    repeated,
+)
 from tests.support.ballot_box import disciplined
-from tests.support.callers import call, dial, hang_up, press, with_callers
+from tests.support.callers import TELEPHONE_RULING, call, dial, hang_up, join, press, with_callers
 from tests.support.evidence import faults, lines
-from tests.support.meeting import AGENDA, Meeting, at_vote
+from tests.support.meeting import AGENDA, Meeting, at_vote, meeting
 
 
 def forged_ballot(m: Meeting, person: str = "p04") -> str:
@@ -93,6 +101,37 @@ def test_decisive_caller_whose_call_ended_without_vouches_is_a_doubt() -> None:
     m = dial(two_in_favour(with_callers()), "p04")
     hang_up(m.give("p01", "admit-call", **call(m, "p04")), "p04")
     assert ground_of(answers(announced(m)).lawful, "callers_kept_out").tone == "doubt"
+
+
+def test_decisive_caller_held_for_a_barred_matter_is_noted_as_such() -> None:
+    barred = (AGENDA[0], replace(AGENDA[1], contents=("election",)), AGENDA[2])
+    lawful = answers(announced(two_in_favour(with_callers("p04", items=barred)))).lawful
+    assert ground_of(lawful, "callers_barred").tone == "info"
+
+
+def test_ended_call_of_a_member_who_stays_by_browser_is_no_doubt() -> None:
+    m = with_callers("p04", browsers="p01 p02 p03 p04")
+    m.give("p01", "end-call", **call(m, "p04")).give("p04", "leave")
+    assert answers(announced(two_in_favour(m))).lawful.tone == "good"
+
+
+def test_waiting_caller_who_is_taken_off_the_roster_is_no_doubt() -> None:
+    m = dial(meeting(rules=TELEPHONE_RULING).gather("p01", "p02", "p03"), "p05")
+    m.append([amendment(m.state, {"p05": None})], "p01")
+    m.open().roll_call().to_items().to_vote()
+    assert answers(announced(two_in_favour(m))).lawful.tone == "good"
+
+
+@pytest.mark.parametrize(("by_chair", "code"), [(False, "repeated"), (True, "chosen_anew")])
+def test_only_a_failed_call_explains_a_repeated_vote(by_chair: bool, code: str) -> None:
+    m = two_in_favour(with_callers("p04")).cast("p02", "disapprove")
+    if by_chair:
+        m.give("p01", "end-call", **call(m, "p04"))
+    else:
+        join(hang_up(m, "p04"), "p04")
+    m.give("p01", "void-vote", motion="m1", reason="Mạng")
+    m = repeated(m, dict.fromkeys(("p01", "p02", "p03"), "approve"))
+    assert ground_of(answers(m).lawful, code)
 
 
 def test_telephone_that_reverses_a_decisive_signed_ballot_is_a_doubt() -> None:
