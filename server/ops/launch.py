@@ -302,7 +302,7 @@ def unavailable_ports(plans: list[Plan]) -> dict[int, list[str]]:
 
 
 def _media_config(plan: Plan) -> MediaConfig:
-    """Reads the engine's settings as it will, but for its keys, which may not exist yet."""
+    """Reads the engine's settings with placeholder keys: the real ones may not exist yet."""
     keys = {"LIVEKIT_API_KEY": API_KEY, "LIVEKIT_API_SECRET": "0" * MIN_SECRET}
     try:
         return MediaConfig.from_env(_child_env(plan) | keys)
