@@ -20,6 +20,7 @@ class SpeakerChoice:
         """Returns a video track and its owner's pseudonym.
 
         A shared screen comes first, then the member with the floor, then the last speaker.
+        Nobody's camera replaces that of a connected member who has the floor.
         """
         speaking = [each.sid for each in self.participants if each.sid in self._levels]
         loudest = max(speaking, key=self._levels.__getitem__, default="")
@@ -27,11 +28,13 @@ class SpeakerChoice:
             self._loudest, self._loudest_since = loudest, now
         elif loudest and now - self._loudest_since >= DWELL:
             self._speaker = loudest
+        has_floor = any(each.identity.partition(".")[0] == floor for each in self.participants)
         ranked = [
             (source == "screen_share", person == floor, each.sid == self._speaker, track, person)
             for each in self.participants
             for person in [each.identity.partition(".")[0]]
             for track, source, muted in each.tracks
             if source == "screen_share" or (source == "camera" and not muted)
+            if source == "screen_share" or person == floor or not has_floor
         ]
         return max(ranked)[3:] if ranked else None

@@ -25,3 +25,10 @@ def test_shared_screen_comes_before_the_floor_and_a_muted_camera_is_never_chosen
     assert choice.choose("a", 0) == ("screen_share-b", "b")
     choice.participants = [member("a", muted=True)]
     assert choice.choose("a", 0) is None
+
+
+def test_nobody_is_shown_in_place_of_a_speaker_without_camera():
+    choice = SpeakerChoice()
+    choice.participants = [member("caller", "microphone"), member("b")]
+    assert choice.choose("caller", 0) is None
+    assert choice.choose("in_hall", 0) == ("camera-b", "b")

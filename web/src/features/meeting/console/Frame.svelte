@@ -7,6 +7,7 @@
   import OwnSpeech from '$features/recordings/late-speech/OwnSpeech.svelte';
   import { isRecorded } from '$features/recordings/late-speech/plan';
   import type { MediaRoom } from '$lib/media/room.svelte';
+  import { self } from '$lib/state/me.svelte';
   import KeyChange from '$features/session/KeyChange.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import { t } from '$texts/vi/chair';
@@ -28,6 +29,7 @@
   import { panelControls, queueControl } from './panel-controls';
   import PhoneControls from './PhoneControls.svelte';
   import PhoneHeader from './PhoneHeader.svelte';
+  import RoomSystemNotices from './RoomSystemNotices.svelte';
   import SidePanel from './SidePanel.svelte';
   import StepBar from './StepBar.svelte';
   import Unheard from './Unheard.svelte';
@@ -122,6 +124,9 @@
       <KeyChange {live} />
       {@render children()}
       <CallNotices {view} onhold={(held) => controller.send('hold-telephones', { held })} />
+      {#if self.installation?.gateway && controller.pairsHall && view.opened_at && !ended}
+        <RoomSystemNotices session={view.id} />
+      {/if}
       <Guests {view} onanswer={(body) => controller.send('answer-guest', body)} />
     </div>
     {#if !compact}

@@ -40,7 +40,7 @@
     if (blocked?.code === 'roster_changed')
       return [{ button: t('step.prepare'), href: `/phien/${controller.view.id}` }];
     const silent = media && ['on', 'lost'].includes(media.state) && !media.publisher.microphone;
-    if (controller.chairs && silent && /recorde|voice/.test(blocked?.code ?? ''))
+    if (controller.chairs && silent && /recorder|voice/.test(blocked?.code ?? ''))
       return [{ button: t('step.sound'), press: () => void media?.publisher.setMicrophone(true) }];
     return [];
   });
