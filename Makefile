@@ -105,7 +105,7 @@ test-rest: tools .venv/installed-dev web/dist/index.html native
 
 # The outside programs that tests start. `make test` needs none of them.
 .PHONY: tools
-tools: system sip build/belenios-tool build/minio build/livekit-server build/pion-client build/bench-load
+tools: system build/belenios-tool build/minio build/livekit-server build/pion-client build/bench-load
 
 # What `pip install` takes on another machine: one file with the web pages and the C part in it.
 wheel: .venv/bin/python web/dist/index.html
@@ -169,7 +169,7 @@ media: sip .venv/installed-dev web/dist/index.html native build/livekit-server b
 	tests/run --part $@
 
 # Every slice, or only SLICE=n.
-long: tools .venv/installed-dev web/dist/index.html native
+long: tools sip .venv/installed-dev web/dist/index.html native
 	+$(call RUN_PARTS,$(addprefix long-,$(or $(SLICE),$(SLICES))))
 	$(if $(filter-out $(SLICES),$(SLICE)),$(error SLICE must be one of $(SLICES)))
 
