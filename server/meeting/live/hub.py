@@ -401,7 +401,7 @@ class SessionHub:
 def _visible_context(seen: _ObservedContext) -> tuple[object, ...]:
     """Returns the part of a session's status that users see, to detect when to update screens."""
     recorder_status = seen.context.recorder
-    drawn = (recorder_status.state, len(recorder_status.tracks)) if recorder_status else None
+    drawn = (recorder_status.state, recorder_status.tracks) if recorder_status else None
     return (replace(seen.context, recorder=None), drawn, seen.clock)
 
 
