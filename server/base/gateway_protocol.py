@@ -64,6 +64,7 @@ class Admission(Model):
     type: Literal["admission"] = "admission"
     token: str = Field(default="", repr=False)  # a fresh media token
     muted: bool = False  # the microphone
+    camera_off: bool = False
 
 
 class Say(Model):

@@ -209,8 +209,8 @@ class Rig:
     async def order(self, order):
         await self.socket.send(order.model_dump_json())
 
-    async def admit(self, muted=False):
-        await self.order(Admission(token=token("caller.1", self.room), muted=muted))
+    async def admit(self, **switches):
+        await self.order(Admission(token=token("caller.1", self.room), **switches))
         await until(lambda: self.hearing or self.hung_up, 90, "the call did not join")
         assert not self.hung_up
 

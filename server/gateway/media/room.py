@@ -21,6 +21,7 @@ class Room(QuietHandler):
         self._client = client = HeadlessClient(url, lambda: self._token, self, auto_subscribe=False)
         self._microphone = client.publish_live("microphone")
         self._camera = client.publish_live("camera", CAMERA_SIZE, muted=True) if camera else None
+        self._camera_allowed = self._camera_works = False
         self.speakers = SpeakerChoice()
         # Takes the watched track's packets, and None when its stream begins anew.
         self.on_picture: Callable[[rtp.Packet | None], None] = lambda packet: None
@@ -45,6 +46,8 @@ class Room(QuietHandler):
     async def apply(self, admission: Admission) -> None:
         self._token = admission.token
         self._set_muted(self._microphone, admission.muted)
+        self._camera_allowed = not admission.camera_off
+        self._update_camera()
         if self._token:
             await self._client.start()
             self._client.restart()
@@ -70,8 +73,13 @@ class Room(QuietHandler):
             self._client.send(self._camera, frame, at)
 
     def switch_camera(self, on: bool) -> None:
+        if on != self._camera_works:
+            self._camera_works = on
+            self._update_camera()
+
+    def _update_camera(self) -> None:
         if self._camera:
-            self._set_muted(self._camera, not on)
+            self._set_muted(self._camera, not (self._camera_allowed and self._camera_works))
 
     def on_participants(self, participants: Sequence[Participant]) -> None:
         self.speakers.participants = participants if self._token else ()

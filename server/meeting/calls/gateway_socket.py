@@ -18,7 +18,7 @@ class GatewaySocket:
 
     def __init__(self, socket: WebSocket) -> None:
         self._socket = socket
-        self._admission: tuple[bool, bool] | None = None
+        self._admission: tuple[bool, ...] | None = None
         self._admission_at = 0.0  # monotonic
 
     async def send(self, order: CallOrder | ControlOrder) -> None:
@@ -33,9 +33,12 @@ class GatewaySocket:
                 continue
             yield report
 
-    async def admit(self, new_token: Callable[[], str] | None, muted: bool = False) -> None:
+    async def admit(
+        self, new_token: Callable[[], str] | None, muted: bool = False, camera_off: bool = False
+    ) -> None:
         """Sends an `Admission` if it has changed or is due. None keeps the call out of the room."""
-        admission, now = (new_token is not None, muted), time.monotonic()
+        admission, now = (new_token is not None, muted, camera_off), time.monotonic()
         if admission != self._admission or now - self._admission_at >= TOKEN_INTERVAL:
             self._admission, self._admission_at = admission, now
-            await self.send(Admission(token=new_token() if new_token else "", muted=muted))
+            token = new_token() if new_token else ""
+            await self.send(Admission(token=token, muted=muted, camera_off=camera_off))

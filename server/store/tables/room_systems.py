@@ -25,7 +25,7 @@ class RoomSystemRow:
     call_state: Annotated[CallState, Sql(20)] = "ended"
     device_id: Id | None = None  # its row in `room_device`
     muted: Flag = False
-    mute_seq: int = 0  # the chair's orders up to this log entry have been applied
+    mute_seq: int = 0  # the chair's mutes up to this log entry no longer apply
 
 
 room_system = table("room_system", RoomSystemRow)

@@ -98,6 +98,9 @@ async def test_room_system_exchanges_pictures_and_sound(engine, codec, tmp_path)
             await eventually(lambda end=end: len(end.received.picture_delays(0)) >= 2)
             assert end.received.pictures(0)[-1][1] == size
 
+        await rig.admit(camera_off=True)
+        await until(lambda: time.monotonic() - rig.member.received.frames[-1][0] > 2, 10)
+
         await rig.order(Admission())
         await until(lambda: not rig.member.others)
         await asyncio.sleep(3)

@@ -39,6 +39,7 @@ class RoomSystemCall:
         self._system_id, self._call_id = call.path["system_id"], call.path["call_id"]
         self._display = Display(call.services)
         self._shown: Screen | None = None
+        self._seq = 0  # of the last log entry that was applied to the call
 
     async def run(self) -> None:
         if await self._services.database.write(self._answer):
@@ -73,8 +74,8 @@ class RoomSystemCall:
                     return True
                 case Hearing(hearing=hearing):
                     await self._change(call_state="hearing" if hearing else "answered")
-                case Key(key=key) if key == UNMUTE_KEY:
-                    await self._change(muted=False)
+                case Key(key=key) if key == UNMUTE_KEY and self._seq:
+                    await self._change(mute_seq=self._seq)
         return False
 
     async def _send(self) -> bool:
@@ -99,21 +100,22 @@ class RoomSystemCall:
         return now - self._began < WAIT_LIMIT
 
     async def _update_admitted(self, system: System, now: datetime) -> bool:
-        services, device, muted = self._services, system.device, system.row.muted
+        services, device = self._services, system.device
         if device is None:
             return False
         state = await services.session.state(device.session_id)
         if not is_pairing_valid(state, device.person):
             await services.database.write(queries.unpair, system.row, now)
             return False
-        if (seq := _last_mute(state)) > system.row.mute_seq:
-            muted = True
-            await self._change(muted=True, mute_seq=seq)
+        self._seq, muted = state.seq, _last_mute(state) > system.row.mute_seq
+        camera_off = state.muted.get((ROOM, "camera"), 0) > system.row.mute_seq
+        if muted != system.row.muted:
+            await self._change(muted=muted)
         identity = f"{ROOM}.{device.id}"
         await self._gateway.admit(
-            lambda: member_token(services.config, state.session, identity), muted
+            lambda: member_token(services.config, state.session, identity), muted, camera_off
         )
-        await self._show(await self._display.screen(state, muted, now))
+        await self._show(await self._display.screen(state, muted, camera_off, now))
         return True
 
     async def _show(self, screen: Screen) -> None:

@@ -26,6 +26,7 @@ class Hall:
     muted: bool = False
     code: str = ""  # for checking in; empty before the roll call
     link: str = ""
+    camera_off: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +58,8 @@ def session_screen(view: SessionView, hall: Hall, paper: Paper, turns: int) -> S
             or _draft(view, turns)
             or _speaker(view, names)
         )
-    muted = say("room_screen.muted", key=UNMUTE_KEY) if hall.muted else ""
+    off = "room_screen.muted" if hall.muted else "room_screen.camera_off"
+    muted = say(off, key=UNMUTE_KEY) if hall.muted or hall.camera_off else ""
     footer = " · ".join(filter(None, (muted, _telephones(view), screen.footer, code)))
     floor = view.floor.person if view.floor else ""
     return screen.model_copy(update={"footer": footer, "names": names, "floor": floor})

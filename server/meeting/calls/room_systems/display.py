@@ -34,7 +34,7 @@ class Display:
         self._subject: object = None
         self._subject_since = services.clock()
 
-    async def screen(self, state: State, muted: bool, now: datetime) -> Screen:
+    async def screen(self, state: State, muted: bool, camera_off: bool, now: datetime) -> Screen:
         services, view = self._services, self._view
         if view is None or view.head.seq != state.seq:
             whole = await session_service(services).view(state.session, Viewer(None), now)
@@ -44,7 +44,7 @@ class Display:
             self._paper = await self._load(view.shown) if view.shown else Paper()
             self._subject, self._subject_since = subject, now
         code = room_code(services.keys, state.session, now) if state.stage in COUNTED else ""
-        hall = Hall(muted, code, check_in_link(services.config, state.session, code))
+        hall = Hall(muted, code, check_in_link(services.config, state.session, code), camera_off)
         turns = int((now - self._subject_since).total_seconds() / PAGE_SECONDS)
         return session_screen(view, hall, self._paper, turns)
 

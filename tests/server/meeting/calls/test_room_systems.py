@@ -175,10 +175,13 @@ async def test_call_and_mute_outlast_a_process_and_a_redial_but_not_the_session(
             await chair.give("mute-all")
             assert (await order(call, "admission"))["muted"]
             await order(call, "screen", "bấm phím *")
+            await chair.give("mute", person="room", source="camera")
+            assert (await order(call, "admission"))["camera_off"]
     async with application(site.services.config) as other, site.call("first", other) as call:
         assert (await order(call, "admission"))["muted"]
         await report(call, "key", key="*")
-        assert not (await order(call, "admission"))["muted"]
+        admission = await order(call, "admission")
+        assert (admission["muted"], admission["camera_off"]) == (False, False)
         await report(call, "hang-up")
         await site.becomes("dropped")
     async with site.call("second") as second:
