@@ -88,15 +88,15 @@ def test_engine_and_naive_counting_agree_on_open_votes():
     for _ in range(2000):
         members, threshold = base_of(chance.randint(1, 30)).members, chance.choice(list(Threshold))
         exempt = tuple(m for m in members if chance.random() < 0.1)
-        last: dict[Origin, dict[str, str]] = {origin: {} for origin in Origin}
-        votes = []
+        ballots, hands, votes = {}, {}, []
         for order in range(2 * len(members)):
             member, origin = chance.choice((*members, "guest")), chance.choice(list(Origin))
-            last[origin][member] = choice = chance.choice([YES] * 5 + [NO, NEITHER])
+            last = hands if origin is Origin.HAND else ballots
+            last[member] = choice = chance.choice([YES] * 5 + [NO, NEITHER])
             votes.append(Vote(member, choice, origin, order))
         chance.shuffle(votes)
         outcome = OpenBallot().count(Base(members, (), exempt), threshold, votes)
-        expected = independent_count.count_by_name(members, exempt, *last.values(), threshold)
+        expected = independent_count.count_by_name(members, exempt, ballots, hands, threshold)
         assert {name: getattr(outcome, name) for name in expected} == expected
 
 
