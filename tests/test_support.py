@@ -2,6 +2,8 @@
 
 import ast
 import re
+import subprocess
+import sys
 from functools import cache
 from pathlib import Path
 
@@ -46,3 +48,13 @@ def test_the_support_package_imports_no_other_test_code():
     names = [name for file, name in imports() if file.startswith("support/")]
     assert names
     assert [name for name in names if re.match(r"tests\.(?!support\b)", name)] == []
+
+
+def test_concurrent_processes_get_different_ports_before_any_is_bound():
+    program = "from tests.support.ports import *; print(*(free_port() for _ in range(150)))"
+    children = [
+        subprocess.Popen([sys.executable, "-c", program], cwd=TESTS.parent, stdout=subprocess.PIPE)
+        for _ in range(2)
+    ]
+    firsts = [int(port) for child in children for port in child.communicate()[0].split()]
+    assert len({first + offset for first in firsts for offset in range(4)}) == 2 * 150 * 4

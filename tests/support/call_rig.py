@@ -222,7 +222,9 @@ async def calling(folder, engine_url, codec, size=None):
     (prompts / "beep").write_bytes(wav(tone(PROMPT_HERTZ, RATE, 1).tobytes()))
     member = Member(engine_url, folder.name, size and (size[0] // 2, size[1] // 2))
     rig, port = Rig(folder.name, Caller(codec, size), member), free_port()
+    first = free_port(100)
     addresses = {
+        "CHIBO_SIP_RTP_PORTS": f"{first}-{first + 99}",
         "CHIBO_APP_URL": f"http://127.0.0.1:{port}",
         "LIVEKIT_INTERNAL_URL": engine_url.replace("ws:", "http:"),
     }

@@ -31,7 +31,7 @@ def gateway_settings(folder: Path, **more: str) -> dict[str, str]:
 
     The folder gets authority.pem, and server.pem with server.key, which a softphone may use too.
     """
-    port, rtp = free_port(), free_port()
+    port, rtp = free_port(), free_port(100)
     ports = {"CHIBO_SIP_RTP_PORTS": f"{rtp}-{rtp + 99}"}
     return sip_settings(folder, port, port + 1) | ports | GATEWAY_ON | more
 

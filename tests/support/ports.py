@@ -1,19 +1,38 @@
 """Ports for servers that tests start."""
 
+import fcntl
+import os
 import socket
-from random import SystemRandom
+import tempfile
+from pathlib import Path
 
-APART = 4  # an engine's workers take the ports after its own
 # Below those that Linux gives to outgoing connections, of which one may come before the server.
-PORTS = range(10_000, 32_000, APART)
+PORTS = range(10_000, 32_000)
 
 
-def free_port() -> int:
-    """Returns a loopback port that is free for TCP and UDP, as are the next three."""
+def free_port(count: int = 4) -> int:
+    """Returns the first of `count` consecutive loopback ports that are free for TCP and UDP.
+
+    The default leaves room for an engine's workers. The port is even, as RTP needs.
+    """
     while True:
-        port = SystemRandom().choice(PORTS)
-        if all(_free(port + n, kind) for n in range(APART) for kind in ("tcp", "udp")):
-            return port
+        ports = _next_ports(count + count % 2)
+        if all(_free(port, kind) for port in ports for kind in ("tcp", "udp")):
+            return ports[0]
+
+
+def _next_ports(count: int) -> range:
+    """All test processes share one counter, because a port looks free until its server starts."""
+    path = Path(tempfile.gettempdir(), f"chibo-test-ports-{os.getuid()}")
+    path.touch()
+    with path.open("r+") as counter:
+        fcntl.flock(counter, fcntl.LOCK_EX)
+        first = int(counter.read() or PORTS.start)
+        if first + count > PORTS.stop:
+            first = PORTS.start
+        counter.seek(0)
+        counter.write(str(first + count))
+    return range(first, first + count)
 
 
 def _free(port: int, kind: str) -> bool:

@@ -26,11 +26,7 @@ READY = "Trang bắt đầu".encode()
 
 
 def free_ports(count: int) -> list[int]:
-    """Returns `count` distinct free ports."""
-    ports: set[int] = set()
-    while len(ports) < count:
-        ports.add(free_port())
-    return list(ports)
+    return [free_port() for _ in range(count)]
 
 
 @dataclass(frozen=True, slots=True)
