@@ -18,8 +18,8 @@ import uvloop
 from server.base.gateway_protocol import Admission, HangUp, Hearing, Key, Said, Say, Screen
 from server.gateway.media import messages
 from server.gateway.media.codecs import MIX_RATE, AudioEncoder, read_sound
+from server.gateway.media.dtmf import KeyEvents
 from server.gateway.media.jitter import FRAMES_PER_SECOND
-from server.gateway.media.keys import KeyEvents
 from server.gateway.media.messages import KeyframeWanted, Negotiated, Setup
 from server.gateway.media.negotiation import EVENTS
 from server.gateway.media.pictures import Camera, Display

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 import numpy as np
 
 from server.gateway.media.codecs import AUDIO, MIX_RATE, AudioDecoder, AudioEncoder, saturate
+from server.gateway.media.dtmf import ToneFilter
 from server.gateway.media.jitter import FRAMES_PER_SECOND, JitterBuffer, Samples
-from server.gateway.media.keys import ToneFilter
 from signaling.wire import rtp
 
 FRAME = MIX_RATE // FRAMES_PER_SECOND  # samples

@@ -6,8 +6,8 @@ import numpy as np
 import pytest
 
 from server.gateway.media.codecs import AUDIO, MIX_RATE, AudioDecoder, AudioEncoder
+from server.gateway.media.dtmf import COLUMNS, ROWS, KeyEvents, ToneFilter
 from server.gateway.media.jitter import JitterBuffer
-from server.gateway.media.keys import COLUMNS, ROWS, KeyEvents, ToneFilter
 from server.gateway.media.sound import FRAME, Mixer
 from signaling.client import assets
 from signaling.wire import rtp
