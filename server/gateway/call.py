@@ -17,11 +17,12 @@ from server.base import gateway_protocol as protocol
 from server.base.confined import runner
 from server.base.gateway_protocol import HangUp, Hearing, Key
 from server.base.model import Model
+from server.base.settings.gateway import PORTS_PER_CALL
 from server.config import Config
 from server.gateway import app_socket
 from server.gateway.media import messages
 from server.gateway.media.messages import KeyframeWanted, Negotiated, Setup
-from server.gateway.media.negotiation import Negotiation, Unsupported
+from server.gateway.media.negotiation import Negotiation
 from signaling.shared.tasks import first_result, spawn
 
 LIMITS = runner.Limits(seconds=24 * 3600, memory=3072 * runner.MB)
@@ -62,10 +63,10 @@ class Call:
         self._config, self._prompts, self._dialog, self._id = config, prompts, dialog, call_id
         path = protocol.ROOM_SYSTEM_PATH if system_id else protocol.TELEPHONE_PATH
         self._path = path.format(call_id=call_id, system_id=system_id)
-        self._exposes_keys = bool(system_id) and not secure
-        self._sockets = _bind(config.gateway.host, config.gateway.rtp_ports, 4 if system_id else 2)
+        kinds = ("audio", "video") if system_id else ("audio",)
+        self._sockets = _bind(config.gateway.host, config.gateway.rtp_ports, 2 * len(kinds))
         pairs = zip(self._sockets[::2], self._sockets[1::2], strict=True)
-        self._pairs = dict(zip(("audio", "video"), pairs, strict=False))
+        self._pairs = dict(zip(kinds, pairs, strict=True))
         self._negotiation = Negotiation(
             config.gateway.public_ip,
             {kind: media.getsockname()[1] for kind, (media, _) in self._pairs.items()},
@@ -85,8 +86,6 @@ class Call:
 
     def answer(self, offer: str) -> str:
         """Raises Unsupported, after which the call goes on unchanged."""
-        if self._exposes_keys:
-            raise Unsupported("a room system must use TLS")
         answer = self._negotiation.answer(offer)
         self._send_streams()
         return answer
@@ -229,17 +228,16 @@ class Call:
 
 
 def _bind(host: str, ports: range, count: int) -> list[socket.socket]:
-    """Binds consecutive UDP ports from an even one.
+    """Binds consecutive UDP ports.
 
     They are chosen at random, because a call that has just ended may still be sending to its own.
     """
-    family = socket.AF_INET6 if ":" in host else socket.AF_INET
-    firsts = range(ports.start + ports.start % 2, ports.stop - 3, 4)
+    firsts = ports[::PORTS_PER_CALL][: len(ports) // PORTS_PER_CALL]
     for first in random.sample(firsts, len(firsts)):
         with suppress(OSError), ExitStack() as on_failure:
             bound = []
             for port in range(first, first + count):
-                bound.append(on_failure.enter_context(socket.socket(family, socket.SOCK_DGRAM)))
+                bound.append(on_failure.enter_context(socket.socket(type=socket.SOCK_DGRAM)))
                 bound[-1].setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, RECEIVE_BUFFER)
                 bound[-1].bind((host, port))
             on_failure.pop_all()
