@@ -31,7 +31,7 @@ from signaling.shared.tasks import first_result
 # Seconds without RTP or RTCP. An exchange that suppresses silence sends RTCP every five.
 LOST_AFTER, HANG_UP_AFTER, HANG_UP_ON_HOLD_AFTER = 12, 30, 600
 BATCH, VIDEO_BATCH = 3, 2  # frames; pictures must be polled more often
-REPORT_INTERVAL = 2.0  # seconds
+REPORT_INTERVAL, CHECK_INTERVAL = 2.0, 0.45  # seconds
 MAX_CATCH_UP = 25  # frames that are sent late after the process had to wait
 
 
@@ -89,7 +89,7 @@ class CallMedia:
     async def _clock(self) -> None:
         """Carries the media until the call is silent, or has ended and played its prompts."""
         batch = VIDEO_BATCH if self._video else BATCH
-        frame, reported_at = 0, 0.0
+        frame, reported_at, checked_at = 0, 0.0, 0.0
         while True:
             now, frame = time.monotonic(), frame + batch
             if now * FRAMES_PER_SECOND - frame > MAX_CATCH_UP:
@@ -106,8 +106,10 @@ class CallMedia:
                 for session in self._sessions.values():
                     session.report()
                 _report(Hearing(hearing=self._hearing))  # as a heartbeat
-            if frame % 24 < batch and not self._check(at):
-                return
+            if now - checked_at >= CHECK_INTERVAL:
+                checked_at = now
+                if not self._check(at):
+                    return
 
     def _from_caller(self, last: int, count: int) -> None:
         # A new microphone for each turn, so that nothing from before it is heard.
