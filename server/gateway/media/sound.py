@@ -13,7 +13,7 @@ from signaling.wire import rtp
 FRAME = MIX_RATE // FRAMES_PER_SECOND  # samples
 MAX_VOICES = 3  # the loudest are decoded and mixed
 LEVEL_DECAY = 0.4  # dB in each frame: a pause between words keeps a voice in the mix
-SPEECH = 45  # -dBov
+SPEECH, INAUDIBLE = 45, 60  # -dBov
 _SILENCE: Samples = np.zeros(FRAME, np.int16)
 
 
@@ -75,7 +75,10 @@ class Mixer:
 
     def push(self, track: str, packet: rtp.Packet, level: int | None) -> None:
         level = SPEECH if level is None else level
-        if (voice := self._voices.get(track)) is None:
+        voice = self._voices.get(track)
+        if level >= INAUDIBLE and (voice is None or voice.level >= INAUDIBLE):
+            return
+        if voice is None:
             if len(self._voices) == MAX_VOICES:
                 quietest = max(self._voices, key=lambda other: self._voices[other].level)
                 if level > self._voices[quietest].level - 6:

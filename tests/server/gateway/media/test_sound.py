@@ -134,8 +134,18 @@ def test_two_speakers_are_heard_among_thirty_open_microphones():
     mixer, frames = Mixer(), []
     for number in range(100):
         for track in range(30):
-            hertz, level = {28: (500, 20), 29: (900, 25)}.get(track, (3000, 70))
+            hertz, level = {28: (500, 20), 29: (900, 25)}.get(track, (3000, 55))
             packet = rtp.Packet(111, 0, number, 0, track, {}, sound_loop("opus", hertz)[number])
             mixer.push(str(track), packet, level)
         frames.append(mixer.pull())
     assert min(share_of(hertz, np.concatenate(frames), MIX_RATE) for hertz in (500, 900)) > 0.3
+
+
+def test_idle_microphone_is_left_out_but_a_pause_between_words_is_not():
+    mixer, heard = Mixer(), []
+    for number, level in enumerate([70] * 50 + [25] * 10 + [70] * 140 + [25] * 10):
+        payload = sound_loop("opus", 500)[number % 100]
+        mixer.push("track", rtp.Packet(111, 0, number, 0, 1, {}, payload), level)
+        heard.append(mixer.pull().any())
+    assert not any(heard[:50] + heard[160:200])
+    assert all(heard[51:110] + heard[201:])
