@@ -165,7 +165,7 @@ browser: .venv/installed-dev web/dist/index.html native build/belenios-tool
 	tests/run --part $@ --numprocesses 2 $(BY_FILE)
 
 # Sessions with real-time media need the whole machine.
-media: sip .venv/installed-dev web/dist/index.html native build/livekit-server build/minio
+media: sip .venv/installed-dev web/dist/index.html native build/livekit-server build/minio build/pion-client
 	tests/run --part $@
 
 # Every slice, or only SLICE=n.
