@@ -49,6 +49,7 @@ _SCORING = ("score-claimed", "score-agreed")  # since law 2 also under an agenda
 _STRANGER = "nêu người không có trong danh sách"
 _DURING_VOTE = "đổi chương trình khi đang biểu quyết"
 _INELIGIBLE = "ghi rằng chi bộ không đủ điều kiện họp trực tuyến"
+_EXPOSED = "để người gọi nghe khi chiếu tài liệu không được họp qua điện thoại"
 _PLACES = {
     "device": "remote",
     "vouch": "remote",
@@ -96,6 +97,7 @@ class ProcedureChecker:
         self.items = {str(row["id"]): "waiting" for row in first["items"]}
         self.current: str | None = None
         self.documents = {str(row["id"]) for row in first["documents"]}
+        self.shown: str | None = None  # the attachment on everybody's screen
         self.floor: str | None = None
         self.chat = False
         self.vouchers: dict[str, set[str]] = {}  # who has vouched for each person
@@ -114,6 +116,8 @@ class ProcedureChecker:
         )
         self.blind = self.blind or self.drafts.needs(kind)
         self.vouching_known = self.vouching_known and kind != "vouched"
+        if kind in ("paper-shown", "paper-put-away"):
+            self.shown = None
 
     def read(self, line: VerifiedEntry) -> None:
         if self.blind:
@@ -128,7 +132,10 @@ class ProcedureChecker:
             self._fault(line, fault)
         if self.breaking_off and line.type not in _BREAKING_OFF:
             self._fault(line, "chen vào giữa lúc kết thúc buổi họp không có chủ trì")
+        stage, item = self.stage, self.current
         self._follow(line, data)
+        if item != self.current or (stage != self.stage and "recess" not in (stage, self.stage)):
+            self.shown = None
         self.work.follow(line, data)
         self.drafts.follow(line, data)
         self.vacancy.read(line, data)
@@ -231,7 +238,11 @@ class ProcedureChecker:
                 checks = [(gone, "thu hồi tài liệu không có trong nhật ký")]
             case "paper-shown":
                 unknown = data["document"] not in self.documents
-                checks = [(unknown, "chiếu tài liệu không có trong nhật ký")]
+                exposed = self.roll.telephones.exposes_paper(line.type, data, data["document"])
+                checks = [(unknown, "chiếu tài liệu không có trong nhật ký"), (exposed, _EXPOSED)]
+            case "call-admitted" | "telephones-held" if self.shown:
+                exposed = self.roll.telephones.exposes_paper(line.type, data, self.shown)
+                checks = [(exposed, _EXPOSED)]
             case "rescheduled":
                 past = parse_log_time(data["starts_at"]) <= line.time
                 checks = [(past, "dời buổi họp về quá khứ")]
@@ -328,6 +339,8 @@ class ProcedureChecker:
                 self.documents.add(data["document"]["id"])
             case "document-withdrawn":
                 self.documents.discard(data["document"]["id"])
+            case "paper-shown" | "paper-put-away":
+                self.shown = data.get("document")
             case "secretary-named":
                 self.secretary = data["person"]
             case "vouched":

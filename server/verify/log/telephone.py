@@ -60,11 +60,20 @@ class BarredMatters:
                 pass
 
     def barred(self, rules: RuleSet) -> bool:
-        attached = (row for row in self.documents.values() if row["item_id"] in self.heard)
+        return self._any_barred(self.heard, rules)
+
+    def paper_barred(self, document: str, rules: RuleSet) -> bool:
+        paper = self.documents.get(document, {})
+        if paper.get("item_id") in self.contents:
+            return self._any_barred({paper["item_id"]}, rules)
+        return barred_from_telephone((), paper.get("contents", ()), rules)
+
+    def _any_barred(self, items: set[str], rules: RuleSet) -> bool:
+        attached = (row for row in self.documents.values() if row["item_id"] in items)
         contents = [name for row in attached for name in row.get("contents", ())]
-        contents += [name for item in self.heard for name in self.contents.get(item, ())]
-        decisions = {kind for item in self.heard for kind in self.decisions[item]}
-        return bool(self.heard & self.secret) or barred_from_telephone(decisions, contents, rules)
+        contents += [name for item in items for name in self.contents.get(item, ())]
+        decisions = {kind for item in items for kind in self.decisions[item]}
+        return bool(items & self.secret) or barred_from_telephone(decisions, contents, rules)
 
 
 @dataclass(slots=True)
@@ -165,6 +174,14 @@ class CallChecker:
                 self.identified.add(person)
                 self.turned_away.discard(person)
         return ""
+
+    def exposes_paper(self, kind: str, data: Data, shown: str) -> bool:
+        """Whether this entry, not yet read, lets a caller listen while a barred paper is shown."""
+        admitted = kind == "call-admitted" or any(call.admitted for call in self.calls.values())
+        held = data["held"] if kind == "telephones-held" else self.held_by_chair
+        if not admitted or held or self.matters.barred(self.rules):
+            return False
+        return self.matters.paper_barred(shown, self.rules)
 
     @property
     def barred(self) -> set[str]:

@@ -261,6 +261,9 @@ class VoteChecker:
                 f"Phiếu ở dòng {line.seq} ký bằng khóa máy đã thu hồi ở dòng {revoked}."
             )
             return
+        if person.by_telephone:
+            self.faults.append(f"Phiếu ở dòng {line.seq} ký khi chỉ điểm danh qua cuộc gọi.")
+            return
         key = person.keys.get(ballot.device)
         verdict = (accept_encrypted if put.box else accept)(
             SignedBallot(ballot, data["signature"]),

@@ -10,6 +10,7 @@ from server.verify.findings import Findings
 from server.verify.log.session_times import session_timeline
 from server.verify.recording.contradictions import find_contradictions
 from tests.server.session.amending import amendment
+from tests.server.session.showing import REPORT
 from tests.server.verify.answering import (
     announced,
     answers,
@@ -22,6 +23,7 @@ from tests.support.ballot_box import disciplined
 from tests.support.callers import TELEPHONE_RULING, call, dial, hang_up, join, press, with_callers
 from tests.support.evidence import faults, lines
 from tests.support.meeting import AGENDA, Meeting, at_vote, meeting
+from voting.signing import statement_hash
 
 
 def forged_ballot(m: Meeting, person: str = "p04") -> str:
@@ -66,6 +68,31 @@ def test_check_in_by_telephone_without_a_call_is_a_fault() -> None:
     m = with_callers()
     m.append([events.CheckedIn("p04", "remote", "telephone")], "p03")
     assert "chưa được xác nhận" in faults(m.entries)[0]
+
+
+def test_browser_ballot_after_a_check_in_by_voice_is_a_fault() -> None:
+    m = with_callers("p04", browsers="p01 p02 p03 p04").give("p04", "leave")
+    signed = join(m, "p04").open_vote().ballot("p04", "approve")
+    m.append([events.BallotCast(**signed, hash=statement_hash(signed["ballot"]))], "p04")
+    assert "chỉ điểm danh qua cuộc gọi" in " ".join(faults(m.entries))
+
+
+@pytest.mark.parametrize("about", [{"item_id": "i3"}, {"item_id": None, "contents": ("election",)}])
+@pytest.mark.parametrize("last", ["shown", "admitted", "resumed"])
+def test_barred_attachment_with_a_listening_caller_is_a_fault(about: dict, last: str) -> None:
+    items = (*AGENDA[:2], replace(AGENDA[2], contents=("election",)))
+    paper = replace(REPORT, uploaded_at="2020-01-01T00:00:00.000Z", **about)
+    m = dial(with_callers(items=items, documents=(paper,)), "p04")
+    shown, admitted = events.PaperShown(paper.id, 1, 0), events.CallAdmitted(**call(m, "p04"))
+    *lawful, forged = {
+        "shown": [shown, events.ItemPostponed("i2", "Hết giờ"), admitted, shown],
+        "admitted": [shown, admitted],
+        "resumed": [admitted, events.TelephonesHeld(True), shown, events.TelephonesHeld(False)],
+    }[last]
+    m.append(lawful, "p01")
+    assert faults(m.entries) == []
+    m.append([forged], "p01")
+    assert "để người gọi nghe" in " ".join(faults(m.entries))
 
 
 def two_in_favour(m: Meeting) -> Meeting:
