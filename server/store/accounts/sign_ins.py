@@ -4,11 +4,13 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Connection, insert, select, update
+from sqlalchemy import Connection, delete, insert, select, update
 
 from server.store.accounts.app_devices import UNUSED, forget_revoked
 from server.store.rows import fetch_all
 from server.store.tables.accounts import SignInRow, app_device, sign_in
+from server.store.tables.meeting import telephone_code
+from server.store.tables.people import member
 
 IDLE = timedelta(hours=12)
 LONGEST = timedelta(days=7)
@@ -139,7 +141,12 @@ def supersede(conn: Connection, sign_in_id: str, account_id: str, now: datetime)
 
 
 def revoke_all(conn: Connection, account_id: str, now: datetime, but: str | None = None) -> int:
-    """Revokes all of an account's sign-ins except `but`, and returns their number."""
+    """Revokes all of an account's sign-ins except `but`, and returns their number.
+
+    It also deletes the account's telephone codes, which any of those sign-ins may have read.
+    """
+    members = select(member.c.id).filter_by(account_id=account_id)
+    conn.execute(delete(telephone_code).where(telephone_code.c.member_id.in_(members)))
     done = conn.execute(
         update(sign_in)
         .where(

@@ -12,6 +12,7 @@ import jwt
 import pytest
 from websockets.asyncio.client import ClientConnection, connect
 
+from server.accounts.identity import access_grants
 from server.app import build_services
 from server.base.gateway_protocol import TELEPHONE_PATH
 from server.base.texts import say
@@ -280,6 +281,19 @@ async def test_replacing_the_code_or_leaving_the_cell_ends_code_and_call(cell: C
     await cell.services.database.write(lambda conn: conn.execute(leaving))
     await phone.is_hung_up_with("call_ended")
     await (await cell.dial("c", new)).hears("code_wrong")
+
+
+async def test_account_reset_ends_only_that_members_code_and_call(cell: Cell):
+    other = (await cell.people["p05"].post("telephone/my-code", {})).json()["code"]
+    code = await cell.code()
+    phone = await cell.dial("a", code)
+    await phone.hears("waiting")
+    for end in access_grants.RESET.ends:
+        await cell.services.database.write(end, "account4", datetime.now(UTC))
+    await phone.is_hung_up_with("call_ended")
+    phone = await cell.dial("b", f"{code}#{other}")
+    await phone.hears("code_wrong")
+    await phone.hears("waiting")
 
 
 async def test_no_code_without_a_ruling(tmp_path: Path):
