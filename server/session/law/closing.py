@@ -54,7 +54,8 @@ def ready_to_read_minutes(case: CommandContext) -> None:
     secretary = case.state.secretary
     if secretary is None:
         raise Unlawful("no_secretary")
-    if not case.state.members[secretary].present:
+    member = case.state.members[secretary]
+    if not member.present or member.only_on_telephone:
         raise Unlawful("secretary_away", name=case.state.name(secretary))
 
 

@@ -27,6 +27,8 @@ class HoldTelephones(Command):
 def _ready_to_admit(case: CommandContext) -> None:
     if case.state.call_ids and hold_of(case.state):
         raise Unlawful("telephones_on_hold")
+    if case.state.secretary is None:  # the caller would listen, and could not be identified
+        raise Unlawful("no_secretary")
     _require_no_barred_paper(case)
 
 

@@ -71,13 +71,18 @@ def next_step(case: CommandContext) -> NextStep:
 
 
 def _nobody_writes(state: State) -> bool:
-    """Whether the minute-taker must be replaced: absent, or offline when the minutes are due."""
+    """Whether the minute-taker must be replaced: absent, or offline when they are needed."""
+    writer = state.member(state.secretary or "")
+    vouch_due = state.roll_seq and any(not call.identified for call in state.calls.values())
+    if vouch_due and not (writer and writer.connected):
+        return True
     settled = state.minutes_agreed and not state.minutes_stale
     if state.stage not in CALLED or settled:
         return False
-    writer = state.member(state.secretary or "")
+    if writer is None or writer.only_on_telephone:
+        return True
     due = state.stage in (Stage.CONCLUDING, Stage.MINUTES)
-    return writer is None or not (writer.present if due else writer.checked_in)
+    return not (writer.present if due else writer.checked_in)
 
 
 def waiting_for(code: str, **params: str | int) -> Refusal:

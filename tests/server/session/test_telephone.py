@@ -116,6 +116,32 @@ def test_callers_hold_no_office() -> None:
     assert m.refused("p01", "hand-chair", person="p04").code == "caller_takes_no_office"
 
 
+def offers_new_secretary(m: Meeting) -> bool:
+    return any(act.code == "name_secretary" for act in m.view(m.state.chair).next.others)
+
+
+def test_no_call_is_admitted_without_a_minute_taker() -> None:
+    m = dial(with_callers(), "p04").give("p01", "hand-chair", person="p03")
+    assert m.refused("p03", "admit-call", **call(m, "p04")).code == "no_secretary"
+    assert offers_new_secretary(m)
+
+
+@pytest.mark.parametrize("caller", ["p03", "p04"])
+def test_chair_is_offered_to_replace_an_offline_minute_taker_for_a_caller(caller: str) -> None:
+    m = with_callers().drop("p03")
+    assert not offers_new_secretary(m)
+    assert offers_new_secretary(dial(m, caller))
+    assert_lawful(join(hang_up(m, caller).give("p01", "name-secretary", person="p02"), caller))
+
+
+def test_minute_taker_who_is_left_with_only_a_call_is_away_for_the_minutes() -> None:
+    m = with_callers("p02").voted(**THREE).give("p01", "name-secretary", person="p02")
+    m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Muộn")
+    m.give("p01", "conclude", text="Xong").drop("p02")
+    assert m.refused("p01", "read-minutes").code == "secretary_away"
+    assert offers_new_secretary(m)
+
+
 def test_roll_call_warns_before_it_overlooks_a_caller() -> None:
     m = meeting(rules=TELEPHONE_RULING).gather(*THREE).open().give("p01", "start-roll-call")
     for person in THREE:
