@@ -89,7 +89,11 @@ class Agent(UA):
             self.rTarget = request.getHFBody("contact").getUrl().getCopy()
 
     def respond(self, reply: Message, on_ack: Callable[[Message], None] | None = None) -> None:
-        self._stack.transactions.sendResponse(reply, ack_cb=on_ack)
+        """`on_ack` gets the ACK, or None if none has come after 32 seconds."""
+        transactions = self._stack.transactions
+        if on_ack:
+            transactions.tserver[reply.getTId(wBRN=True)].noack_cb = lambda: on_ack(None)
+        transactions.sendResponse(reply, ack_cb=on_ack)
 
     def recvRequest(self, request: Message, transaction: Any) -> Any:
         if transaction.userv is self._stack.proxy_link:

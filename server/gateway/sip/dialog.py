@@ -135,8 +135,10 @@ class SipDialog:
         else:
             raise Refusal(405, *CAPABILITIES)
 
-    def _on_ack(self, ack: Message) -> None:
-        self._take_answer(text_of(ack))
+    def _on_ack(self, ack: Message | None) -> None:
+        if ack:
+            self._take_answer(text_of(ack))
+        self._awaits_answer = False  # without an answer, the media go on unchanged
 
     def _negotiate(self, request: Message) -> tuple[str, list[str]]:
         """Returns the SDP and headers with which an INVITE or UPDATE is accepted."""
