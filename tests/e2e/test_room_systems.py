@@ -1,4 +1,4 @@
-"""Browser test of registering, admitting and removing a room system."""
+"""Browser test of registering, admitting, losing and removing a room system."""
 
 from datetime import UTC, datetime
 from pathlib import Path
@@ -7,13 +7,14 @@ import pytest
 from playwright.async_api import Page, expect
 from websockets.asyncio.client import connect
 
-from server.base.gateway_protocol import ROOM_SYSTEM_PATH, Hearing
+from server.base.gateway_protocol import ROOM_SYSTEM_PATH, HangUp, Hearing
 from server.config import Config
 from server.meeting.calls.room_systems import queries
+from server.store import key_values
 from tests.e2e.counting_board import seat
 from tests.e2e.eyes import flaws
 from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, chromium
-from tests.support.live_session import inhabited
+from tests.support.live_session import inhabited, recorder
 from tests.support.people import add_role
 from tests.support.settings import GATEWAY_KEY, GATEWAY_ON, settings
 
@@ -53,11 +54,25 @@ async def test_room_system_is_registered_admitted_and_removed(tmp_path: Path):
         url = f"ws://{address}{ROOM_SYSTEM_PATH.format(system_id=system.id, call_id='1')}"
         key = {"Authorization": f"Bearer {GATEWAY_KEY}"}
         async with connect(url, additional_headers=key, proxy=None) as call:
-            await press(chair.page, "Cho vào Hội trường")
+            await chair.button("Cho vào Hội trường").dblclick(delay=200)  # "Ngắt" takes its place
             await call.send(Hearing(hearing=True).model_dump_json())
             await shows(chair.page, "Hội trường: Đã kết nối", "connected")
-            await press(chair.page, "Ngắt Hội trường")
+            await call.send(HangUp().model_dump_json())
             await call.wait_closed()
+
+        with recorder(services):
+            await people["p01"].give("open")
+            await chair.press_in_notice("Nối lại")
+            await services.database.write(key_values.put, "gateway", {}, datetime.now(UTC))
+            await press(chair.page, "Gọi Hội trường")
+            await chair.sees("Đang gọi")
+            await services.database.write(queries.change, system.id, {"call_state": "no_answer"})
+            await chair.page.reload()
+            await chair.press_in_notice("Nối lại")  # the warning outlasts the failed call
+            await shows(chair.page, "Không ai trả lời", "dropped")
+            await expect(chair.button("Gọi Hội trường")).to_be_visible()
+            await press(chair.page, "Ngắt Hội trường")
+            await expect(chair.page.get_by_text("không nghe được buổi họp")).to_have_count(0)
 
         await press(admin, "Gỡ Hội trường")
         await press(admin, "Gỡ")

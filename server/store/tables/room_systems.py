@@ -24,7 +24,7 @@ class RoomSystemRow:
     call_id: Id = ""
     call_state: Annotated[CallState, Sql(20)] = "ended"
     device_id: Id | None = None  # its row in `room_device`
-    muted: Flag = False
+    muted: Flag = False  # stored, because a session's state has only the last "mute all"
     mute_seq: int = 0  # the chair's mutes up to this log entry no longer apply
 
 

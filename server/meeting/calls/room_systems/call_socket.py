@@ -75,7 +75,7 @@ class RoomSystemCall:
                 case Hearing(hearing=hearing):
                     await self._change(call_state="hearing" if hearing else "answered")
                 case Key(key=key) if key == UNMUTE_KEY and self._seq:
-                    await self._change(mute_seq=self._seq)
+                    await self._change(muted=False, mute_seq=self._seq)
         return False
 
     async def _send(self) -> bool:
@@ -107,7 +107,8 @@ class RoomSystemCall:
         if not is_pairing_valid(state, device.person):
             await services.database.write(queries.unpair, system.row, now)
             return False
-        self._seq, muted = state.seq, _last_mute(state) > system.row.mute_seq
+        self._seq = state.seq
+        muted = system.row.muted or _last_mute(state) > system.row.mute_seq
         camera_off = state.muted.get((ROOM, "camera"), 0) > system.row.mute_seq
         if muted != system.row.muted:
             await self._change(muted=muted)

@@ -70,10 +70,12 @@ def _call(conn: Connection, call: Call, state: State, person: str) -> None:
     if status != "waiting" and not queries.is_gateway_up(conn, now):
         raise Conflict("room_system_gateway_away")
     access_grants.require_recent_factor(conn, call.actor)
-    device = RoomDeviceRow(call.services.new_id(), state.session, NO_CODE, now, now, person, None)
-    queries.pair(conn, row, device, now)
-    values: dict[str, object] = {"muted": False, "mute_seq": state.seq}
+    new_id = call.services.new_id
+    if system.holder(now) is None:
+        device = RoomDeviceRow(new_id(), state.session, NO_CODE, now, now, person, None)
+        queries.pair(conn, row, device, now)
+        queries.change(conn, row.id, {"muted": False, "mute_seq": state.seq})
     if status != "waiting":
         call_state = "queued" if row.address else "expected"
-        values |= {"call_id": call.services.new_id(), "call_state": call_state, "call_at": now}
-    queries.change(conn, row.id, values)
+        values = {"call_id": new_id(), "call_state": call_state, "call_at": now}
+        queries.change(conn, row.id, values)

@@ -60,4 +60,4 @@ def _take_dial(conn: Connection, system_id: str, now: datetime) -> protocol.Dial
         return None
     queries.change(conn, system_id, {"call_state": "ringing"})
     dial = protocol.Dial(call_id=system.row.call_id, system_id=system_id)
-    return dial if system.holder(now) else None
+    return dial if system.device and system.is_ringing(now) else None

@@ -43,7 +43,7 @@ class Display:
         if (subject := (view.current_item, view.shown, motion)) != self._subject:
             self._paper = await self._load(view.shown) if view.shown else Paper()
             self._subject, self._subject_since = subject, now
-        code = room_code(services.keys, state.session, now) if state.stage in COUNTED else ""
+        code = room_code(services.keys, state.session, now) if view.stage in COUNTED else ""
         hall = Hall(muted, code, check_in_link(services.config, state.session, code), camera_off)
         turns = int((now - self._subject_since).total_seconds() / PAGE_SECONDS)
         return session_screen(view, hall, self._paper, turns)

@@ -24,16 +24,20 @@ class System:
         answered = self.row.call_state in ("answered", "hearing")
         return answered and now - self.row.call_at < SILENCE_LIMIT
 
+    def is_ringing(self, now: datetime) -> bool:
+        return self.row.call_state in ("queued", "ringing") and now - self.row.call_at < RING_LIMIT
+
     def holder(self, now: datetime) -> RoomDeviceRow | None:
-        """Returns the pairing with the session that a call of this system enters."""
-        match self.row.call_state:
-            case "queued" | "ringing":
-                limit = RING_LIMIT
-            case "expected" | "answered" | "hearing" | "ended":
-                limit = WAIT_LIMIT
-            case _:
-                return None
-        return self.device if now - self.row.call_at < limit else None
+        """Returns the pairing with the session that a call of this system enters.
+
+        A session whose first call fails does not hold the system: it may be the wrong one.
+        """
+        row, device = self.row, self.device
+        if device is None or now - row.call_at >= WAIT_LIMIT:
+            return None
+        is_first_call = row.call_at == device.paired_at
+        dialled = row.call_state not in ("expected", "answered", "hearing", "ended")
+        return None if is_first_call and dialled and not self.is_ringing(now) else device
 
     def status(self, session_id: str, now: datetime) -> CallStatus:
         """Returns the status as the chair of this session sees it."""
@@ -46,7 +50,7 @@ class System:
             return "connected" if state == "hearing" else "joining"
         match state:
             case "queued" | "ringing":
-                return "ringing" if held else "unreachable"
+                return "ringing" if self.is_ringing(now) else "unreachable"
             case "expected":
                 return "expected" if held else "idle"
             case "answered" | "hearing" | "ended":

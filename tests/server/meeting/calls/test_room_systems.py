@@ -22,10 +22,12 @@ from server.base.tree import Body
 from server.config import Config
 from server.http.services import Services
 from server.meeting.calls.room_systems import call_socket, control, queries
+from server.meeting.calls.room_systems.display import Display
 from server.meeting.calls.room_systems.registry import sip_address
 from server.meeting.calls.room_systems.status import WAIT_LIMIT
 from server.meeting.live.context import is_room_code_valid
 from server.meeting.live.media import load_authorised_devices, may_join_media_room
+from server.ops.backup.queries import end_outstanding
 from server.ops.recovery.queries import REAPPLY
 from server.store.bodies import tree
 from server.store.columns import whole_schema
@@ -80,7 +82,7 @@ class Site:
 
     @asynccontextmanager
     async def admitted(self) -> AsyncIterator[ClientConnection]:
-        await self.register()
+        await self.register(address=ADDRESS)
         async with self.call("first") as call:
             assert not (await order(call, "admission"))["token"]
             assert "Đang chờ" in (await order(call, "screen"))["lines"][0]
@@ -194,6 +196,42 @@ async def test_call_and_mute_outlast_a_process_and_a_redial_but_not_the_session(
             await order(third, "hang-up")
 
 
+async def test_mute_and_session_outlast_a_sparing_mute_and_a_failed_redial(site: Site):
+    chair = site.people["p01"]
+    async with site.socket(CONTROL_PATH) as gateway:
+        await report(gateway, "status", telephones=0, room_systems=0)
+        with recorder(site.services):
+            async with chair.live(), site.people["p03"].live(), site.admitted() as call:
+                await chair.give("open")
+                await chair.give("mute-all")
+                assert (await order(call, "admission"))["muted"]
+                await chair.give("name-secretary", person="p03")
+                await chair.give("start-roll-call")
+                await chair.give("mark-in-room", person="p01")
+                await chair.give("mute-all")  # spares the hall, where the chair now is
+                await chair.give("mute", person="room", source="camera")
+                assert (await order(call, "admission"))["muted"]
+                await report(call, "hang-up")
+                await site.becomes("dropped")
+        await site.press()
+        dial = await order(gateway, "dial")
+        await report(gateway, "dial-failed", call_id=dial["call_id"], reason="unreachable")
+        assert (await site.becomes("unreachable"))["device"]
+    async with site.call("second") as call:
+        admission = await order(call, "admission")
+        assert await site.may_join(admission)
+        assert (admission["muted"], admission["camera_off"]) == (True, True)
+
+
+async def test_restore_ends_the_call_and_the_next_one_waits(site: Site):
+    async with site.admitted() as call:
+        await site.services.database.write(end_outstanding, datetime.now(UTC))
+        await order(call, "hang-up")
+    async with site.call("again") as call:
+        assert not (await order(call, "admission"))["token"]
+        await order(call, "screen", "Đang chờ")
+
+
 async def test_screen_has_the_valid_code_and_the_shown_paper_and_nothing_private(site: Site):
     chair = site.people["p01"]
     upload = await chair.http.post(
@@ -208,7 +246,10 @@ async def test_screen_has_the_valid_code_and_the_shown_paper_and_nothing_private
             await live.recv()
             await chair.give("open")
             await chair.give("name-secretary", person="p03")
+            stale = await site.services.session.state(SESSION)
             await chair.give("start-roll-call")
+            raced = await Display(site.services).screen(stale, False, False, datetime.now(UTC))
+            assert raced.qr.partition("?ma=")[2]
             code = (await order(call, "screen", "?ma="))["qr"].partition("?ma=")[2]
             assert is_room_code_valid(site.services.keys, SESSION, code, datetime.now(UTC))
             for person in ("p01", "p02", "p03", "p04"):

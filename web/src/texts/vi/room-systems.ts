@@ -18,7 +18,8 @@ export const roomSystems = {
   once: 'Mật khẩu chỉ hiện lần này. Thiết bị phải bật TLS và SRTP.',
   remove: 'Gỡ',
   removeTitle: 'Gỡ “{name}”?',
-  removeEffect: 'Cuộc gọi của thiết bị sẽ bị ngắt và mật khẩu hết hiệu lực.',
+  removeEffect:
+    'Cuộc gọi sẽ bị ngắt, mật khẩu hết hiệu lực. Nếu phòng đang họp, báo chủ trì trước.',
   call: 'Gọi',
   admit: 'Cho vào',
   hangUp: 'Ngắt',

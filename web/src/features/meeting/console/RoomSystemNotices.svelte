@@ -19,15 +19,15 @@
   let open = $state(false);
 </script>
 
-{#each listed.value?.systems ?? [] as { id, name, status, muted } (id)}
-  {#if status === 'dropped' || status === 'joining'}
+{#each listed.value?.systems ?? [] as { id, name, status, device, muted } (id)}
+  {#if device && status !== 'connected'}
     <PostNotice
       priority="session"
       title={t('cutOff', { name })}
       text={t('cutOffEffect')}
       actions={[{ label: t('reconnect'), press: () => (open = true) }]}
     />
-  {:else if muted && status === 'connected'}
+  {:else if muted}
     <PostNotice priority="info" title="{name}: {t('muted')}" />
   {/if}
 {/each}

@@ -4,11 +4,13 @@
   import type { Action } from '$lib/state/action.svelte';
   import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import { ignoreSecondTap } from '$lib/ui/double-tap';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/room-systems';
 
   let { session, action }: { session: string; action: Action } = $props();
   const AGAIN_MS = 2000;
+  const IN_USE = ['busy', 'ringing', 'joining', 'connected'];
   const url = $derived(`/api/sessions/${session}/room-systems` as const);
   const listed = resource(() => get(url)).poll(AGAIN_MS);
 
@@ -26,13 +28,13 @@
 </script>
 
 {#each listed.value?.systems ?? [] as { id, name, status, device, muted, has_address } (id)}
-  <div class="system">
+  <div class="system" onclickcapture={ignoreSecondTap}>
     <p role="status">
       <b>{name}:</b>
       {t(`status.${status}`)}
       {#if muted && status === 'connected'}{t('muted')}{/if}
     </p>
-    {#if device ? status === 'dropped' && has_address : status !== 'busy'}
+    {#if !IN_USE.includes(status) && (has_address || !device)}
       <Button small busy={action.running === id} onclick={() => call(id)}>
         {t(has_address && status !== 'waiting' ? 'call' : 'admit')}
         <span class="sr">{name}</span>
