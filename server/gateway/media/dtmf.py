@@ -77,7 +77,7 @@ class ToneFilter:
 
     def note_key(self) -> None:
         """Silences the sound just before a key's event, which may hold the tone's beginning."""
-        self._to_silence = 6
+        self._to_silence = 7  # frames: longer than a batch and the usual jitter reserve
 
     def process(self, frame: Samples | None) -> tuple[Samples, float]:
         """Takes a frame or silence, and returns the frame before it with its mean power."""

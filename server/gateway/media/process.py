@@ -30,7 +30,7 @@ from signaling.shared.tasks import first_result
 
 # Seconds without RTP or RTCP. An exchange that suppresses silence sends RTCP every five.
 LOST_AFTER, HANG_UP_AFTER, HANG_UP_ON_HOLD_AFTER = 12, 30, 600
-BATCH, VIDEO_BATCH = 3, 2  # frames; pictures must be polled more often
+BATCH, VIDEO_BATCH = 4, 2  # frames; pictures must be polled more often
 REPORT_INTERVAL, CHECK_INTERVAL = 2.0, 0.45  # seconds
 MAX_CATCH_UP = 25  # frames that are sent late after the process had to wait
 
