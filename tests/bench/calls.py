@@ -12,15 +12,17 @@ from server.base.gateway_protocol import Screen
 from tests.bench.processes import memory_megabytes, running_seconds
 from tests.bench.results import spread
 from tests.recording.recorder_rig import own_engine, running
-from tests.support.call_rig import calling
+from tests.support.call_rig import calling, listeners
 
 NAME = "calls"
 SETTLE, SECONDS = 5.0, 16.0
-CASES = {  # codec, camera, whether the line is bad
-    "telephone, G.711": ("pcma", None, False),
-    "telephone, bad line": ("pcma", None, True),
-    "room system, 720p, G.722": ("g722", (1280, 720), False),
-    "room system, bad line": ("g722", (1280, 720), True),
+CASES = {  # codec, camera, whether the line is bad, further members
+    "telephone, G.711": ("pcma", None, False, 0),
+    "telephone, bad line": ("pcma", None, True, 0),
+    "telephone, cell of 30": ("pcma", None, False, 28),
+    "room system, 720p, G.722": ("g722", (1280, 720), False, 0),
+    "room system, bad line": ("g722", (1280, 720), True, 0),
+    "room system, cell of 30": ("g722", (1280, 720), False, 28),
 }
 COLUMNS = {
     "core": "core, %",
@@ -44,9 +46,9 @@ def measure(runs: int) -> dict[str, Any]:
 
 
 async def _one_call(
-    folder: Path, url: str, codec: str, size: tuple[int, int] | None, bad_line: bool
+    folder: Path, url: str, codec: str, size: tuple[int, int] | None, bad_line: bool, others: int
 ) -> dict[str, float]:
-    async with calling(folder, url, codec, size) as rig:
+    async with listeners(url, folder.name, others), calling(folder, url, codec, size) as rig:
         for line in rig.caller.lines if bad_line else ():
             line.loss, line.jitter = 0.03, 0.04
         await rig.admit()

@@ -30,7 +30,7 @@ from tests.support.ports import free_port
 from tests.support.settings import GATEWAY_ON, settings
 from tests.support.waiting import until
 
-CALLER_HERTZ, MEMBER_HERTZ, PROMPT_HERTZ = 440, 1000, 2000
+CALLER_HERTZ, MEMBER_HERTZ, PROMPT_HERTZ, NOISE_HERTZ = 440, 1000, 2000, 300
 PAYLOADS = {"pcmu": (0, 8000), "pcma": (8, 8000), "g722": (9, 8000), "opus": (96, 48000)}
 KEY = bytes(range(30))
 
@@ -175,11 +175,40 @@ class Member(QuietHandler):
         self.others = [each.identity for each in participants]
 
     def on_rtp(self, track, packet, arrival_ns):
+        if track.participant_identity.startswith("listener"):
+            return
         parsed, now = rtp.parse(packet), time.monotonic()
         if track.kind == "video":
             self.received.frames += [(now, each.data) for each in self._assembler.feed(parsed)]
         elif parsed.payload:
             self.received.sound.append((now, parsed.payload))
+
+
+@asynccontextmanager
+async def listeners(url, room, number):
+    """Adds silent members whose microphones are open.
+
+    Two send background noise throughout. The others send it every 400 ms, as Opus DTX does.
+    """
+    clients = [
+        HeadlessClient(url, token(f"listener{n}.1", room), QuietHandler(), auto_subscribe=False)
+        for n in range(number)
+    ]
+    microphones = [client.publish_live("microphone") for client in clients]
+    noise = sound_loop("opus", NOISE_HERTZ, divisor=200)
+
+    def send(frame):
+        for n, (client, microphone) in enumerate(zip(clients, microphones, strict=True)):
+            if n < 2 or (frame + n) % 20 == 0:
+                client.send(microphone, noise[frame % 100], frame / 50, 60 + n % 10)
+
+    async with AsyncExitStack() as leaving:
+        for client in clients:
+            await client.start()
+            leaving.push_async_callback(client.stop)
+        await until(lambda: all(client.publishing for client in clients), 90)
+        leaving.callback(asyncio.create_task(every_frame(send)).cancel)
+        yield
 
 
 class Rig:

@@ -38,10 +38,10 @@ def audio_codec(name, mode):
 
 
 @cache
-def sound_loop(name, hertz):
+def sound_loop(name, hertz, divisor=1):
     codec, packets = audio_codec(name, "w"), []
     codec.bit_rate = 32_000
-    for block in tone(hertz, codec.sample_rate).reshape(50 * LOOP, 1, -1):
+    for block in (tone(hertz, codec.sample_rate) // divisor).reshape(50 * LOOP, 1, -1):
         frame = av.AudioFrame.from_ndarray(block, "s16", "mono")
         frame.sample_rate = codec.sample_rate
         packets += map(bytes, codec.encode(frame))
