@@ -26,7 +26,7 @@ from signaling.client.interface import QuietHandler
 from signaling.wire import rtcp, rtp
 from tests.support.call_signals import Received, picture_loop, sound_loop, tone
 from tests.support.media_engine import token
-from tests.support.ports import free_port
+from tests.support.ports import free_port, free_port_range
 from tests.support.settings import GATEWAY_ON, settings
 from tests.support.waiting import until
 
@@ -251,9 +251,8 @@ async def calling(folder, engine_url, codec, size=None):
     (prompts / "beep").write_bytes(wav(tone(PROMPT_HERTZ, RATE, 1).tobytes()))
     member = Member(engine_url, folder.name, size and (size[0] // 2, size[1] // 2))
     rig, port = Rig(folder.name, Caller(codec, size), member), free_port()
-    first = free_port(100)
     addresses = {
-        "CHIBO_SIP_RTP_PORTS": f"{first}-{first + 99}",
+        "CHIBO_SIP_RTP_PORTS": free_port_range(100),
         "CHIBO_APP_URL": f"http://127.0.0.1:{port}",
         "LIVEKIT_INTERNAL_URL": engine_url.replace("ws:", "http:"),
     }

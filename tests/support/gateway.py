@@ -19,7 +19,7 @@ from server.base.model import Model
 from server.config import Config
 from server.demo.sip import sip_settings
 from server.gateway.prompts import prompt_texts
-from tests.support.ports import free_port
+from tests.support.ports import free_port, free_port_range
 from tests.support.settings import GATEWAY_ON, settings
 from tests.support.waiting import until
 
@@ -31,8 +31,8 @@ def gateway_settings(folder: Path, **more: str) -> dict[str, str]:
 
     The folder gets authority.pem, and server.pem with server.key, which a softphone may use too.
     """
-    port, rtp = free_port(), free_port(100)
-    ports = {"CHIBO_SIP_RTP_PORTS": f"{rtp}-{rtp + 99}"}
+    port = free_port()
+    ports = {"CHIBO_SIP_RTP_PORTS": free_port_range(100)}
     return sip_settings(folder, port, port + 1) | ports | GATEWAY_ON | more
 
 

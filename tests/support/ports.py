@@ -21,6 +21,12 @@ def free_port(count: int = 4) -> int:
             return ports[0]
 
 
+def free_port_range(count: int) -> str:
+    """Returns `count` free ports as a setting's value, such as "20000-20099"."""
+    first = free_port(count)
+    return f"{first}-{first + count - 1}"
+
+
 def _next_ports(count: int) -> range:
     """All test processes share one counter, because a port looks free until its server starts."""
     path = Path(tempfile.gettempdir(), f"chibo-test-ports-{os.getuid()}")

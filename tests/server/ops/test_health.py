@@ -14,6 +14,7 @@ from server.ops.queries import counts, heartbeats
 from server.store import leases
 from server.store.database import Connection
 from tests.server.ops.answering import answering
+from tests.support.ports import free_port
 from tests.support.site import Site
 from tests.support.waiting import until
 
@@ -88,10 +89,7 @@ async def test_readyz_for_supervisor_lists_only_database_recorder_and_worker_if_
 
 
 async def test_unreachable_media_engine_or_old_schema_fails_readyz_but_not_healthz(tmp_path: Path):
-    with socket.socket() as free:
-        free.bind(("127.0.0.1", 0))
-        port = free.getsockname()[1]
-    site = Site(tmp_path, LIVEKIT_INTERNAL_URL=f"http://127.0.0.1:{port}")
+    site = Site(tmp_path, LIVEKIT_INTERNAL_URL=f"http://127.0.0.1:{free_port()}")
     async with site.running():
         browser = site.browser()
         answer = await browser("GET", "/readyz")

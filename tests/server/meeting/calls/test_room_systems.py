@@ -196,7 +196,7 @@ async def test_call_and_mute_outlast_a_process_and_a_redial_but_not_the_session(
             await order(third, "hang-up")
 
 
-async def test_mute_and_session_outlast_a_sparing_mute_and_a_failed_redial(site: Site):
+async def test_hall_stays_muted_and_paired_after_second_mute_all_and_failed_redial(site: Site):
     chair = site.people["p01"]
     async with site.socket(CONTROL_PATH) as gateway:
         await report(gateway, "status", telephones=0, room_systems=0)
