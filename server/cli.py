@@ -215,6 +215,11 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
         help="cho đăng nhập ngay, không chờ máy chủ đã ghép trả lại các việc thu hồi quyền",
     )
     take_over_command.add_argument(
+        "--reviewed",
+        action="store_true",
+        help="đã rà soát sau khôi phục: cho hủy hồ sơ và dọn bản sao lưu cũ trở lại",
+    )
+    take_over_command.add_argument(
         "--skip-numbers",
         type=int,
         choices=range(101),
@@ -564,10 +569,13 @@ def take_over(options: argparse.Namespace) -> int:
     """Lets a restored copy replace the original installation, which must be off for good."""
     from datetime import UTC, datetime
 
-    from server.ops.backup.restored_copy import take_over as take
+    from server.ops.backup import restored_copy
 
     config, now = settings(at_work=False), datetime.now(UTC)
-    print(take(config, now, options.skip_numbers, options.allow_sign_in))
+    if options.reviewed:
+        print(restored_copy.confirm_review(config, now))
+    if not options.reviewed or options.allow_sign_in or options.skip_numbers is not None:
+        print(restored_copy.take_over(config, now, options.skip_numbers, options.allow_sign_in))
     return 0
 
 

@@ -33,7 +33,7 @@ from server.store.attachment_blobs import attachment_folder
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import routing
+from server.store.federation import restore_waits, routing
 from server.store.meeting import convening
 from server.store.tables.ops import DisposalKind
 from server.verify.recording.destruction import months_after
@@ -49,6 +49,7 @@ async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> Non
     await database.write(ballots.drop_uncounted, now - LEFTOVER_AGE)
     for session_id in await database.read(_past_their_term, now):
         try:
+            await database.read(restore_waits.require_reviewed)
             await require_no_committee_hold(services, client, session_id)
         except (Conflict, PeerUnavailable):
             continue
@@ -78,6 +79,7 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
             continue
         key, done = (row.session_id, row.kind), row.destroyed
         try:
+            await database.read(restore_waits.require_reviewed)
             if not done:
                 await require_no_committee_hold(services, client, row.session_id)
                 done = await database.write(_mark_destroyed, *key, services.clock())
@@ -109,6 +111,8 @@ async def require_no_committee_hold(
         if refusal.status == 404:
             return  # the committee's release does not support holds
         raise PeerUnavailable(refusal.code) from None
+    if holdings.restore_unreviewed:
+        raise Conflict("committee_unreviewed")
     if session_id in holdings.on_hold:
         raise Conflict("disposal_held_above")
 

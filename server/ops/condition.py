@@ -68,6 +68,7 @@ class HealthStatus:
     failing_channels: Mapping[str, str] = field(default_factory=dict)  # why, by email or sms
     committee_away: datetime | None = None  # since when countersigning has failed
     history_differs: bool = False  # the committee holds log entries that differ from ours
+    restore_unreviewed: bool = False
     ruling_missing: bool = False  # our rules allow a secret vote that the committee's do not
     unclear_cells: int = 0  # that report to none of the paired committees
     older_committees: tuple[str, ...] = ()  # too old to verify all of this release's data
@@ -158,6 +159,8 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         alarms.append(Alarm("committee_away", params={"since": health.committee_away}))
     if health.history_differs:
         alarms.append(Alarm("history_differs"))
+    if health.restore_unreviewed:
+        alarms.append(Alarm("restore_unreviewed"))
     if health.ruling_missing:
         alarms.append(Alarm("ruling_missing"))
     if health.unclear_cells:

@@ -7,7 +7,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 from server.ops.backup import backup
-from server.ops.backup.restored_copy import take_over
+from server.ops.backup.restored_copy import confirm_review, take_over
 from server.store.tables.accounts import sign_in
 from tests.support.installations import Installation
 
@@ -40,6 +40,10 @@ async def restored(site: Installation, source: Path) -> str:
     output = take_over(config, datetime.now(UTC))
     await site.start()
     return output
+
+
+def reviewed(site: Installation) -> None:
+    confirm_review(site.config, datetime.now(UTC))
 
 
 async def signed_in_again(site: Installation) -> None:

@@ -28,7 +28,7 @@ from server.http.call import Call
 from server.store.archive import disposals
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
-from server.store.federation import peer_keys, peers, verdicts
+from server.store.federation import peer_keys, peers, restore_waits, verdicts
 from server.store.federation import restores as store
 from server.store.federation.restores import Restore
 from server.store.tables.federation import DeclaredRestore
@@ -138,6 +138,7 @@ async def show_holdings(call: Call) -> Holdings:
         reports=await read(holdings.report_states, peer_id),
         documents=documents,
         on_hold=tuple(await read(disposals.on_hold, peer_id)),
+        restore_unreviewed=await read(restore_waits.review_pending),
         disposed=tuple(await read(disposals.without_documents, peer_id)),
     )
 

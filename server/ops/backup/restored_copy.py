@@ -35,6 +35,7 @@ class StillACopy(Exception):
 def mark_copy(conn: Connection, made_at: datetime) -> None:
     """Marks the database as restored from a backup made at `made_at`."""
     key_values.put(conn, "copy", {}, made_at)
+    restore_waits.set_review_pending(conn, True, made_at)
 
 
 def require_original(conn: Connection, config: Config) -> None:
@@ -64,6 +65,22 @@ def take_over(
             else:
                 lines += [say("recovery.sign_in_waits"), say("recovery.sole_administrator")]
         return "\n".join(lines)
+
+
+def confirm_review(config: Config, now: datetime) -> str:
+    """Lets destruction and the pruning of backups resume. Raises StillACopy before `take_over`."""
+    with closing(Database(config.database_url)) as database:
+        return database.write_blocking(_confirm_review, config, now)
+
+
+def _confirm_review(conn: Connection, config: Config, now: datetime) -> str:
+    require_current(conn)
+    require_original(conn, config)  # nobody can have entered a hold on a server that never ran
+    if not restore_waits.review_pending(conn):
+        return say("recovery.nothing_to_review")
+    restore_waits.set_review_pending(conn, False, now)
+    people.write_audit(conn, now, None, "copy.reviewed", "")
+    return say("recovery.reviewed")
 
 
 def _allow_sign_in(conn: Connection, now: datetime) -> str:
@@ -109,4 +126,5 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     if restores.numbers_wait(conn):
         notices.tell_waiting(conn, now, "asking")
         lines.append(say("recovery.asking"))
+    lines.append(say("alarm.restore_unreviewed.todo"))
     return "\n".join([*lines, say("copy.taken_over", command=start_command())])

@@ -24,6 +24,7 @@ from server.ops.backup.schedule import backups_to_keep, record_interim, record_o
 from server.store.accounts import accounts
 from server.store.archive import stored_files
 from server.store.database import Connection, Database
+from server.store.federation import restore_waits
 from server.store.schema import current, head
 
 STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
@@ -82,6 +83,8 @@ class _Series:
         self.config, self.database, self.folder = config, database, folder
         self.name = f"chibo-{installation[:6]}"
         self.interim_name = f"{self.name}-interim"
+        # After a restore, another backup may hold the only copy of later work.
+        self.may_prune = not database.write_blocking(restore_waits.review_pending)
 
     def add(self, now: datetime) -> str:
         earlier, unreadable = self._earlier()
@@ -92,9 +95,11 @@ class _Series:
             raise BackupFailed(say("backup.old_damaged", files=", ".join(aside)))
         interim = list(self.made(self.interim_name).values())
         if lost := self._lost_folders(target, [*earlier, *interim]):
-            if earlier:
+            if earlier and self.may_prune:
                 self._drop_repeat(target, earlier[-1])
             raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
+        if not self.may_prune:
+            return f"{message} {say('recovery.backups_kept')}"
         for path in interim:
             path.unlink()
         return f"{message} {say('backup.checked', left=self._prune(pool, now))}"
@@ -111,7 +116,7 @@ class _Series:
         # Drop backups dated in the future: a restore would mistake them for the newest.
         recent = sorted(time for time in earlier if time <= now)[1 - INTERIM_KEPT :]
         for time, path in earlier.items():
-            if time not in recent and path not in (target, *lost):
+            if self.may_prune and time not in recent and path not in (target, *lost):
                 path.unlink()
         if lost:
             raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
@@ -207,7 +212,7 @@ class _Series:
         for name, path in files(self.config):
             with suppress(FileNotFoundError):  # a running recorder renames its parts
                 needed += 0 if pool.unchanged_digest(name, path) else path.stat().st_size
-        if shutil.disk_usage(self.folder).free < needed:
+        if self.may_prune and shutil.disk_usage(self.folder).free < needed:
             with suppress(BackupUnreadable, OSError):  # then it is unknown which files are needed
                 backups = [path for path in self.folder.iterdir() if path.suffix == ".tar"]
                 pool.prune({digest for path in backups for digest in read_listing(path).values()})

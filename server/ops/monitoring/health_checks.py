@@ -32,7 +32,7 @@ from server.recordings.transcription import health as transcription_health
 from server.store import key_values, leases
 from server.store.core import CoreServices
 from server.store.database import FULL, Connection
-from server.store.federation import outbox, routing
+from server.store.federation import outbox, restore_waits, routing
 from server.store.schema import SchemaBehind, require_current
 from signaling.client.localhost import tls_context
 from signaling.shared import overload
@@ -95,6 +95,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         unsendable=stored.unsendable,
         failing_channels=stored.failing_channels,
         committee_away=stored.committee_away,
+        restore_unreviewed=stored.restore_unreviewed,
         history_differs=stored.history_differs,
         ruling_missing=stored.ruling_missing,
         unclear_cells=stored.unclear_cells,
@@ -139,6 +140,7 @@ class _StoredHealth:
     unsendable: int = 0
     failing_channels: Mapping[str, str] = field(default_factory=dict)
     committee_away: datetime | None = None
+    restore_unreviewed: bool = False
     history_differs: bool = False
     ruling_missing: bool = False
     unclear_cells: int = 0
@@ -166,6 +168,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         unsendable=outbox.count_faults(conn),
         failing_channels=failing_channels(conn, now),
         committee_away=committee[1] if committee else None,
+        restore_unreviewed=restore_waits.review_pending(conn),
         history_differs=key_values.get(conn, "history_differs") is not None,
         ruling_missing=key_values.get(conn, "ruling_missing") is not None,
         unclear_cells=routing.count_unclear_cells(conn, vietnam_day(now)),

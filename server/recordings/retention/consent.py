@@ -24,6 +24,7 @@ from server.store.accounts.rulings import rules_of_session
 from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.federation import restore_waits
 from server.store.federation.peers import ReceivedReport
 from server.verify.recording.destruction import (
     Certificate,
@@ -41,6 +42,7 @@ async def countersign_destruction(
 ) -> Certificate:
     """Countersigns a cell's certificate for destroying a recording. Raises Refused."""
     session_id, today = row.session_id, now.astimezone(VIETNAM).date()
+    await services.database.read(restore_waits.require_reviewed)
     received = await load_recording_evidence(services, row, "unasked")
     _require_cell_certificate(request, row, received.last_head, now)
     index = await load_recording_index(services, row)

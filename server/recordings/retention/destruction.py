@@ -37,7 +37,7 @@ from server.store.archive import retention
 from server.store.blobs import remove_tree, translate_os_errors
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import handovers, peers
+from server.store.federation import handovers, peers, restore_waits
 from server.verify.recording.destruction import PURPOSE, Certificate, certificate_fault
 from server.verify.recording.manifest import Manifest, read_manifest
 from voting.signing import to_base64url
@@ -98,6 +98,7 @@ class RecordingDestroyer:
                 min(max(FIRST_RETRY_DELAY, 2 * pause), MAX_RETRY_DELAY),
             )
             try:
+                await self.services.database.read(restore_waits.require_reviewed)
                 if not row.certificate:
                     await self._certify(session_id)
                 await _wipe(self.services, session_id)
@@ -242,6 +243,8 @@ def _failure_reason(error: Refused | PeerUnavailable | PeerRefused) -> str:
             return error.message
         case PeerUnavailable():
             return say("vault.waits.away")
+        case PeerRefused(code="restore_unreviewed"):
+            return say("refused.committee_unreviewed")
         case PeerRefused(status=404 | 405):
             return say("vault.waits.old")
         case _:

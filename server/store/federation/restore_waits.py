@@ -1,4 +1,8 @@
-"""Blocks sign-ins and roster uploads after a restore, until peers resend lost revocations."""
+"""What waits after a restore.
+
+Sign-ins and roster uploads wait until peers resend lost revocations. Destruction and the pruning
+of backups wait for a person's review, because the database may have lost a legal hold.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -12,12 +16,14 @@ from server.store.federation import peers
 AWAITED = "revocations_awaited/"  # key prefix; the id of the awaited peer follows
 FIRST_ANSWER = "revocations_answered"
 ROSTERS_WAIT = "rosters_wait/"  # key prefix; a committee's id follows
+REVIEW = "restore_review"
 # Longer than the outbox's backoff and poll together: a peer that is still silent is off.
 PATIENCE = timedelta(minutes=10)
 
 
 def begin(conn: Connection, holders: Iterable[str], now: datetime) -> None:
     allow_sign_in(conn)
+    set_review_pending(conn, True, now)  # an earlier release may have made the restore
     for peer_id in holders:
         key_values.put(conn, AWAITED + peer_id, {}, now)
     for committee in peers.committees(conn):
@@ -61,3 +67,17 @@ def rosters_wait(conn: Connection, peer_id: str) -> bool:
 
 def release_rosters(conn: Connection, peer_id: str) -> None:
     key_values.forget(conn, ROSTERS_WAIT + peer_id)
+
+
+def set_review_pending(conn: Connection, pending: bool, now: datetime) -> None:
+    key_values.set_flag(conn, REVIEW, pending, now)
+
+
+def review_pending(conn: Connection) -> bool:
+    return key_values.get(conn, REVIEW) is not None
+
+
+def require_reviewed(conn: Connection) -> None:
+    """Raises Conflict if nothing may be destroyed yet."""
+    if review_pending(conn):
+        raise Conflict("restore_unreviewed")

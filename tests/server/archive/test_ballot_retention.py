@@ -10,6 +10,7 @@ from server.federation.protocol.client import PeerClient
 from server.secret_ballots.queries import ballots, secrets
 from server.store.archive import disposals
 from server.store.database import Connection
+from server.store.federation import restore_waits
 from server.store.meeting import cell_boxes
 from server.store.tables.oversight import inbox
 from tests.support.installations import Installation, introduce, meeting_of
@@ -58,6 +59,11 @@ async def test_counted_ballots_are_kept_for_retention_period_and_legal_hold(tmp_
             assert await left(site, 1) == {"counted", "forgotten", "under way", "part"}
             assert await left(site, 3) == {"counted", "under way"}
             assert "counted" in await left(site, 365)
+
+        for site in (cell, committee):  # the committee does not know the session yet
+            await site.services.database.write(restore_waits.set_review_pending, True, CAST)
+            assert "counted" in await left(site, 366) & await left(cell, 366)
+            await site.services.database.write(restore_waits.set_review_pending, False, CAST)
 
         await above.write(_receive_report)
         await above.write(disposals.change, "s1", "documents", HOLD)

@@ -19,7 +19,7 @@ from starlette.types import Receive, Scope, Send
 from server.app import create_app
 from server.jobs.scheduler import Job
 from server.ops.backup import backup
-from server.ops.backup.restored_copy import take_over
+from server.ops.backup.restored_copy import confirm_review, take_over
 from server.store import changes
 from server.store.tables.federation import outbox
 from server.worker import Worker
@@ -126,6 +126,7 @@ class Server:
             backup.restore_backup(self.config, self.backup, None)
         keys.rename(self.config.keys_dir)
         take_over(self.config, self.clock(), allow_sign_in=allow_sign_in)
+        confirm_review(self.config, self.clock())
         self.start()
 
     def files(self) -> list[Path]:

@@ -17,7 +17,7 @@ from tests.server.recordings.retention import destruction
 from tests.support import retention
 from tests.support.installations import SESSION, Installation, Pair, ok, signed_post
 from tests.support.replication import settle
-from tests.support.restoring import backed_up, restored
+from tests.support.restoring import backed_up, restored, reviewed
 
 CREATE = {
     None: retention.reported,
@@ -45,7 +45,7 @@ async def run_jobs(pair: Pair) -> None:
     await settle(pair[0])
 
 
-async def destroy(pair: Pair, site: Installation, kind: str | None) -> None:
+async def approve_destruction(pair: Pair, site: Installation, kind: str | None) -> None:
     await destruction.accepted(pair)
     for side in pair:
         await destruction.without_term(side)
@@ -64,7 +64,6 @@ async def destroy(pair: Pair, site: Installation, kind: str | None) -> None:
         else:
             assert await destruction.do(asker, base, "ask") == "asked"
             await destruction.seconded(site)
-    await run_jobs(pair)
 
 
 @pytest.mark.parametrize("item", ITEMS)
@@ -77,7 +76,8 @@ async def test_destroyed_files_stay_destroyed_after_restore_and_peer_copy_remain
     await CREATE[kind](pair)
     await settle(pair[0])
     full, others = [await backed_up(peer, timedelta(0)) for peer in (site, other)]
-    await destroy(pair, site, kind)
+    await approve_destruction(pair, site, kind)
+    await run_jobs(pair)
     assert await files(site, kind) == []
 
     await restored(other, others)  # which loses the record, and must get it again
@@ -87,6 +87,7 @@ async def test_destroyed_files_stay_destroyed_after_restore_and_peer_copy_remain
     for backup in (full, empty):
         await restored(site, backup)
         assert bool(await files(site, kind)) == (backup == full)
+        reviewed(site)
         await run_jobs(pair)
         assert await files(site, kind) == []
     assert await files(other, kind)
@@ -95,7 +96,8 @@ async def test_destroyed_files_stay_destroyed_after_restore_and_peer_copy_remain
 async def test_cell_cannot_forge_committee_destruction_record(pair: Pair):
     await replicated.attachment(pair)
     await settle(pair[0])
-    await destroy(pair, pair[1], "documents")
+    await approve_destruction(pair, pair[1], "documents")
+    await run_jobs(pair)
     sealed = await pair[0].services.database.read(
         disposals.peers_record, SESSION, "committee-documents"
     )
@@ -105,3 +107,27 @@ async def test_cell_cannot_forge_committee_destruction_record(pair: Pair):
         assert answer.json()["code"] == "not_our_words"
     await run_jobs(pair)
     assert await files(pair[1], "papers")
+
+
+@pytest.mark.parametrize(
+    ("item", "restored_side"),
+    [(item, lost) for item, (side, _) in ITEMS.items() for lost in sorted({side, "committee"})],
+)
+async def test_approved_destruction_waits_until_the_restore_is_reviewed(
+    pair: Pair, item: str, restored_side: str
+):
+    side, kind = ITEMS[item]
+    site, restored_site = pair[side == "committee"], pair[restored_side == "committee"]
+    await CREATE[kind](pair)
+    await settle(pair[0])
+    await approve_destruction(pair, site, kind)
+    before = await files(site, kind)
+
+    await restored(restored_site, await backed_up(restored_site, timedelta(0)))
+    await run_jobs(pair)
+    assert sorted(await files(site, kind)) == sorted(before) != []
+
+    reviewed(restored_site)
+    await aged(*pair)  # new log entries reset the session's age
+    await run_jobs(pair)
+    assert await files(site, kind) == []

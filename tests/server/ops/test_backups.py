@@ -25,7 +25,7 @@ from server.ops.backup.backup import files, restore_backup
 from server.ops.backup.pool import BackupPool
 from server.ops.backup.queries import check_integrity
 from server.ops.backup.reader import BackupArchive, BackupFailed
-from server.ops.backup.restored_copy import StillACopy, take_over
+from server.ops.backup.restored_copy import StillACopy, confirm_review, take_over
 from server.ops.backup.schedule import (
     CHANGED,
     back_up_when_due,
@@ -45,7 +45,7 @@ from server.store import key_values, schema
 from server.store.archive import stored_files
 from server.store.composition import build_core
 from server.store.database import Connection, Database
-from server.store.federation import peers, subjects
+from server.store.federation import peers, restore_waits, subjects
 from server.store.meeting.sessions import GOING_ON
 from server.store.tables.meeting import session
 from server.verify.chain import read_log
@@ -91,6 +91,8 @@ def passphrase(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def restored(tmp_path_factory: pytest.TempPathFactory, passphrase: Path) -> Path:
     folder = tmp_path_factory.mktemp("restored")
     restore_backup(installation(folder), RELEASED, passphrase)
+    with closing(Database(installation(folder).database_url)) as database:
+        database.write_blocking(restore_waits.set_review_pending, False, NIGHT)
     return folder
 
 
@@ -525,3 +527,18 @@ def test_rotation_keeps_last_interim_backup_containing_since_lost_recordings(
     assert [path.stem[-4:] for path in archives] == ["0330", "0530", "0630", "0730"]
     restore_backup(new := installation(tmp_path / "two"), archives[0], None)
     assert (new.recording_dir / "today/manifest.jsonl").read_text() == "recorded"
+
+
+def test_no_backup_is_pruned_until_the_restore_is_reviewed(tmp_path: Path, passphrase: Path):
+    restore_backup(config := installation(tmp_path / "one"), RELEASED, passphrase)
+    with pytest.raises(StillACopy):
+        confirm_review(config, NIGHT)
+    assert "take-over --reviewed" in take_over(config, NIGHT)
+    for hours in range(4):
+        back_up(config, NIGHT + dt.timedelta(hours=hours), interim=True)
+    back_up(config, NIGHT + DAY)
+    assert len(list(config.upkeep.backup_dir.glob("*.tar"))) == 5
+
+    confirm_review(config, NIGHT)
+    back_up(config, NIGHT + 2 * DAY)
+    assert len(list(config.upkeep.backup_dir.glob("*.tar"))) == 2

@@ -13,7 +13,7 @@ from tests.server.recordings.retention.destruction import (
 )
 from tests.support.handover import handed_over
 from tests.support.installations import Pair, send_once
-from tests.support.restoring import backed_up, restored, signed_in_again
+from tests.support.restoring import backed_up, restored, reviewed, signed_in_again
 from tests.support.retention import LEADER, holding, leader, peer_client, reported
 
 
@@ -36,6 +36,7 @@ async def test_destroyed_recording_is_destroyed_again_after_restore(pair: Pair):
         await signed_in_again(cell)
         assert holding(cell, SEALED) != []
         await send_once(cell.services, "restore")
+        reviewed(cell)
         async with peer_client(cell) as client:
             await RecordingDestroyer(cell.services, client).step()
         assert holding(cell, SEALED) == []

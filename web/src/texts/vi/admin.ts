@@ -248,6 +248,7 @@ export const admin = {
   'audit.do.copy.allow_sign_in': 'Cho đăng nhập ngay sau khi khôi phục',
   'audit.do.copy.revoke': 'Thu hồi lại quyền sau khi khôi phục',
   'audit.do.copy.skip_numbers': 'Bỏ trống số văn bản sau khi khôi phục',
+  'audit.do.copy.reviewed': 'Xác nhận đã rà soát sau khi khôi phục',
   'audit.do.copy.take_over': 'Máy khôi phục từ bản sao lưu thay máy gốc',
   'audit.do.peer.key.rotate': 'Máy bên kia đổi khóa, khóa cũ đã ký',
   'audit.do.peer.key.propose': 'Máy bên kia gửi khóa mới không có chữ ký',
