@@ -54,7 +54,7 @@ class _Forked:
             os.close(pipe)
         self.stdin = os.fdopen(stdin[1], "wb")
         self.stdout, self.stderr = os.fdopen(stdout[0], "rb"), os.fdopen(stderr[0], "rb")
-        self._pid = int(self._parent.recv(32))
+        self.pid = int(self._parent.recv(32))
 
     def poll(self, flags: int = socket.MSG_DONTWAIT) -> int | None:
         if self.returncode is None:
@@ -65,7 +65,7 @@ class _Forked:
     def kill(self) -> None:
         if self.poll() is None:
             with suppress(ProcessLookupError):
-                os.kill(self._pid, signal.SIGKILL)
+                os.kill(self.pid, signal.SIGKILL)
 
     def __enter__(self):
         return self

@@ -67,6 +67,8 @@ def main(parent: int) -> None:
     _follow_parent(parent)
     request: Request = json.loads(_read(int.from_bytes(_read(4), "big")))
     _find_code(request)
+    from server.base.confined.machine_errors import machine_error
+
     if request["background"]:
         from server.base.priority import lower_priority
 
@@ -77,12 +79,18 @@ def main(parent: int) -> None:
     if fault and request["isolation"] == "required":
         sys.exit(1)
     sys.argv = request["command"]
-    if os.path.isabs(sys.argv[0]):
-        os.execv(sys.argv[0], sys.argv)
+    started = False
     try:
-        importlib.import_module(sys.argv[0]).main()
-    except ImportError:
-        sys.exit(os.EX_UNAVAILABLE)
+        if os.path.isabs(sys.argv[0]):
+            os.execv(sys.argv[0], sys.argv)
+        decoder = importlib.import_module(sys.argv[0])
+        started = True  # no input has been read until here
+        decoder.main()
+    except Exception as error:
+        if (cause := machine_error(error) if started else error) is None:
+            raise
+        os.write(2, f"\n{type(cause).__name__}: {' '.join(str(cause).split())}\n".encode())
+        os._exit(os.EX_UNAVAILABLE)
     sys.stdout.flush()
     os._exit(0)  # unloading the libraries can take longer than the work
 

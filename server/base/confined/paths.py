@@ -1,9 +1,11 @@
 """The files that a confined process may read: programs and libraries, and never our data."""
 
 import os
+import ssl
 import sys
+import sysconfig
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 SYSTEM = (  # programs, libraries and fonts; no folder that holds settings or data
@@ -15,6 +17,8 @@ SYSTEM = (  # programs, libraries and fonts; no folder that holds settings or da
 NETWORK = (  # for resolving names and checking certificates
     *("/etc/hosts", "/etc/resolv.conf", "/etc/nsswitch.conf", "/etc/gai.conf", "/etc/ssl/certs"),
     "/usr/local/share/ca-certificates",
+    ssl.get_default_verify_paths().openssl_cafile,
+    ssl.get_default_verify_paths().openssl_capath,
 )
 # Only the code: `make run` keeps its data beside it.
 PACKAGES = {
@@ -25,6 +29,9 @@ LIBRARIES = [folder for folder in sys.path if folder.endswith(("site-packages", 
 PYTHON: tuple[Path | str, ...] = (
     *(Path(root, lib) for root in (sys.prefix, sys.base_prefix) for lib in ("lib", sys.platlibdir)),
     *(os.path.join(sys.prefix, "pyvenv.cfg"), sys.executable, *LIBRARIES, *PACKAGES.values()),
+    *(sysconfig.get_path(name) for name in ("stdlib", "platstdlib")),
+    # Not `zoneinfo.TZPATH`, which follows a variable that a confined process does not inherit.
+    *filter(os.path.isabs, (sysconfig.get_config_var("TZPATH") or "").split(os.pathsep)),
 )
 _private: set[str] = set()
 
@@ -47,6 +54,17 @@ def read_rules(wanted: Iterable[Path | str]) -> dict[str, bool]:
     roots = tuple({os.path.realpath(path) for path in wanted})
     private = [Path(path) for path in _private.copy() if path.startswith(roots)]
     return dict(rule for root in roots for rule in _rules_around(Path(root), private))
+
+
+@contextmanager
+def held_open(paths: Iterable[str]) -> Iterator[None]:
+    """Keeps paths open: on 9p, as under WSL 2, a Landlock rule holds only while its path is."""
+    with ExitStack() as stack:
+        for path in paths:
+            with suppress(OSError):
+                if os.major(os.stat(path).st_dev) == 0:  # a file system without a disk of its own
+                    stack.callback(os.close, os.open(path, os.O_PATH))
+        yield
 
 
 def _rules_around(path: Path, private: list[Path]) -> Iterator[tuple[str, bool]]:

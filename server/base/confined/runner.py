@@ -3,6 +3,8 @@
 The process can read programs, libraries and fonts, and write to one folder if it is given one. It
 has no network, none of our environment or descriptors, and cannot start or signal another process.
 `confinement` enforces this. Its output is as untrusted as its input, so callers validate it.
+
+A failure that the machine caused raises MachineFault, so that no caller blames the input for it.
 """
 
 import asyncio
@@ -24,6 +26,7 @@ from typing import Literal
 
 import structlog
 
+from server.base.command_errors import DISK_FULL_ERRNOS
 from server.base.confined import confinement, paths
 from server.base.confined.frames import pack
 from server.base.errors import Unavailable
@@ -32,7 +35,9 @@ from signaling.shared.tasks import spawn
 MB = 1024 * 1024
 MAX_FILES = 20_000  # in the folder
 _TICK = 0.1  # seconds between two checks of the limits
-_AWAY = (os.EX_UNAVAILABLE, -signal.SIGTERM, -signal.SIGINT)  # exits not caused by the input
+# Exit statuses that the input does not cause. With 127, the loader lacks a shared library.
+_EXPLAINED = (os.EX_UNAVAILABLE, 127)
+_STOPPED = (-signal.SIGTERM, -signal.SIGINT, -signal.SIGHUP, -signal.SIGKILL)
 _FINISH_WITHIN = 1.0  # seconds after the end of its input
 _CHUNK = 64 * 1024
 _ENVIRONMENT = {
@@ -88,29 +93,57 @@ class NoIsolation(Exception):
 class LimitExceeded(Exception):
     """The process was stopped at a time or output limit. Lack of memory makes it fail instead."""
 
-    def __init__(self, limit: Literal["time", "waiting", "output"]) -> None:
+    def __init__(self, limit: Literal["time", "output"]) -> None:
         super().__init__(limit)
         self.limit = limit
 
 
+class MachineFault(Unavailable):
+    """The machine could not do a job, which says nothing about its input."""
+
+    def __init__(self, cause: str, code: str = "renderer_away") -> None:
+        super().__init__(code)
+        self.cause = cause
+
+
 def run_blocking(job: Job, cancelled: threading.Event | None = None) -> Finished:
-    """Runs a job in a confined process. Raises NoIsolation, LimitExceeded or OSError."""
+    """Runs a job in a confined process. Raises NoIsolation, LimitExceeded or MachineFault."""
+    cancelled = cancelled or threading.Event()
+    try:
+        return _run_process(job, cancelled)
+    except (OSError, MachineFault) as error:
+        fault = error if isinstance(error, MachineFault) else MachineFault(str(error))
+        if not cancelled.is_set():
+            log.warning("machine_fault", job=job.command[0], cause=fault.cause)
+        raise fault from None
+
+
+def _run_process(job: Job, cancelled: threading.Event) -> Finished:
     home = str(job.folder.absolute()) if job.folder else "/nonexistent"
-    with _start(job, {**_ENVIRONMENT, "HOME": home, "TMPDIR": home, **job.env}) as child:
+    request, env = _request(job), {**_ENVIRONMENT, "HOME": home, "TMPDIR": home, **job.env}
+    with paths.held_open(request["readable"]), _start(job, env) as child:
         try:
-            output, errors = _exchange(child, job, cancelled or threading.Event())
+            output, errors, seconds = _exchange(child, job, request, cancelled)
         finally:
             child.kill()
     # The first report is written before the decoder starts, so the decoder cannot forge it.
     fault, started, errors = errors.partition(confinement.REPORT.encode())[2].partition(b"\n")
     if not started:
-        raise ChildProcessError(f"ended with status {child.returncode} before it was confined")
+        raise MachineFault(f"ended with status {child.returncode} before it was confined")
     if fault and job.isolation == "required":
         raise NoIsolation(fault.decode(errors="replace"))
     if child.returncode == -signal.SIGXFSZ or _overfull(job):
         raise LimitExceeded("output")
-    if child.returncode in (-signal.SIGXCPU, -signal.SIGKILL):
+    # The kernel sends SIGKILL at the time limit, but also when the machine runs out of memory.
+    if child.returncode in (-signal.SIGXCPU, -signal.SIGKILL) and seconds > job.limits.seconds / 2:
         raise LimitExceeded("time")
+    if child.returncode in _STOPPED:
+        raise MachineFault(signal.Signals(-child.returncode).name)
+    if child.returncode in _EXPLAINED:
+        line = errors.strip().rpartition(b"\n")[2].decode(errors="replace")[:300]
+        cause = "".join(filter(str.isprintable, line))
+        full = cause.startswith(tuple(f"OSError: [Errno {n}]" for n in DISK_FULL_ERRNOS))
+        raise MachineFault(cause, "disk_full" if full else "renderer_away")
     return Finished(child.returncode, output, errors)
 
 
@@ -146,8 +179,10 @@ async def running(job: Job) -> AsyncIterator[asyncio.subprocess.Process]:
     assert child.stdin and child.stderr  # noqa: PT018
     errors = spawn(_read_end(child.stderr))
     try:
-        child.stdin.write(pack([json.dumps(_request(job)).encode()]))
-        yield child
+        request = _request(job)
+        with paths.held_open(request["readable"]):
+            child.stdin.write(pack([json.dumps(request).encode()]))
+            yield child
     finally:
         child.stdin.close()
         try:
@@ -169,11 +204,11 @@ async def _read_end(stream: asyncio.StreamReader) -> str:
 def decode_blocking(job: Job) -> bytes:
     """Runs a confined decoder; returns its output, empty if it failed or exceeded a limit.
 
-    Raises Unavailable if it cannot be started, or times out on a busy machine.
+    Raises MachineFault.
     """
     try:
         return _output(job, run_blocking(job))
-    except (OSError, LimitExceeded) as error:
+    except LimitExceeded as error:
         return _output(job, error)
 
 
@@ -181,29 +216,31 @@ async def decode(job: Job) -> bytes:
     """Runs a confined decoder asynchronously; the result is that of `decode_blocking`."""
     try:
         return _output(job, await run(job))
-    except (OSError, LimitExceeded) as error:
+    except LimitExceeded as error:
         return _output(job, error)
 
 
 def isolation_fault() -> str | None:
-    """Returns why this system cannot confine a process, or None if it can."""
-    trial = Job([sys.executable, "-I", "-S", "-c", ""], Limits(), isolation="required")
+    """Returns why this system cannot confine a process, or None if it can.
+
+    Raises MachineFault if a confined process cannot do its work.
+    """
+    trial = Job([f"{__package__}.self_check"], Limits(), isolation="required", background=False)
     try:
-        run_blocking(trial)
-    except (NoIsolation, OSError) as error:
+        finished = run_blocking(trial)
+    except NoIsolation as error:
         return str(error)
+    if finished.status or not finished.output:
+        last_line = finished.errors.decode(errors="replace").strip().rpartition("\n")[2]
+        raise MachineFault(last_line or f"status {finished.status}")
     return None
 
 
-def _output(job: Job, outcome: Finished | OSError | LimitExceeded) -> bytes:
+def _output(job: Job, outcome: Finished | LimitExceeded) -> bytes:
     if isinstance(outcome, Finished) and outcome.status == 0:
         return outcome.output
     reason = f"status {outcome.status}" if isinstance(outcome, Finished) else repr(outcome)
     log.warning("decoder_failed", decoder=job.command[0], reason=reason, size=len(job.input))
-    if isinstance(outcome, OSError) or (isinstance(outcome, Finished) and outcome.status in _AWAY):
-        raise Unavailable("renderer_away")
-    if isinstance(outcome, LimitExceeded) and outcome.limit == "waiting":
-        raise Unavailable("renderer_busy")
     return b""
 
 
@@ -246,12 +283,16 @@ def _request(job: Job) -> confinement.Request:
 
 
 def _exchange(
-    child: subprocess.Popen[bytes], job: Job, cancelled: threading.Event
-) -> tuple[bytes, bytes]:
-    """Writes the request and the input, and reads both outputs until the process has ended."""
+    child: subprocess.Popen[bytes],
+    job: Job,
+    request: confinement.Request,
+    cancelled: threading.Event,
+) -> tuple[bytes, bytes, float]:
+    """Writes the request and the input, and returns both outputs and the processor seconds."""
     assert child.stdin and child.stdout and child.stderr  # noqa: PT018
-    unsent = memoryview(pack([json.dumps(_request(job)).encode()]) + job.input)
+    unsent = memoryview(pack([json.dumps(request).encode()]) + job.input)
     output, errors = bytearray(), bytearray()
+    seconds = 0.0
     began = measured = time.monotonic()
     os.set_blocking(child.stdin.fileno(), False)
     with selectors.PollSelector() as pipes:
@@ -269,17 +310,19 @@ def _exchange(
                     pipe.data.extend(chunk)
                 else:
                     pipes.unregister(pipe.fileobj)
+            with suppress(OSError):
+                seconds = time.clock_gettime(~child.pid << 3)  # the clock that RLIMIT_CPU reads
             del errors[_CHUNK:-_CHUNK]
             if job.watch and not unsent and (unsent := memoryview(job.watch(output))):
                 pipes.register(child.stdin, selectors.EVENT_WRITE)
             now = time.monotonic()
             if cancelled.is_set() or now - began > job.limits.waiting:
-                raise LimitExceeded("waiting")
+                raise MachineFault(f"timeout after {job.limits.waiting:g} s", "renderer_busy")
             due = now - measured >= 2 * _TICK
             if len(output) > job.limits.output or (due and _overfull(job)):
                 raise LimitExceeded("output")
             measured = time.monotonic() if due else measured
-    return bytes(output), bytes(errors)
+    return bytes(output), bytes(errors), seconds
 
 
 def _write(pipe: int, data: memoryview) -> memoryview:

@@ -153,10 +153,15 @@ def _check_text(
 
 
 def pdf_matches_log(name: str, file: bytes, log: bytes) -> bool:
-    """Whether an unsigned PDF of a sealed report matches the log. Blocks on a subprocess."""
+    """Whether an unsigned PDF of a sealed report matches the log. Blocks on a subprocess.
+
+    Raises SignatureFault if the machine could not read it.
+    """
     try:
         entries, printed = parse_log_entries(log), isolation.read_visible_text(file, bare=True)
-    except SignatureFault:
+    except SignatureFault as fault:
+        if "machine" in fault.params:
+            raise
         return False
     for version in convened_of(log).accepted_wordings:
         with in_wording(version):

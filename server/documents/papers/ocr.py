@@ -3,7 +3,7 @@
 import shutil
 from pathlib import Path
 
-from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
+from server.base.confined.runner import MB, Job, LimitExceeded, Limits, MachineFault, run
 from server.base.scratch import scratch_folder
 from server.base.threads import in_thread_pool
 from server.documents.papers.extraction import page_for_ocr
@@ -49,5 +49,5 @@ async def _words(data_dir: Path, picture: bytes) -> str:
             env = {"OMP_THREAD_LIMIT": "1"}
             await run(Job(command, LIMITS, b"", folder, [data], env=env, isolation="required"))
             return await in_thread_pool((folder / "words.tsv").read_text, "utf-8", "replace")
-        except (LimitExceeded, FileNotFoundError, IsADirectoryError):
+        except (LimitExceeded, MachineFault, FileNotFoundError, IsADirectoryError):
             return ""

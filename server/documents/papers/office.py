@@ -148,8 +148,6 @@ async def _workspace(data_dir: Path) -> AsyncIterator[Path]:
         raise CannotConvert("office_not_isolated") from None
     except LimitExceeded as error:
         log.warning("conversion_stopped", limit=error.limit)
-        if error.limit == "waiting":
-            raise Unavailable("renderer_busy") from None
         raise BadInput("office_too_large") from None
     finally:
         _one_at_a_time.release()

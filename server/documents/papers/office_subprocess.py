@@ -13,6 +13,7 @@ from pathlib import Path
 from lxml import etree
 from pydantic import Field
 
+from server.base.confined.machine_errors import machine_error
 from server.base.model import Model
 from server.documents.papers.office_check import LISTING, checked
 from server.documents.papers.office_formats import RejectedOffice, recognise
@@ -91,6 +92,8 @@ def main() -> None:
     try:
         findings = clean_file(path) if step == "clean" else recognise_file(path, step != "no-math")
     except RejectedOffice as refusal:
+        if machine_error(refusal):
+            raise
         findings = Findings(refusal=str(refusal))
     except MemoryError:
         findings = Findings(refusal="office_too_large")

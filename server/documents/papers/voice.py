@@ -5,7 +5,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
+from server.base.confined.runner import MB, Job, LimitExceeded, Limits, MachineFault, run
 
 # Limits for one passage. Piper starts a thread for each core, and each reserves address space.
 LIMITS = Limits(seconds=600, waiting=90, memory=8192 * MB)
@@ -39,7 +39,7 @@ async def synthesise_plainly(words: str) -> bytes:
 async def _output(job: Job) -> bytes:
     try:
         finished = await run(job)
-    except (OSError, LimitExceeded) as error:
+    except (MachineFault, LimitExceeded) as error:
         raise VoiceFailed(f"{job.command[0]}: {error!r}") from None
     if finished.status != 0:
         raise VoiceFailed(f"{job.command[0]}: exit status {finished.status}")

@@ -20,7 +20,7 @@ import structlog
 from pydantic import AwareDatetime, BaseModel, TypeAdapter
 
 from server.base.confined.frames import answering, pack, unpack
-from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run_blocking
+from server.base.confined.runner import MB, Job, LimitExceeded, Limits, MachineFault, run_blocking
 from server.base.threads import BoundedThreadPool
 from server.documents.signatures.messages import (
     HELD_CACHE,
@@ -182,6 +182,8 @@ def _answer(job: Job) -> tuple[_Answer, bytes]:
             _TIME.validate_python(datetime.fromisoformat(signature.at))
         fault = SignatureFault(answer.fault, **answer.params)
         sentence = answer.fault and fault.sentence  # raises for a fault that we have no text for
+    except MachineFault as error:
+        raise SignatureFault("failed", machine=error.cause) from None
     except (OSError, LimitExceeded, *PARSE_ERRORS) as error:
         loggable = isinstance(error, OSError | LimitExceeded)  # the others may quote the file
         log.warning("signing_failed", reason=repr(error) if loggable else type(error).__name__)

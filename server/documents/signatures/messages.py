@@ -20,7 +20,7 @@ INCONCLUSIVE_CODES = (
     "beyond_page",
 )
 # A fault with a parameter of such a name ends in the sentence `signatures.hint.<name>`.
-HINTS = ("stamp_root", "not_fetched", "bad_files")
+HINTS = ("stamp_root", "not_fetched", "bad_files", "machine")
 
 
 class SignatureFault(Exception):

@@ -13,6 +13,7 @@ from dataclasses import asdict
 from typing import Any
 
 from server.base.confined.frames import pack, receive
+from server.base.confined.machine_errors import machine_error
 from server.documents.signatures import visible_text
 from server.documents.signatures.messages import SignatureFault
 
@@ -41,12 +42,12 @@ def _run_task(task: str, arguments: tuple[Any, ...]) -> tuple[dict[str, Any], by
         if task == "read":
             return {"pages": visible_text.extract_visible_text(*arguments)}, b""
         valid = asyncio.run(task_of(task)(*arguments))
-    except SignatureFault as fault:
-        return {"fault": fault.code, "params": fault.params}, b""
-    except ImportError:  # no fault of the file
-        raise
     except Exception as error:  # parsers raise anything at a file that is not what it says
-        code = "failed" if task == "sign" else "unreadable"
+        if machine_error(error):
+            raise
+        if isinstance(error, SignatureFault):
+            return {"fault": error.code, "params": error.params}, b""
+        code = "failed" if task == "sign" or isinstance(error, MemoryError) else "unreadable"
         return {"fault": code, "params": {}, "cause": type(error).__name__}, b""
     signatures = [asdict(signature) for signature in valid.signatures]
     return {"signatures": signatures, "good_until": valid.good_until.isoformat()}, valid.pdf

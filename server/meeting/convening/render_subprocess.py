@@ -15,6 +15,7 @@ import pypdfium2.raw
 from PIL import Image
 
 from server.base.confined.frames import pack, unpack
+from server.base.confined.machine_errors import machine_error
 from server.documents.papers.limits import MAX_PAGES, MAX_PHOTOS
 from server.documents.papers.pdf.page_pictures import pictures_of
 from server.meeting.convening.pictures import (
@@ -133,6 +134,8 @@ def main() -> None:
         packer = PageCompressor()
         pictures = [packer.compress(page) for page in render_pages(pdf, cut=not combined)]
     except RejectedFile as refusal:
+        if machine_error(refusal):
+            raise
         out.write(pack([str(refusal).encode()]))
         return
     out.write(pack([combined, *pictures]))

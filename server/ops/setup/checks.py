@@ -18,7 +18,7 @@ from urllib.parse import urlsplit
 from cryptography import x509
 
 from server.base import machine
-from server.base.confined.runner import isolation_fault
+from server.base.confined.runner import MachineFault, isolation_fault
 from server.base.machine import format_size
 from server.base.settings.signatures import SigningSettings
 from server.base.texts import say
@@ -316,14 +316,19 @@ def _inaccessible_parent(path: Path, user: str) -> Path | None:
 
 
 def check_papers() -> Iterator[CheckResult]:
-    """Checks for LibreOffice, Tesseract and the sandbox. Only warns, as basic formats work."""
+    """Checks for LibreOffice, Tesseract and the sandbox."""
     programs = [find_program(kind) for kind in get_args(Kind)]
     tesseract = find_tesseract()
     if not all(programs):
         yield note("no_libreoffice")
     if tesseract is None:
         yield note("no_tesseract")
-    if reason := isolation_fault():
+    try:
+        reason = isolation_fault()
+    except MachineFault as error:
+        yield fault("sandbox_broken", reason=error.cause)
+        return
+    if reason:
         yield note("no_isolation", reason=reason)
     elif all(programs) and tesseract:
         yield good("papers")

@@ -14,6 +14,7 @@ from typing import Any
 from server.base.texts import in_wording, say
 from server.documents.issuing.log_check import convened_of, parse_log_entries, pdf_matches_log
 from server.documents.reports.bundle import LOG, MANIFEST, ReportPackage, report_contents
+from server.documents.signatures.messages import SignatureFault
 from server.session.log.fold import BrokenLog
 from server.session.minutes.facts import NotEnded
 from server.verify.chain import VerifiedEntry
@@ -96,18 +97,23 @@ def _faults(
                 json.loads(reported_bytes or b"{}"), json.loads(rendered or b"{}")
             ):
                 yield _finding("broken", "other_facts", name, *diff)
-        elif (
-            name.endswith(".pdf")
-            and rendered
-            and _reads_alike(name[:-4], reported_bytes, package.files[LOG])
-        ):
-            yield Finding("ok", _finding_text("other_setting", name=name))
+        elif name.endswith(".pdf") and rendered:
+            yield _compare_pdf(name, reported_bytes, package.files[LOG])
         elif name.endswith(".pdf") or not (
             diff := _first_text_difference(reported_bytes, rendered)
         ):
             yield Finding("unchecked", _finding_text("other_form", name=name))
         else:
             yield _finding("unchecked", "other_words", name, *diff)
+
+
+def _compare_pdf(name: str, pdf: bytes, log: bytes) -> Finding:
+    try:
+        if _reads_alike(name.removesuffix(".pdf"), pdf, log):
+            return Finding("ok", _finding_text("other_setting", name=name))
+    except SignatureFault as fault:
+        return Finding("unchecked", f"{name}: {fault.sentence}")
+    return Finding("unchecked", _finding_text("other_form", name=name))
 
 
 def _finding(level: Any, key: str, name: str, reported: str, rendered: str) -> Finding:

@@ -17,7 +17,7 @@ import ffmpeg
 import structlog
 from PIL import Image, ImageDraw, ImageFont
 
-from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
+from server.base.confined.runner import MB, Job, LimitExceeded, Limits, MachineFault, run
 from server.base.errors import Conflict, Unavailable
 from server.base.texts import say
 from server.base.threads import to_thread_uninterrupted
@@ -155,7 +155,9 @@ async def _run(graph: Any, folder: Path) -> None:
         finished = await run(await asyncio.to_thread(_job, graph, folder))
     except LimitExceeded as error:
         log.warning("ffmpeg_stopped", limit=error.limit)
-        raise (Unavailable if error.limit == "waiting" else Conflict)("film_failed") from None
+        raise Conflict("film_failed") from None
+    except MachineFault:
+        raise Unavailable("film_failed") from None
     stderr = finished.errors
     if b"No space left" in stderr:  # some ffmpeg versions report this only on stderr
         raise Unavailable("disk_full")

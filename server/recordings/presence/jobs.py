@@ -82,6 +82,7 @@ async def sample_next_recording(services: CoreServices) -> datetime | None:
     except (
         runner.NoIsolation,
         runner.LimitExceeded,
+        runner.MachineFault,
         ValidationError,
         IndexError,
         ZeroDivisionError,

@@ -8,7 +8,15 @@ from pathlib import Path
 import pytest
 
 from server.base.confined import paths
-from server.base.confined.runner import Job, LimitExceeded, Limits, NoIsolation, decode, run
+from server.base.confined.runner import (
+    Job,
+    LimitExceeded,
+    Limits,
+    MachineFault,
+    NoIsolation,
+    decode,
+    run,
+)
 from server.base.errors import Unavailable
 from server.config import Config
 from tests.support.confinement_probe import POSSIBLE, probe
@@ -144,7 +152,7 @@ async def test_sandboxed_program_is_stopped_at_time_and_output_limits(
 
 
 async def test_idle_sandboxed_program_times_out(tmp_path: Path) -> None:
-    with pytest.raises(LimitExceeded, match="waiting"):
+    with pytest.raises(MachineFault, match="renderer_busy"):
         await run(Job(python("import time; time.sleep(99)"), Limits(waiting=0.5), folder=tmp_path))
 
 
@@ -160,3 +168,22 @@ async def test_cancelling_caller_kills_sandboxed_program(tmp_path: Path) -> None
 
 async def test_job_with_sockets_gains_only_tcp_and_udp(tmp_path: Path) -> None:
     assert await probe(tmp_path, network=True) == [*POSSIBLE, "tcp", "udp"]
+
+
+@pytest.mark.parametrize(
+    ("code", "cause"),
+    [
+        ("open('/etc/passwd')", "PermissionError: [Errno 13] Permission denied: '/etc/passwd'"),
+        ("raise ValueError from OSError(5, 'bad disk')", "OSError: [Errno 5] bad disk"),
+        ("import zoneinfo; zoneinfo.ZoneInfo('No/Where')", "ZoneInfoNotFoundError"),
+        ("import absent", "ModuleNotFoundError"),
+        ("import os; os.kill(os.getpid(), 9)", "SIGKILL"),
+        ("pass\nraise RuntimeError('no OpenSSL')", "RuntimeError: no OpenSSL"),
+    ],
+)
+async def test_machine_fault_names_its_cause(code, cause, tmp_path, monkeypatch) -> None:
+    (tmp_path / "decoder.py").write_text(f"def main(): {code}")
+    monkeypatch.setitem(paths.PACKAGES, "sample", str(tmp_path))
+    with pytest.raises(MachineFault) as fault:
+        await decode(Job(["sample.decoder"], Limits(), readable=[tmp_path]))
+    assert fault.value.cause.startswith(cause)
