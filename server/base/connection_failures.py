@@ -8,7 +8,8 @@ from collections.abc import Iterator
 # OpenSSL's X509_V_ERR_*.
 UNKNOWN_ISSUER = (2, 18, 19, 20, 21)
 _CERTIFICATE_FAULTS = {9: "not_yet", 10: "expired", 62: "other_name", 64: "other_name"}
-CERTIFICATE_FAILURES = ("unknown_issuer", *_CERTIFICATE_FAULTS.values())
+_CERTIFICATE_FAULTS |= dict.fromkeys(UNKNOWN_ISSUER, "unknown_issuer")
+CERTIFICATE_FAILURES = ("bad_certificate", *_CERTIFICATE_FAULTS.values())
 
 
 def causes(error: BaseException | None) -> Iterator[BaseException]:
@@ -28,6 +29,11 @@ def certificate_error(error: BaseException) -> ssl.SSLCertVerificationError | No
     return next((c for c in causes(error) if isinstance(c, ssl.SSLCertVerificationError)), None)
 
 
+def certificate_reason(error: BaseException) -> str:
+    """Returns OpenSSL's reason for refusing a certificate, or ""."""
+    return cause.verify_message if (cause := certificate_error(error)) else ""
+
+
 def connection_failure(error: BaseException) -> str:
     """Classifies a network or TLS error by a short code; returns "" for any other error."""
     for cause in causes(error):
@@ -37,7 +43,7 @@ def connection_failure(error: BaseException) -> str:
             case socket.gaierror():
                 return "no_name"
             case ssl.SSLCertVerificationError():
-                return _CERTIFICATE_FAULTS.get(cause.verify_code, "unknown_issuer")
+                return _CERTIFICATE_FAULTS.get(cause.verify_code, "bad_certificate")
             case ssl.SSLError():
                 return "no_tls"
             case OSError():  # TimeoutError is one

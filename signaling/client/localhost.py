@@ -10,6 +10,8 @@ import socket
 import ssl
 from urllib.parse import urlsplit
 
+from signaling.shared.tls import client_context
+
 
 def reachable(host: str) -> str:
     """Converts a listen address to a URL host, mapping wildcard addresses to loopback."""
@@ -22,7 +24,7 @@ def reachable(host: str) -> str:
 
 def tls_context(url: str) -> ssl.SSLContext:
     """Returns a TLS context for `url`, without certificate checks if its host is local."""
-    context = ssl.create_default_context()
+    context = client_context()
     if is_local(urlsplit(url).hostname or ""):
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     return context

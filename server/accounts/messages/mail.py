@@ -19,6 +19,7 @@ from typing import Self
 from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.base.settings.messages import MailServer
 from server.config import Config
+from signaling.shared.tls import client_context
 
 ANSWER = 20.0  # timeout for one SMTP reply, in seconds
 EACH = 20  # messages on one connection; servers end longer ones
@@ -148,7 +149,7 @@ class SmtpConnection:
 
     def _connect(self) -> _Smtp:
         server = self.server
-        context = ssl.create_default_context()
+        context = client_context()
         domain = server.domain  # in EHLO; asking the system for its name can take long
         if server.security == "tls":
             self.smtp = _SmtpOverTls(

@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-import ssl
 from typing import TYPE_CHECKING, Self
 
 from cryptography.hazmat.primitives.asymmetric import ec
@@ -15,6 +14,7 @@ from server.store.accounts import app_devices
 from server.store.accounts.app_devices import AppDevice
 from server.store.core import CoreServices
 from server.store.tables.messages import MessageRow
+from signaling.shared.tls import client_context
 from voting.signing import to_base64url
 
 if TYPE_CHECKING:
@@ -104,7 +104,7 @@ class PushConnections:
             **self._authorisation(service),
         }
         self._client = self._client or httpx.AsyncClient(
-            trust_env=False, verify=ssl.create_default_context(), timeout=SECONDS
+            trust_env=False, verify=client_context(), timeout=SECONDS
         )
         request = self._client.stream("POST", str(device.endpoint), headers=headers, content=body)
         try:

@@ -8,7 +8,6 @@ import asyncio
 import html
 import json
 import re
-import ssl
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 from urllib.parse import parse_qsl, quote, quote_plus, unquote, urlencode, urlsplit
@@ -17,6 +16,7 @@ from xml.parsers import expat
 from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.base.connection_failures import certificate_error
 from server.base.settings.messages import PLACEHOLDER, Gateway, is_json, is_xml
+from signaling.shared.tls import client_context
 
 SECONDS = 30.0  # timeout for one message
 CONNECT_SHARE = 0.3  # of that time, for TCP and again for TLS
@@ -101,7 +101,7 @@ async def send(gateway: Gateway, number: str, text: str) -> str:
     url, headers, body = request(gateway, number, text)
     at, answer = urlsplit(url).hostname or "", bytearray()
     timeout = httpx.Timeout(None, connect=SECONDS * CONNECT_SHARE)
-    trusted = ssl.create_default_context()
+    trusted = client_context()
     # The errors of httpx hold the URL with its secrets, so none is chained.
     try:
         # Proxies and redirects are off, so that phone numbers reach only the gateway.

@@ -6,7 +6,6 @@ Each request is bounded in time and size, and follows no redirect.
 import asyncio
 import json
 import re
-import ssl
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -31,6 +30,7 @@ from server.base.oidc.flow import (
 )
 from server.base.settings.single_sign_on import Endpoints, SingleSignOnSettings
 from signaling.shared.tasks import spawn
+from signaling.shared.tls import client_context
 
 SECONDS = 4.0  # timeout per request; a sign-in makes at most four, and a page waits 20 s
 MAX_BYTES = 256 * 1024
@@ -55,7 +55,7 @@ class Provider:
 
     def __init__(self, settings: SingleSignOnSettings) -> None:
         self.settings = settings
-        self._tls = ssl.create_default_context()
+        self._tls = client_context()
         self._requests = 0
         self._endpoints = settings.endpoints
         self._keys: tuple[KeySet, datetime] | None = None

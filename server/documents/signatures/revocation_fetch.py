@@ -29,6 +29,7 @@ from server.base.texts import say
 from server.documents.signatures.messages import HELD_CACHE
 from server.documents.signatures.revocation_data import RevocationData
 from server.documents.signatures.trust_files import is_signed_by, read_trust_folder
+from signaling.shared.tls import client_context
 
 # Two signatures, each with its own edition of a list, must fit into MAX_SIGNED_BYTES.
 MAX_LIST_BYTES, MAX_RESPONSE_BYTES = 6 << 20, 64 << 10
@@ -219,7 +220,7 @@ class _Store:
 
     @cached_property
     def _tls(self) -> ssl.SSLContext:
-        return ssl.create_default_context()
+        return client_context()
 
 
 def _sources(chain: list[x509.Certificate]) -> Iterator[_Source]:

@@ -2,7 +2,6 @@
 
 import asyncio
 import secrets
-import ssl
 from datetime import datetime
 
 import httpx
@@ -19,6 +18,7 @@ from server.documents.signatures.messages import (
     TimestampSource,
 )
 from server.documents.signatures.trust import WEAK_DIGESTS, Chain, TrustStore, may_stamp, name_of
+from signaling.shared.tls import client_context
 
 TSA_TIMEOUT = 8.0  # seconds; short, because the signer is waiting
 ANY_POLICY = "2.5.29.32.0"
@@ -54,7 +54,7 @@ class _HeldTimestamper(TimeStamper):
 class TimestampClient(TimeStamper):
     def __init__(self, url: str) -> None:
         super().__init__()  # type: ignore[no-untyped-call]
-        self._url, self._tls = url, ssl.create_default_context()
+        self._url, self._tls = url, client_context()
 
     async def async_timestamp(self, message_digest: bytes, md_algorithm: str) -> cms.ContentInfo:
         try:

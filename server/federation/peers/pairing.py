@@ -18,6 +18,7 @@ from urllib.parse import urlsplit
 import structlog
 
 from server.accounts.identity import access_grants
+from server.base.connection_failures import certificate_reason
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Unavailable
 from server.base.keys import Keyring, fingerprint, normalise_typed_code
 from server.base.model import Model
@@ -193,7 +194,9 @@ async def _post(address: str, body: Model) -> PeerCard:
 
 def explain_unavailable(error: PeerUnavailable, url: str) -> Unavailable:
     """Returns an error that tells the administrator why `url` is unreachable and what to do."""
-    refusal = Unavailable("peer_away", host=urlsplit(url).netloc, cause=error.cause)
+    refusal = Unavailable(
+        "peer_away", host=urlsplit(url).netloc, cause=error.cause, reason=certificate_reason(error)
+    )
     return refusal.with_message(f"peer_away_{error.cause}") if error.cause else refusal
 
 

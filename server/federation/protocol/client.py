@@ -26,6 +26,7 @@ from server.base.threads import in_thread_pool
 from server.federation.protocol.bandwidth import Pacer, current_rate
 from server.federation.protocol.models import KeyRotations, PiecesHeld
 from server.http.peer_signatures import signed_headers
+from signaling.shared.tls import client_context
 
 REQUEST_TIMEOUT, CONNECT_TIMEOUT = 30.0, 5.0
 TIMEOUT = httpx.Timeout(REQUEST_TIMEOUT, connect=CONNECT_TIMEOUT)
@@ -91,7 +92,7 @@ class PeerRefused(Exception):
 @lru_cache(maxsize=1)
 def _tls_context(_authorities_file: str | None, _changed: int) -> ssl.SSLContext:
     """Loads the trusted authorities. Cached, because that costs more than a request."""
-    return ssl.create_default_context()
+    return client_context()
 
 
 def peer_http_client() -> httpx.AsyncClient:

@@ -2,7 +2,6 @@
 
 import asyncio
 import re
-import ssl
 import traceback
 from collections.abc import Callable
 from contextlib import closing, suppress
@@ -21,6 +20,7 @@ from sippy.Time.MonoTime import MonoTime
 from server.base.settings.gateway import LOOPBACK, GatewaySettings
 from server.gateway.sip.messages import Message, header, new_call_id, response
 from signaling.shared.tasks import spawn
+from signaling.shared.tls import client_context
 
 Address = tuple[str, int]
 log = structlog.get_logger()
@@ -110,7 +110,7 @@ class Stack(asyncio.DatagramProtocol):
         It bypasses Kamailio, which does not compare a certificate with the host's name.
         """
         settings = self.settings
-        trust = await asyncio.to_thread(ssl.create_default_context, cafile=settings.trusted_ca)
+        trust = await asyncio.to_thread(client_context, settings.trusted_ca)
         async with asyncio.timeout(CONNECT_WITHIN):
             reader, writer = await asyncio.open_connection(
                 host, port, ssl=trust, local_addr=(settings.host, 0)

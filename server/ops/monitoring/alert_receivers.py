@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any, Protocol
 
+import certifi
 import httpx
 
 from server.base.settings.messages import MailServer
@@ -19,6 +20,7 @@ from server.ops.condition import Alarm
 from server.ops.monitoring.alerting import AlertNotification
 from server.store import key_values
 from server.store.database import Connection
+from signaling.shared.tls import client_context
 
 TIMEOUT = 10.0  # seconds
 
@@ -96,7 +98,7 @@ class WebhookReceiver:
             "url": self._config.public_url,
             "alarms": [_alert_payload(alert) for alert in alerts],
         }
-        trusted = httpx.create_ssl_context(trust_env=False)  # the public authorities
+        trusted = client_context(certifi.where())  # the public authorities
         trusted.load_default_certs()  # and those of this machine, SSL_CERT_FILE among them
         async with httpx.AsyncClient(timeout=TIMEOUT, trust_env=False, verify=trusted) as client:
             answer = await client.post(self._config.upkeep.webhook, json=body)

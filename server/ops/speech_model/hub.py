@@ -5,7 +5,6 @@ file with its hash.
 """
 
 import hashlib
-import ssl
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
@@ -17,6 +16,7 @@ from pydantic import BaseModel, Field, TypeAdapter, ValidationError
 
 from server.base.connection_failures import connection_failure
 from server.base.texts import say
+from signaling.shared.tls import client_context
 
 ENDPOINT = "https://huggingface.co"
 TIMEOUT = 60.0  # seconds without a byte
@@ -110,7 +110,7 @@ class Hub:
     @contextmanager
     def _get(self, url: str, start: int = 0, folder: str = "") -> Iterator[httpx.Response]:
         headers = self._headers | ({"range": f"bytes={start}-"} if start else {})
-        trusted = ssl.create_default_context() if url.startswith("https:") else True
+        trusted = client_context()
         try:
             with httpx.stream(
                 "GET", url, headers=headers, follow_redirects=True, timeout=TIMEOUT, verify=trusted

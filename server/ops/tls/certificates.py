@@ -20,6 +20,7 @@ from server.base.connection_failures import UNKNOWN_ISSUER
 from server.base.texts import say
 from server.base.times import date_vi
 from server.config import Config, is_here
+from signaling.shared.tls import client_context
 
 UNUSABLE = "certificate_unusable"  # the running server keeps its old files, but cannot restart
 ANY_TIME = 0x200000  # X509_V_FLAG_NO_CHECK_TIME: expiry is checked by our own clock
@@ -93,7 +94,7 @@ def inspect_certificate(served: ServedCertificate) -> CertificateReport:
 
 def _issuer_known(cert: Path, key: Path) -> bool:
     """Whether this machine trusts the issuer, tested by a TLS handshake in memory."""
-    host, peer = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), ssl.create_default_context()
+    host, peer = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), client_context()
     host.load_cert_chain(cert, key)
     peer.check_hostname = False
     peer.verify_flags |= ANY_TIME

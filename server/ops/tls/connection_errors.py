@@ -5,7 +5,7 @@ from urllib.parse import urlsplit
 
 from websockets.exceptions import InvalidMessage, InvalidStatus
 
-from server.base.connection_failures import causes, connection_failure
+from server.base.connection_failures import causes, certificate_reason, connection_failure
 from server.base.texts import say
 from signaling.client.localhost import is_local
 
@@ -27,7 +27,7 @@ def explain(error: BaseException, url: str) -> Unreachable:
     """Turns a connection error into an Unreachable that names its cause."""
     if code := connection_failure(error):
         only_here = code in ("closed", "silent") and not _is_local_url(url)
-        return Unreachable(code, url, only_here=only_here)
+        return Unreachable(code, url, only_here=only_here, reason=certificate_reason(error))
     for cause in causes(error):
         match cause:
             case InvalidStatus():

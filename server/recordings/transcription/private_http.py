@@ -6,7 +6,6 @@ It connects only to private addresses, without proxies or redirects.
 import asyncio
 import json
 import socket
-import ssl
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
@@ -14,6 +13,7 @@ from typing import Any
 import httpx
 
 from server.base.settings.transcription import ModelServer, ModelUnavailable, is_private_address
+from signaling.shared.tls import client_context
 
 MAX_RESPONSE_BYTES = 1024 * 1024
 
@@ -57,9 +57,7 @@ async def _post(server: ModelServer, url: httpx.URL, content: dict[str, Any]) ->
     headers = {"host": url.netloc.decode(), "accept-encoding": "identity"}
     if server.key:
         headers["authorization"] = f"Bearer {server.key}"
-    data, trusted = bytearray(), ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    if url.scheme == "https":
-        trusted.load_default_certs()
+    data, trusted = bytearray(), client_context() if url.scheme == "https" else False
     async with (
         httpx.AsyncClient(headers=headers, trust_env=False, verify=trusted, timeout=None) as http,
         http.stream("POST", to, extensions={"sni_hostname": url.host}, **content) as answer,
