@@ -24,6 +24,7 @@ from server.base.child_processes import die_with_parent
 from server.base.process_title import set_process_title
 from signaling.workers.fork_server import ForkServer
 
+SYS_PIDFD_OPEN = 434  # on x86-64 and arm64 alike
 PR_SET_CHILD_SUBREAPER = 36  # prctl(2)
 FORK_SECONDS = 10.0  # a fork takes a hundredth of a second on an idle machine
 Main = Callable[[Sequence[str]], int]
@@ -103,6 +104,14 @@ def _adopting_orphans() -> Iterator[None]:
         prctl(PR_SET_CHILD_SUBREAPER, 0)
 
 
+def _open_pidfd(pid: int) -> int:
+    """Replaces `os.pidfd_open`, which Pythons built for old systems lack, as conda-forge's do."""
+    descriptor: int = ctypes.CDLL(None, use_errno=True).syscall(SYS_PIDFD_OPEN, pid, 0)
+    if descriptor < 0:
+        raise OSError(ctypes.get_errno(), "pidfd_open")
+    return descriptor
+
+
 def _run_forked(main: Main, supervisor: int, _index: int, link: socket.socket) -> None:
     """Becomes the supervisor's child, sets itself up as `exec` would, and runs the command."""
     first = os.getpid()
@@ -120,7 +129,7 @@ def _run_forked(main: Main, supervisor: int, _index: int, link: socket.socket) -
         for number, descriptor in enumerate([os.open(os.devnull, os.O_RDONLY), *outputs]):
             os.dup2(descriptor, number)
             os.close(descriptor)
-        pidfd = os.pidfd_open(os.getpid())
+        pidfd = _open_pidfd(os.getpid())
         socket.send_fds(link, [str(os.getpid()).encode()], [pidfd])
         os.close(pidfd)
     executable, command, env = json.loads(request)
