@@ -20,6 +20,11 @@ if [ -z "${PYTHON:-}" ] && ! python3 -c 'import ensurepip' 2> /dev/null &&
 	apt-get update -q
 	apt-get install -qy --no-install-recommends python3-venv
 fi
+python=${PYTHON:-python3}
+"$python" -c 'import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))' ||
+	fail "Cần Python 3.11 đến 3.14. Nếu máy có bản khác: sudo PYTHON=python3.12 sh $0 $wheel"
+"$python" -c 'import sys, zipfile; sys.exit(bool(zipfile.ZipFile(sys.argv[1]).testzip()))' \
+	"$wheel" 2> /dev/null || fail "Tệp $wheel không nguyên vẹn. Chép lại tệp này rồi chạy lại."
 optional() { # what does not work without them, then the packages
 	lacking=$1
 	shift
@@ -38,11 +43,6 @@ fc-list 2> /dev/null | grep -q Carlito && fc-list :lang=vi | grep -q 'Liberation
 	optional 'tệp Word có thể lệch trang' fonts-liberation2 fonts-crosextra-carlito fonts-dejavu-core
 tesseract --list-langs 2> /dev/null | grep -qx vie ||
 	optional 'chưa đọc được chữ từ bản quét' tesseract-ocr tesseract-ocr-vie
-python=${PYTHON:-python3}
-"$python" -c 'import sys; sys.exit(not (3, 11) <= sys.version_info < (3, 15))' ||
-	fail "Cần Python 3.11 đến 3.14. Nếu máy có bản khác: sudo PYTHON=python3.12 sh $0 $wheel"
-"$python" -c 'import sys, zipfile; sys.exit(bool(zipfile.ZipFile(sys.argv[1]).testzip()))' \
-	"$wheel" 2> /dev/null || fail "Tệp $wheel không nguyên vẹn. Chép lại tệp này rồi chạy lại."
 
 base=/opt/chibo
 new=$base/$(sha256sum "$wheel" | cut -c 1-12)
