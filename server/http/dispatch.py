@@ -5,8 +5,9 @@ import gzip
 import math
 from collections.abc import Iterable
 from contextlib import ExitStack
+from copy import copy
 from datetime import datetime
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 from pydantic import ValidationError
@@ -45,12 +46,23 @@ COMPRESS_FROM = 1400  # bytes: about one packet; below this gzip saves nothing
 
 def build_routes(routes: Iterable[Route], services: Services) -> BaseRoute:
     """Builds the Starlette router from the route table."""
-    return RouteIndex(
-        WebSocketRoute(route.path, SocketEndpoint(route, services))
-        if route.method == "WS"
-        else HttpRoute(route.path, HttpEndpoint(route, services), methods=[route.method])
-        for route in routes
-    )
+    return RouteIndex(_bind(route, services) for route in routes)
+
+
+def _bind(route: Route, services: Services) -> HttpRoute | WebSocketRoute:
+    bound = copy(_compile(route.method, route.path))
+    endpoint = SocketEndpoint if route.method == "WS" else HttpEndpoint
+    bound.app = bound.endpoint = endpoint(route, services)
+    return bound
+
+
+@cache
+def _compile(method: str, path: str) -> HttpRoute | WebSocketRoute:
+    """Compiles a path once per process: there are more routes than `re` caches patterns."""
+    placeholder = Response()
+    if method == "WS":
+        return WebSocketRoute(path, placeholder)
+    return HttpRoute(path, placeholder, methods=[method])
 
 
 class HttpEndpoint:
