@@ -191,7 +191,7 @@ class _Progress:
         self._changed = time.monotonic()
 
     def watch(self, reports: bytearray) -> bytes:
-        """Parses ffmpeg's progress output. Raises LimitExceeded if it has stalled."""
+        """Parses ffmpeg's progress output. Raises MachineFault if it has stalled."""
         end = reports.rfind(b"\n") + 1
         for line in bytes(reports[:end]).splitlines():
             name, _, value = line.partition(b"=")
@@ -199,7 +199,7 @@ class _Progress:
                 self._figures[name], self._changed = value, time.monotonic()
         del reports[:end]
         if time.monotonic() - self._changed > STALL_TIMEOUT:
-            raise LimitExceeded("waiting")
+            raise MachineFault("ffmpeg stalled")
         return b""
 
 
