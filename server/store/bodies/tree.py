@@ -30,19 +30,28 @@ from server.store.tables.people import role
 OWN_BODY = func.coalesce(select(installation.c.id).limit(1).scalar_subquery(), "")
 
 
+_OWN_BODY = select(OWN_BODY)
+
+
 def own_body(conn: Connection) -> str:
     """Returns the id of the root body, which is the installation's id."""
-    return str(conn.scalar(select(OWN_BODY)))
+    return str(conn.scalar(_OWN_BODY))
 
 
 def on_day(table: Table, day: date | ColumnElement[date]) -> ColumnElement[bool]:
     return (table.c.since <= day) & (table.c.until.is_(None) | (table.c.until > day))
 
 
+_BODIES = select(body)
+_PARENTS = select(*body_parent.c["body_id", "parent_id"]).where(
+    on_day(body_parent, bindparam("day", type_=Date))
+)
+
+
 def tree_on(conn: Connection, day: date) -> Tree:
-    bodies = {row.id: row for row in fetch_all(conn, Body, select(body))}
-    links = select(*body_parent.c["body_id", "parent_id"]).where(on_day(body_parent, day))
-    parents = {id_: parent for id_, parent in conn.execute(links) if bodies[id_].exists_on(day)}
+    bodies = {row.id: row for row in fetch_all(conn, Body, _BODIES)}
+    links = conn.execute(_PARENTS, {"day": day})
+    parents = {id_: parent for id_, parent in links if bodies[id_].exists_on(day)}
     return Tree(own_body(conn), bodies, parents)
 
 

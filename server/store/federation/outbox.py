@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, update
+from sqlalchemy import ColumnElement, Connection, bindparam, delete, func, insert, select, update
 
 from server.store import comparisons
 from server.store.federation.subjects import REPORTED_SESSIONS
@@ -65,10 +65,17 @@ def get(conn: Connection, message_id: str) -> OutboxRow | None:
     return fetch_first(conn, OutboxRow, select(outbox).filter_by(id=message_id))
 
 
+_WAITING_OF_KIND = (
+    select(outbox)
+    .where(_WAITING)
+    .filter_by(peer_id=bindparam("peer"), kind=bindparam("kind"))
+    .order_by(outbox.c.created_at)
+)
+
+
 def waiting(conn: Connection, peer_id: str, kind: str) -> list[OutboxRow]:
     """Returns the messages of one kind that wait to be sent to a peer, oldest first."""
-    query = select(outbox).where(_WAITING).filter_by(peer_id=peer_id, kind=kind)
-    return fetch_all(conn, OutboxRow, query.order_by(outbox.c.created_at))
+    return fetch_all(conn, OutboxRow, _WAITING_OF_KIND, {"peer": peer_id, "kind": kind})
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,9 +158,12 @@ def _compare_session(conn: Connection, message_id: str) -> None:
         comparisons.mark_changed(conn, row.peer_id, row.session_id)
 
 
+_BACKOFF = select(peer_backoff).filter_by(peer_id=bindparam("peer"))
+
+
 def backoff(conn: Connection, peer_id: str) -> PeerBackoffRow | None:
     """Returns a peer's backoff state, or None while it is reachable."""
-    return fetch_first(conn, PeerBackoffRow, select(peer_backoff).filter_by(peer_id=peer_id))
+    return fetch_first(conn, PeerBackoffRow, _BACKOFF, {"peer": peer_id})
 
 
 def set_backoff(conn: Connection, state: PeerBackoffRow) -> None:

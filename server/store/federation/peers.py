@@ -46,6 +46,11 @@ _SENDER = (
 )
 A_YEAR = timedelta(days=365)
 # Prebuilt: they run for every live status, and building them costs more than running them.
+_COMMITTEES = (
+    select(peer)
+    .where(peer.c.kind == "committee", peer.c.confirmed_at.is_not(None))
+    .order_by(peer.c.enrolled_at)
+)
 _PEER = select(peer).where(peer.c.id == bindparam("peer"))
 _OF_SESSION: Values = {"peer_id": bindparam("peer"), "session_id": bindparam("session")}
 _LOCK_FOLLOWED = select(followed).filter_by(**_OF_SESSION).with_for_update()
@@ -78,8 +83,7 @@ def lock_peer(conn: Connection, peer_id: str) -> PeerRow | None:
 
 def committees_above(conn: Connection) -> Sequence[PeerRow]:
     """Returns the confirmed installations that this one reports to, in order of pairing."""
-    query = select(peer).where(peer.c.kind == "committee", peer.c.confirmed_at.is_not(None))
-    return fetch_all(conn, PeerRow, query.order_by(peer.c.enrolled_at))
+    return fetch_all(conn, PeerRow, _COMMITTEES)
 
 
 def committees(conn: Connection) -> Sequence[PeerRow]:
