@@ -55,7 +55,7 @@ def build_services(
         new_id=core.new_id,
         session=session,
         revocations=RevocationMonitor(core.database, clock),
-        rate_limiter=RateLimiter(),
+        rate_limiter=RateLimiter(lambda: clock().timestamp()),
         metrics=Metrics(),
         probes=ProbeState(),
         recipients=RecipientCache(),

@@ -10,7 +10,6 @@ timeout, and the server would work only on requests that nobody waits for any mo
 """
 
 import math
-import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -61,7 +60,7 @@ SOCKET_MESSAGE_RATE = RateLimit("said", 20, 2)
 @dataclass(frozen=True, slots=True)
 class TokenBucket:
     left: float
-    at: float  # seconds of the monotonic clock
+    at: float  # seconds; a clock that steps back refills nothing
 
 
 def take_token(
@@ -82,7 +81,7 @@ def take_token(
 class RateLimiter:
     """The token buckets of this process."""
 
-    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+    def __init__(self, clock: Callable[[], float]) -> None:
         self._clock = clock
         self._buckets: dict[tuple[RateLimit, str], TokenBucket] = {}  # the least lately used first
         self._large = Counter[str]()

@@ -129,9 +129,11 @@ class Scheduler:
         loop = asyncio.get_running_loop()
         while True:
             woken.clear()
-            started = loop.time()
+            started, started_at = loop.time(), self._clock()
             await _wait(woken, await self._run_once(job, part, run))
-            await asyncio.sleep(started + job.min_interval - loop.time())
+            # The loop's time counts too, because the services' clock can step back.
+            passed = max(loop.time() - started, (self._clock() - started_at).total_seconds())
+            await asyncio.sleep(job.min_interval - passed)
 
     async def _run_once(self, job: Job, part: str | None, run: Run) -> float:
         """Runs the job or a part, and records the outcome. Returns the seconds until it is due."""

@@ -2,7 +2,7 @@
 
 import contextlib
 import secrets
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
@@ -30,6 +30,7 @@ from server.outbox_kinds import lanes
 from server.oversight.portal.live_board import current_board
 from server.replicas import REPLICAS
 from server.session.log.state import State
+from server.store.composition import utc_now
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers as store
@@ -65,6 +66,7 @@ class Installation:
     _server: HttpServer | None = None
     tokens: dict[str, str] = field(default_factory=dict)
     env: dict[str, str] = field(default_factory=dict)
+    clock: Callable[[], datetime] = utc_now  # a test may replace it at any time
 
     @classmethod
     def prepare(cls, folder: Path, kind: str, name: str, keep_id: str = "") -> "Installation":
@@ -90,7 +92,7 @@ class Installation:
         return self.config.public_url
 
     async def start(self) -> None:
-        app = create_app(self.config)
+        app = create_app(self.config, lambda: self.clock())
         self.services = app.state.services
         self._server = HttpServer(
             uvicorn.Config(app, host="127.0.0.1", port=self.port, log_config=None, lifespan="on")

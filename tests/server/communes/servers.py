@@ -72,7 +72,7 @@ class Server:
     def start(self) -> None:
         self.app = create_app(self.config, self.clock)
         self.services = self.site.services = self.app.state.services
-        self.services.rate_limiter.enforced = False  # it counts in real time
+        self.services.rate_limiter.enforced = False
         options = {"port": self.site.port, "log_config": None, "interface": "asgi3"}
         self.http = HttpServer(uvicorn.Config(self._proxy, lifespan="on", **options))
         self.http.capture_signals = nullcontext  # so that Ctrl-C ends a long run

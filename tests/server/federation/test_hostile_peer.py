@@ -334,7 +334,8 @@ async def test_signed_but_malformed_report_is_refused(
 async def test_flooding_peer_is_rate_limited_before_database_write(pair: Pair):
     """Each admitted request stores its nonce, which occupies SQLite's single writer."""
     cell_side, committee = pair
-    assert committee.services
+    now = datetime.now(UTC)
+    committee.clock = lambda: now
     written = 0
     write = committee.services.database.write
 
@@ -349,6 +350,6 @@ async def test_flooding_peer_is_rate_limited_before_database_write(pair: Pair):
         for _ in range(REPORT_RATE.burst + 5)
     ]
     slowed = [answer for answer in answers if answer.status_code == 429]
-    assert slowed
+    assert len(slowed) == 5
     assert int(slowed[0].headers["retry-after"]) >= 1
     assert written == len(answers) - len(slowed)
