@@ -3,10 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
-import pytest
-
 from server.session.law.case import RecorderFacts, TrackFact
-from server.session.law.commands import LAWS
 from server.session.log.stages import ENDED, TRANSITIONS, Stage
 from server.session.log.state import Attendance, ItemStage
 from server.session.view.context import ViewContext
@@ -26,12 +23,9 @@ def test_complete_session_closes_with_results_in_minutes():
     assert f"Mục 3. Đề nghị kết nạp. Chưa giải quyết tại hội nghị này, {reason}" in text
 
 
-@pytest.mark.parametrize("command", sorted(LAWS))
-def test_no_command_is_offered_after_close(command):
+def test_no_command_is_offered_after_close():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
-    view = m.view("p01")
-    assert view.may == []
-    assert command not in m.view("p03").may
+    assert m.view("p01").may == m.view("p03").may == []
 
 
 def test_ended_stages_are_final_and_others_can_be_abandoned():
@@ -102,6 +96,16 @@ def test_opening_requires_chairs_microphone_recorded_unless_muted():
     m.hear_recorder("recording", TrackFact("p01", "microphone", False, False))
     assert m.refused("p01", "open").code == "voice_not_recorded"
     m.hear_recorder("recording", TrackFact("p01", "microphone", True, False)).give("p01", "open")
+
+
+def test_announcing_requires_the_microphone_of_whoever_has_the_floor_recorded():
+    m = at_vote().open_vote().cast("p01", "approve").give("p01", "close-vote", motion="m1")
+    m.give("p04", "ask-floor").give("p01", "give-floor", person="p04")
+    m.recorder_on = False
+    m.hear_recorder("recording", TrackFact("p04", "microphone", False, False))
+    assert m.refused("p01", "announce", motion="m1").code == "voice_not_recorded"
+    m.hear_recorder("recording", TrackFact("p05", "microphone", False, False))
+    m.give("p01", "announce", motion="m1")
 
 
 def test_running_recorder_without_tracks_allows_opening():

@@ -15,13 +15,14 @@ from server.session.log.attendance import (
     quorum_now,
     seconds_present,
 )
-from server.session.log.events import AllMuted, HandLowered
+from server.session.log.events import AllMuted, HandLowered, MarkedAbsent
 from server.session.log.state import Attendance, Place
 from server.session.minutes.document import time_vi
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.view.context import ViewContext
 from tests.support.evidence import faults
 from tests.support.meeting import Meeting, at_vote, convened, meeting
+from voting.electorate import BaseKind
 
 VOUCHED = "Chủ trì và thư ký thấy mặt, nghe tiếng và xác nhận có mặt"
 
@@ -654,3 +655,10 @@ BARRED = {
     "suspended": "đang bị đình chỉ sinh hoạt",
     "prosecuted": "đang bị khởi tố, truy tố hoặc tạm giam",
 }
+
+
+def test_only_a_member_excused_throughout_leaves_an_elections_base():
+    m = meeting().gather("p02", "p03", "p04", "p06").open().roll_call().drop("p04")
+    # The law records p04 as having left, but a log that is being verified can hold any entry.
+    m.append([MarkedAbsent(person, True, "Ốm") for person in ("p04", "p05")], "p01")
+    assert set(dict(base_now(m.state, BaseKind.ELECTION).excluded)) == {"p05", "p06"}
