@@ -7,8 +7,10 @@ m.vote(approve=3)
 
 import hashlib
 from collections.abc import Iterable, Mapping
+from copy import copy
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from functools import cache
 from typing import Any
 
 import pytest
@@ -153,6 +155,12 @@ class Meeting:
         self.comments: dict[str, CommentFact] = {}
         self.state = self._first(first)
         self._commands = 0
+
+    def copy(self) -> "Meeting":
+        """Returns a session that continues independently. States and entries are immutable."""
+        other = copy(self)
+        vars(other).update({k: copy(v) for k, v in vars(self).items() if type(v) in (list, dict)})
+        return other
 
     # ---- the log
 
@@ -456,4 +464,11 @@ def meeting(**settings: Any) -> Meeting:
 
 def at_vote(**settings: Any) -> Meeting:
     """Returns a session with everybody present, at item 2 with motion m1 proposed."""
+    return _play_opening(**settings) if settings else _usual_opening().copy()
+
+
+def _play_opening(**settings: Any) -> Meeting:
     return meeting(**settings).gather().open().roll_call().to_items().to_vote()
+
+
+_usual_opening = cache(_play_opening)

@@ -14,7 +14,9 @@ from tests.support.installations import Installation
 BEFORE_THE_SESSION = timedelta(hours=2)  # the meetings of these tests began an hour ago
 
 
-async def backed_up(site: Installation, ago: timedelta = BEFORE_THE_SESSION) -> Path:
+async def backed_up(
+    site: Installation, ago: timedelta = BEFORE_THE_SESSION, name: str = "backup"
+) -> Path:
     """Backs up the installation, dated `ago` in the past, and returns the file."""
 
     class Earlier(datetime):
@@ -22,7 +24,7 @@ async def backed_up(site: Installation, ago: timedelta = BEFORE_THE_SESSION) -> 
         def now(cls, tz: tzinfo | None = None) -> datetime:  # type: ignore[override]
             return datetime.now(tz) - ago
 
-    target = site.config.data_dir.with_suffix(".tar")
+    target = site.config.data_dir.with_suffix(f".{name}.tar")
     target.unlink(missing_ok=True)
     with patch.object(backup, "datetime", Earlier):
         await asyncio.to_thread(backup.make_backup, site.config, target, None)

@@ -67,16 +67,22 @@ async def approve_destruction(pair: Pair, site: Installation, kind: str | None) 
 
 
 @pytest.mark.parametrize("item", ITEMS)
-async def test_destroyed_files_stay_destroyed_after_restore_and_peer_copy_remains(
+async def test_destruction_waits_for_review_outlasts_restores_and_spares_peers_copy(
     pair: Pair, item: str
 ):
     side, kind = ITEMS[item]
     site, other = pair if side == "cell" else reversed(pair)
-    empty = (await backed_up(site)).rename(site.config.data_dir.with_name("empty.tar"))
+    empty = await backed_up(site, name="empty")
     await CREATE[kind](pair)
     await settle(pair[0])
     full, others = [await backed_up(peer, timedelta(0)) for peer in (site, other)]
     await approve_destruction(pair, site, kind)
+    before = sorted(await files(site, kind))
+    for unreviewed in pair if side == "cell" else [site]:
+        await restored(unreviewed, await backed_up(unreviewed, timedelta(0), "approved"))
+        await run_jobs(pair)
+        assert sorted(await files(site, kind)) == before != []
+        reviewed(unreviewed)
     await run_jobs(pair)
     assert await files(site, kind) == []
 
@@ -107,27 +113,3 @@ async def test_cell_cannot_forge_committee_destruction_record(pair: Pair):
         assert answer.json()["code"] == "not_our_words"
     await run_jobs(pair)
     assert await files(pair[1], "papers")
-
-
-@pytest.mark.parametrize(
-    ("item", "restored_side"),
-    [(item, lost) for item, (side, _) in ITEMS.items() for lost in sorted({side, "committee"})],
-)
-async def test_approved_destruction_waits_until_the_restore_is_reviewed(
-    pair: Pair, item: str, restored_side: str
-):
-    side, kind = ITEMS[item]
-    site, restored_site = pair[side == "committee"], pair[restored_side == "committee"]
-    await CREATE[kind](pair)
-    await settle(pair[0])
-    await approve_destruction(pair, site, kind)
-    before = await files(site, kind)
-
-    await restored(restored_site, await backed_up(restored_site, timedelta(0)))
-    await run_jobs(pair)
-    assert sorted(await files(site, kind)) == sorted(before) != []
-
-    reviewed(restored_site)
-    await aged(*pair)  # new log entries reset the session's age
-    await run_jobs(pair)
-    assert await files(site, kind) == []
