@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
-import { defineConfig } from 'vitest/config';
+import { defineConfig } from 'vite';
 import { guidePages } from './scripts/guide.js';
 import { plainIcons } from './scripts/icons.js';
 import { neverHydrated } from './scripts/never-hydrated.js';
@@ -73,6 +73,7 @@ export default defineConfig({
     // Read by iOS 15 and the last Chrome of Android 7; functions they lack are in src/lib/browser/polyfills.ts.
     target: 'es2022',
     manifest: true,
+    reportCompressedSize: false,
     // A font or picture inlined as data: would be refused by the content security policy.
     assetsInlineLimit: 0,
     modulePreload: false,
@@ -95,5 +96,4 @@ export default defineConfig({
   worker: { rolldownOptions: { checks: { pluginTimings: false } } },
   server: { proxy, fs: { allow: [at('.'), at('../docs/guide')] } },
   preview: { proxy },
-  test: { include: ['tests/**/*.test.ts'], environment: 'node', setupFiles: ['tests/setup.ts'] },
 });

@@ -67,7 +67,7 @@ def indirect_requirements(lock: str, direct: Iterable[str]) -> list[str]:
 
 def make_pages(web: Path) -> Path:
     """Builds the web bundle if it is stale and returns its folder; exits if that fails."""
-    built = web / "dist/index.html"
+    built = web / "dist/verifier.html.gz"  # the last file of a build
     sources = [path for part in ("src", "public", "scripts") for path in (web / part).rglob("*")]
     types = web / "src/lib/api/schema.ts"  # written by every type check, and not in the bundle
     sources = [path for path in sources if path not in (types, types.parent)]
@@ -81,7 +81,7 @@ def make_pages(web: Path) -> Path:
             "Install them, or run `make wheel` on another machine and install that file."
         )
     env = os.environ | {"PYTHON": sys.executable}  # its pip fetches for web/scripts/wheels.js
-    for command in (["ci", "--no-audit", "--no-fund"], ["run", "build"]):
+    for command in (["ci", "--omit=dev", "--no-audit", "--no-fund"], ["run", "build"]):
         if subprocess.run(["npm", *command], cwd=web, env=env).returncode:
             sys.exit(f"The pages were not built: `npm {command[0]}` failed, as shown above.")
     return built.parent

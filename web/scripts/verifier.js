@@ -1,7 +1,7 @@
 // Makes the page that verifies dossiers one file, with Python in it. The server adds the verifier's
 // source as it gives the page out (server/archive/verifier_page.py).
 import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
@@ -43,4 +43,6 @@ const html = [
     ([id, bytes]) => `<script type="text/plain" id="${id}">${bytes.toString('base64')}</script>`,
   ),
 ];
-writeFileSync(at('dist/verifier.html.gz'), gzipSync(html.join('\n'), { level: 1 }));
+// Renamed when complete, because the demo may already be running.
+writeFileSync(at('dist/verifier.new.gz'), gzipSync(html.join('\n'), { level: 1 }));
+renameSync(at('dist/verifier.new.gz'), at('dist/verifier.html.gz'));

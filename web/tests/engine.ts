@@ -2,6 +2,7 @@
  * A browser and a media engine, as much of them as livekit-client needs to run in Node: it joins,
  * publishes and mutes for real, and no media flows.
  */
+import { setMaxListeners } from 'node:events';
 import {
   JoinResponse,
   ParticipantInfo,
@@ -189,6 +190,7 @@ export function engine(...answers: boolean[]) {
       new Stream([new Source(audio ? 'audio' : 'video')]),
     getDisplayMedia: async () => new Stream([new Source('video', { width: 1280, height: 720 })]),
   });
+  setMaxListeners(100, devices); // each room listens, and Node warns from the eleventh
   const browser = {
     WebSocket: Socket,
     RTCPeerConnection: Connection,
