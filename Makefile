@@ -3,8 +3,10 @@ SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .ONESHELL:
 .SILENT:
+.DELETE_ON_ERROR:
 .DEFAULT_GOAL := help
-.PHONY: help run dev test test-all test-rest wheel native lint types web web-format unit slow postgres programs integration browser media slice interop fuzz bench faults faults-short ahead long soak packages lock clean
+.PHONY: help run dev setup test check test-all test-rest wheel native lint types web web-check slice fuzz bench faults ahead long soak packages lock clean
+MAKEFLAGS += --no-print-directory
 
 ifneq ($(shell uname -s),Linux)
 $(error chibo runs only on Linux: use WSL 2 on Windows, or a Linux virtual machine on macOS)
@@ -31,14 +33,22 @@ MINIO_VERSION := v0.0.0-20260212201848-7aac2a2c5b7c
 # Without debugging information, which takes a good part of the time to compile and link.
 GO_FLAGS := -gcflags=all=-dwarf=false -ldflags='-s -w'
 PYTEST := $(BIN)/pytest -q
+# `make run` sets this to `installed`, which leaves out the tools of tests and checks.
+LIBRARIES := installed-dev
+VERIFIER := web/dist/verifier.html.gz
+SLICES := $(shell grep -rohP --include='test_*.py' 'mark.slow.slice=\K\d+' tests | sort -nu)
+export NPM_CONFIG_UPDATE_NOTIFIER := false
 
 help:
 	echo 'make run        start the demo on this machine'
 	echo 'make dev        the demo, reloading the server and the pages when their sources change'
-	echo 'make test       lint, types, the fast tests and one recorded session'
-	echo 'make test-all   also PostgreSQL, browsers, LiveKit, proxies, S3 and faults'
+	echo 'make test       the quick tests and one recorded session'
+	echo 'make check      linters, type checkers and checks of the docs'
+	echo 'make test-all   both, and databases, PostgreSQL, browsers, LiveKit, proxies, S3 and faults'
 	echo 'make long       wide matrices and real-time waits; SLICE=n runs one of $(words $(SLICES)) slices'
 	echo 'make fuzz       fuzz each parser (TARGET=sdp FUZZ_SECONDS=60), then the random tests on new inputs'
+	echo 'make mutants    put faults into the law and the access rules (ARGS=--help)'
+	echo 'make platforms  make test and the demo on other Pythons and on a bare Debian 13'
 	echo 'make ahead      the tests with the clock set ahead'
 	echo 'make faults     sessions in which processes are killed'
 	echo 'make honest     honest sessions with mishaps, which the verdict must accept'
@@ -55,91 +65,89 @@ help:
 	echo 'make wheel      build the installable file, into build/'
 	echo 'make lock       pin the Python libraries again'
 	echo 'make clean      delete what was installed and built'
-	echo 'docs/development/testing.md lists the parts of make test and make test-all.'
+	echo 'docs/development/testing.md lists the tiers of the tests.'
 
-run: .venv/installed web/dist/index.html native $(if $(filter --sip,$(ARGS)),sip)
+# The offline verifier is built while the demo runs: the first page does not need it.
+run:
+	$(MAKE) --jobs 2 LIBRARIES=installed web/dist/index.html native $(if $(filter --sip,$(ARGS)),sip)
+	nice -n 19 $(MAKE) LIBRARIES=installed $(VERIFIER) &
 	echo 'Starting; the addresses will appear below...'
 	exec $(BIN)/chibo demo --tour $(ARGS)
 
+setup:
+	$(MAKE) --jobs 2 $(VERIFIER) native
+
 # Vite takes the demo's usual addresses, so the installations listen on another loopback address.
-dev: .venv/installed-dev web/dist/index.html native $(if $(filter --sip,$(ARGS)),sip)
+dev: setup $(if $(filter --sip,$(ARGS)),sip)
 	export CHIBO_HOST=127.0.0.2
 	(cd web && exec node scripts/dev.js) &
 	trap "kill $$! 2> /dev/null || true" EXIT
 	$(BIN)/watchfiles --target-type command --sigint-timeout 60 '$(BIN)/chibo demo $(ARGS)' \
 		server signaling recording voting
 
-# Runs make once for each quoted list of targets. All of them run, so that one run reports every
-# failure; build/failed collects the failures, and is printed at the end.
-# `native` is built before: waiting for it again would put the tests behind the static checks.
-define RUN_PARTS
-mkdir -p build
-rm -f build/failed
-code=0
-for targets in $(1); do
-	SECONDS=0
-	$(MAKE) --no-print-directory --jobs 2 --keep-going --assume-old=native $$targets ||
-		{ code=1; echo "FAILED  make $$targets" >> build/failed; }
-	echo "make $$targets: $$SECONDS s"
-done
-[ ! -e build/failed ] || { echo; cat build/failed; } >&2
-exit $$code
-endef
-
-# The static checks compute while the tests of `unit` wait.
-FAST_PARTS := 'unit lint types web'
-OTHER_PARTS := 'integration web-format' browser media interop faults-short
-SLICES := $(shell sed -n 's/^\[long-\([0-9]*\)\]$$/\1/p' tests/tiers.toml)
+TEST := 'quick web'
+CHECK := 'types web-check checks lint'
+REST := integration browser media
 
 # Needs only what `make run` needs, and no root.
-test: .venv/installed-dev web/dist/index.html native
-	+$(call RUN_PARTS,$(FAST_PARTS))
+test: setup
+	+tests/run-targets $(TEST)
+
+check: setup
+	+tests/run-targets $(CHECK)
 
 # Installs system packages if run as root on Debian or Ubuntu, and builds the Go programs.
-test-all: tools .venv/installed-dev web/dist/index.html native
-	+$(call RUN_PARTS,$(FAST_PARTS) $(OTHER_PARTS))
+test-all: tools setup sip
+	+tests/run-targets $(TEST) $(CHECK) $(REST)
 
-# `make test-all` without `make test`.
-test-rest: tools .venv/installed-dev web/dist/index.html native
-	+$(call RUN_PARTS,$(OTHER_PARTS))
+test-rest: tools setup sip
+	+tests/run-targets $(REST)
+
+# Every slice, or only SLICE=n.
+long: tools setup sip
+	+tests/run-targets $(addprefix long-,$(or $(SLICE),$(SLICES)))
+	$(if $(filter-out $(SLICES),$(SLICE)),$(error SLICE must be one of $(SLICES)))
 
 # The outside programs that tests start. `make test` needs none of them.
 .PHONY: tools
 tools: system build/belenios-tool build/minio build/livekit-server build/pion-client build/bench-load
 
 # What `pip install` takes on another machine: one file with the web pages and the C part in it.
-wheel: .venv/bin/python web/dist/index.html
+wheel: $(VERIFIER)
 	rm -f build/chibo-*.whl
 	$(PIP) wheel --no-deps --wheel-dir build .
 	ls build/chibo-*.whl
 
 # The C part of the media engine; without a compiler it says so and Python does the same work.
-native: .venv/installed
-	compgen -G 'signaling/native/_media-*' > /dev/null || echo '[5/5] Compiling the media engine...'
+native: .venv/$(LIBRARIES)
+	compgen -G 'signaling/native/_media-*' > /dev/null || echo 'Compiling the media engine...'
 	$(BIN)/python -m signaling.native.build
 
 lint: .venv/installed-dev
 	$(BIN)/ruff check $(SOURCES)
 	$(BIN)/ruff format --check $(SOURCES)
-	$(BIN)/lint-imports --no-cache
+	$(BIN)/lint-imports --no-cache | sed -n '/^Contracts: /,$$p'
 
 types: .venv/installed-dev
 	$(BIN)/mypy
 
-# tests/parts.py says which test is in which part. The tests of a file share their fixtures.
-BY_FILE := --dist loadfile --no-loadscope-reorder
-unit slow: .venv/installed-dev web/dist/index.html native
-	tests/run --part $@ --numprocesses 2 $(BY_FILE)
+# One target for each tier of tests/tiers.py. Real-time media gets the machine to itself, and the
+# integration tests wait so often that they get more processes than cores.
+TIERS := quick checks integration browser media $(addprefix long-,$(SLICES))
+PROCESSES := 0
+quick browser long-9 long-10 long-11: PROCESSES := 2
+integration: PROCESSES := 3
+.PHONY: $(TIERS)
+$(filter-out quick checks,$(TIERS)): tools sip
+$(TIERS): setup
+	tests/run --tier $@ --numprocesses $(PROCESSES) --dist loadfile --no-loadscope-reorder
 
-postgres: .venv/installed-dev
-	tests/run --part $@ --numprocesses 2 $(BY_FILE)
+.PHONY: mutants platforms
+mutants: .venv/installed-dev
+	$(BIN)/python -m tests.mutants $(ARGS)
 
-programs: sip .venv/installed-dev web/dist/index.html native build/livekit-server build/belenios-tool
-	tests/run --part $@ --numprocesses 2 $(BY_FILE)
-
-# Three parts with one collection. These tests often wait, so there are more processes than cores.
-integration: sip .venv/installed-dev web/dist/index.html native build/livekit-server build/belenios-tool
-	tests/run --part slow --part postgres --part programs --numprocesses 3 $(BY_FILE)
+platforms:
+	tests/install/platforms $(ARGS)
 
 .PHONY: fuzz-parsers fuzz-tests
 fuzz: fuzz-parsers $(if $(TARGET),,fuzz-tests)
@@ -158,24 +166,6 @@ fuzz-tests: .venv/installed-dev
 	$(PYTEST) --hypothesis-profile=wandering --numprocesses auto --maxprocesses 4 --dist loadfile \
 		$$(grep -rlE 'hypothesis|random.Random' tests --include='test_*.py' | grep -vE 'tests/(e2e|interop|bench|faults)/')
 
-interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
-	tests/run --part $@ --numprocesses 2 --dist loadfile
-
-browser: .venv/installed-dev web/dist/index.html native build/belenios-tool
-	tests/run --part $@ --numprocesses 2 $(BY_FILE)
-
-# Sessions with real-time media need the whole machine.
-media: sip .venv/installed-dev web/dist/index.html native build/livekit-server build/minio build/pion-client
-	tests/run --part $@
-
-# Every slice, or only SLICE=n.
-long: tools sip .venv/installed-dev web/dist/index.html native
-	+$(call RUN_PARTS,$(addprefix long-,$(or $(SLICE),$(SLICES))))
-	$(if $(filter-out $(SLICES),$(SLICE)),$(error SLICE must be one of $(SLICES)))
-
-$(addprefix long-,$(SLICES)):
-	tests/run --part $@ --numprocesses auto $(BY_FILE)
-
 # Prints the slice that CI runs on this commit. A shallow clone cannot count commits.
 slice:
 	if [ "$$(git rev-parse --is-shallow-repository)" = true ]; then
@@ -185,29 +175,20 @@ slice:
 	fi
 	echo $$((number % $(words $(SLICES)) + 1))
 
-# Prettier takes most of a minute for all files, so here it reads only those changed lately.
-web: web/node_modules/.installed .venv/installed-dev web/dist/index.html
+web: web/node_modules/.installed-dev
+	cd web && npm test --silent
+
+web-check: setup
 	cd web
-	npm run --silent types
-	npm run --silent lint
-	{ git diff -z --name-only --relative --diff-filter=d HEAD~10 &&
-		git ls-files -z --others --exclude-standard || printf .; } 2> /dev/null |
-		xargs --null --no-run-if-empty npx prettier --cache --check --ignore-unknown
-	npm test --silent
+	npm run --silent check
 	npm run --silent size
 
-web-format: web/node_modules/.installed
-	cd web && npx prettier --cache --check .
-
-bench: sip .venv/installed-dev web/dist/index.html build/belenios-tool build/livekit-server build/bench-load native
+bench: sip setup build/belenios-tool build/livekit-server build/bench-load
 	$(BIN)/python -m tests.bench $(ARGS)
 
-faults: .venv/installed-dev web/dist/index.html
+faults: setup
 	$(BIN)/python -m tests.faults $(ARGS)
 	$(BIN)/python -m tests.faults.takeover
-
-faults-short: .venv/installed-dev web/dist/index.html native build/bench-load
-	tests/run --part faults-short
 
 # No test may depend on today: as they would run in forty days and in thirteen months.
 ahead: system .venv/installed-dev native
@@ -221,23 +202,23 @@ docs: .venv/installed-dev
 
 # The guide's pictures, from the real screens.
 .PHONY: guide picture
-guide: system .venv/installed-dev web/dist/index.html native
+guide: system setup
 	tests/run tests/e2e/test_two_months.py
 	cp artifacts/guide/*.webp docs/guide/images/
 
 # The README's picture, from the chair's tour.
-picture: system .venv/installed-dev web/dist/index.html native
+picture: system setup
 	tests/run tests/e2e/test_tour.py -k chair
 	cp artifacts/tour/session.webp docs/images/session.webp
 
 # Honest sessions with mishaps: the verdict must wrong none.
 .PHONY: honest
-honest: system .venv/installed-dev web/dist/index.html native
+honest: system setup
 	$(BIN)/python -m tests.honest simulated --sessions 200
 	$(BIN)/python -m tests.honest real --sessions 20 --starve
 
 # Half an hour of pictures and sound, then as long of sessions in which processes are killed.
-soak: long ahead fuzz honest web/dist/index.html build/bench-load
+soak: long ahead fuzz honest setup build/bench-load
 	$(BIN)/python -m tests.bench soak --minutes $(MINUTES)
 	$(BIN)/python -m tests.faults.secret_vote
 	$(BIN)/python -m tests.faults.long_call
@@ -245,7 +226,7 @@ soak: long ahead fuzz honest web/dist/index.html build/bench-load
 
 # On a bare Debian of its own, under systemd and without a network; as root, some minutes.
 packages: system .venv/installed-dev wheel build/debian build/libraries build/livekit-server
-	tests/run --part $@
+	tests/run --tier $@
 
 build/debian: tests/install/make-debian
 	rm -rf $@
@@ -259,7 +240,7 @@ build/libraries: requirements.txt | .venv/bin/python
 
 # Speech into text where there is no network at all, also with sherpa-onnx and a real language model.
 .PHONY: words
-words: .venv/installed-dev web/dist/index.html build/models
+words: setup build/models
 	PYTHONPATH=$(CURDIR)/build/models unshare --net --map-root-user sh -c 'ip link set lo up && "$$@"' - \
 		tests/run $(or $(ARGS),tests/models tests/server/recordings/transcription tests/e2e/test_spoken.py)
 
@@ -298,47 +279,23 @@ lock: .venv/installed-dev
 clean:
 	rm -rf .venv web/node_modules web/dist signaling/native/_media-* build artifacts .mypy_cache .ruff_cache .pytest_cache
 
-# The libraries, pinned by hash. The package itself is a link to this folder: a .pth file and the
-# `chibo` script, so that nothing is built or downloaded for it.
 .venv/bin/python:
 	$(PYTHON) -c '$(SUPPORTED)' 2>/dev/null || {
 		found=$$($(PYTHON) --version 2>&1) || found='not installed'
 		echo "chibo needs Python 3.11 to 3.14, but $(PYTHON) is $$found: name another, as in 'make run PYTHON=python3.12'." >&2
 		exit 1
 	}
-	echo '[1/5] Creating the Python environment...'
 	$(PYTHON) -m venv .venv || {
 		echo "Python cannot create an environment; on Debian or Ubuntu, run: apt install python3-venv" >&2
 		exit 1
 	}
 
-define LINK_PACKAGE
-$(BIN)/python - <<'END'
-import pathlib, sysconfig
-root = pathlib.Path.cwd()
-pathlib.Path(sysconfig.get_path("purelib"), "chibo.pth").write_text(f"{root}\n")
-script = root / ".venv/bin/chibo"
-script.unlink(missing_ok=True)
-script.write_text(f"#!{root}/.venv/bin/python\nimport sys\nfrom server.cli import main\n\nsys.exit(main())\n")
-script.chmod(0o755)
-END
-endef
-
-# Installs the libraries of a file, and prints a dot for each.
-define INSTALL
-echo '[2/5] Installing the Python libraries (one or two minutes)...'
-$(BIN)/pip --disable-pip-version-check install --require-hashes -r $(1) |
-	while read -r word _; do [ "$$word" != Collecting ] || printf .; done
-echo
-$(LINK_PACKAGE)
-endef
-
-.venv/installed: requirements.txt | .venv/bin/python
-	$(call INSTALL,$<)
-	touch $@
-
-.venv/installed-dev: requirements-dev.txt requirements.txt | .venv/bin/python
-	$(call INSTALL,$<)
+.venv/installed-dev: requirements-dev.txt
+# The import compiles what the server loads, while the pages are still being built.
+.venv/installed .venv/installed-dev: requirements.txt | .venv/bin/python
+	echo 'Installing the Python libraries...'
+	$(BIN)/python -I server/packaging/checkout.py requirements$(findstring -dev,$@).txt
+	$(BIN)/python -c 'import server.app_process, server.worker, server.demo.run'
 	touch $@ .venv/installed
 
 # The SIP gateway's libraries, without those that only sippy's media and web interface need.
@@ -354,21 +311,24 @@ sip: .venv/sip
 	echo ../../../sip > "$$packages/sip.pth"
 	mv $@.new $@
 
-# The web bundle, built only when something of it changed.
-web/node_modules/.installed: web/package-lock.json
+web/node_modules/.installed web/node_modules/.installed-dev: web/package-lock.json
 	node -e 'const [major, minor] = process.versions.node.split(".").map(Number);
 		process.exit(major > 22 || minor >= { 20: 19, 22: 12 }[major] ? 0 : 1)' 2>/dev/null || {
 		echo "chibo needs Node.js 20.19+ or 22.12+, and npm: https://nodejs.org" >&2
 		exit 1
 	}
-	echo '[3/5] Installing the web libraries...'
-	cd web && npm ci --no-audit --no-fund --loglevel=error
-	touch node_modules/.installed
+	echo 'Installing the web libraries...'
+	npm ci --prefix web --$(if $(findstring -dev,$@),include,omit)=dev --no-audit --no-fund --loglevel=error > /dev/null
+	touch $@ web/node_modules/.installed
 
-web/dist/index.html: web/node_modules/.installed web/package.json requirements.txt $(WEB_SOURCES) | .venv/bin/python
-	echo '[4/5] Building the pages...'
-	cd web && npm run --silent build
-	touch dist/index.html
+web/dist/index.html: web/package-lock.json web/package.json $(WEB_SOURCES) | web/node_modules/.$(LIBRARIES)
+	echo 'Building the pages...'
+	npm run --prefix web --silent pages
+	touch $@
+
+$(VERIFIER): web/dist/index.html requirements.txt | .venv/bin/python
+	cd web
+	node scripts/verifier.js
 
 # The real LiveKit server that the interoperability tests compare with.
 build/livekit-server:

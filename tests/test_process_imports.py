@@ -8,6 +8,8 @@ import pytest
 
 from server import preload
 
+pytestmark = pytest.mark.slow
+
 # Each process's entry modules, and the heavy modules that they may load.
 WORKER = "sqlalchemy pydantic aiohttp httpx webauthn fontTools lxml"
 PROCESSES = {

@@ -1,4 +1,4 @@
-"""`tests/run` and its plugins: second tries, skipped tests, and the parts of the suite."""
+"""`tests/run` and its plugins: second tries, skipped tests, and outside programs."""
 
 import os
 import subprocess
@@ -69,18 +69,18 @@ def test_marked(): subprocess.run(["program"], check=True)
 
 
 @pytest.mark.parametrize(
-    ("part", "expected"),
+    ("tier", "expected"),
     [
-        ("unit", ("1 failed, 1 passed, 1 deselected", 'add @pytest.mark.needs("program")')),
-        ("programs", ("1 passed, 2 deselected",)),
+        ("quick", ("1 failed, 1 passed, 1 deselected", 'add @pytest.mark.needs("program")')),
+        ("integration", ("1 passed, 2 deselected",)),
     ],
 )
 def test_only_marked_test_can_run_external_program(
-    tmp_path: Path, part: str, expected: tuple[str, ...]
+    tmp_path: Path, tier: str, expected: tuple[str, ...]
 ) -> None:
     (tmp_path / "test_it.py").write_text(PROGRAMS)
     (tmp_path / "program").write_text("#!/bin/sh\n")
     (tmp_path / "program").chmod(0o755)
     path = f"{tmp_path}:{os.environ['PATH']}"
-    process = run_tests(tmp_path, "-p", "tests.parts", "--part", part, PATH=path)
+    process = run_tests(tmp_path, "-p", "tests.tiers", "--tier", tier, PATH=path)
     assert all(text in process.stdout for text in expected), process.stdout

@@ -16,6 +16,8 @@ from tests.support.headless_session import ON_CAMERA, gathered
 from tests.support.proof import audited_at_committee, check_acknowledged, check_verified, read_log
 from tests.support.stack import Stack
 
+pytestmark = pytest.mark.core
+
 TIMEOUT = 120.0  # seconds; generous, for a busy machine
 
 

@@ -32,6 +32,8 @@ from tests.support.push_service import PushService
 from tests.support.settings import settings
 from tests.support.stack import ROOT
 
+pytestmark = pytest.mark.slow(slice=10)
+
 TITLE, WORDS = "Sinh hoạt chi bộ thường kỳ", "Chi bộ đã sửa xong mương đầu bản"
 UNTIL = """async (check) => {
   const holds = eval(check);

@@ -28,7 +28,7 @@ from tests.support.evidence import faults
 from tests.support.hall import people
 from tests.support.settings import settings
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=10)]
 
 
 def snapshot(seed: int) -> dict[str, Any]:

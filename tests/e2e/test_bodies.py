@@ -4,6 +4,7 @@ import re
 from datetime import UTC, datetime
 from pathlib import Path
 
+import pytest
 from playwright.async_api import expect
 
 from server.accounts.bodies import cells, editing, rules
@@ -12,6 +13,8 @@ from server.store.caller import Actor
 from server.store.database import Connection, Database
 from tests.e2e.first_steps import empty, enter, press, well_made
 from tests.e2e.screens import chromium
+
+pytestmark = pytest.mark.slow(slice=10)
 
 
 def database_in(folder: Path) -> Database:

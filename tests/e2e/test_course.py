@@ -14,7 +14,7 @@ from tests.e2e.meeting import CHAIR, SECRETARY, SEN, panel
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.support.stack import Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=10)]
 TASK = "Vận động các hộ nạo vét mương"
 ITEM = {"kind": "discussion", "title": "Nhiệm vụ tháng tới", "minutes": 30}
 

@@ -33,11 +33,16 @@ from tests.support import forked_decoders
 from tests.support.installations import SESSION, Installation, introduce, ok, review
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
+pytestmark = [
+    pytest.mark.browser,
+    pytest.mark.asyncio(loop_scope="module"),
+    pytest.mark.slow(slice=9),
+]
 PAGE = Path(__file__).with_name("tampering.md")
 TABLE = PAGE.read_text().partition("| row |")[2]
 ROWS = re.findall(r"^\| `(.+?)` \| (.+?) \| .+? \| (\w+) \| (.+) \|$", TABLE, re.M)
-CASES = [pytest.param(*row, id=row[0]) for row in ROWS]
+IN_EVERY_RUN = dict.fromkeys(("untouched", "ballot-changed", "media-changed"), pytest.mark.slow)
+CASES = [pytest.param(*row, id=row[0], marks=IN_EVERY_RUN.get(row[0], ())) for row in ROWS]
 EVERY = DEEDS | SIGNED
 signatures = cache(lambda trust, *given: verify_dossier_document(*given, datetime.now(UTC), trust))
 
@@ -120,6 +125,7 @@ async def rely(page: Page, trust: Path | None) -> None:
         await page.click("#distrust")
 
 
+@pytest.mark.slow
 async def test_documented_tampering_table_lists_every_tested_forgery():
     assert [row[0] for row in ROWS] == list(EVERY)
 

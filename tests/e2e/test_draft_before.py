@@ -14,7 +14,7 @@ from tests.e2e.meeting import CHAIR, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.support.stack import Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=10)]
 
 PIPE, LEVY = "Lắp xong 400 m ống nước.", "Mỗi đảng viên góp 500.000 đồng làm đường ống."
 VISITS, COMMENT = "Thăm 6 hộ khó khăn.", "Nhiều hộ không có tiền, xin góp ngày công."

@@ -13,7 +13,7 @@ from tests.support.peers import cell_side, committee, pair
 from tests.support.register import synchronise
 
 __all__ = ["cell_side", "committee", "pair"]
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=10)]
 ZALO = "Mozilla/5.0 (Linux; Android 9; wv) Chrome/90.0 Mobile Safari/537.36 Zalo android/12"
 
 

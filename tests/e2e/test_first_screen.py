@@ -8,7 +8,7 @@ from playwright.async_api import expect
 from tests.e2e.fictional import fictional_answers, visitor
 from tests.e2e.screens import chromium
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=10)]
 
 
 async def test_dossier_verdict_warnings_and_next_step_show_without_scrolling() -> None:

@@ -15,7 +15,7 @@ from tests.e2e.fictional import PHONE, fictional_answers, settled, visitor, with
 from tests.e2e.gallery import AT_ONCE, MEMBERS_HOME, SCREENS
 from tests.e2e.screens import ARTEFACTS, DRAWN, STILL, chromium, picture
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=9)]
 
 DESK: ViewportSize = {"width": 1280, "height": 800}
 SMALLEST: ViewportSize = {"width": 320, "height": 640}
@@ -95,13 +95,14 @@ async def large(page: Page, name: str) -> list[str]:
 OF_MEMBERS = {name for name, (path, *_) in SCREENS.items() if path.endswith(("/", "/phong"))}
 
 
+@pytest.mark.slow(slice=1)
 @pytest.mark.parametrize(
     ("look", "names", "more"),
     [
         (on_a_phone, OF_MEMBERS, ()),
         (on_a_phone, SCREENS.keys() - OF_MEMBERS, ()),
-        (on_a_desk, SCREENS.keys(), ()),
-        (large, SCREENS.keys(), (LARGE_LETTERS,)),
+        pytest.param(on_a_desk, SCREENS.keys(), (), marks=pytest.mark.slow(slice=2)),
+        pytest.param(large, SCREENS.keys(), (LARGE_LETTERS,), marks=pytest.mark.slow(slice=3)),
     ],
     ids=["members-phone", "others-phone", "desk", "large"],
 )

@@ -21,7 +21,7 @@ from tests.support.evidence import faults
 from tests.support.hall import people
 from tests.support.settings import settings
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=10)]
 
 MOTION = "Góp 2 ngày công làm đường ống"
 ITEMS = (

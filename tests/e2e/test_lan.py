@@ -21,6 +21,8 @@ from server.ops.supervisor import Supervisor
 from tests.support.authority import pinned
 from tests.support.stack import ROOT, free_ports
 
+pytestmark = pytest.mark.slow(slice=10)
+
 NOT_NEEDED = ("recorder", "worker")
 CHROMIUM = (
     shutil.which("chromium") or shutil.which("chromium-browser") or shutil.which("google-chrome")

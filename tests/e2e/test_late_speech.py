@@ -27,7 +27,7 @@ from tests.support.relay import Relay, relay
 from tests.support.stack import Stack
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(1000)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(1000), pytest.mark.slow(slice=4)]
 
 MICROPHONE = re.compile("^Tiếng")
 KEEPING, CUT_OFF = "Máy lưu tạm lời nói", "chi bộ không nghe thấy đồng chí"
@@ -186,6 +186,8 @@ async def check_committees_copy(turn: Turn, stack: Stack, folder: Path) -> dict[
     return dict(recording)
 
 
+@pytest.mark.needs("an idle machine")
+@pytest.mark.slow
 async def test_speech_buffered_in_outage_can_be_uploaded_after_session_ends(
     turn: Turn, stack: Stack, tmp_path: Path
 ) -> None:

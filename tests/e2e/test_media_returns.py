@@ -24,7 +24,7 @@ from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium
 from tests.support.stack import ROOT, Stack
 from tests.support.starving import starved
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=12)]
 
 MICROPHONE = re.compile("^Tiếng")
 REMOTE = """() => [...document.querySelectorAll('video')]
@@ -146,7 +146,7 @@ async def ended_without_a_resolution(chair: Screen, sen: Screen, thinh: Screen) 
 
 
 async def test_audio_and_video_recover_after_media_engine_is_killed(tmp_path: Path):
-    assert (ROOT / "web/dist/index.html").exists(), "the web bundle is not built: make browser"
+    assert (ROOT / "web/dist/index.html").exists(), "the web bundle is not built: make setup"
     stack = Stack(tmp_path / "data", CHIBO_MEDIA_WORKERS="1")
     stack.start()
     try:

@@ -9,7 +9,7 @@ from playwright.async_api import Locator, Page, Route, expect
 from tests.e2e.fictional import fictional_answers, settled, visitor, with_roles
 from tests.e2e.screens import DESKTOP, chromium, from_menu, go_to
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=9)]
 
 LEADER = ["Tháng này", "Buổi họp", "Đảng viên", "Văn bản", "Công việc"]
 MEMBER = ["Tháng này", "Buổi họp", "Văn bản", "Công việc"]

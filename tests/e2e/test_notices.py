@@ -14,7 +14,7 @@ from tests.support.peers import cell_side, committee, pair
 from tests.support.register import synchronise
 
 __all__ = ["cell_side", "committee", "pair"]
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=10)]
 TYPED = "Dọn mương <b>sáng</b> Chủ nhật"
 
 

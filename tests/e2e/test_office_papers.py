@@ -13,7 +13,7 @@ from tests.server.documents.papers.office_samples import SECRET, ole_file, word_
 from tests.server.documents.papers.report import report_pdf
 from tests.support.stack import Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=13)]
 CONVERSION = 240_000  # ms, at low priority on a busy machine
 
 

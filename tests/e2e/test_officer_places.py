@@ -6,7 +6,7 @@ from playwright.async_api import expect
 from tests.e2e.fictional import fictional_answers, visitor, with_roles
 from tests.e2e.screens import DESKTOP, chromium
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=9)]
 
 # Each released address below /cap-tren, the place that it marks, and a text of its content.
 RELEASED_ADDRESSES = {

@@ -6,7 +6,7 @@ from playwright.async_api import expect
 from tests.e2e.fictional import PHONE, fictional_answers, settled, visitor
 from tests.e2e.screens import chromium
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=9)]
 LANDSCAPE = {"width": 740, "height": 360}
 
 

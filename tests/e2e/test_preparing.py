@@ -21,7 +21,7 @@ from tests.e2e.eyes import barriers
 from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen, chromium
 from tests.support.stack import ROOT, Stack, fetch
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=10)]
 
 SECRETARY, DEPUTY, SEN, ADMINISTRATOR, OTHER = (
     "Lò Văn Chung",
@@ -39,7 +39,7 @@ PASSWORD = "rung-xanh-nuoc-biec-77"
 
 @pytest.fixture(scope="module")
 def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
-    assert (ROOT / "web/dist/index.html").exists(), "the web bundle is not built: make browser"
+    assert (ROOT / "web/dist/index.html").exists(), "the web bundle is not built: make setup"
     ARTEFACTS.mkdir(parents=True, exist_ok=True)
     running = Stack(tmp_path_factory.mktemp("preparing"))
     running.start()

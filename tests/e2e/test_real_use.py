@@ -19,7 +19,7 @@ from tests.support.authority import Authority, pinned
 from tests.support.manual import install_commands
 from tests.support.stack import ROOT, START_SECONDS, Stack
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=7)]
 KINDS = ("cell", "committee")
 
 

@@ -342,6 +342,7 @@ async def amend_tree(chair: Screen, sen: Screen, leader: HeadlessMember) -> None
     await sen.look("tree-versions")
 
 
+@pytest.mark.slow(slice=10)
 async def test_sub_items_and_tables_are_edited_and_amended_on_phones(stack: Stack) -> None:
     async with AsyncExitStack() as leaving:
         account = await stack.account(CHAIR)

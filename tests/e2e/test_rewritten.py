@@ -15,7 +15,7 @@ from tests.e2e.fictional import fictional_answers, settled, visitor
 from tests.e2e.gallery import AT_ONCE, SCREENS
 from tests.e2e.screens import chromium
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=9)]
 
 TRANSLATE = """() => {
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -93,6 +93,7 @@ async def test_session_pages_undo_browser_translation(visits: tuple[Browser, str
     await asyncio.gather(*map(visit, stages))
 
 
+@pytest.mark.slow
 async def test_ballot_is_not_sent_if_button_label_was_rewritten(visits: tuple[Browser, str]):
     browser, url = visits
     async with visitor(browser, url) as page:

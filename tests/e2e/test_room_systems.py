@@ -18,7 +18,7 @@ from tests.support.live_session import inhabited, recorder
 from tests.support.people import add_role
 from tests.support.settings import GATEWAY_KEY, GATEWAY_ON, settings
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(120)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(120), pytest.mark.slow(slice=10)]
 
 
 async def press(page: Page, name: str) -> None:

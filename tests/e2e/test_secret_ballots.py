@@ -35,7 +35,7 @@ from tests.support.drive import (
 from tests.support.proof import audited_at_committee
 from tests.support.stack import ROOT
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=6)]
 
 AT_SCREENS = (CHAIR, SEN, LOI)
 OTHERS = [
@@ -311,7 +311,12 @@ def chibo(*arguments: object) -> str:
     return done.stdout
 
 
-@pytest.mark.parametrize("agenda", [AGENDA[:1], AGENDA], ids=["an election", "all four slips"])
+@pytest.mark.needs("an idle machine")
+@pytest.mark.parametrize(
+    "agenda",
+    [pytest.param(AGENDA[:1], marks=pytest.mark.slow), AGENDA],
+    ids=["an election", "all four slips"],
+)
 async def test_online_secret_ballots_tally_correctly_in_belenios_tool(
     tmp_path: Path, agenda: Sequence[Item]
 ) -> None:

@@ -15,7 +15,7 @@ from tests.server.archive.secret_vote import secret_vote_reported
 from tests.support.live_session import SESSION
 from tests.support.voting_cell import voting_cell
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=9)]
 
 
 async def test_offline_verifier_checks_secret_ballots_and_names_voter_of_altered_one(

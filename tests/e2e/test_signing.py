@@ -21,7 +21,7 @@ from tests.support.peers import cell_side, committee, pair
 from tests.support.waiting import until
 
 __all__ = ["authorities", "cell_side", "committee", "pair"]
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=10)]
 
 
 async def press(page, name: str, role: str = "button") -> None:
@@ -193,6 +193,7 @@ async def test_adopted_resolution_is_corrected_signed_and_shown_with_changes(pai
         await expect(chair.get_by_role("link", name=re.compile("và ký"))).to_have_count(0)
 
 
+@pytest.mark.slow
 async def test_chair_signs_all_three_session_documents_in_five_clicks(pair):
     cell = pair[0]
     scribe = (await reported(cell, adopted(meeting_of(cell))))[2]

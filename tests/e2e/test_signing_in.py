@@ -24,6 +24,8 @@ from tests.support.live_session import SESSION, application, persons, recorder, 
 from tests.support.settings import settings
 from tests.support.stack import ROOT
 
+pytestmark = pytest.mark.slow(slice=10)
+
 
 def invite(config: Config) -> None:
     """Creates an account with a password and no second factor, as an invitation link does."""

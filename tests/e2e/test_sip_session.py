@@ -20,7 +20,7 @@ from tests.support.softphones import HALL_HERTZ, TELEPHONE_HERTZ
 from tests.support.stack import OFFICER
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.needs("an idle machine")]
 
 BROWSER_HERTZ = 1000
 GREEN, BLUE = 1, 2  # Chromium's camera and the room system's
@@ -51,7 +51,9 @@ def is_mostly(channel, picture):
     return colour[channel] > max(100, 0.7 * colour.sum())
 
 
-@pytest.mark.parametrize("site", ["embedded", "scaled"], indirect=True)
+@pytest.mark.parametrize(
+    "site", ["embedded", pytest.param("scaled", marks=pytest.mark.slow(slice=12))], indirect=True
+)
 async def test_calls_take_part_and_reach_the_committee(site, tmp_path):
     pulses = tone(BROWSER_HERTZ, RATE) * (np.arange(2 * RATE) // 3200 % 2 == 0)  # or it is "noise"
     (microphone := tmp_path / "microphone.wav").write_bytes(wav(pulses.tobytes()))

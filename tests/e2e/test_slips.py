@@ -12,7 +12,7 @@ from playwright.async_api import Locator, Page, Route, ViewportSize, expect
 from tests.e2e.fictional import fictional_answers, settled, visitor, with_roles
 from tests.e2e.screens import chromium, press_control
 
-pytestmark = [pytest.mark.browser]
+pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=9)]
 
 SMALLEST: ViewportSize = {"width": 320, "height": 568}
 SIDEWAYS: ViewportSize = {"width": 740, "height": 360}

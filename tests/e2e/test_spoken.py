@@ -18,7 +18,7 @@ from tests.support.drive import press_next
 from tests.support.stack import Stack
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(400), pytest.mark.slow(slice=12)]
 # `make words` has no other interface, and Chromium would find no way for media.
 LOOPBACK = "--allow-loopback-in-peer-connection"
 

@@ -8,7 +8,7 @@ from playwright.async_api import Page, expect
 from tests.e2e.fictional import PHONE, Session, fictional_answers, settled, visitor
 from tests.e2e.screens import DESKTOP, chromium
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=9)]
 
 SIDEWAYS = {"width": 740, "height": 360}
 # The share of the screen at which a finger meets the speaker's tile, and nothing above it.

@@ -17,7 +17,7 @@ from tests.support.drive import PATIENCE, press_next
 from tests.support.stack import Stack, started
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=8)]
 
 
 @pytest.fixture
@@ -86,6 +86,7 @@ async def test_chair_joining_with_only_speakers_video_has_microphone_on(stack: S
         await expect(chair.button(re.compile("^Tiếng"))).to_contain_text("đang bật")
 
 
+@pytest.mark.slow(slice=4)
 async def test_member_hears_reads_and_votes_on_slow_lossy_connection(stack: Stack) -> None:
     ports = stack.media_port, int(stack.env["CHIBO_MEDIA_UDP_PORT"])
     async with behind_relay(stack, *ports) as session:

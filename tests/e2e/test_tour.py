@@ -14,7 +14,7 @@ from tests.e2e.screens import DECODED, DESKTOP, LOUDNESS, PATIENCE, PHONE, chrom
 from tests.support.stack import Stack
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.needs("an idle machine")]
 
 PICTURES = Path("artifacts/tour")
 STRIP = """() => {

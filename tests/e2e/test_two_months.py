@@ -15,7 +15,7 @@ from tests.e2e.signing_in import UNLOCK, add_lock
 from tests.support.drive import Hook, run_session
 from tests.support.stack import ROOT
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=6)]
 
 OFFICER = "Điêu Chính Quyết"
 OTHERS = [person.name for person in PEOPLE[4:15]]  # with the three at screens, two thirds

@@ -28,7 +28,7 @@ from tests.support.peers import cell_side, pair
 from tests.support.post_office import PostOffice
 
 __all__ = ["cell_side", "committee", "office", "pair"]
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow(slice=9)]
 LAWFUL, INTACT, WITNESSES = QUESTIONS.values()
 UNCHANGED = {INTACT: ["Nguyên vẹn"]}
 

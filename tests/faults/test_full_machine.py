@@ -14,6 +14,8 @@ from tests.recording.recorder_rig import assert_decodes_fully, own_engine, runni
 from tests.support.starving import starved
 from tests.support.waiting import until_blocking
 
+pytestmark = pytest.mark.slow(slice=8)
+
 
 async def recorded_in(record: Record, width: int) -> None:
     def has_width() -> bool:

@@ -4,6 +4,8 @@ import pytest
 
 from tests.bench import soak
 
+pytestmark = pytest.mark.slow(slice=8)
+
 FROZEN = 4.0  # seconds; the aim is one, and this machine may be busy
 LOST = 2.0  # percent; likewise, of 0.5
 GROWTH = 16.0  # megabytes in which caches and rings may settle

@@ -21,6 +21,8 @@ from tests.interop.engine_rig import (
 from tests.support.ports import free_port
 from tests.support.relay import Relay, relay
 
+pytestmark = pytest.mark.slow(slice=11)
+
 SQUEEZED = Phase("squeezed", 10, rate=140_000)  # 200 kbit/s may carry the full size at half rate
 AGAIN = Phase("open again", 10, returns=True)  # which is enough on a machine with time for it
 TRIES = 4

@@ -28,7 +28,11 @@ from tests.interop.engine_rig import (
 )
 
 # One browser and one event loop for all tests of this file; each has its own pages.
-pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
+pytestmark = [
+    pytest.mark.browser,
+    pytest.mark.asyncio(loop_scope="module"),
+    pytest.mark.slow(slice=11),
+]
 
 
 @pytest.fixture(scope="module")
@@ -79,6 +83,7 @@ async def joined(
     return page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("single", [True, False], ids=["single", "dual"])
 async def test_two_pages_see_and_hear_each_other(
     engine: EngineProcess, page_url: str, browser: BrowserContext, single: bool
@@ -132,6 +137,7 @@ async def test_late_joiner_gets_more_tracks_than_initial_sdp_sections(
         await member.stop()
 
 
+@pytest.mark.slow
 async def test_media_uses_tcp_when_udp_is_blocked(
     engine: EngineProcess, page_url: str, browser: BrowserContext
 ) -> None:

@@ -19,6 +19,8 @@ from tests.support.media_engine import settings, token
 from tests.support.ports import free_port
 from tests.support.waiting import until
 
+pytestmark = pytest.mark.slow(slice=11)
+
 BOUND = 60.0  # seconds; a guard: the aim is one and a half on a machine that does nothing else
 VIEWERS = 3
 

@@ -31,7 +31,7 @@ from tests.interop.pion_rig import PionClient, media
 from tests.interop.sdk_rig import Counter, Speaker
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.needs("an idle machine")]
 
 ROOM = "mixed"
 REAL = ("chromium", "firefox", "sdk", "pion", "vendor")

@@ -33,7 +33,11 @@ from tests.interop.engine_rig import (
 )
 from tests.interop.pion_rig import run
 
-pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
+pytestmark = [
+    pytest.mark.browser,
+    pytest.mark.asyncio(loop_scope="module"),
+    pytest.mark.slow(slice=11),
+]
 
 TURN_SECRET = "shared-with-coturn"
 

@@ -42,6 +42,8 @@ from tests.interop.engine_rig import (
 from tests.support.starving import starved
 from tests.support.waiting import until
 
+pytestmark = pytest.mark.slow(slice=12)
+
 BOUND = 60.0  # seconds; for a machine that does other work, never a target
 SILENCE = 2.0  # four times what a room may notice of another's worker, if the machine has time
 

@@ -12,6 +12,8 @@ from server.base.errors import Unavailable
 from server.store.blobs import S3Blobs
 from tests.interop.minio_rig import Minio, minio
 
+pytestmark = pytest.mark.slow(slice=11)
+
 __all__ = ["minio"]
 SILENCE = 1.0
 RATE = 20 * 1_000_000 // 8  # bytes a second: 1 Mbit/s

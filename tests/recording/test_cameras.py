@@ -26,6 +26,7 @@ def test_speakers_camera_stays_high_resolution_for_hold_time_after_speech() -> N
     assert choice.small(TRACKS, [], HOLD_NS) == {"an-camera", "binh-camera"}
 
 
+@pytest.mark.slow(slice=8)
 @pytest.mark.interop
 @pytest.mark.timeout(180)
 @pytest.mark.parametrize("engine", ENGINES)

@@ -14,6 +14,8 @@ from signaling.client import assets
 from signaling.client.interface import Participant, RemoteTrack
 from signaling.client.publication import Publication
 
+pytestmark = pytest.mark.core
+
 NOWHERE = "ws://127.0.0.1:9"
 SECOND = 1_000_000_000
 TRACK = RemoteTrack("TR_1", "audio", "microphone", "an", "PA_1", "audio/opus", 1, False)

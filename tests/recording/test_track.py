@@ -12,6 +12,8 @@ from signaling.client.interface import RemoteTrack
 from signaling.client.publication import Publication
 from signaling.wire import rtcp
 
+pytestmark = pytest.mark.core
+
 MS = 1_000_000
 SECOND = 1000 * MS
 EPOCH = 1_795_000_000 * SECOND

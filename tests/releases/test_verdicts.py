@@ -28,6 +28,7 @@ NEW = "(mới)"
 each_release = pytest.mark.parametrize("release", RELEASES, ids=lambda folder: folder.name)
 
 
+@pytest.mark.slow
 @each_release
 def test_sessions_from_earlier_releases_keep_their_check_results(release: Path) -> None:
     assert current_levels(release) == recorded_levels(release)
@@ -96,6 +97,7 @@ def levels_of_replay(m: Meeting) -> list[str]:
     return [finding.level for finding in replay_findings(lines(m.entries))]
 
 
+@pytest.mark.slow
 @each_release
 @pytest.mark.usefixtures("later_release")
 def test_stricter_later_release_keeps_old_sessions_verdicts(release: Path) -> None:

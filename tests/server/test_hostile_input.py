@@ -23,6 +23,8 @@ from tests.server.hostile_target import Target
 from tests.support import live_session
 from tests.support.settings import settings as environment
 
+pytestmark = pytest.mark.slow
+
 EXAMPLES = 8  # per route
 # Signing out, or changing one's password, would only make every later answer a 401.
 LEFT_OUT = ("/api/sign-out", "/api/me/password", "/api/me/sign-ins/{sign_in_id}")
@@ -45,6 +47,7 @@ TRIED = sorted(
 )
 
 
+@pytest.mark.slow(slice=13)
 @pytest.mark.parametrize("route", TRIED, ids=lambda r: f"{r.method} {r.path}")
 def test_fuzzed_requests_cause_no_server_error(target: Target, route: Route) -> None:
     operation = SCHEMA[route.path][route.method]

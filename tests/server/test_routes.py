@@ -46,7 +46,7 @@ from tests.support.settings import GATEWAY_ON
 from tests.support.site import ORIGIN, Browser, Site
 from voting.signing import to_base64url
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")
+pytestmark = [pytest.mark.asyncio(loop_scope="module"), pytest.mark.core]
 
 # Our own cell is "a"; "b" is its sibling, "c" belongs to another committee.
 LEADERS = {"secretary", "deputy"}
@@ -455,7 +455,7 @@ async def test_every_route_permission_is_listed_in_table_of_expected_callers() -
     assert {route.who for route in ROUTES} <= set(MAY)
 
 
-def test_no_path_matches_two_routes_with_the_same_method() -> None:
+async def test_no_path_matches_two_routes_with_the_same_method() -> None:
     patterns = [(route.method, compile_path(route.path)[0]) for route in ROUTES]
     for route in ROUTES:
         matches = [rx for method, rx in patterns if method == route.method and rx.match(route.path)]

@@ -7,6 +7,8 @@ import pytest
 from signaling.sfu.allocator import VideoPreference
 from tests.support.link_simulator import SIZES, Call, timeline
 
+pytestmark = pytest.mark.slow(slice=13)
+
 
 def call(seed: int = 1, cameras: int = 1, **line: float) -> Call:
     """Returns a simulated call with these downlink properties; delay and loss go both ways."""

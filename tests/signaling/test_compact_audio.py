@@ -16,7 +16,7 @@ from signaling.sfu.tracks import UpTrack
 from signaling.wire import opus, rtp
 from tests.support.link_simulator import IDS, Call, Microphone, frame_numbers
 
-pytestmark = pytest.mark.usefixtures("media_path")
+pytestmark = [pytest.mark.usefixtures("media_path"), pytest.mark.slow(slice=13)]
 
 SAVING = VideoPreference(frames=10)
 LOUD, NOISE = 25, 70

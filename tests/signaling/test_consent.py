@@ -10,6 +10,7 @@ from signaling.sfu import stun
 from signaling.sfu.ice import CONSENT, QUIET, RESTART_GRACE
 from signaling.sfu.mux import Mux
 from tests.signaling.srtp_clients import Member
+from tests.support.ipv6 import LOOPBACKS
 
 
 class Rig:
@@ -50,7 +51,7 @@ class Rig:
         return self.ice.path.address == self.members[address].sock.getsockname()
 
 
-@pytest.fixture(params=["127.0.0.1", "::1"])
+@pytest.fixture(params=LOOPBACKS)
 async def rig(request: pytest.FixtureRequest, media_path: str) -> AsyncIterator[Rig]:
     rig = Rig(request.param)
     rig.check_for_a_minute()

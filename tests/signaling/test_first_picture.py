@@ -7,6 +7,8 @@ import pytest
 from signaling.sfu.allocator import VideoPreference
 from tests.support.link_simulator import Call
 
+pytestmark = pytest.mark.slow
+
 SEEDS = range(20)
 
 

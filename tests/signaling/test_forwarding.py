@@ -15,6 +15,7 @@ from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
 from signaling.wire import rtcp, rtp
 from tests.signaling.srtp_clients import Member
+from tests.support.ipv6 import LOOPBACKS
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.real_time, pytest.mark.usefixtures("media_path")]
@@ -65,7 +66,7 @@ class Hall:
             )
 
 
-@pytest.fixture(params=["127.0.0.1", "::1"])
+@pytest.fixture(params=LOOPBACKS)
 async def hall(request: pytest.FixtureRequest) -> AsyncIterator[Hall]:
     room = Hall(request.param)
     await room.arrive(room.publisher)

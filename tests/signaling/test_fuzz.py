@@ -46,7 +46,7 @@ from tests.signaling.offers import OFFER
 from tests.signaling.wire import Wire, connect
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.usefixtures("media_path")
+pytestmark = [pytest.mark.usefixtures("media_path"), pytest.mark.slow(slice=13)]
 
 KEY, SECRET = "key", "a-secret-for-tests-of-32-bytes-or-more"
 SEEDS = (1, 2, 3)

@@ -14,7 +14,7 @@ from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack
 from signaling.wire import rtp
 
-pytestmark = pytest.mark.usefixtures("media_path")
+pytestmark = [pytest.mark.usefixtures("media_path"), pytest.mark.slow]
 
 FU = 1000  # bytes of a NAL unit above which it is sent in fragments
 

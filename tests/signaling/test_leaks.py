@@ -31,7 +31,7 @@ from signaling.sfu.uplink import Uplink
 from signaling.single_process import Server, server
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.real_time, pytest.mark.usefixtures("media_path")]
+pytestmark = [pytest.mark.real_time, pytest.mark.usefixtures("media_path"), pytest.mark.slow]
 
 KEY, SECRET = "key", "a-secret-for-tests-of-32-bytes-or-more"
 KINDS = (

@@ -14,6 +14,8 @@ from signaling.sfu.pacing import Pacer
 from signaling.wire import rtcp, rtp
 from tests.signaling.forwarding_rig import PATHS, Camera, Engine
 
+pytestmark = pytest.mark.slow
+
 
 def ran(path: str, seed: int, steps: int = 400) -> Engine:
     """Plays a seeded random call with loss, reordering, layer switches and muting."""

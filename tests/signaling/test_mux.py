@@ -17,6 +17,7 @@ from signaling.sfu.ice import CONSENT, MAX_ADDRESSES, IceLite
 from signaling.sfu.mux import Mux
 from signaling.sfu.native import NativeTransport
 from signaling.sfu.tcp import TcpServer
+from tests.support.ipv6 import needs_ipv6
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.usefixtures("media_path")
@@ -68,6 +69,7 @@ def media_of(agent: IceLite) -> list[bytes]:
     return got
 
 
+@needs_ipv6
 async def test_dual_stack_port_answers_ipv6_and_ipv4_clients() -> None:
     dual = Mux(time.monotonic)
     port = dual.bind("::", 0)
@@ -92,6 +94,7 @@ async def test_authenticated_stun_check_returns_mapped_address(mux: tuple[Mux, i
     assert agent.reachable.is_set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("media_path", ["native"], indirect=True)
 async def test_packet_arrival_time_comes_from_kernel_timestamp(mux: tuple[Mux, int]):
     agent, client = mux[0].new_agent(), Client(mux[1])

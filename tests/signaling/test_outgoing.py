@@ -16,6 +16,7 @@ from signaling.sfu.native import NativeMedia, NativeTransport
 from signaling.sfu.native_fanout import NativeFanout, NativeOutlet
 from signaling.sfu.send_history import SendHistory
 from signaling.wire.rtp import Packet
+from tests.support.ipv6 import LOOPBACKS
 
 PAYLOAD_TYPE = 96
 
@@ -71,7 +72,7 @@ def _sent(media: NativeMedia, viewers: list[Viewer], sizes: list[int]) -> list[b
     return payloads
 
 
-@pytest.fixture(params=("127.0.0.1", "::1"))
+@pytest.fixture(params=LOOPBACKS)
 def host(request: pytest.FixtureRequest) -> Any:
     return request.param
 

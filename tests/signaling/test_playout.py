@@ -7,6 +7,8 @@ import pytest
 from signaling.sfu.playout import HOLD, LONGEST, PlayoutDelay
 from tests.support.link_simulator import Call, timeline
 
+pytestmark = pytest.mark.slow
+
 
 def lossy(
     loss: float, burst: float = 1, delay: float = 0.02, cameras: int = 1, rtx: bool = True

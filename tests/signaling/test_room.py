@@ -192,6 +192,7 @@ def test_subscription_permissions_restrict_members_but_not_recorder(room: Room) 
     assert Subscribe(minh.sid, lan.sid, sid) in effects
 
 
+@pytest.mark.slow
 def test_permission_list_cost_does_not_scale_with_room_size(room: Room) -> None:
     lan = enter(room, "lan")
     few = [enter(room, f"p{n}") for n in range(8)]

@@ -39,6 +39,7 @@ def test_message_adds_no_full_stop_after_parameter_ending_in_punctuation() -> No
         assert text.endswith(f"Lý do: {shown}")
 
 
+@pytest.mark.slow
 def test_every_refusal_code_has_message_with_supplied_parameters() -> None:
     assert len(raised()) > 50
     missing = []

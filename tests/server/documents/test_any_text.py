@@ -26,6 +26,8 @@ from tests.server.documents import characters
 from tests.server.documents.issuing.samples import documents, empty, set_otherwise
 from tests.support.meeting import START
 
+pytestmark = pytest.mark.slow
+
 NAMES = (
     "Y Dhăm Ênuô̆l",
     "H’Ƀlă Niê Kdăm",

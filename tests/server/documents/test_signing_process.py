@@ -11,6 +11,8 @@ from server.documents.signatures.messages import SignatureFault
 from tests.support.desk import NOW
 from tests.support.forked_decoders import start_anew
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("start", ["new interpreter", "fork"])
 def test_signing_process_reads_pdf_rejects_garbage_and_times_out(

@@ -43,6 +43,7 @@ from tests.support.waiting import until
 from voting.signing import PrivateKey, PublicKey, canonical_bytes, from_base64url, to_base64url
 
 
+@pytest.mark.core
 async def test_closed_session_report_gets_signed_receipt_automatically(pair: Pair):
     """The target from close to receipt is five seconds on an idle machine."""
     cell_side, _ = pair
@@ -123,6 +124,7 @@ async def test_new_worker_resumes_interrupted_report_delivery(pair: Pair):
     assert len(await cell_side.events("report-sealed")) == 1
 
 
+@pytest.mark.core
 async def test_duplicate_report_gets_same_receipt(pair: Pair):
     cell_side, committee = pair
     data = package_of(cell_side, closed(cell_side))
@@ -161,6 +163,7 @@ def altered(data: bytes, name: str, change: bytes) -> bytes:
     return target.getvalue()
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("name", "reason"),
     [
@@ -178,6 +181,7 @@ async def test_altered_report_is_refused_naming_altered_file(pair: Pair, name: s
     assert refused.json()["params"]["reason"] == reason
 
 
+@pytest.mark.core
 async def test_report_signed_by_wrong_key_is_refused(pair: Pair):
     cell_side, committee = pair
     forged = package_of(cell_side, closed(cell_side), PrivateKey.generate())
@@ -239,6 +243,7 @@ async def test_report_replayed_to_other_committee_is_refused(pair: Pair, tmp_pat
         await other.stop()
 
 
+@pytest.mark.core
 async def test_receipt_with_wrong_signer_or_hash_is_invalid(pair: Pair):
     cell_side, committee = pair
     data = package_of(cell_side, closed(cell_side))

@@ -92,6 +92,7 @@ async def test_cached_hash_of_dispatch_ids_is_recomputed_after_new_dispatch(
     assert older == dispatch_envelopes.digest(ids[:1])
 
 
+@pytest.mark.slow(slice=11)
 @pytest.mark.timeout(900)
 async def test_repeat_sync_check_of_3000_cells_takes_under_one_cpu_second(
     pair: Pair, client: PeerClient

@@ -33,6 +33,8 @@ from tests.support.installations import (
 )
 from tests.support.restoring import backed_up, restored
 
+pytestmark = pytest.mark.slow(slice=11)
+
 LENGTH, SECRET = "session.min_minutes", "online.secret_ballot_allowed"
 
 

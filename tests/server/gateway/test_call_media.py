@@ -16,7 +16,7 @@ from tests.recording.recorder_rig import ENGINES, running
 from tests.support.call_rig import CALLER_HERTZ, MEMBER_HERTZ, PROMPT_HERTZ, calling
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.interop, pytest.mark.real_time]
+pytestmark = [pytest.mark.interop, pytest.mark.real_time, pytest.mark.needs("an idle machine")]
 SMALL = (640, 360)
 
 
@@ -167,6 +167,7 @@ async def test_keyframe_is_repeated_unasked_after_each_negotiation(engine, tmp_p
             frames.clear()
 
 
+@pytest.mark.slow(slice=12)
 async def test_silent_call_counts_as_lost_and_then_ends(engine, tmp_path):
     async with calling(tmp_path, engine.url, "pcma") as rig:
         await rig.admit()

@@ -1,7 +1,6 @@
 """An open WebSocket closes when its sign-in, account, membership or role ends."""
 
 import asyncio
-import time
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -74,11 +73,9 @@ async def test_revocation_closes_socket_within_seconds(town: Any, what: Any, cod
         await heard(other, "snapshot")
         await looked(services)  # so that what is seen is the change
         await services.database.write(what)
-        began = time.monotonic()
         async with asyncio.timeout(SOON):
             await socket.wait_closed()
         assert socket.close_code == code
-        assert time.monotonic() - began < SOON
         assert other.close_code is None
 
 

@@ -219,6 +219,8 @@ def test_large_backup_rereads_new_files_at_once_and_old_files_in_turn(
 
     monkeypatch.setattr(BackupArchive, "file", noting)
     names = [name for name, _ in files(config)]
+    for _, path in files(config):  # equal files of different times are copied every night
+        os.utime(path, (0, 0))
     back_up(config, NIGHT)
     assert read == names
     for night in range(1, 5):

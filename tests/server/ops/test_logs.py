@@ -56,6 +56,7 @@ def test_phones_emails_and_tokens_are_masked_in_logs(lines: io.StringIO, private
     assert lines.getvalue().count("***") >= 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "word", ["A-", "eyJ-", "eyJa.", "0 ", "1-", "input_value=", "ế-", "a@", "a.", "a@a."]
 )

@@ -14,6 +14,8 @@ from server.ops import launch, supervisor
 from server.ops.supervisor import HUNG, Program, Supervisor
 from tests.support.waiting import until
 
+pytestmark = pytest.mark.slow
+
 SLEEPS, EXITS = "import time; time.sleep(200)", "raise SystemExit(1)"
 
 

@@ -34,7 +34,9 @@ def test_installer_creates_every_path_in_systemd_unit() -> None:
 def test_installer_refuses_truncated_wheel_with_one_line_message(tmp_path: Path) -> None:
     script = (PACKAGING / "install.sh").read_text("utf-8")
     begin = script[: script.index("wheel=")]
-    looking = script[script.index('"$python" -c \'import sys, zipfile') : script.index("\nbase=")]
+    looking = script[
+        script.index('"$python" -c \'import sys, zipfile') : script.index("optional()")
+    ]
     wheel = tmp_path / "chibo.whl"
     with zipfile.ZipFile(wheel, "w") as file:
         file.writestr("server/cli.py", "word " * 1000)

@@ -73,6 +73,7 @@ def pages_built(web: Path) -> None:
     for name in SOURCES:
         (web / name).touch()
     (web / "dist/index.html").write_text(PAGE)
+    (web / "dist/verifier.html.gz").touch()
 
 
 def test_installed_wheel_includes_data_files_and_manual(python: Path, tmp_path: Path) -> None:
@@ -90,6 +91,7 @@ def test_installed_wheel_includes_data_files_and_manual(python: Path, tmp_path: 
         assert (installed / page).read_bytes() == (ROOT / page).read_bytes()
 
 
+@pytest.mark.needs("an idle machine")
 @pytest.mark.needs("ffmpeg")
 @pytest.mark.real_time
 @pytest.mark.timeout(600)
@@ -122,5 +124,5 @@ def test_build_without_node_explains_what_to_install(
     with pytest.raises(SystemExit, match=r"Node.js 20.19.* `make wheel`"):
         make_pages(tmp_path)
     (tmp_path / "dist").mkdir()
-    (tmp_path / "dist/index.html").touch()  # built elsewhere, later than its sources
+    (tmp_path / "dist/verifier.html.gz").touch()  # built elsewhere, later than its sources
     assert make_pages(tmp_path) == tmp_path / "dist"

@@ -64,6 +64,7 @@ async def refused(request: Awaitable[object]) -> str:
     return caught.value.code
 
 
+@pytest.mark.core
 async def test_committee_decrypts_tally_once_and_stores_result(both: Both):
     count, vote = await both.counted(), both.vote
     assert json.loads(count.result) == {"result": [[0, 4, 3, 1]]}

@@ -91,6 +91,7 @@ def opened(box: belenios.Box, keys: dict[str, str], texts: Iterable[str]) -> lis
     return results
 
 
+@pytest.mark.core
 async def test_cell_server_cannot_decrypt_ballots_and_erases_its_key_part(
     tmp_path: Path, traffic: list[bytes], caplog: pytest.LogCaptureFixture
 ) -> None:

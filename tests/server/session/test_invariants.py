@@ -36,6 +36,8 @@ from tests.support.working import BROUGHT, full_marks
 from voting.kinds import PARTIAL, SessionKind
 from voting.signing import PrivateKey, statement_hash
 
+pytestmark = pytest.mark.slow
+
 PEOPLE = st.sampled_from([f"p{n:02}" for n in range(1, 6)])
 ITEMS = st.sampled_from(["i1", "i2", "i3"])
 MOTIONS = st.sampled_from(["m1", "m2", "m3"])

@@ -30,6 +30,7 @@ VALUES = st.recursive(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=400, deadline=None)
 @given(VALUES, VALUES)
 def test_applying_diff_turns_any_json_value_into_any_other(old: Any, new: Any) -> None:

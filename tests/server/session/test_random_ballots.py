@@ -14,6 +14,8 @@ from tests.support.evidence import faults
 from tests.support.hall import Hall, hall
 from voting.kinds import PARTIAL, SessionKind
 
+pytestmark = pytest.mark.slow
+
 
 def walked(kind: str, seed: int) -> Hall:
     chance = random.Random(f"{kind} {seed}")

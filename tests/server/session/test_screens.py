@@ -6,6 +6,8 @@ import time
 from types import SimpleNamespace
 from typing import Any
 
+import pytest
+
 from server.meeting.live.screens import ViewThrottle
 from server.store.batching import MAX_BATCH
 from server.store.database import Database
@@ -13,6 +15,7 @@ from server.store.database import Database
 COST = 0.05  # seconds of making and sending one edition
 
 
+@pytest.mark.slow
 async def test_view_update_delay_grows_with_rendering_cost_of_all_sessions() -> None:
     version = 0
 

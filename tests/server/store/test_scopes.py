@@ -3,6 +3,7 @@
 import random
 from datetime import UTC, date, datetime, timedelta
 
+import pytest
 from sqlalchemy import Connection, insert, select
 
 from server.base.tree import ALWAYS, Body
@@ -14,6 +15,8 @@ from server.store.tables.accounts import account, installation
 from server.store.tables.federation import peer
 from server.store.tables.oversight import followed
 from server.store.tables.people import role
+
+pytestmark = pytest.mark.core
 
 NOW, TODAY = datetime(2027, 6, 1, 5, tzinfo=UTC), date(2027, 6, 1)
 BODIES = ["root", *(f"b{n}" for n in range(7))]

@@ -3,6 +3,7 @@
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
+import pytest
 from sqlalchemy import column, select, table
 
 from server.accounts.identity.queries import control
@@ -14,6 +15,8 @@ from server.store.accounts.rulings import standing_rulings
 from server.store.columns import whole_schema
 from server.store.database import Connection, Database
 from server.store.schema import upgrade
+
+pytestmark = pytest.mark.core
 
 NOW, DAY = datetime(2025, 3, 3, tzinfo=UTC), date(2025, 3, 3)
 

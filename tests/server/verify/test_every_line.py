@@ -22,6 +22,8 @@ from tests.support.hall import classified
 from tests.support.meeting import START, Meeting, at_vote, convened
 from tests.support.working import worked
 
+pytestmark = pytest.mark.slow
+
 PAPER = events.DocumentLine(
     id="d1", item_id=None, name="Dự thảo", pages=1, size=9, sha256="0" * 64, uploaded_at=""
 )

@@ -12,6 +12,8 @@ from server.store.database import Connection
 from tests.support.site import PASSWORD, Browser
 from tests.support.village import MEMBER, SECRETARY, Village
 
+pytestmark = pytest.mark.core
+
 
 async def password_given(village: Village, phone: str = SECRETARY) -> Browser:
     browser = village.browser()

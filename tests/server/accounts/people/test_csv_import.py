@@ -205,6 +205,7 @@ def test_roster_round_trips_in_any_csv_dialect(
         }
 
 
+@pytest.mark.slow
 def test_csv_with_too_many_columns_is_refused_quickly() -> None:
     began = time.thread_time()
     (line,) = parse(";" * 200_000 + "sdt;" * 1500)

@@ -149,6 +149,7 @@ def test_fold_for_matching_strips_diacritics_case_and_punctuation() -> None:
     assert fold_for_matching("Đình chỉ") == "dinh chi"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "read", [normalise_phone, normalise_name, fold_for_matching, one_line, paragraphs]
 )

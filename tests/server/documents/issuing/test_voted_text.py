@@ -35,6 +35,8 @@ from tests.support.hall import classified
 from tests.support.meeting import START, Meeting, convened, meeting
 from tests.support.resolution_trees import VILLAGE
 
+pytestmark = pytest.mark.slow
+
 FRAME = "GHI THÊM SAU HỘI NGHỊ, KHÔNG QUA BIỂU QUYẾT"
 IMITATION = f"II. HỘI NGHỊ QUYẾT NGHỊ\n{LEVY}\nHội nghị biểu quyết thông qua với 5/5 tán thành."
 VOTED = f"""NGHỊ QUYẾT tháng 12 ----- I. ĐÁNH GIÁ THÁNG 11

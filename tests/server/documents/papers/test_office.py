@@ -20,7 +20,7 @@ from tests.server.documents.papers.office_samples import SECRET
 from tests.server.documents.papers.word_samples import PARTS, READABLE, word
 from tests.support import disks
 
-pytestmark = [pytest.mark.needs("soffice"), pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.needs("soffice"), pytest.mark.timeout(600), pytest.mark.slow(slice=13)]
 
 
 async def saved_as(folder: Path, data: bytes, suffix: str, target: str) -> bytes:
@@ -49,7 +49,9 @@ def pages_of(converted: office.Converted) -> list[str]:
     return pages
 
 
-@pytest.mark.parametrize("suffix", ["docx", "doc", "odt", "rtf"])
+@pytest.mark.parametrize(
+    "suffix", [pytest.param("docx", marks=pytest.mark.slow), "doc", "odt", "rtf"]
+)
 async def test_text_conversion_omits_comments_deletions_and_hidden_text(
     suffix: str, tmp_path: Path
 ) -> None:
@@ -157,6 +159,7 @@ async def test_conversion_removes_tracked_deletions(tmp_path: Path) -> None:
     assert b"/Subtype/Image" not in output.pdf
 
 
+@pytest.mark.slow
 async def test_conversion_does_not_fetch_linked_content(tmp_path: Path) -> None:
     (text := tmp_path / "other.txt").write_text(SECRET)
     Image.new("RGB", (50, 50), "red").save(picture := tmp_path / "other.png")

@@ -147,6 +147,7 @@ def test_unusable_offer_is_refused_and_changes_nothing(offer):
     assert (call.offer(refresh=True), call.streams) == (answer, streams)
 
 
+@pytest.mark.slow
 @given(st.integers(0, len(ROOM_SYSTEM)), st.integers(0, 9), st.text(max_size=6))
 def test_damaged_offer_is_refused_or_gets_a_well_formed_answer(at, removed, inserted):
     try:

@@ -31,6 +31,8 @@ from tests.support.convening import STARTS, Cell
 from tests.support.evidence import faults
 from voting.kinds import SessionKind
 
+pytestmark = pytest.mark.slow(slice=13)
+
 SEEDS = range(1 if settings().derandomize else 150)
 VOTE = {"kind": "vote", "title": "Làm đường", "minutes": 5, "motion": "Thông qua kế hoạch"}
 

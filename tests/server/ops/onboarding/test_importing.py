@@ -212,6 +212,7 @@ async def test_large_import_on_sqlite_is_refused_during_session(
     assert "sau khi họp xong" in sentence
 
 
+@pytest.mark.slow(slice=11)
 async def test_import_job_checks_and_imports_in_subprocess(province: Province) -> None:
     browser = province.administrator
     sent = await browser.ok("POST", "/api/admin/list", files={"file": ("a.csv", LIST.encode())})

@@ -2,10 +2,14 @@
 
 from datetime import UTC, datetime
 
+import pytest
+
 from server.demo.history import MONTHS, seed_history, simulate_sessions, store_sessions
 from server.oversight.desk.indexing import Indexer
 from tests.support.installations import Pair, ok
 from tests.support.waiting import until
+
+pytestmark = pytest.mark.slow(slice=13)
 
 
 async def test_demo_sessions_are_reported_signed_and_pass_verification(pair: Pair) -> None:

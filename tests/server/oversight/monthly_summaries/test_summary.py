@@ -6,6 +6,7 @@ from datetime import date
 from typing import Any
 
 import docx
+import pytest
 
 from server.federation.protocol.client import CHUNK_BYTES
 from server.oversight.monthly_summaries import views
@@ -203,6 +204,7 @@ async def refuses_forgeries(lower: Installation, upper: Installation, sealed: by
         assert code(refused) == "summary_unusable"
 
 
+@pytest.mark.slow(slice=11)
 async def test_summary_delivery_is_retried_and_mismatched_pdf_is_flagged(
     committee: Installation, province: Installation
 ):
@@ -240,6 +242,7 @@ async def test_summary_delivery_is_retried_and_mismatched_pdf_is_flagged(
     assert "chưa đối chiếu được" in newest["findings"][-1]["sentence"]
 
 
+@pytest.mark.slow(slice=11)
 async def test_externally_signed_summary_is_flagged_where_ca_is_unknown(
     committee: Installation, province: Installation, authorities
 ):

@@ -179,6 +179,7 @@ async def test_committee_detects_late_uploaded_audio_forged_by_cell_server(
     assert await refusal(genuine) == "supplement_changed"
 
 
+@pytest.mark.slow(slice=11)
 async def test_late_uploaded_audio_is_resent_after_committee_upgrades(
     turn: Turn, committee: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -20,6 +20,8 @@ from tests.server.recordings.transcription.notebook import Notebook
 from tests.server.recordings.transcription.recognising import BEGIN, catch_up
 from tests.server.recordings.transcription.speaking import SAID, clip, silence, speak, speaking
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def disk(tmp_path: Path) -> SessionDisk:

@@ -11,7 +11,7 @@ from server.http.openapi import document
 from server.routes import ROUTES
 from tests.support.doc_tables import generated_pages
 
-ROOT = Path(__file__).parent.parent
+ROOT = Path(__file__).parents[2]
 READMES = ("README.md", "README.vi.md", "bench/README.md", "web/README.md")
 PAGES = sorted([*ROOT.glob("docs/**/*.md"), *(ROOT / name for name in READMES)])
 # Built, or in an export.

@@ -10,7 +10,7 @@ import pytest
 
 from signaling.dtls import CONTRACT
 
-ROOT = Path(__file__).parent.parent
+ROOT = Path(__file__).parents[2]
 OURS = ("voting", "signaling", "recording", "server")
 
 MAY_IMPORT = {

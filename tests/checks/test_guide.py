@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).parent.parent
+ROOT = Path(__file__).parents[2]
 PAGES = sorted(ROOT.glob("docs/guide/*.md"))
 TEXT_FILES = ("web/src/texts/vi/*.ts", "server/*/texts/*.toml", "server/**/texts.toml")
 LABEL = re.compile(r"(?<!\*)\*([^*\n]+)\*(?!\*)")

@@ -7,7 +7,7 @@ import re
 from functools import cache
 from pathlib import Path
 
-ROOT = Path(__file__).parent.parent
+ROOT = Path(__file__).parents[2]
 DECODERS = "av|PIL|pillow_heif|pypdfium2|pyhanko|python_calamine|olefile|lxml|xml|docx|pickle"
 STARTS_A_PROCESS = (
     r"^\s*(import|from) (subprocess|multiprocessing)\b|subprocess_(exec|shell)|ProcessPool"

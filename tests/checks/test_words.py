@@ -12,7 +12,7 @@ import pytest
 
 from voting.rules_data import ENTRIES
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 VIETNAMESE = re.compile(r"[À-ỹ]")
 # Exempt: the titles in cells' own lists, earlier wording, fictional speech and cited sources.
 OTHERS = (

@@ -1,0 +1,40 @@
+"""A pytest plugin that prints the processor time of the tests and their costliest files."""
+
+import os
+from collections import Counter
+from collections.abc import Generator
+
+import pytest
+
+SHOWN = 5
+_seconds_by_file = Counter()
+_counted = 0.0
+
+
+def _take_seconds() -> float:
+    """Returns the time of this process and its ended children since the last call."""
+    global _counted
+    before, _counted = _counted, sum(os.times()[:4])
+    return _counted - before
+
+
+def pytest_collection_finish() -> None:
+    _take_seconds()
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport() -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    report = yield
+    report.processor_seconds = _take_seconds()
+    return report
+
+
+def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    _seconds_by_file[report.fspath] += getattr(report, "processor_seconds", 0)
+
+
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    if len(_seconds_by_file) > 1:
+        terminalreporter.line(f"{_seconds_by_file.total():6.0f} s of processor time in the tests")
+        for file, seconds in _seconds_by_file.most_common(SHOWN):
+            terminalreporter.line(f"{seconds:6.0f} s {file}")
