@@ -75,14 +75,20 @@ def _copy(read_end: int, file: logging.Handler) -> None:
     with closing(file), open(read_end, encoding="utf-8", errors="replace") as pipe:
         for line in pipe:
             file.handle(logging.makeLogRecord({"msg": line.rstrip("\n")}))
-            if not _is_routine(line):
+            if text := _for_terminal(line):
                 with suppress(OSError):  # with the terminal gone, the pipe must still be read
-                    print(line, end="", file=sys.stderr, flush=True)
+                    print(text, end="", file=sys.stderr, flush=True)
 
 
-def _is_routine(line: str) -> bool:
-    """Returns whether a line is a JSON log entry of level debug or info."""
+def _for_terminal(line: str) -> str:
+    """Returns a JSON log entry as plain text, or "" if it is routine. Other lines are unchanged."""
     try:
-        return json.loads(line)["level"] in ("debug", "info")
+        fields = dict(json.loads(line))
+        level = fields.pop("level")
     except (ValueError, KeyError, TypeError):
-        return False
+        return line
+    if level in ("debug", "info"):
+        return ""
+    event = fields.pop("event", "")
+    details = "".join(f" {name}={value}" for name, value in fields.items() if name != "timestamp")
+    return f"{level}: {event}{details}\n"

@@ -25,7 +25,8 @@ def test_requests_are_logged_to_file_and_problems_also_to_terminal(
     request, warning, last_words = (tmp_path / "chibo.log").read_text().splitlines()
     assert json.loads(request)["route"] == "/api/me"
     assert (json.loads(warning)["event"], last_words) == ("disk_low", "chibo: no database")
-    assert capsys.readouterr().err.splitlines() == [warning, last_words]
+    shown, unchanged = capsys.readouterr().err.splitlines()
+    assert (shown.split()[:2], unchanged) == (["warning:", "disk_low"], last_words)
 
 
 def test_log_rotates_within_two_size_limited_files(tmp_path: Path) -> None:
