@@ -3,6 +3,7 @@
 `python -m tests.releases.python_api > tests/releases/VERSION/python.json` records a release.
 """
 
+import enum
 import importlib
 import inspect
 import json
@@ -33,6 +34,8 @@ class Argument(NamedTuple):
 
 def arguments_of(thing: object) -> list[Argument] | None:
     """Returns a callable's arguments except variadic ones, or None if it has no signature."""
+    if isinstance(thing, enum.EnumType):  # its signature is Python's own, and changed in 3.12
+        return None
     try:
         parameters = inspect.signature(thing).parameters.values()
     except (TypeError, ValueError):
