@@ -15,7 +15,7 @@ from typing import Any
 import certifi
 import pytest
 import structlog
-from hypothesis import HealthCheck, core, settings
+from hypothesis import HealthCheck, Phase, core, settings
 from hypothesis.vendor.pretty import RepresentationPrinter
 from structlog.dev import ConsoleRenderer, plain_traceback
 
@@ -37,6 +37,10 @@ settings.register_profile(
     suppress_health_check=[HealthCheck.too_slow],
 )
 settings.register_profile("wandering", settings.get_profile("steady"), derandomize=False)
+# For `make mutants`: shrinking a failure would take minutes.
+settings.register_profile(
+    "unshrunk", settings.get_profile("steady"), phases=[Phase.explicit, Phase.generate]
+)
 settings.load_profile("steady")
 
 os.environ["CHIBO_SETTINGS"] = ""  # an installation of this machine is none of ours

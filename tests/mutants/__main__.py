@@ -70,6 +70,7 @@ def main() -> int:
         tempfile.tempdir = folder  # the forked processes are killed, and clean nothing up
         trials = Trials(names, options.seconds, Path(folder))
         flags = ["-qq", "--tb=no", "--capture=sys", "-m", "not (needs or postgres or browser)"]
+        flags.append("--hypothesis-profile=unshrunk")
         if status := pytest.main([*flags, *options.tests], [trials]):
             return status
     for mutant in mutants:

@@ -73,17 +73,11 @@ class Trials:
 
     def _survives(self, name: str) -> bool:
         """Runs the cheapest files first, until a test fails or the time is used up."""
-        from hypothesis import Phase, settings
-
         self._active = name
         resource.setrlimit(resource.RLIMIT_DATA, (MEMORY, MEMORY))
         resource.setrlimit(resource.RLIMIT_CPU, (int(self._seconds) + 120,) * 2)
         files = sorted(self._tests[name].values(), key=lambda tests: sum(s for s, _ in tests))
         items = [self._items[test] for tests in files for _, test in tests]
-        for test in (item.obj for item in items):  # shrinking a failure would take minutes
-            if own := getattr(test, "_hypothesis_internal_use_settings", None):
-                quick = settings(own, phases=[Phase.explicit, Phase.generate])
-                vars(test)["_hypothesis_internal_use_settings"] = quick
         for _, passed, _, _ in self._run(items):
             if not passed or time.process_time() > self._seconds:
                 return passed
