@@ -133,14 +133,22 @@ types: .venv/installed-dev
 
 # One target for each tier of tests/tiers.py. Real-time media gets the machine to itself, and the
 # integration tests wait so often that they get more processes than cores.
-TIERS := quick checks integration browser media $(addprefix long-,$(SLICES))
+TIERS := checks integration browser media $(addprefix long-,$(SLICES))
 PROCESSES := 0
-quick browser long-9 long-10 long-11: PROCESSES := 2
+browser long-9 long-10 long-11: PROCESSES := 2
 integration: PROCESSES := 3
 .PHONY: $(TIERS)
-$(filter-out quick checks,$(TIERS)): tools sip
+$(filter-out checks,$(TIERS)): tools sip
 $(TIERS): setup
 	tests/run --tier $@ --numprocesses $(PROCESSES) --dist loadfile --no-loadscope-reorder
+
+# Two halves, because each of xdist's workers would import every test file.
+.PHONY: quick quick-server quick-other
+quick: quick-server quick-other
+quick-server: FILES := tests/server
+quick-other: FILES := --ignore tests/server
+quick-server quick-other: setup
+	tests/run --tier quick -o console_output_style=classic $(FILES)
 
 .PHONY: mutants platforms
 mutants: .venv/installed-dev

@@ -5,6 +5,7 @@ needs one of these. The markers `core` and `slow` make the exceptions.
 """
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -75,10 +76,13 @@ def tier_of(item: pytest.Function) -> str:
 
 def may_hold(file: Path, tier: str) -> bool:
     """Tells without importing it whether a file can hold a test of the tier."""
+    source = file.read_text("utf-8")
     if tier.startswith("long-"):
-        return f"slice={tier.removeprefix('long-')})" in file.read_text("utf-8")
-    if tier == "media" and IDLE in file.read_text("utf-8"):
+        return f"slice={tier.removeprefix('long-')})" in source
+    if tier == "media" and IDLE in source:
         return True
+    if tier == "quick" and re.search(r"^pytestmark = .*mark\.(slow|needs)", source, re.M):
+        return "mark.core" in source
     return tier_of_folder(file) == (None if tier in ("quick", "integration") else tier)
 
 

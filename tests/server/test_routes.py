@@ -394,6 +394,7 @@ async def test_draft_session_admits_only_cell_leaders(world: World) -> None:
     assert set(map(frozenset, admitted.values())) == {frozenset(LEADERS)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("session", "participants"),
     [

@@ -6,9 +6,13 @@ from datetime import date
 from functools import cache
 from pathlib import Path
 
+import pytest
+
 from server.accounts.people.rules_view import format_value, rules_in_force
 from tests.support.desk import Desk
 from voting.rules_data import ENTRIES
+
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[4]
 TODAY = date(2026, 11, 23)

@@ -16,6 +16,8 @@ from tests.server.documents.issuing.samples import LONG, documents, empty, large
 from tests.support.hall import classified, hall, people
 from tests.support.meeting import START
 
+pytestmark = pytest.mark.slow
+
 WITHIN = (84, 50, 558, 789)  # the margins, in points; page number and footer stand outside
 
 

@@ -13,6 +13,8 @@ from docx.text.paragraph import Paragraph
 
 from tests.server.meeting.convening.outlines import add_table, read_word, shown
 
+pytestmark = pytest.mark.slow
+
 NUMERALS = {
     "decimal": "123",
     "upperRoman": ("I", "II", "III"),

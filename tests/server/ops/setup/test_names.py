@@ -5,7 +5,11 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
+
 from server.ops.setting_names import INTERNAL, closest_setting, is_known_setting
+
+pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[4]
 NAME = re.compile(r"(?:CHIBO|LIVEKIT)_[A-Z0-9_]*[A-Z0-9]")
