@@ -75,7 +75,8 @@ def confirm_review(config: Config, now: datetime) -> str:
 
 def _confirm_review(conn: Connection, config: Config, now: datetime) -> str:
     require_current(conn)
-    require_original(conn, config)  # nobody can have entered a hold on a server that never ran
+    if key_values.get(conn, "copy") and not config.demo:  # nobody can have entered a hold yet
+        raise StillACopy(say("recovery.review_too_early"))
     if not restore_waits.review_pending(conn):
         return say("recovery.nothing_to_review")
     restore_waits.set_review_pending(conn, False, now)
@@ -126,5 +127,5 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     if restores.numbers_wait(conn):
         notices.tell_waiting(conn, now, "asking")
         lines.append(say("recovery.asking"))
-    lines.append(say("alarm.restore_unreviewed.todo"))
-    return "\n".join([*lines, say("copy.taken_over", command=start_command())])
+    lines.append(say("copy.taken_over", command=start_command()))
+    return "\n".join([*lines, say("alarm.restore_unreviewed.todo")])

@@ -99,7 +99,8 @@ class _Series:
                 self._drop_repeat(target, earlier[-1])
             raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
         if not self.may_prune:
-            return f"{message} {say('recovery.backups_kept')}"
+            checked = say("backup.checked", left=len(self.made()))
+            return f"{message} {checked} {say('recovery.backups_kept')}"
         for path in interim:
             path.unlink()
         return f"{message} {say('backup.checked', left=self._prune(pool, now))}"

@@ -19,6 +19,7 @@ from server.base.times import hour_vi
 from server.config import Config, is_here
 from server.documents.papers.voice import piper_program
 from server.gateway.sip.proxy_config import PROXY_FOLDER, write_proxy_config
+from server.ops.alarm_texts import describe_code
 from server.ops.launch import Plan, fetch_readiness, plan_from_environment
 from server.ops.setting_names import is_path
 from server.ops.settings_file import (
@@ -29,7 +30,7 @@ from server.ops.settings_file import (
     parse_entries,
 )
 from server.ops.setup import checks, peers, send_check
-from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
+from server.ops.setup.finding import FAULT, NOTE, CheckResult, fault, good, note
 from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_only
 from server.ops.setup.single_sign_on import check_single_sign_on
 from server.ops.setup.stored_state import check_database, read_stored_status
@@ -232,6 +233,8 @@ def _explain_no_answer(
         yield CheckResult(FAULT, copy)
     else:
         yield fault("not_running", url=config.app_url, command=start)
+        if read_stored_status(config).restore_unreviewed:
+            yield CheckResult(NOTE, describe_code("restore_unreviewed"))
 
 
 def _restored_copy_hint(config: Config, file: Path | None, start: str) -> str:

@@ -15,7 +15,7 @@ from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_with_timeout
 from server.store import key_values, schema
 from server.store.database import Database
-from server.store.federation import peers
+from server.store.federation import peers, restore_waits
 from server.store.tables.federation import PeerRow
 
 ANSWERS = 10.0  # timeout in seconds
@@ -26,6 +26,7 @@ class StoredStatus:
     copy_of: datetime | None = None  # the backup's time, if restored and not yet taken over
     backup_problem: str = ""
     peers: Sequence[PeerRow] = ()
+    restore_unreviewed: bool = False
 
 
 def read_stored_status(config: Config) -> StoredStatus:
@@ -43,7 +44,10 @@ def _read(config: Config) -> StoredStatus:
     with closing(Database(url)) as database, database.engine.connect() as conn:
         copy = None if config.demo else key_values.get(conn, "copy")
         return StoredStatus(
-            copy[1] if copy else None, backup_status(conn).problem, peers.peers(conn)
+            copy[1] if copy else None,
+            backup_status(conn).problem,
+            peers.peers(conn),
+            restore_waits.review_pending(conn),
         )
 
 

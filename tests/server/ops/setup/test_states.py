@@ -81,6 +81,12 @@ def test_check_tells_restored_copy_to_run_take_over(admin: Administrator) -> Non
     assert "Khởi động bằng" not in output
     assert "chibo take-over" in admin.sets_up()[1]
 
+    assert admin.types("take-over", "--reviewed")[0] == 1
+    admin.types("take-over")
+    assert "take-over --reviewed" in admin.types("check")[1]
+    assert admin.types("take-over", "--reviewed")[0] == 0
+    assert "take-over" not in admin.types("check")[1]
+
 
 def test_check_flags_corrupt_or_unreachable_database_without_password_leak(admin: Administrator):
     admin.types("migrate")
