@@ -27,6 +27,7 @@ TESTS = (
     *("tests/server/oversight/portal/test_need_to_know.py", "tests/server/test_near_misses.py"),
     "tests/server/http/test_socket_guard.py",
     "tests/server/store/test_scopes.py",
+    "tests/server/base/test_account_control.py",
 )
 EQUIVALENT = tomllib.loads(Path(__file__).with_name("equivalent.toml").read_text("utf-8"))
 TARGET = 0.9

@@ -479,6 +479,16 @@ async def test_session_view_gives_404_to_outsiders_403_if_removed_401_if_signed_
         assert status == expected, (caller, session)
 
 
+async def test_leaders_route_hides_the_session_from_those_who_are_not_summoned(world: World):
+    route = next(r for r in ROUTES if r.who is Who.SESSION_LEADER and r.method == "GET")
+    for caller, session, status in (
+        ("member", "held", 403),
+        ("member", "draft", 404),
+        ("sibling", "held", 404),
+    ):
+        assert await world.status(caller, route, address(route, session=session)) == status
+
+
 async def test_mutating_request_needs_same_origin_and_csrf_token(world: World) -> None:
     member, path = world.browsers["member"], "/api/sessions/held/reply"
     body = {"coming": True}

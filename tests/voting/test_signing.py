@@ -188,3 +188,7 @@ def test_canonical_bytes_match_reference_library(value: Any) -> None:
             canonical_bytes(value)
     else:
         assert canonical_bytes(value) == expected
+
+
+def test_float_in_a_list_of_plain_values_is_canonical():
+    assert canonical_bytes(["a", 1.0]) == b'["a",1]'
