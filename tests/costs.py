@@ -1,4 +1,4 @@
-"""A pytest plugin that prints the processor time of the tests and their costliest files."""
+"""A pytest plugin that sums up a run: reasons for skips, processor time and costliest files."""
 
 import os
 from collections import Counter
@@ -34,6 +34,9 @@ def pytest_runtest_logreport(report: pytest.TestReport) -> None:
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    skipped = Counter(report.longrepr[2] for report in terminalreporter.stats.get("skipped", ()))
+    for reason, count in skipped.most_common():
+        terminalreporter.line(f"{count:6} {reason}")
     if len(_seconds_by_file) > 1:
         terminalreporter.line(f"{_seconds_by_file.total():6.0f} s of processor time in the tests")
         for file, seconds in _seconds_by_file.most_common(SHOWN):

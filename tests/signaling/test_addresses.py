@@ -50,6 +50,7 @@ def test_loopback_engine_also_announces_lan_address_for_firefox() -> None:
     assert lines("127.0.0.1") == expected + ([f"udp {own} 7882"] if own else [])
 
 
+@pytest.mark.skipif(not own_address(), reason="this machine has no network")
 async def test_loopback_engine_answers_stun_only_from_its_own_addresses() -> None:
     mux = Mux(time.monotonic)
     plan = addresses.plan("127.0.0.1", ())

@@ -1,11 +1,10 @@
 """Tests access to the engine's metrics, which reveal who is in session and when."""
 
-import socket
-
 import httpx
 import pytest
 
 from signaling.app import create_app
+from signaling.client.localhost import local_address
 from signaling.config import MediaConfig
 from signaling.tokens import may_read_metrics, worker_key
 from tests.interop.engine_rig import running_engine
@@ -71,9 +70,8 @@ def test_configured_metrics_token_is_required_even_on_loopback(workers: str) -> 
 
 def test_multi_worker_engine_serves_metrics_to_loopback_only() -> None:
     """A request to this machine's network address counts as coming from outside."""
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
-        probe.connect(("192.0.2.1", 9))  # nothing is sent
-        outward = probe.getsockname()[0]
+    if (outward := local_address()) == "127.0.0.1":
+        pytest.skip("this machine has no network")
     with running_engine(CHIBO_MEDIA_WORKERS="2", CHIBO_MEDIA_HOST="0.0.0.0") as engine:
         port = engine.http.rpartition(":")[2]
         near = httpx.get(f"http://127.0.0.1:{port}/metrics")
