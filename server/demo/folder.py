@@ -72,22 +72,25 @@ def logging_to(path: Path, max_bytes: int = MAX_BYTES) -> Iterator[TextIO]:
 
 
 def _copy(read_end: int, file: logging.Handler) -> None:
+    hidden = {"debug", "info"}
     with closing(file), open(read_end, encoding="utf-8", errors="replace") as pipe:
         for line in pipe:
             file.handle(logging.makeLogRecord({"msg": line.rstrip("\n")}))
-            if text := _for_terminal(line):
+            if '"supervisor_stopping"' in line:  # processes now warn of each other's absence
+                hidden.add("warning")
+            if text := _for_terminal(line, hidden):
                 with suppress(OSError):  # with the terminal gone, the pipe must still be read
                     print(text, end="", file=sys.stderr, flush=True)
 
 
-def _for_terminal(line: str) -> str:
-    """Returns a JSON log entry as plain text, or "" if it is routine. Other lines are unchanged."""
+def _for_terminal(line: str, hidden: set[str]) -> str:
+    """Returns a JSON log entry as plain text, or "" for a hidden level. Other lines stay."""
     try:
         fields = dict(json.loads(line))
         level = fields.pop("level")
     except (ValueError, KeyError, TypeError):
         return line
-    if level in ("debug", "info"):
+    if str(level) in hidden:
         return ""
     event = fields.pop("event", "")
     details = "".join(f" {name}={value}" for name, value in fields.items() if name != "timestamp")

@@ -192,9 +192,9 @@ async def _pair(administrator: Account, cell: Config, committee: Config, cell_id
             await enter_ruling(account, CELL["committee"])
         code = (await other.post("/api/admin/peers/code"))["code"]
         pairing = await administrator.post("/api/admin/peers", url=committee.public_url, code=code)
-        await _confirm(administrator, pairing)
         for peer in (await other.get("/api/admin/peers"))["peers"]:
             await _confirm(other, peer)
+        await _confirm(administrator, pairing)  # last, because the cell then starts sending
     await asyncio.to_thread(issue_permit, cell, committee, cell_id, OFFICER.name)
 
 

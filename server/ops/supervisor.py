@@ -135,6 +135,7 @@ class Supervisor:
     async def stop(self) -> None:
         """Stops all children with SIGTERM, then SIGKILL. Returns within five seconds."""
         self._stopping = True
+        log.info("supervisor_stopping")
         for child in self.children:
             for sock in child.held:
                 sock.close()

@@ -38,3 +38,10 @@ def test_log_rotates_within_two_size_limited_files(tmp_path: Path) -> None:
     assert max(older.stat().st_size, newer.stat().st_size) <= 1000
     lines = (older.read_text() + newer.read_text()).splitlines()
     assert [json.loads(line)["number"] for line in lines] == list(range(200 - len(lines), 200))
+
+
+def test_only_errors_reach_the_terminal_while_the_demo_stops(tmp_path: Path, capsys) -> None:
+    with logging_to(tmp_path / "chibo.log") as pipe:
+        for level, event in (("info", "supervisor_stopping"), ("warning", "a"), ("error", "b")):
+            print(json.dumps({"level": level, "event": event}), file=pipe)
+    assert capsys.readouterr().err == "error: b\n"

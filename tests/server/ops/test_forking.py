@@ -14,6 +14,8 @@ import pytest
 
 from tests.support.stack import children
 
+pytestmark = pytest.mark.slow
+
 CHILD = """
 import json, os, signal
 line = {"pid": os.getpid(), "key": os.environ["KEY"], "forked": "forker" in globals()}
@@ -61,7 +63,8 @@ def test_forked_child_is_restarted_shows_its_command_and_ends_with_supervisor(en
         assert b"\0KEY=own\0" in Path(f"/proc/{pid}/environ").read_bytes()
         assert sorted(os.listdir(f"/proc/{pid}/fd")) == ["0", "1", "2"]
         supervisor.send_signal(end)
-        assert not list(lines)  # the pipe ends when all processes have ended
+        rest = [line["event"] for line in lines]  # the pipe ends when all processes have ended
+        assert rest == (["supervisor_stopping"] if end == signal.SIGTERM else [])
 
 
 def test_child_is_restarted_although_sigchld_was_inherited_as_ignored() -> None:
