@@ -17,6 +17,8 @@ from signaling.sfu.twcc import Arrivals, decode
 from signaling.wire import rtcp
 from tests.support.link_simulator import Call
 
+pytestmark = pytest.mark.slow
+
 
 def _log(chance: random.Random, begin: int, count: int) -> SendHistory:
     log = SendHistory()

@@ -58,6 +58,7 @@ async def test_single_process_engine_serves_metrics_to_loopback_only() -> None:
         assert ("chibo_media_rooms" in answer.text) is (status == 200)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("workers", ["1", "2"])
 def test_configured_metrics_token_is_required_even_on_loopback(workers: str) -> None:
     with running_engine(CHIBO_METRICS_TOKEN=TOKEN, CHIBO_MEDIA_WORKERS=workers) as engine:
@@ -68,6 +69,7 @@ def test_configured_metrics_token_is_required_even_on_loopback(workers: str) -> 
         assert "chibo_media_rooms" in page.text
 
 
+@pytest.mark.slow
 def test_multi_worker_engine_serves_metrics_to_loopback_only() -> None:
     """A request to this machine's network address counts as coming from outside."""
     if (outward := local_address()) == "127.0.0.1":

@@ -4,6 +4,8 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 from server.base.priority import lower_priority
 
 # On one core, from when it is told until it is told again; prints the processor time it got.
@@ -19,6 +21,7 @@ print(time.process_time() - begun)
 """
 
 
+@pytest.mark.slow
 def test_low_priority_process_gets_under_half_the_cpu_of_normal_one() -> None:
     command = [sys.executable, "-S", "-c", BUSY]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}

@@ -26,6 +26,8 @@ from server.ops.supervisor import (
 from tests.support.ports import free_port
 from tests.support.waiting import until_blocking
 
+pytestmark = pytest.mark.slow
+
 HTTP_SERVER = r"""
 import contextlib, os, socket
 server = socket.create_server(("127.0.0.1", int(os.environ["CHIBO_MEDIA_PORT"])))

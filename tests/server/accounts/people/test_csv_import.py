@@ -12,6 +12,8 @@ from server.accounts.people.lists.rows import MAX_LINES, ParsedLine, read_list
 from tests.support.desk import NOW, Desk
 from voting.eligibility import Circumstance
 
+pytestmark = pytest.mark.slow
+
 TODAY = NOW.date()
 HEADER = "họ tên;điện thoại;loại;miễn;đình chỉ;nơi;hoàn cảnh"
 GOOD = f"""{HEADER}
@@ -205,7 +207,6 @@ def test_roster_round_trips_in_any_csv_dialect(
         }
 
 
-@pytest.mark.slow
 def test_csv_with_too_many_columns_is_refused_quickly() -> None:
     began = time.thread_time()
     (line,) = parse(";" * 200_000 + "sdt;" * 1500)

@@ -15,6 +15,8 @@ from server.documents.signatures.visible_text import extract_visible_text
 from server.session.minutes.document import Table, paragraph
 from tests.server.documents.issuing.samples import OTHER_LAYOUT, documents, empty, set_otherwise
 
+pytestmark = pytest.mark.slow
+
 VOTED = "Chi bộ không bán 38 con bò"
 TABLE = Table((1, 1, 1), ("Tên", "Thuận", "Chống"), (("An", "", "77"),))
 

@@ -37,6 +37,8 @@ from tests.support.recorded_report import held, recorded, without_end
 from tests.support.reported import rechecked_verdict, sentences
 from voting.signing import PrivateKey, canonical_bytes
 
+pytestmark = pytest.mark.slow
+
 
 def with_conclusion(law: int = LAW) -> Meeting:
     m = Meeting(replace(convened(), law=law)).gather().open().roll_call().to_items().item("i1")
