@@ -49,6 +49,9 @@ def choose(options: argparse.Namespace) -> list[Mutant]:
             touched = changed is None or not changed.isdisjoint(mutant.function_lines)
             if touched and re.search(options.match, mutant.name):
                 mutants.append(mutant)
+    if options.again:
+        listed = set(re.findall(r", line \d+: (.+)", options.again.read_text("utf-8")))
+        mutants = [mutant for mutant in mutants if mutant.name in listed]
     # Each mutant has its own draw, so that a change of the code hardly changes a seed's sample.
     mutants.sort(key=lambda mutant: random.Random(f"{options.seed} {mutant.name}").random())
     print(f"Trying {len(mutants[: options.sample])} of {len(mutants)} mutants.", flush=True)
@@ -60,10 +63,13 @@ def main() -> int:
     parser.add_argument("tests", nargs="*", default=TESTS, help="other test files or folders")
     parser.add_argument("--since", metavar="COMMIT", help="only functions changed since then")
     parser.add_argument("--match", default="", metavar="REGEX", help="only mutants of such a name")
+    parser.add_argument("--again", type=Path, metavar="FILE", help="only those in a run's output")
     parser.add_argument("--sample", type=int, default=200, help="how many at most (200)")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--seconds", type=float, default=15, help="of tests for each mutant (15)")
     options = parser.parse_args()
+    if options.again and not options.again.is_file():
+        parser.error(f"{options.again} is not a file: save the output of a run there first")
     if not (mutants := choose(options)):
         return 0
     names = [mutant.name for mutant in mutants if mutant.name not in EQUIVALENT]

@@ -72,12 +72,13 @@ class Trials:
         return list(self._run([item for item in self._items.values() if item.path in files]))
 
     def _survives(self, name: str) -> bool:
-        """Runs the cheapest files first, until a test fails or the time is used up."""
+        """Runs the module's own tests, then the cheapest files, until one fails or time is up."""
         self._active = name
         resource.setrlimit(resource.RLIMIT_DATA, (MEMORY, MEMORY))
         resource.setrlimit(resource.RLIMIT_CPU, (int(self._seconds) + 120,) * 2)
-        files = sorted(self._tests[name].values(), key=lambda tests: sum(s for s, _ in tests))
-        items = [self._items[test] for tests in files for _, test in tests]
+        own, tests = "test_" + Path(name.partition(" ")[0]).name, self._tests[name]
+        files = sorted(tests, key=lambda file: (file.name != own, sum(s for s, _ in tests[file])))
+        items = [self._items[test] for file in files for _, test in tests[file]]
         for _, passed, _, _ in self._run(items):
             if not passed or time.process_time() > self._seconds:
                 return passed
