@@ -302,7 +302,7 @@ clean:
 # The import compiles what the server loads, while the pages are still being built.
 .venv/installed .venv/installed-dev: requirements.txt | .venv/bin/python
 	echo 'Installing the Python libraries...'
-	$(BIN)/python -I server/packaging/checkout.py requirements$(findstring -dev,$@).txt
+	$(BIN)/python -I server/packaging/install_libraries.py requirements$(findstring -dev,$@).txt
 	$(BIN)/python -c 'import server.app_process, server.worker, server.demo.run'
 	touch $@ .venv/installed
 

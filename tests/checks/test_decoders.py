@@ -51,7 +51,7 @@ START_PROCESSES = {
     *names("server.ops", "backup.dumps backup.schedule launch onboarding.jobs setup.command"),
     *names("server", "base.child_processes ops.forking ops.gateway ops.supervisor"),
     *names("server", "base.machine demo.once demo.seed"),
-    *names("server.packaging", "audit checkout wheel"),
+    *names("server.packaging", "audit install_libraries wheel"),
     *names("signaling", "native.build workers.fork_server"),
     *("recording.synthetic", "server.recordings.recogniser.transducer"),
     "server.gateway.sip.proxy",  # Kamailio, a network server, which is not confined

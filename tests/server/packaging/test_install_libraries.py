@@ -13,7 +13,7 @@ from threading import Thread
 import pip
 import pytest
 
-from server.packaging import checkout
+from server.packaging import install_libraries
 
 LISTING = """\
 :env:.index-url='https://env.example/simple'
@@ -26,13 +26,15 @@ install.proxy='http://proxy.example:3128'
 
 
 def test_pip_settings_reach_uv_unless_it_has_its_own():
-    settings = checkout.pip_settings(LISTING)
-    env = checkout.uv_environment(settings, {})
+    settings = install_libraries.pip_settings(LISTING)
+    env = install_libraries.uv_environment(settings, {})
     assert env["UV_INDEX_URL"] == "https://env.example/simple"
     assert env["UV_EXTRA_INDEX_URL"] == "https://a.example https://b.example"
     assert env["HTTPS_PROXY"] == "http://proxy.example:3128"
     assert env["SSL_CERT_FILE"] == "/office/root.pem"
-    assert checkout.uv_environment(settings, {"UV_INDEX_URL": "own"})["UV_INDEX_URL"] == "own"
+    assert (
+        install_libraries.uv_environment(settings, {"UV_INDEX_URL": "own"})["UV_INDEX_URL"] == "own"
+    )
 
 
 @pytest.fixture
@@ -70,9 +72,9 @@ def test_libraries_come_from_the_users_index_by_hash(
     (libraries,) = tmp_path.glob("env/lib/*/site-packages")
     (libraries / "pip").symlink_to(Path(pip.__file__).parent)
     env = {"HOME": str(tmp_path), "PIP_INDEX_URL": url, "PIP_CONFIG_FILE": os.devnull}
-    env["PATH"] = str(checkout.BIN if has_uv else tmp_path)
+    env["PATH"] = str(install_libraries.BIN if has_uv else tmp_path)
     done = subprocess.run(
-        [tmp_path / "env/bin/python", "-I", checkout.__file__, tmp_path / "lock"], env=env
+        [tmp_path / "env/bin/python", "-I", install_libraries.__file__, tmp_path / "lock"], env=env
     )
     assert (done.returncode == 0) == right_hash
     assert [file.read_text().strip() for file in libraries.glob("sample*/INSTALLER")] == installers
