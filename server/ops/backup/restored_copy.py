@@ -120,6 +120,7 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     restore_waits.begin(conn, holders, now)
     # A copy that was restored before 0.3.0 has recorded only when its backup ended.
     backup_at = own[-1].backup_at if (own := restores.own(conn)) else copy[1]
+    restores.append(conn, restores.TAKEOVERS, restores.Restore(backup_at, now))
     lines = [say("copy.signed_out", made=hour_vi(backup_at))]
     lines.append(notices.send_checklist(conn, now, backup_at, config.installation_kind == "cell"))
     if titles := sessions.due(conn, now):

@@ -24,7 +24,7 @@ from server.ops.backup.schedule import backups_to_keep, record_interim, record_o
 from server.store.accounts import accounts
 from server.store.archive import stored_files
 from server.store.database import Connection, Database
-from server.store.federation import restore_waits
+from server.store.federation import restore_waits, restores
 from server.store.schema import current, head
 
 STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
@@ -85,6 +85,7 @@ class _Series:
         self.interim_name = f"{self.name}-interim"
         # After a restore, another backup may hold the only copy of later work.
         self.may_prune = not database.write_blocking(restore_waits.review_pending)
+        self.takeovers = database.write_blocking(restores.own, restores.TAKEOVERS)
 
     def add(self, now: datetime) -> str:
         earlier, unreadable = self._earlier()
@@ -103,7 +104,10 @@ class _Series:
             return f"{message} {checked} {say('recovery.backups_kept')}"
         for path in interim:
             path.unlink()
-        return f"{message} {say('backup.checked', left=self._prune(pool, now))}"
+        message += " " + say("backup.checked", left=self._prune(pool, now))
+        if kept := ", ".join(path.name for path in self._of_original_server()):
+            message += " " + say("recovery.newer_backups_kept", files=kept)
+        return message
 
     def add_interim(self, now: datetime) -> str:
         """Makes a backup between the nightly ones, and deletes old backups of that kind.
@@ -140,8 +144,9 @@ class _Series:
         for partial in self.folder.glob(f".{self.name}-*.part"):
             partial.unlink()
         self._require_room(pool)
-        first, second = (f"{name}-{now.astimezone(VIETNAM):{stamp}}.tar" for stamp in STAMPS)
-        target = self.folder / (second if (self.folder / first).exists() else first)
+        minute = now.replace(second=0, microsecond=0)
+        ambiguous = minute in self._archives(name) or self._is_lost(minute)
+        target = self.folder / f"{name}-{now.astimezone(VIETNAM):{STAMPS[ambiguous]}}.tar"
 
         def check(archive: Path) -> None:
             nightly, skipped = name == self.name, pool.reused()
@@ -152,8 +157,20 @@ class _Series:
         return target, make_backup(config, target, passphrase, pool, check)
 
     def made(self, name: str = "") -> dict[datetime, Path]:
-        """Returns this installation's backup archives by time; the nightly ones by default."""
-        archives, name = {}, name or self.name
+        """Returns the backups of this database's history by time; the nightly ones by default."""
+        archives = self._archives(name or self.name)
+        return {time: path for time, path in archives.items() if not self._is_lost(time)}
+
+    def _of_original_server(self) -> list[Path]:
+        """Returns the backups made after a restored one. Only the operator may delete them."""
+        archives = [*self._archives(self.name).items(), *self._archives(self.interim_name).items()]
+        return [path for time, path in sorted(archives) if self._is_lost(time)]
+
+    def _is_lost(self, time: datetime) -> bool:
+        return any(period.backup_at < time < period.restored_at for period in self.takeovers)
+
+    def _archives(self, name: str) -> dict[datetime, Path]:
+        archives = {}
         for path in self.folder.glob(f"{name}-*-*.tar"):
             stamp = path.stem.removeprefix(f"{name}-")
             form = STAMPS[len(stamp) > len("20261203-0230")]
@@ -230,8 +247,9 @@ class _Series:
         backups = self.made()
         ahead = {time for time in backups if time > now}
         keep = backups_to_keep(backups.keys() - ahead, self.config.upkeep.backup_keep) | ahead
-        used = {digest for time in keep for digest in read_listing(backups[time]).values()}
-        for path in set(self.folder.glob("*.tar")) - set(backups.values()):
+        kept = [*(backups[time] for time in keep), *self._of_original_server()]
+        used = {digest for path in kept for digest in read_listing(path).values()}
+        for path in set(self.folder.glob("*.tar")) - {*backups.values(), *kept}:
             with suppress(BackupUnreadable, PermissionError):  # archives that the operator added
                 used.update(read_listing(path).values())
         for time in backups.keys() - keep:

@@ -18,6 +18,7 @@ from server.store.tables.recordings import kept_recording, recording
 
 # Keys of `key_values`, which a backup of every release has.
 RESTORES = "restores"  # each as [the backup's time, the restore's time]
+TAKEOVERS = "takeovers"  # each as [the backup's time, the time of `chibo take-over`]
 UNSETTLED = "restore_unsettled"  # a cell has not yet fetched what the committee holds
 NUMBERS_WAIT = "numbers_wait"  # document numbering is blocked meanwhile
 ANSWER = "restore_answer/"  # key prefix; a committee's id follows
@@ -45,11 +46,15 @@ class RestoreAnswer:
     unreported: Sequence[str] = ()
 
 
-def record_own(conn: Connection, restore: Restore, is_cell: bool) -> None:
+def append(conn: Connection, name: str, restore: Restore) -> None:
     times = [to_text(restore.backup_at), to_text(restore.restored_at)]
+    before = key_values.get(conn, name)
+    key_values.put(conn, name, [*(before[0] if before else ()), times], restore.restored_at)
+
+
+def record_own(conn: Connection, restore: Restore, is_cell: bool) -> None:
     for name in (RESTORES, UNSETTLED) if is_cell else (RESTORES,):
-        before = key_values.get(conn, name)
-        key_values.put(conn, name, [*(before[0] if before else ()), times], restore.restored_at)
+        append(conn, name, restore)
     for peer_id in answers(conn):
         key_values.forget(conn, ANSWER + peer_id)
     comparisons.forget_progress(conn)

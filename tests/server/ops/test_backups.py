@@ -544,3 +544,26 @@ def test_no_backup_is_pruned_until_the_restore_is_reviewed(tmp_path: Path, passp
     confirm_review(config, NIGHT)
     back_up(config, NIGHT + 2 * DAY)
     assert len(list(config.upkeep.backup_dir.glob("*.tar"))) == 2
+
+
+def test_backups_newer_than_the_restored_one_are_never_pruned(config: Config):
+    later_work = config.recording_dir / HELD / "later"
+    later_work.write_bytes(b"recorded after the backup")
+    back_up(config, NIGHT)
+    back_up(config, NIGHT + dt.timedelta(hours=1), interim=True)
+    nightly, interim = sorted(config.upkeep.backup_dir.glob("*.tar"))
+    later_work.unlink()
+
+    # The restored server makes its first backups in the minute of the old server's last one.
+    now = NIGHT + dt.timedelta(hours=1, seconds=20)
+    take_over(config, now)
+    confirm_review(config, now)
+    for seconds in range(1, 5):
+        back_up(config, now + dt.timedelta(seconds=seconds), interim=True)
+    summary = back_up(config, now + dt.timedelta(seconds=5))
+
+    assert f": {nightly.name}, {interim.name}." in summary
+    assert len(list(config.upkeep.backup_dir.glob("*.tar"))) == 3
+    again = installation(config.data_dir.with_name("again"))
+    restore_backup(again, interim, None)
+    assert (again.recording_dir / HELD / "later").read_bytes() == b"recorded after the backup"
