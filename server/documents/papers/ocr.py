@@ -3,7 +3,7 @@
 import shutil
 from pathlib import Path
 
-from server.base.confined.runner import MB, Job, LimitExceeded, Limits, MachineFault, run
+from server.base.confined.runner import MB, Job, LimitExceeded, Limits, run
 from server.base.scratch import scratch_folder
 from server.base.threads import in_thread_pool
 from server.documents.papers.extraction import page_for_ocr
@@ -27,9 +27,10 @@ def find_tesseract() -> tuple[Path, Path] | None:
 
 
 async def recognise(data_dir: Path, pdf: bytes, page: int) -> tuple[int, str]:
-    """Returns the page's turn and Tesseract's TSV, which is empty on failure. Raises NoIsolation.
+    """Returns the page's turn and Tesseract's TSV, which is empty for an unreadable page.
 
-    An unreadable page is retried rotated, as it may be scanned sideways or upside down.
+    Such a page is retried rotated, as it may be scanned sideways or upside down. Raises NoIsolation
+    or MachineFault.
     """
     for turn in (0, 90, 270, 180):
         table = await _words(data_dir, await page_for_ocr(pdf, page, turn))
@@ -49,5 +50,5 @@ async def _words(data_dir: Path, picture: bytes) -> str:
             env = {"OMP_THREAD_LIMIT": "1"}
             await run(Job(command, LIMITS, b"", folder, [data], env=env, isolation="required"))
             return await in_thread_pool((folder / "words.tsv").read_text, "utf-8", "replace")
-        except (LimitExceeded, MachineFault, FileNotFoundError, IsADirectoryError):
+        except (LimitExceeded, FileNotFoundError, IsADirectoryError):
             return ""

@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 
+from server.base.confined.runner import MachineFault
 from server.base.errors import NotFound
 from server.documents.papers.jobs import PaperTextJob
 from server.documents.papers.stored_text import keep_text
@@ -70,6 +71,16 @@ async def test_earlier_ocr_text_stays_while_the_scan_cannot_be_read_again(
     assert await job.run() is not None
     assert await job.run() is None
     assert (await text_of(cell, ids)).blocks[0].text == "Ký bởi"
+
+
+async def test_scan_stays_pending_while_tesseract_cannot_start(cell: Cell, monkeypatch, tmp_path):
+    for module in ("jobs", "stored_text", "ocr"):
+        name = f"server.documents.papers.{module}.find_tesseract"
+        monkeypatch.setattr(name, lambda: (tmp_path / "tesseract", tmp_path))
+    ids = await attached(cell, scanned(report_pdf(), 0))
+    with pytest.raises(MachineFault):
+        await PaperTextJob(cell.desk.services).run()
+    assert (await text_of(cell, ids)).pending
 
 
 async def test_text_extracted_after_attachment_withdrawal_is_discarded(cell: Cell) -> None:
