@@ -3,25 +3,14 @@
 import errno
 import socket
 import ssl
-from collections.abc import Iterator
+
+from server.base.error_causes import causes
 
 # OpenSSL's X509_V_ERR_*.
 UNKNOWN_ISSUER = (2, 18, 19, 20, 21)
 _CERTIFICATE_FAULTS = {9: "not_yet", 10: "expired", 62: "other_name", 64: "other_name"}
 _CERTIFICATE_FAULTS |= dict.fromkeys(UNKNOWN_ISSUER, "unknown_issuer")
 CERTIFICATE_FAILURES = ("bad_certificate", *_CERTIFICATE_FAULTS.values())
-
-
-def causes(error: BaseException | None) -> Iterator[BaseException]:
-    """Yields an exception's chain of causes, the deepest first."""
-    chain: list[BaseException] = []
-    while error is not None and error not in chain:
-        chain.append(error)
-        if isinstance(error, BaseExceptionGroup):  # one for each address of a name
-            error = error.exceptions[0]
-        else:
-            error = error.__cause__ or error.__context__
-    yield from reversed(chain)
 
 
 def certificate_error(error: BaseException) -> ssl.SSLCertVerificationError | None:

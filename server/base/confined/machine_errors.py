@@ -2,6 +2,8 @@
 
 import errno
 
+from server.base.error_causes import causes
+
 _ERRNOS = {
     *(errno.EACCES, errno.EPERM, errno.ENOENT, errno.EIO, errno.EROFS, errno.ENOSYS),
     *(errno.ENOSPC, errno.EDQUOT, errno.ENFILE),
@@ -10,14 +12,11 @@ _ERRNOS = {
 
 def machine_error(error: BaseException | None) -> BaseException | None:
     """Returns the machine's error among an exception's causes, if there is one."""
-    seen: list[BaseException] = []
-    while error is not None and error not in seen:
-        kind = type(error)
-        # PyAV reports damaged media with its own subclasses of OSError.
-        if isinstance(error, OSError) and kind.__module__ == "builtins" and error.errno in _ERRNOS:
-            return error
-        if isinstance(error, ImportError) or kind.__name__ == "ZoneInfoNotFoundError":
-            return error
-        seen.append(error)
-        error = error.__cause__ or error.__context__
-    return None
+    return next(filter(_is_of_machine, reversed(causes(error))), None)
+
+
+def _is_of_machine(error: BaseException) -> bool:
+    kind = type(error)
+    if isinstance(error, OSError):  # PyAV reports damaged media with its own subclasses
+        return kind.__module__ == "builtins" and error.errno in _ERRNOS
+    return isinstance(error, ImportError) or kind.__name__ == "ZoneInfoNotFoundError"

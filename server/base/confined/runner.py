@@ -140,11 +140,15 @@ def _run_process(job: Job, cancelled: threading.Event) -> Finished:
     if child.returncode in _STOPPED:
         raise MachineFault(signal.Signals(-child.returncode).name)
     if child.returncode in _EXPLAINED:
-        line = errors.strip().rpartition(b"\n")[2].decode(errors="replace")[:300]
-        cause = "".join(filter(str.isprintable, line))
+        cause = _last_line(errors)
         full = cause.startswith(tuple(f"OSError: [Errno {n}]" for n in DISK_FULL_ERRNOS))
         raise MachineFault(cause, "disk_full" if full else "renderer_away")
     return Finished(child.returncode, output, errors)
+
+
+def _last_line(errors: bytes) -> str:
+    line = errors.strip().rpartition(b"\n")[2].decode(errors="replace")[:300]
+    return "".join(filter(str.isprintable, line))
 
 
 async def run(job: Job) -> Finished:
@@ -231,8 +235,7 @@ def isolation_fault() -> str | None:
     except NoIsolation as error:
         return str(error)
     if finished.status or not finished.output:
-        last_line = finished.errors.decode(errors="replace").strip().rpartition("\n")[2]
-        raise MachineFault(last_line or f"status {finished.status}")
+        raise MachineFault(_last_line(finished.errors) or f"status {finished.status}")
     return None
 
 

@@ -5,7 +5,8 @@ from urllib.parse import urlsplit
 
 from websockets.exceptions import InvalidMessage, InvalidStatus
 
-from server.base.connection_failures import causes, certificate_reason, connection_failure
+from server.base.connection_failures import certificate_reason, connection_failure
+from server.base.error_causes import causes
 from server.base.texts import say
 from signaling.client.localhost import is_local
 
