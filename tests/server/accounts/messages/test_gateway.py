@@ -2,6 +2,7 @@
 
 import json
 import socket
+import time
 from urllib.parse import parse_qs, urlsplit
 from xml.etree import ElementTree
 
@@ -59,6 +60,7 @@ async def refusal(port: int) -> NotSent:
     return caught.value
 
 
+@pytest.mark.slow
 async def test_sms_refusal_outage_and_timeout_raise_distinct_error_codes(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -71,8 +73,10 @@ async def test_sms_refusal_outage_and_timeout_raise_distinct_error_codes(
     assert (await refusal(gateway.port)).code == "sms_away"
     monkeypatch.setattr(sender, "SECONDS", 0.3)
     with socket.create_server(("127.0.0.1", 0)) as silent:
+        before = time.monotonic()
         error = await refusal(silent.getsockname()[1])
         assert (error.code, type(error)) == ("sms_slow", Unconfirmed)
+        assert time.monotonic() - before < 5
 
 
 async def test_http_timeout_is_not_shorter_than_sms_gateway_timeout(

@@ -1,6 +1,7 @@
 """Sending e-mail to real SMTP servers that accept, refuse or stall."""
 
 import socket
+import time
 from pathlib import Path
 from typing import Any
 
@@ -138,10 +139,13 @@ def test_connection_error_names_unreachable_smtp_server() -> None:
     assert not error.final
 
 
+@pytest.mark.slow
 def test_silent_smtp_server_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sender, "ANSWER", 0.3)
     with socket.create_server(("127.0.0.1", 0)) as silent:
+        before = time.monotonic()
         assert refusal(server(silent.getsockname()[1])).code == "mail_slow"
+        assert time.monotonic() - before < 5
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 import base64
 import csv
 import io
+import time
 import unicodedata
 import zipfile
 from typing import Any
@@ -245,6 +246,7 @@ def test_import_infers_official_or_probationary_from_dates_and_skips_departed() 
 FAR = '<row r="1"><c r="A1"><v>1</v></c></row><row r="1048576"><c r="XFD1048576"><v>1</v></c></row>'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("source", "message"),
     [
@@ -255,10 +257,12 @@ FAR = '<row r="1"><c r="A1"><v>1</v></c></row><row r="1048576"><c r="XFD1048576"
         (zipped(f"<sheetData>{FAR}</sheetData>"), "quá lớn"),
     ],
 )
-def test_unreadable_file_fails_with_one_error(source: str | bytes, message: str) -> None:
+def test_unreadable_file_fails_quickly_with_one_error(source: str | bytes, message: str) -> None:
+    began = time.monotonic()
     (line,) = read(source).lines
     (error,) = line.errors
     assert message in error
+    assert time.monotonic() - began < 20
 
 
 @pytest.mark.parametrize(
