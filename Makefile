@@ -184,7 +184,13 @@ slice:
 	echo $$((number % $(words $(SLICES)) + 1))
 
 web: web/node_modules/.installed-dev
-	cd web && npm test --silent
+	mkdir -p build
+	NO_COLOR=1 npm test --prefix web --silent > build/web.log 2>&1 || {
+		cat build/web.log
+		grep -E -m 20 '^( FAIL|\w*Error\b|This error)' build/web.log | sed 's/^ */FAILED  web: /' >> build/failed
+		exit 1
+	}
+	sed -n 's/^ *Tests  /web: /p' build/web.log
 
 web-check: setup
 	cd web

@@ -46,6 +46,12 @@ def test_only_real_time_tests_are_retried_and_failures_listed(
     ][: len(folders)]
 
 
+def test_crash_of_pytest_is_listed(tmp_path: Path) -> None:
+    (tmp_path / "test_it.py").write_text("import os\ndef test_it(): os._exit(70)")
+    assert run_tests(tmp_path).returncode == 70
+    assert (tmp_path / "build/failed").read_text().endswith(": exit status 70\n")
+
+
 def test_each_real_time_pattern_matches_existing_tests() -> None:
     assert [pattern for pattern in REAL_TIME_PATHS if not any(TESTS.glob(pattern))] == []
 
