@@ -152,7 +152,7 @@ export function engine(...answers: boolean[]) {
     }
     #say(message: SignalResponse['message']) {
       const { buffer } = new SignalResponse({ message }).toBinary();
-      setTimeout(() => this.#tell('message', { data: buffer }));
+      setTimeout(() => this.readyState === 1 && this.#tell('message', { data: buffer }));
     }
     #answer(id: number) {
       const value = new SessionDescription({ type: 'answer', sdp: SDP, id });
