@@ -110,7 +110,7 @@ test.each<[string, Slip, Marks[], number[][]]>([
       [1, 0, 1, 0],
     ],
   ],
-])('Python counts %s', { timeout: 60_000 }, async (_, slip, [first, second, third], result) => {
+])('Python counts %s', async (_, slip, [first, second, third], result) => {
   const terms = termsOf(slip);
   const election = makeElection(terms, key.trustees);
   expect(await python('box_id', 'i', 's', 'm1', 1)).toBe(boxId(terms));

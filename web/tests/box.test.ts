@@ -20,7 +20,6 @@ vi.mock('$features/secret_ballots/protocol/worker?worker', async () => {
     },
   };
 });
-vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 
 const local = new Map<string, string>();
 vi.stubGlobal('localStorage', { getItem: local.get.bind(local), setItem: local.set.bind(local) });

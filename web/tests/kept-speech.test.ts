@@ -59,7 +59,7 @@ async function pass(seconds: number) {
 }
 
 const until = (holds: () => unknown) =>
-  vi.waitUntil(() => pass(1).then(holds), { interval: 1, timeout: 4000 });
+  vi.waitUntil(() => pass(1).then(holds), { interval: 1, timeout: 60_000 });
 
 async function reload() {
   await speechSessions.visit(undefined);

@@ -48,7 +48,7 @@ afterEach(async () => {
 test('a first connection that fails is tried again by itself', async () => {
   const seen = engine(false);
   await enter();
-  await vi.waitFor(() => expect(room.state).toBe('on'), { timeout: 5000 });
+  await vi.waitFor(() => expect(room.state).toBe('on'));
   expect(seen.tries).toBe(2);
 });
 
