@@ -281,3 +281,17 @@ def test_rejected_ballot_verdict_also_matches_refused_class_alias(room: Room) ->
     verdict = room.send(room.ballot("stranger"))
     assert isinstance(verdict, Refused)
     assert verdict == Refused(Refusal.NOT_IN_BASE)
+
+
+def test_ballot_may_reach_the_limits_of_its_fields(room: Room) -> None:
+    ballot = room.ballot("m1", counter=2**53 - 1, seen_seq=0, motion="m", session="s" * 200)
+    assert Ballot.from_statement(ballot.to_statement()) == ballot
+
+
+def test_previous_ballot_is_named_by_a_text(room: Room) -> None:
+    with pytest.raises(MalformedStatement):
+        Ballot.from_statement(room.ballot("m1", previous=7).to_statement())
+
+
+def test_device_need_only_have_seen_the_opening_of_the_vote(room: Room) -> None:
+    assert isinstance(room.send(room.ballot("m1", seen_seq=5, seen_head="05" * 32)), Accepted)

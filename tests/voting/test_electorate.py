@@ -10,12 +10,14 @@ from voting.electorate import (
     Category,
     Exclusion,
     MemberStanding,
+    barred_from_attending,
     can_decide,
     may_vote,
     official_members,
     quorum,
     voting_base,
 )
+from voting.kinds import held_under
 from voting.rules import RuleSet
 from voting.tally import Origin, Vote, tally
 from voting.threshold import Threshold
@@ -234,3 +236,27 @@ def test_official_member_count_includes_suspended_only_if_no_rules_are_passed(ru
     others = [MemberStanding("s", suspended=True), MemberStanding("g", temporary_here=True)]
     members = [*officials(3), *others]
     assert (official_members(members), official_members(members, rules)) == (4, 3)
+
+
+@pytest.mark.parametrize("standing", ["suspended", "prosecuted"])
+def test_member_is_barred_only_for_a_standing_that_the_rules_list(rules: RuleSet, standing: str):
+    member = MemberStanding("m", **{standing: True})
+    unlisted = RuleSet.of("other", [replace(rules.rule("attendance.barred"), value=())])
+    assert barred_from_attending(member, rules) == standing
+    assert barred_from_attending(member, unlisted) is None
+    assert barred_from_attending(MemberStanding("m", exempt=True), rules) is None
+
+
+@pytest.mark.parametrize(("floor", "needed"), [(None, 6), ("1/2", 6), ("1", 7)])
+def test_congress_needs_two_thirds_of_the_summoned_or_a_higher_floor(
+    rules: RuleSet, floor: str | None, needed: int
+) -> None:
+    ruled = rules.adjusted({"quorum.attendance_floor": floor}, "cấp ủy")
+    held, cell = held_under(ruled, "congress", "in_room"), officials(9)
+    base = voting_base(cell, [], held, excused_throughout=["m00", "m01"])
+    assert (base.size, quorum(base, [], held).floor_needed) == (7, needed)
+
+
+def test_one_voter_can_meet_a_low_floor(rules: RuleSet) -> None:
+    ruled = rules.adjusted({"quorum.attendance_floor": "1/3"}, "cấp ủy")
+    assert quorum(voting_base(officials(3), [], ruled), ["m00"], ruled).floor_met

@@ -1,3 +1,4 @@
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -88,3 +89,22 @@ def test_summer_break_counts_when_no_date_is_given(rules: RuleSet) -> None:
     assert eligibility(roster, rules) == eligibility(roster, rules, JULY)
     assert eligibility(roster, rules).eligible
     assert not eligibility(roster, rules, date(2026, 12, 3)).eligible
+
+
+@pytest.mark.parametrize(("counted", "excluded"), [(True, []), (False, ["guest", "new"])])
+def test_rules_say_whether_guests_and_probationers_count(
+    rules: RuleSet, counted: bool, excluded: list[str]
+) -> None:
+    keys = ("eligibility.counts_probationary", "eligibility.counts_temporary_here")
+    other = RuleSet.of("other", (replace(rules.rule(key), value=counted) for key in keys))
+    roster = [
+        *cell(1, 0),
+        MemberCircumstance(MemberStanding("guest", temporary_here=True)),
+        MemberCircumstance(MemberStanding("new", Category.PROBATIONARY)),
+    ]
+    assert list(dict(eligibility(roster, other.completed(rules.entries)).excluded)) == excluded
+
+
+def test_member_listed_twice_raises_error(rules: RuleSet) -> None:
+    with pytest.raises(ValueError, match="twice"):
+        eligibility(cell(1, 0) * 2, rules)

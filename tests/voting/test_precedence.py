@@ -129,3 +129,10 @@ def test_random_hierarchy_never_loosens_binding_ruling(seed: int) -> None:
                     assert RULES[key][1](rules.rule(key).value, placed.ruling.value)
                     checked += 1
     assert checked > 20
+
+
+@pytest.mark.parametrize(("day", "minutes"), [(27, 60), (28, 120)])
+def test_ruling_binds_only_if_it_is_not_older_than_its_rule(day: int, minutes: int) -> None:
+    """A document of 28/10/2025 reset the session length."""
+    above = Ruling(LENGTH, 120, date(2025, 10, day), "tỉnh ủy", binding=True)
+    assert value_of(LENGTH, [above], [ruling(LENGTH, 60)]) == minutes

@@ -59,3 +59,11 @@ def test_ruling_can_define_own_score_criteria(rules: RuleSet) -> None:
 def test_malformed_or_inflated_score_ruling_is_refused(rules: RuleSet, key: str, value: str):
     with pytest.raises(RuleNotAdjustable):
         rules.adjusted({f"score.{key}": value}, "29-QĐ/TU")
+
+
+def test_criterion_that_is_neither_measured_nor_claimed_earns_nothing(rules: RuleSet) -> None:
+    assert {line.points for line in sheet(rules).values()} == {0}
+
+
+def test_forfeited_criterion_earns_the_lowest_step(rules: RuleSet) -> None:
+    assert sheet(rules, present=Measure(19, 20, forfeited=True))["present"].points == 1

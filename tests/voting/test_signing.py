@@ -192,3 +192,24 @@ def test_canonical_bytes_match_reference_library(value: Any) -> None:
 
 def test_float_in_a_list_of_plain_values_is_canonical():
     assert canonical_bytes(["a", 1.0]) == b'["a",1]'
+
+
+def test_float_beside_a_plain_value_in_an_object_is_canonical() -> None:
+    assert canonical_bytes({"a": 1, "b": 2.0}) == b'{"a":1,"b":2}'
+
+
+def test_statement_without_canonical_form_fails_verification() -> None:
+    assert not KEY.public.verify({1: 2}, KEY.sign({"1": 2}))
+
+
+@pytest.mark.parametrize("change", [{"kty": "OKP"}, {"crv": "P-384"}])
+def test_good_point_under_another_key_type_is_refused(change: dict[str, str]) -> None:
+    with pytest.raises(KeyUnusable):
+        PublicKey.from_jwk(VECTORS["key"]["jwk"] | change)
+
+
+@pytest.mark.parametrize("name", ["x", "y"])
+def test_zero_padded_coordinate_is_refused(name: str) -> None:
+    jwk = VECTORS["key"]["jwk"]
+    with pytest.raises(KeyUnusable):
+        PublicKey.from_jwk(jwk | {name: to_base64url(b"\0" + from_base64url(jwk[name]))})

@@ -54,3 +54,12 @@ def test_rotation_back_to_retired_key_is_refused() -> None:
     back = Rotation.make("here", B, A, "2026-11-24T01:00:00.000Z")
     with pytest.raises(BrokenSuccession):
         successors(A.public, "here", [FIRST, back])
+
+
+def test_single_rotation_must_name_its_signer_and_change_the_key() -> None:
+    named = {"installation": "here", "former": SECOND.spki, "spki": FIRST.spki, "time": FIRST.time}
+    statement = {"purpose": "key-rotation", **named}
+    misnamed = Rotation(**named, signature=A.sign(statement), proof=B.sign(statement))
+    for rotation in (misnamed, Rotation.make("here", A, A, FIRST.time)):
+        with pytest.raises(BrokenSuccession):
+            rotation.successor(A.public)

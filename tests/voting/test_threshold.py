@@ -39,3 +39,8 @@ def test_empty_voting_base_meets_no_threshold() -> None:
 def test_more_approvals_than_members_raises_error() -> None:
     with pytest.raises(ValueError, match="between"):
         HALF.compare(21, 20)
+
+
+def test_negative_base_raises_error() -> None:
+    with pytest.raises(ValueError, match="negative"):
+        HALF.needed(-1)
