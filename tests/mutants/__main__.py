@@ -27,6 +27,8 @@ TESTS = (
     *("tests/server/oversight/portal/test_need_to_know.py", "tests/server/test_near_misses.py"),
     "tests/server/http/test_socket_guard.py",
     "tests/server/store/test_scopes.py",
+    "tests/server/oversight/tree/test_across_bodies.py",
+    "tests/server/base/test_access_scope.py",
     "tests/server/base/test_account_control.py",
 )
 EQUIVALENT = tomllib.loads(Path(__file__).with_name("equivalent.toml").read_text("utf-8"))

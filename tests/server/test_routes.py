@@ -340,6 +340,32 @@ async def test_every_route_admits_exactly_its_permitted_callers(world: World) ->
     assert await world.services.database.read(everything) == before
 
 
+@pytest.mark.parametrize(
+    ("who", "where", "forbidden"),
+    [
+        (Who.CELL_MEMBER, {}, set()),
+        (Who.CELL_LEADER, {}, OF_CELL - LEADERS),
+        (Who.KEEPER_OF_MEMBER, {}, OF_CELL - LEADERS),
+        (Who.KEEPER_OF_MEMBER, {"cell": "unknown"}, set()),
+        (Who.PARTICIPANT, {}, {"removed"}),
+        (Who.PARTICIPANT, {"session": "unknown"}, set()),
+        (Who.SESSION_LEADER, {}, {"member", "probationary", "removed"}),
+        (Who.SESSION_LEADER, {"session": "draft"}, set()),
+        (Who.COUNTING_BOARD, {}, LEADERS | {"probationary", "removed"}),
+        (Who.COUNTING_BOARD, {"session": "other"}, set()),
+        (Who.READER, {"session": "unknown"}, ACCOUNTS - MAY[Who.OFFICER]),
+        (Who.BODY_OFFICER, {"body": "unknown"}, ACCOUNTS - MAY[Who.OFFICER]),
+        (Who.ADMINISTRATOR_OF_CELL, {"cell": "unknown"}, ACCOUNTS - ADMINISTRATORS),
+    ],
+)
+async def test_refusal_does_not_tell_outsiders_what_exists(world: World, who, where, forbidden):
+    route = min((r for r in ROUTES if r.who is who), key=lambda route: bool(route.step_up))
+    callers = set(CALLERS) - {"half"}  # it lacks the CSRF token
+    statuses = {name: await world.status(name, route, address(route, **where)) for name in callers}
+    assert {name for name in callers if statuses[name] == 403} == forbidden
+    assert {name for name in callers if statuses[name] == 401} == callers - ACCOUNTS
+
+
 async def test_ballot_box_routes_admit_only_its_counting_board(world: World) -> None:
     at = "/api/sessions/{session_id}/boxes/{box}"
     paths = {("POST", f"{at}/key"), ("GET", f"{at}/ballots"), ("POST", f"{at}/shares")}

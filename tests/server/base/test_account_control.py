@@ -26,6 +26,10 @@ OVER_COMMUNE = Giver("staff", is_staff=True, bodies=frozenset({"commune"}))
         (SECRETARY, replace(MEMBER, staff_roles=OFFICER.staff_roles), "vouch consent"),
         (SECRETARY, FORMER, "contact consent"),
         (SECRETARY, replace(FORMER, entries=(*FORMER.entries, MEMBER.entries[1])), "consent"),
+        (Giver("operator", administers_all=True), MEMBER, "link contact administer"),
+        (Giver("stranger"), OFFICER, ""),
+        (SECRETARY, replace(MEMBER, offices=SECRETARY.offices), "card link contact vouch consent"),
+        (SECRETARY, Account("member", (MEMBER.entries[0], Entry("2", "other", "manages", ""))), ""),
         (OVER_HOME, MEMBER, "link contact administer"),
         (OVER_HOME, replace(MEMBER, home_has_leader=False), "link contact administer consent"),
         (OVER_HOME, replace(MEMBER, offices=frozenset({("deputy", "other")})), ""),
@@ -38,3 +42,19 @@ OVER_COMMUNE = Giver("staff", is_staff=True, bodies=frozenset({"commune"}))
 )
 def test_powers_over_an_account(giver, account, powers):
     assert [power for power in get_args(Power) if may(giver, power, account)] == powers.split()
+
+
+@pytest.mark.parametrize(
+    ("account", "released"),
+    [
+        (MEMBER, False),
+        (FORMER, True),
+        (OFFICER, False),
+        (replace(FORMER, offices=DEPUTY.offices), False),
+        (Account("member", (Entry("1", "home", "manages", "expelled"),)), False),
+        (Account("member", (Entry("2", "other", "shares", ""),)), False),
+        (Account("member", (Entry("2", "other", "asked", ""),)), True),
+    ],
+)
+def test_only_a_transferred_or_unattached_account_without_roles_is_released(account, released):
+    assert account.is_released is released
