@@ -1,12 +1,18 @@
-"""Browser test of chairing the demo's session with only the red next-step button."""
+"""Browser test of chairing the demo's session with only the red next-step button.
+
+Meanwhile a member follows a presented document, and the minute-taker's notes survive faults.
+"""
+
+import re
 
 import pytest
 from playwright.async_api import expect
 
 from server.demo.headless import HeadlessMember
 from tests.e2e.chairing import COUNT, answer_comments, joined, red, vote
-from tests.e2e.meeting import CALM, CHAIR, SECRETARY
-from tests.e2e.screens import DESKTOP, Screen, chromium
+from tests.e2e.meeting import CALM, CHAIR, SECRETARY, SEN
+from tests.e2e.papers import attach_report, follows_browses_and_returns, paper, reads_alone
+from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.support.drive import PATIENCE, everyone
 from tests.support.stack import Stack
 
@@ -37,10 +43,17 @@ async def notes_outlive_trouble(secretary: Screen, chair: Screen, watcher: Headl
     await expect(field).to_have_value("Đang viết dở")
 
 
-async def test_chair_runs_session_in_32_clicks_and_minute_takers_notes_are_kept(stack: Stack):
+async def test_chair_runs_session_in_32_clicks_while_others_read_and_take_notes(stack: Stack):
     async with chromium(CALM) as browser, joined(stack) as members:
         watcher = members[0]  # the secretary's second device
         path = f"/phien/{watcher.session_id}"
+        document = await attach_report(members[1])  # the deputy
+        sen = await Screen.open(stack, browser, SEN, PHONE, f"{path}/tai-lieu/{document}")
+        await sen.sign_in()
+        await reads_alone(sen)
+        await sen.press("Vào họp")
+        await sen.press(re.compile("^Chỉ nghe"))  # a camera blocks steps until it is recorded
+
         chair = await Screen.open(stack, browser, CHAIR, DESKTOP, f"{path}/chu-tri")
         await chair.sign_in()
         await chair.page.evaluate(COUNT)
@@ -52,10 +65,16 @@ async def test_chair_runs_session_in_32_clicks_and_minute_takers_notes_are_kept(
         await red(chair, "Xong điểm danh")
         await red(chair, "Thông qua chương trình")
 
+        presses = await chair.page.evaluate("presses")
+        await follows_browses_and_returns(sen, chair)
+        await chair.page.evaluate(f"presses = {presses}")  # presenting is optional
+
         secretary = await Screen.open(stack, browser, SECRETARY, DESKTOP, f"{path}/thu-ky")
         await secretary.sign_in()
         await notes_outlive_trouble(secretary, chair, watcher)
         await secretary.context.close()
+        await expect(paper(sen)).to_have_count(0)  # its item has ended
+        await sen.context.close()
 
         await red(chair, "Sang mục 3")
         await answer_comments(watcher)
@@ -90,4 +109,5 @@ async def test_chair_runs_session_in_32_clicks_and_minute_takers_notes_are_kept(
         ]
         await expect(chair.step_bar()).to_contain_text("Còn 3 văn bản chưa ký xong")
         await chair.picture("console-closed")
-        assert chair.troubles + secretary.troubles == []
+        assert chair.troubles + secretary.troubles + sen.troubles == []
+        assert chair.complaints + sen.complaints == []
