@@ -1,0 +1,25 @@
+"""Deciding a command once, and offering it."""
+
+import pytest
+
+from tests.server.session.law.scripted import (
+    after,
+)
+
+
+def test_resent_command_is_logged_once_for_each_sender():
+    m = after("roll, note command_id=same-name")
+    assert m.outcome("note command_id=same-name") == "nothing"
+    assert m.outcome("p03 note command_id=same-name") == "note-added"
+
+
+@pytest.mark.parametrize(
+    ("command", "script", "people"),
+    [
+        ("start-roll-call", "waiting", ""),
+        ("start-roll-call", "waiting, open", ""),
+        ("start-roll-call", "opened", "p01 p03"),
+    ],
+)
+def test_command_is_offered_only_to_those_who_may_give_it_now(command, script, people):
+    assert after(script).offered_to(command) == people
