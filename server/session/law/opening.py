@@ -29,7 +29,7 @@ from server.session.law.standing import require_fit_cell
 from server.session.log import events
 from server.session.log.attendance import base_now, needed_for_roll, quorum_now
 from server.session.log.stages import Stage
-from server.session.log.state import Attendance, Member, MotionStage, Place, State
+from server.session.log.state import Attendance, Interval, Member, MotionStage, Place, State
 from voting.electorate import not_expected
 from voting.errors import RuleMissing
 from voting.signing import PublicKey
@@ -252,13 +252,30 @@ def strike_check_in(case: CommandContext) -> Events:
     after_roll = state.roll_at is not None and member.arrivals[0].at > state.roll_at
     uncounted = after_roll and state.convened.under_law(3)
     if state.roll is not None and member.line.id in base_now(state) and not uncounted:
-        here, base = state.roll
-        if here - 1 < needed_for_roll(state, base):
-            raise Unlawful("quorum_rests_on_entry", name=member.line.name, here=here - 1, base=base)
+        counted, base = state.roll
+        here = counted - len(_struck_from_roll(state) | {body.person})
+        if here < needed_for_roll(state, base):
+            raise Unlawful("quorum_rests_on_entry", name=member.line.name, here=here, base=base)
     struck = events.CheckInStruck(body.person)
     if state.stage is Stage.ROLL_CALL or member.unmarked.attendance is not Attendance.EXPECTED:
         return [struck]
     return [struck, _absence(member, case.facts.excuses.get(body.person, ""))]
+
+
+def _struck_from_roll(state: State) -> set[str]:
+    """Returns the voters whom the roll call counted, but who turned out not to have been there."""
+    at = state.roll_at
+    assert at is not None
+
+    def covers_roll(period: Interval) -> bool:
+        return period.start <= at <= (period.end or at)
+
+    counted = {person for person, wrong in state.struck if covers_roll(wrong)}
+    return {
+        person
+        for person in counted
+        if person in base_now(state) and not any(map(covers_roll, state.members[person].intervals))
+    }
 
 
 def _require_idle_since(state: State, member: Member) -> None:
@@ -289,8 +306,7 @@ def vouch(case: CommandContext) -> Events:
         raise Unlawful("vouch_unseen", name=name)
     if case.actor in member.vouched_by:
         return []
-    office = "chair" if case.actor == state.chair else "secretary"
-    vouched = events.Vouched(body.person, "chair" if office == "chair" else "secretary")
+    vouched = events.Vouched(body.person, "chair" if case.actor == state.chair else "secretary")
     if {*member.vouched_by, case.actor} >= {state.chair, state.secretary}:
         return [vouched, events.CheckedIn(body.person, "remote", "vouch")]
     return [vouched]

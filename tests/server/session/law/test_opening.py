@@ -178,6 +178,22 @@ def test_entry_is_struck_if_the_quorum_did_not_rest_on_it(law, steps, person, ex
     assert outcome(f"{law}: {BARE_QUORUM}, {steps}, strike-check-in {person}") == expected
 
 
+@pytest.mark.parametrize(
+    ("steps", "expected"),
+    [
+        ("strike-check-in p04", "quorum_rests_on_entry"),
+        ("strike-check-in p04, mark-in-room p04", "quorum_rests_on_entry"),
+        ("strike-check-in p04, mark-in-room p04 all_along=yes", "check-in-struck marked-absent"),
+        ("strike-check-in p06", "check-in-struck marked-absent"),
+        ("mark-in-room p02, strike-check-in p02", "check-in-struck marked-absent"),
+    ],
+)
+def test_entries_struck_earlier_no_longer_hold_the_quorum(steps, expected):
+    entered = "mark-in-room p04, mark-in-room p05, mark-in-room p06"
+    four_of_five = f"roll, attend p01 p03, drop p02 p04, {entered}, finish-roll-call, later 5"
+    assert outcome(f"{four_of_five}, {steps}, strike-check-in p05") == expected
+
+
 def test_refusal_to_strike_says_how_many_would_have_been_present():
     m = after("roll, drop p04, attend p01 p02, mark-in-room p03, finish-roll-call")
     refusal = m.refused("p01", "strike-check-in", person="p03")
