@@ -186,11 +186,6 @@ def mute(case: CommandContext) -> Events:
     return [events.Muted(body.person, body.source)]
 
 
-def has_media(case: CommandContext) -> None:
-    if case.state.convened.one_room:
-        raise Unlawful("one_room")
-
-
 def mute_all(case: CommandContext) -> Events:
     """Mutes all except the chair, the speaker, and the hall device if either is in the room."""
     state = case.state

@@ -23,7 +23,7 @@ class RequiredRole(Enum):
 
     PARTICIPANT = "participant"
     CHAIR = "chair"
-    SECRETARY = "secretary"  # named session secretary; the chair may do it as well
+    SECRETARY = "secretary"  # named session secretary
     CHAIR_OR_SECRETARY = "chair_or_secretary"
     DEPUTY = "deputy"  # or whoever the convening named as chair
     DEPUTY_OR_SECRETARY = "deputy_or_secretary"
