@@ -114,7 +114,10 @@ async def test_member_reads_answers_and_votes_in_webkit(stack: Stack, tmp_path: 
         await sen.press("Vào họp")
         if not await sen.evaluate("return 'RTCPeerConnection' in window"):
             await sen.sees("Trình duyệt không truyền được hình, tiếng")
+        await sen.until("return document.querySelector('video')?.currentTime > 0")
         await sen.picture("webkit-device-test")
+        # GStreamer, which Safari does not use, can deadlock when a playing camera track stops.
+        await sen.evaluate("document.querySelector('video').srcObject = null")
         await sen.press("Tôi đã sẵn sàng")
         await drive.start_roll_call(chair, members[1].view["me"])
         await drive.everyone(members[1:], "check_in")
