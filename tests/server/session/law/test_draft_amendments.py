@@ -81,6 +81,16 @@ def test_amendments_are_numbered_and_limited_across_all_drafts(monkeypatch):
     assert refusal_code(proposal, m, part="pipe") == "amendments_full"
 
 
+@pytest.mark.parametrize(
+    ("limit", "code"), [("MAX_OPEN", "amendments_waiting"), ("MAX_PROPOSED", "amendments_too_many")]
+)
+def test_member_at_a_limit_may_repeat_a_proposal_but_make_no_other(monkeypatch, limit, code):
+    monkeypatch.setattr(draft_amendments, limit, 1)
+    m = amend(drafted())
+    assert proposal(m) == []
+    assert refusal_code(proposal, m, part="pipe") == code
+
+
 def test_deletion_logs_no_words_cell_or_depth():
     [event] = proposal(drafted(VILLAGE), action="delete", part="table", cell=(9, 9), inside=True)
     assert (event.text, event.cell, event.inside) == ("", None, None)
@@ -103,6 +113,7 @@ top: 1. Thu:
   b: b) Ngô:
     dash: - Ngô nếp:
       deep: - Loại một.
+end: Trên đây là hết.
 """)
 
 

@@ -20,7 +20,9 @@ def breaches(m):
     return list(find_breaches("s1", [entry.logged() for entry in m.entries]))
 
 
-@pytest.mark.parametrize("options", [{"open": False}, {"seconds": 45, "why_unheard": "Đã muộn"}])
+@pytest.mark.parametrize(
+    "options", [{}, {"open": False}, {"seconds": 45, "why_unheard": "Đã muộn"}]
+)
 def test_options_of_a_vote_on_the_draft_are_replayed(options):
     m = drafted().give("p04", "ask-floor")
     assert breaches(m.give("p01", "put-draft", **seen(m), **options)) == []

@@ -46,6 +46,11 @@ def test_move_is_flagged_only_in_a_flat_draft():
     assert separated(rewritten(drafted(BEFORE), MOVED)) == []
 
 
+def test_point_of_a_tree_may_become_a_heading():
+    heading = tree("may: I. ĐƯỢC\n  wood: a) Lấy củi.")
+    assert separated(rewritten(drafted(BEFORE), heading)) == []
+
+
 def test_move_before_the_opening_is_not_flagged():
     m = Meeting(replace(convened(), law=2))
     for text in (BEFORE, MOVED):

@@ -64,7 +64,7 @@ def test_text_may_reach_each_limit_but_not_exceed_it(sized, most, code):
         (ResolutionText("T", (Part("a", "point", "", label="Điều 1."),)), None),
         (replace(TEXT, tasks=TEXT.tasks * 2), "draft_ids_repeated"),
         (
-            replace(TEXT, parts=(*TEXT.parts, Part("late", "paragraph", "x", "levy"))),
+            replace(TEXT, parts=(*TEXT.parts, Part("late", "paragraph", "x", "pipe"))),
             "draft_part_misplaced",
         ),
     ],

@@ -76,3 +76,8 @@ def test_draft_is_offered_for_the_vote_until_it_is_put():
     m = drafted()
     sessions = (at_vote(), drafted(), m.give("p01", "put-draft", **seen(m)), adopt(drafted()))
     assert [offered(own, "p01", "put-draft") for own in sessions] == [False, True, False, False]
+
+
+def test_draft_of_a_postponed_item_is_not_even_proposed():
+    m = drafted().give("p01", "postpone-item", item="i2", reason="Chờ số liệu")
+    assert m.refused("p01", "put-draft", **seen(m), open=False).code == "item_not_current"

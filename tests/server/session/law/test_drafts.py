@@ -186,3 +186,11 @@ def test_adopted_tasks_are_numbered_after_those_already_given():
 def test_separate_vote_is_checked_only_for_the_words_that_it_would_keep(command, body, code):
     m = drafted(tree("a: 1. Xử lý:\n  b: a) Cảnh cáo Đảng viên 05.\nc: 2. Sửa mương."))
     assert refusal_code(proposed(m, "delete", "a").give, "p01", command, **body) == code
+
+
+def test_rejecting_an_amendment_that_was_already_taken_out_changes_nothing():
+    m = taken(amend(drafted()), "change", "levy", text="Góp ít.")
+    m.give("p03", "edit-draft", **edited(m, "levy", LABOUR), amendment="a1")
+    for name in ("a1", "a2"):
+        m.give("p01", "set-aside-amendment", amendment=name)
+    assert words(rejected(m), "levy") == LEVY

@@ -83,9 +83,10 @@ def test_score_waits_until_no_vote_is_left_on_the_agenda():
     assert offered(m, "p01", "claim-score")
 
 
-def test_score_waits_for_the_conclusion_under_law_1():
+def test_score_waits_for_the_conclusion_only_under_law_1():
     m = at_report(law=1).give("p01", "finish-item", item="i1")
     assert not offered(m, "p01", "claim-score")
+    assert offered(at_report(law=2), "p01", "claim-score")
     assert offered(m.give("p01", "conclude", text="Xong."), "p01", "claim-score")
 
 

@@ -68,6 +68,7 @@ def test_task_of_a_plain_motion_follows_its_vote_and_can_be_withdrawn():
 def test_decision_on_a_state_secret_gets_no_written_task():
     m = hall("ordinary", 3, mode="in_room", contents=("state_secret",))
     task = TASK | {"person": "p02", "motion": m.openly().id}
+    m.give("p01", "finish-item", item="i1")
     assert m.refused("p01", "give-task", **task).code == "secret_words"
 
 
@@ -108,4 +109,4 @@ def test_correction_from_a_stale_screen_is_refused_unless_it_changes_nothing(m):
 def test_only_a_new_step_ends_the_speakers_turn(m):
     m.give("p01", "begin-step", item="i1", step="questions").give("p01", "give-floor", person="p04")
     assert logged(m, "p01", "begin-step", item="i1", step="questions") == []
-    assert m.give("p01", "begin-step", item="i1", step="discussion").state.floor is None
+    assert m.give("p01", "begin-step", item="i1", step="self_criticism").state.floor is None
