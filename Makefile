@@ -86,19 +86,19 @@ dev: setup $(if $(filter --sip,$(ARGS)),sip)
 		server signaling recording voting
 
 TEST := 'quick web'
-CHECK := 'types web-check checks lint'
-REST := integration browser media
+CHECK := types web-check checks lint
+REST := integration-and-browser 'media background-check'
 
 # Needs only what `make run` needs, and no root.
 test: setup
 	+tests/run-targets $(TEST)
 
 check: setup
-	+tests/run-targets $(CHECK)
+	+tests/run-targets '$(CHECK)'
 
 # Installs system packages if run as root on Debian or Ubuntu, and builds the Go programs.
 test-all: tools setup sip
-	+tests/run-targets $(TEST) $(CHECK) $(REST)
+	+tests/run-targets $(TEST) $(REST)
 
 test-rest: tools setup sip
 	+tests/run-targets $(REST)
@@ -141,6 +141,14 @@ integration: PROCESSES := 3
 $(filter-out checks,$(TIERS)): tools sip
 $(TIERS): setup
 	tests/run --tier $@ --numprocesses $(PROCESSES) --dist loadfile --no-loadscope-reorder
+
+# In one run, each tier uses the processor while the other waits.
+.PHONY: integration-and-browser background-check
+integration-and-browser: tools setup sip
+	tests/run --tier integration --tier browser --numprocesses 4 --no-loadscope-reorder
+
+background-check:
+	nice $(MAKE) --assume-old=setup $(CHECK) || { echo 'FAILED  make check' >> build/failed; exit 1; }
 
 # Two halves, because each of xdist's workers would import every test file.
 .PHONY: quick quick-server quick-other

@@ -58,12 +58,12 @@ def test_each_tier_is_run_exactly_once(tmp_path):
     def tiers_run(*arguments: str) -> list[str]:
         command, env = ["make", "--dry-run", *arguments], {"PATH": os.environ["PATH"]}
         printed = subprocess.check_output(command, cwd=tmp_path, env=env, text=True)
-        return re.findall(r"^tests/run --tier (\S+)", printed, re.M)
+        return re.findall(r" --tier (\S+)", printed)
 
     sources = "".join(file.read_text("utf-8") for file in TESTS.rglob("test_*.py"))
     slices = len(set(re.findall(r"slice=(\d+)\)", sources)))
     assert tiers_run("test") == ["quick", "quick"]  # its two halves
     assert tiers_run("long") == [f"long-{n + 1}" for n in range(slices)]
     assert tiers_run("long", "SLICE=2") == ["long-2"]
-    others = {"quick", "integration", *TIER_OF_FOLDER.values()} - {"words"}
+    others = {"quick", "integration", "media", *TIER_OF_FOLDER.values()} - {"words"}
     assert sorted(tiers_run("test-all", "packages")) == sorted([*others, "quick"])

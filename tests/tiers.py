@@ -1,4 +1,4 @@
-"""A pytest plugin that derives each test's tier from what it uses; `--tier NAME` selects one.
+"""A pytest plugin that derives each test's tier from what it uses; `--tier NAME` selects it.
 
 A test without a folder, PostgreSQL or an outside program is `quick`. Every database and server
 needs one of these. The markers `core` and `slow` make the exceptions.
@@ -21,10 +21,11 @@ TIER_OF_FOLDER = {
     "checks": "checks",
     "e2e": "browser",
     "interop": "browser",
-    "faults": "media",
+    "faults": "browser",
     "install": "packages",
     "models": "words",
 }
+JOURNEYS = ("tests/e2e/", "tests/faults/")
 IDLE = "an idle machine"  # a need of real-time media
 OUTSIDE_MARKERS = ("browser", "interop", "needs", "postgres")
 MARKER_OF_FIXTURE = {
@@ -87,7 +88,7 @@ def may_hold(file: Path, tier: str) -> bool:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--tier", help="run only this tier; see docs/development/testing.md")
+    parser.addoption("--tier", action="append", help="see docs/development/testing.md")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -101,10 +102,11 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    if not (tier := config.getoption("tier")):
+    if not (tiers := config.getoption("tier")):
         return None
     files = collection_path.rglob("test_*.py") if collection_path.is_dir() else [collection_path]
-    return not any(file.suffix == ".py" and may_hold(file, tier) for file in files) or None
+    sources = (file for file in files if file.suffix == ".py")
+    return not any(may_hold(file, tier) for file in sources for tier in tiers) or None
 
 
 def pytest_itemcollected(item: pytest.Function) -> None:
@@ -120,11 +122,24 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Func
         if not may_hold(file, tier):
             raise pytest.UsageError(f"{file} must spell out its marker for the tier {tier}")
     if selected := config.getoption("tier"):
-        config.hook.pytest_deselected(items=[item for item in items if tiers[item] != selected])
-        items[:] = [item for item in items if tiers[item] == selected]
+        config.hook.pytest_deselected(items=[item for item in items if tiers[item] not in selected])
+        items[:] = [item for item in items if tiers[item] in selected]
         # Files with a timeout of their own take long: begun last, they would run alone at the end.
         long = {item.path for item in items if item.get_closest_marker("timeout")}
         items.sort(key=lambda item: item.path not in long)
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> object:
+    """Beside another tier, all journeys get one process: each can keep two cores busy."""
+    from xdist.scheduler import LoadFileScheduling  # pytest must import its plugin first
+
+    class OneJourneyAtATime(LoadFileScheduling):
+        def _split_scope(self, nodeid: str) -> str:
+            return "journeys" if nodeid.startswith(JOURNEYS) else super()._split_scope(nodeid)
+
+    mixed = len(config.getoption("tier") or ()) > 1
+    return OneJourneyAtATime(config, log) if mixed else None
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
