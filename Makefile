@@ -38,6 +38,17 @@ LIBRARIES := installed-dev
 VERIFIER := web/dist/verifier.html.gz
 SLICES := $(shell grep -rohP --include='test_*.py' 'mark.slow.slice=\K\d+' tests | sort -nu)
 export NPM_CONFIG_UPDATE_NOTIFIER := false
+# Settings that the user made for other projects would break the set-up or the tests.
+export PIP_USER := 0
+unexport NODE_ENV PYTHONPATH
+
+# A copied .venv would run the sources of the original folder.
+LINKED := import os, server; assert os.path.samefile(server.__path__[0], "server")
+ifneq ($(and $(wildcard .venv/installed),$(filter-out clean help,$(MAKECMDGOALS))),)
+ifneq ($(shell $(BIN)/python -I -c '$(LINKED)' 2>/dev/null && echo yes),yes)
+$(error .venv was made for another folder or another Python: run `rm -r .venv` and try again)
+endif
+endif
 
 help:
 	echo 'make run        start the demo on this machine'
@@ -340,7 +351,7 @@ web/node_modules/.installed web/node_modules/.installed-dev: web/package-lock.js
 		exit 1
 	}
 	echo 'Installing the web libraries...'
-	npm ci --prefix web --$(if $(findstring -dev,$@),include,omit)=dev --no-audit --no-fund --loglevel=error > /dev/null
+	npm ci --prefix web --$(if $(findstring -dev,$@),include,omit)=dev --include=optional --no-audit --no-fund --loglevel=error > /dev/null
 	touch $@ web/node_modules/.installed
 
 web/dist/index.html: web/package-lock.json web/package.json $(WEB_SOURCES) | web/node_modules/.$(LIBRARIES)

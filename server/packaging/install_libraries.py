@@ -12,6 +12,7 @@ import subprocess
 import sys
 import sysconfig
 from collections.abc import Mapping
+from importlib.util import find_spec
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -69,14 +70,16 @@ def find_uv() -> str | None:
 def install_with_uv(lock: str) -> bool:
     if (uv := find_uv()) is None:
         return False
-    pip = pip_settings(subprocess.check_output([*PIP, "config", "list"], text=True))
+    env = os.environ | {"PIP_QUIET": "0"}  # a quiet pip lists nothing
+    pip = pip_settings(subprocess.check_output([*PIP, "config", "list"], text=True, env=env))
     command = [uv, "pip", *INSTALL, lock, "--no-deps", "--python", sys.executable, *uv_options(pip)]
     return subprocess.run(command, env=uv_environment(pip, os.environ)).returncode == 0
 
 
 def link_checkout() -> None:
     """Writes a .pth file and the `chibo` script, so that nothing is built for the package."""
-    Path(sysconfig.get_path("purelib"), "chibo.pth").write_text(f"{ROOT}\n")
+    line = f"import sys; sys.path.append({str(ROOT)!a})\n"  # ASCII: it is read in any locale
+    Path(sysconfig.get_path("purelib"), "chibo.pth").write_text(line)
     script = BIN / "chibo"
     script.unlink(missing_ok=True)
     # A `#!` line cannot hold a path with spaces, so the shell starts Python.
@@ -88,6 +91,8 @@ def link_checkout() -> None:
 
 
 def main(lock: str) -> None:
+    if find_spec("pip") is None:
+        subprocess.run([sys.executable, "-m", "ensurepip", "--default-pip"], check=True)
     if not install_with_uv(lock):
         print("uv did not work here, so pip installs the libraries (a few minutes)...", flush=True)
         if subprocess.run([*PIP, *INSTALL, lock, "--no-compile", "--use-pep517"]).returncode:

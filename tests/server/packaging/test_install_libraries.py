@@ -2,6 +2,7 @@
 
 import hashlib
 import os
+import shutil
 import subprocess
 import sys
 import zipfile
@@ -72,9 +73,31 @@ def test_libraries_come_from_the_users_index_by_hash(
     (libraries,) = tmp_path.glob("env/lib/*/site-packages")
     (libraries / "pip").symlink_to(Path(pip.__file__).parent)
     env = {"HOME": str(tmp_path), "PIP_INDEX_URL": url, "PIP_CONFIG_FILE": os.devnull}
+    env |= {"PIP_QUIET": "1", "HTTPS_PROXY": url}  # no request leaves this machine
     env["PATH"] = str(install_libraries.BIN if has_uv else tmp_path)
     done = subprocess.run(
         [tmp_path / "env/bin/python", "-I", install_libraries.__file__, tmp_path / "lock"], env=env
     )
     assert (done.returncode == 0) == right_hash
     assert [file.read_text().strip() for file in libraries.glob("sample*/INSTALLER")] == installers
+
+
+def test_checkout_with_a_vietnamese_path_is_found_in_any_locale(tmp_path, monkeypatch):
+    (root := tmp_path / "Tài liệu").mkdir()
+    (root / "sample.py").write_text("print('found')")
+    monkeypatch.setattr(install_libraries, "ROOT", root)
+    monkeypatch.setattr(install_libraries, "BIN", tmp_path)
+    monkeypatch.setattr("sysconfig.get_path", lambda name: tmp_path)
+    install_libraries.link_checkout()
+    command = [sys.executable, "-c", "import site; site.addsitedir('.'); import sample"]
+    assert subprocess.check_output(command, cwd=tmp_path, env={"LC_ALL": "C"}) == b"found\n"
+
+
+@pytest.mark.needs("make")
+def test_make_refuses_the_environment_of_another_checkout(tmp_path):
+    shutil.copy(install_libraries.ROOT / "Makefile", tmp_path)
+    (tmp_path / "server").mkdir()
+    (tmp_path / ".venv").symlink_to(sys.prefix)
+    done = subprocess.run(["make", "--dry-run", "routes"], cwd=tmp_path, capture_output=True)
+    assert done.returncode
+    assert b"rm -r .venv" in done.stderr
