@@ -6,7 +6,7 @@ m.vote(approve=3)
 """
 
 import hashlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from copy import copy
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -472,3 +472,12 @@ def _play_opening(**settings: Any) -> Meeting:
 
 
 _usual_opening = cache(_play_opening)
+
+
+def refusal_code(action: Callable[..., object], /, *arguments: Any, **named: Any) -> str | None:
+    """Returns the code with which the law refuses the action, or None if it accepts it."""
+    try:
+        action(*arguments, **named)
+    except Unlawful as refused:
+        return refused.code
+    return None

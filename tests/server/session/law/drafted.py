@@ -1,12 +1,10 @@
 """Sessions at a draft resolution, and what a command does to them."""
 
-from collections.abc import Callable
 from functools import cache
 from typing import Any
 
 from server.session.law.case import CommandContext
 from server.session.law.commands import allowed_commands
-from server.session.law.refusal import Unlawful
 from server.session.log.events import Event
 from server.session.log.resolution import ResolutionText, text_data
 from tests.support.drafting import TEXT, at_flat_draft, seen
@@ -43,14 +41,6 @@ def logged(m: Meeting, actor: str, command: str, **body: Any) -> list[Event]:
     """Gives a command and returns the events that it logged."""
     before = len(m.entries)
     return [entry.logged().event for entry in m.give(actor, command, **body).entries[before:]]
-
-
-def refusal_code(action: Callable[..., object], /, *arguments: Any, **named: Any) -> str | None:
-    try:
-        action(*arguments, **named)
-    except Unlawful as refused:
-        return refused.code
-    return None
 
 
 def offered(m: Meeting, actor: str, command: str) -> bool:

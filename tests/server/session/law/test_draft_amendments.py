@@ -13,7 +13,6 @@ from tests.server.session.law.drafted import (
     drafted_flat,
     logged,
     offered,
-    refusal_code,
     rewritten,
     with_second_draft,
 )
@@ -30,6 +29,7 @@ from tests.support.drafting import (
     taken,
     words,
 )
+from tests.support.meeting import refusal_code
 from tests.support.resolution_trees import VILLAGE, tree
 
 CHANGE = {"item": "i2", "version": 1, "action": "change", "part": "levy", "text": LABOUR}

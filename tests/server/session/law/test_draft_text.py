@@ -6,9 +6,9 @@ import pytest
 
 from server.session.law import draft_text
 from server.session.log.resolution import DraftCell, DraftTask, Part, ResolutionText, table_part
-from tests.server.session.law.drafted import refusal_code, suspended
+from tests.server.session.law.drafted import suspended
 from tests.support.drafting import TEXT
-from tests.support.meeting import at_vote, meeting
+from tests.support.meeting import at_vote, meeting, refusal_code
 from tests.support.resolution_trees import tree
 from tests.support.working import TASK
 

@@ -8,14 +8,7 @@ from server.session.law import drafts
 from server.session.log.events import CONVENER, DraftWithdrawn
 from server.session.log.resolution import text_data
 from tests.server.session.amending import amendment
-from tests.server.session.law.drafted import (
-    drafted,
-    logged,
-    offered,
-    refusal_code,
-    rewritten,
-    with_second_draft,
-)
+from tests.server.session.law.drafted import drafted, logged, offered, rewritten, with_second_draft
 from tests.support.drafting import (
     LABOUR,
     LEVY,
@@ -30,7 +23,7 @@ from tests.support.drafting import (
     taken,
     words,
 )
-from tests.support.meeting import at_vote
+from tests.support.meeting import at_vote, refusal_code
 from tests.support.resolution_trees import tree
 from tests.support.working import TASK
 

@@ -6,9 +6,10 @@ import pytest
 
 from server.session.law import matters
 from server.session.view.paper_ballots import matter_offers
-from tests.server.session.law.voters import cell, played_once, refusal, with_devices
+from tests.server.session.law.voters import cell, played_once, with_devices
 from tests.support.drafting import TEXT
 from tests.support.hall import people
+from tests.support.meeting import refusal_code
 from voting.matter import PROCEDURE, Matter, Purpose
 
 
@@ -94,7 +95,7 @@ def test_new_proposal_replaces_only_its_unvoted_rival(first, second, left):
 
 def test_procedures_about_different_motions_do_not_affect_each_other():
     m = cell().move().move("Làm đường").propose("secret", of="m1")
-    assert refusal(m.copy().open_vote, "m2") is None
+    assert refusal_code(m.copy().open_vote, "m2") is None
     assert waiting(m.propose("secret", of="m2").propose("warning", "p04"))[2:] == ["m3", "m4", "m5"]
 
 
@@ -120,7 +121,7 @@ def test_motion_gives_a_namesakes_roster_number_from_law_2(law, numbered):
 
 @pytest.mark.parametrize(("purpose", "most"), [("committee", 7), ("delegates", 9)])
 def test_seats_range_from_one_to_the_legal_limit_or_the_electable_members(purpose, most):
-    codes = [refusal(cell(9).propose, purpose, "p01", seats=n) for n in (0, 1, most, most + 1)]
+    codes = [refusal_code(cell(9).propose, purpose, "p01", seats=n) for n in (0, 1, most, most + 1)]
     assert codes == ["seats_unfit", None, None, "seats_unfit"]
 
 
@@ -129,7 +130,7 @@ def test_seats_range_from_one_to_the_legal_limit_or_the_electable_members(purpos
 )
 def test_two_delegates_are_elected_from_two_or_three_names(names, code):
     m = with_board().propose("delegates", *people(1, names), seats=2)
-    assert refusal(m.open_vote, "m2") == code
+    assert refusal_code(m.open_vote, "m2") == code
 
 
 @pytest.mark.parametrize(
@@ -175,8 +176,8 @@ def test_offer_of_a_procedure_quotes_its_motion():
 def test_secret_vote_online_needs_the_ruling_on_devices():
     m = cell(mode="online", decision="ordinary")
     assert m.not_proposed("secret", of="m1").code == "paper_needs_room"
-    assert refusal(m.propose, "scribe", "p04") is None
-    assert refusal(with_devices().move().propose, "secret", of="m1") is None
+    assert refusal_code(m.propose, "scribe", "p04") is None
+    assert refusal_code(with_devices().move().propose, "secret", of="m1") is None
 
 
 @pytest.mark.parametrize(
@@ -222,10 +223,10 @@ def test_elected_scribe_is_named_only_if_new_and_still_present():
 def test_sanction_bars_only_another_sanction_of_that_member_under_that_item():
     m = with_board().propose("warning", "p04").papers([3, 2, 0])
     assert m.not_proposed("expulsion", "p04").code == "decided_already"
-    assert refusal(m.propose, "progress", "p04") is None
-    assert refusal(m.propose, "warning", "p02") is None
+    assert refusal_code(m.propose, "progress", "p04") is None
+    assert refusal_code(m.propose, "warning", "p02") is None
     body = {"item": "i2", "purpose": "warning", "names": ["p04"]}
-    assert refusal(m.postpone().item("i2").give, "p01", "propose-matter", **body) is None
+    assert refusal_code(m.postpone().item("i2").give, "p01", "propose-matter", **body) is None
 
 
 def test_same_board_may_be_elected_again_without_replacing_the_first_vote():
@@ -269,7 +270,7 @@ def test_secret_vote_on_a_text_has_no_further_round():
 def test_only_leaders_wait_for_the_committee_and_come_from_it():
     m = cell(9).propose("committee", "p01", "p02", seats=1)
     assert m.not_proposed("deputy", "p02").code == "committee_first"
-    assert refusal(m.propose, "delegates", "p09", seats=1) is None
+    assert refusal_code(m.propose, "delegates", "p09", seats=1) is None
     assert nameable(m, "deputy") == "p01 p02"
     assert nameable(committee(9, 4, 4), "deputy") == "p02"
 
@@ -309,11 +310,11 @@ def test_reprimand_for_a_task_from_above_is_only_proposed(from_above, words):
 
 def test_small_congress_elects_both_leaders_without_a_committee():
     m = cell(kind="congress").board("p05", "p06").propose("secretary", "p01").papers([5, 0])
-    assert refusal(m.propose, "deputy", "p04") is None
+    assert refusal_code(m.propose, "deputy", "p04") is None
     assert m.not_proposed("committee", "p01", "p02", seats=1).code == "committee_not_wanted"
 
 
 def test_motion_waits_for_the_vote_on_its_secrecy_which_names_nobody():
     m = cell().move()
     assert m.not_proposed("secret", "p04", of="m1").code == "names_too_many"
-    assert refusal(m.propose("secret", of="m1").open_vote) == "list_unsettled"
+    assert refusal_code(m.propose("secret", of="m1").open_vote) == "list_unsettled"

@@ -3,7 +3,8 @@
 import pytest
 
 from server.session.law.motions import devices_allowed
-from tests.server.session.law.voters import cell, refusal
+from tests.server.session.law.voters import cell
+from tests.support.meeting import refusal_code
 from voting.decision import DecisionKind
 
 
@@ -22,19 +23,19 @@ from voting.decision import DecisionKind
     ],
 )
 def test_wording_that_suggests_another_kind_needs_a_reason(item, decision, text, code):
-    assert refusal(cell(decision=item).move, text, decision=decision, why_ordinary="") == code
+    assert refusal_code(cell(decision=item).move, text, decision=decision, why_ordinary="") == code
 
 
 def test_wording_is_not_checked_where_the_rules_say_so():
     m = cell(rules=(("vote.wording_checked", False),))
-    assert refusal(m.move, "Cảnh cáo Đảng viên 04") is None
+    assert refusal_code(m.move, "Cảnh cáo Đảng viên 04") is None
 
 
 @pytest.mark.parametrize(
     ("reason", "code"), [(None, "wording_sanctions"), (" Vì ", "wording_sanctions"), ("Gấp", None)]
 )
 def test_reason_has_at_least_three_letters(reason, code):
-    assert refusal(cell().move, "Cảnh cáo Đảng viên 04", why_ordinary=reason) == code
+    assert refusal_code(cell().move, "Cảnh cáo Đảng viên 04", why_ordinary=reason) == code
 
 
 @pytest.mark.parametrize(
@@ -55,7 +56,7 @@ def test_reason_for_not_hearing_speakers_is_logged_only_if_somebody_waits(queued
     ],
 )
 def test_only_a_yes_or_no_on_a_state_secret_may_leave_out_the_names(contents, decision, code):
-    assert refusal(cell(contents=contents).move, decision=decision) == code
+    assert refusal_code(cell(contents=contents).move, decision=decision) == code
 
 
 def test_online_refusal_gives_the_subject_before_the_form_of_ballot():

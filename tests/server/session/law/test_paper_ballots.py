@@ -5,8 +5,9 @@ import base64
 import pytest
 
 from server.session.law import paper_ballots
-from tests.server.session.law.voters import cell, played_once, refusal, reprimand
+from tests.server.session.law.voters import cell, played_once, reprimand
 from tests.support.hall import confirmation, photo
+from tests.support.meeting import refusal_code
 
 
 @played_once
@@ -29,7 +30,7 @@ def photograph(m, jpeg: str):
 )
 def test_member_counts_a_vote_on_themselves_only_in_a_rating_or_by_ruling(purpose, impartial, code):
     m = cell(rules=(("paper.board_impartial", impartial),)).board("p04", "p05")
-    assert refusal(m.propose(purpose, "p04").open_vote, "m2") == code
+    assert refusal_code(m.propose(purpose, "p04").open_vote, "m2") == code
 
 
 def test_anybody_may_count_a_secret_vote_on_a_text():
@@ -42,7 +43,7 @@ def test_two_counters_need_one_valid_device_each():
     for person in ("p04", "p05"):
         m.give(person, "revoke-device", key_id=m.keys[person].key_id)
     assert m.not_opened().params["names"] == "Đảng viên 04, Đảng viên 05"
-    assert refusal(m.certify("p04").open_vote) is None
+    assert refusal_code(m.certify("p04").open_vote) is None
 
 
 def test_counting_is_offered_to_counters_in_the_room_once_papers_are_collected():
@@ -56,7 +57,7 @@ def test_open_vote_and_vote_on_devices_leave_nothing_to_count():
     on_devices = reprimand("hybrid").opened().votes("p01", "p02", "p03")
     for m in (cell().move().open_vote(), on_devices):
         assert m.on_motion("close-vote").offered("photograph-sheet") == []
-        assert refusal(photograph, m, photo()) == "nothing_to_count"
+        assert refusal_code(photograph, m, photo()) == "nothing_to_count"
 
 
 def test_same_figures_photograph_and_confirmation_are_logged_once():
@@ -79,7 +80,7 @@ def test_photograph_is_strict_base64_of_at_most_300_kilobytes():
 def test_photographs_of_all_votes_count_towards_the_sessions_limit(monkeypatch):
     monkeypatch.setattr(paper_ballots, "MAX_PHOTOS", 2)
     m = photograph(entered().void().collected(), photo(1))
-    assert refusal(photograph, m, photo(2)) == "photos_too_many"
+    assert refusal_code(photograph, m, photo(2)) == "photos_too_many"
 
 
 @pytest.mark.parametrize(
@@ -103,6 +104,6 @@ def test_confirmation_signed_for_something_else_is_refused(change, code):
 
 def test_counter_may_leave_after_confirming_but_two_must_confirm():
     m = entered().confirm("p04").give("p04", "leave").give("p05", "leave")
-    assert refusal(m.on_motion, "announce") == "count_not_confirmed"
-    assert refusal(m.copy().confirm("p03").on_motion, "announce") is None
-    assert refusal(m.give("p03", "leave").on_motion, "announce") == "board_gone"
+    assert refusal_code(m.on_motion, "announce") == "count_not_confirmed"
+    assert refusal_code(m.copy().confirm("p03").on_motion, "announce") is None
+    assert refusal_code(m.give("p03", "leave").on_motion, "announce") == "board_gone"

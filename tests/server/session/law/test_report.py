@@ -11,8 +11,8 @@ from server.session.law.report import (
     unanswered_parts,
 )
 from server.session.log import events
-from tests.server.session.law.drafted import logged, offered, refusal_code
-from tests.support.meeting import at_vote
+from tests.server.session.law.drafted import logged, offered
+from tests.support.meeting import at_vote, refusal_code
 
 NOTE = "[Điểm danh] Thiếu tên.\n[Biểu quyết] Sai số."
 TIME = "2026-12-04T02:00:00.000Z"

@@ -10,9 +10,9 @@ from server.base.errors import Conflict
 from server.session.law.case import CommandContext
 from server.session.law.scoring import measured_tasks, score_outdated, score_revision, score_sheet
 from server.session.log.events import ScoreAgreed
-from tests.server.session.law.drafted import logged, offered, refusal_code, suspended
+from tests.server.session.law.drafted import logged, offered, suspended
 from tests.server.session.showing import REPORT
-from tests.support.meeting import AGENDA, START, Meeting, at_vote, convened, meeting
+from tests.support.meeting import AGENDA, START, Meeting, at_vote, convened, meeting, refusal_code
 from tests.support.working import BROUGHT
 
 

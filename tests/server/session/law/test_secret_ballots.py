@@ -12,11 +12,11 @@ from tests.server.session.law.voters import (
     closed_box,
     open_box,
     played_once,
-    refusal,
     reprimand,
     with_devices,
 )
 from tests.support.hall import people
+from tests.support.meeting import refusal_code
 
 MOMENTS = {
     "one room": lambda: cell().propose("reprimand", "p02"),
@@ -71,19 +71,19 @@ def test_chair_chooses_the_method_while_both_are_possible_and_none_has_begun(mom
 def test_key_is_requested_only_for_a_secret_motion_that_awaits_its_vote(moment, offered, code):
     m = MOMENTS[moment]()
     assert bool(m.offered("request-box")) == offered
-    assert refusal(m.give, "p01", "request-box", motion="m1") == code
+    assert refusal_code(m.give, "p01", "request-box", motion="m1") == code
 
 
 def test_key_is_held_by_the_counters_who_are_neither_named_nor_left_out():
     m = reprimand().propose("warning", "p04")
     assert (m.box.board, m.box.attempt) == (("p03", "p05"), 1)
-    assert refusal(m.on_motion, "request-box", without=["p05"]) == "box_board_missing"
+    assert refusal_code(m.on_motion, "request-box", without=["p05"]) == "box_board_missing"
 
 
 def test_opening_needs_a_key_of_the_present_board():
     assert reprimand("hybrid").not_opened(on_devices=True).code == "box_not_requested"
     m = reprimand().keyed().move().board("p01", "p06")
-    assert refusal(m.open_vote) == "box_not_requested"
+    assert refusal_code(m.open_vote) == "box_not_requested"
 
 
 @pytest.mark.parametrize(("most", "rows", "fitting"), [(5, 5, None), (4, 5, 4), (4, 1, 1)])
@@ -140,7 +140,7 @@ def check_next_step(m, *lost: str) -> None:
 )
 def test_all_three_counters_make_the_key_and_any_two_open_the_box(moment, lost, away, code):
     m = MOMENTS[moment]().drop(*away.split())
-    assert refusal(check_next_step, m, *lost.split()) == code
+    assert refusal_code(check_next_step, m, *lost.split()) == code
 
 
 def test_refusal_for_lost_parts_names_every_counter_who_cannot_help():
@@ -164,7 +164,7 @@ def test_slip_is_neither_shown_nor_hidden_without_an_open_box(moment, code):
     m = MOMENTS[moment]()
     seq = m.state.seq
     assert m.offered("show-slip") == m.offered("hide-slip") == []
-    assert refusal(m.on_motion, "show-slip") == code
+    assert refusal_code(m.on_motion, "show-slip") == code
     assert m.on_motion("hide-slip").state.seq == seq
 
 

@@ -7,8 +7,9 @@ import pytest
 
 from server.session.law import votes
 from server.session.log.resolution import Part, ResolutionText
-from tests.server.session.law.voters import cell, closed_box, open_box, refusal, reprimand
+from tests.server.session.law.voters import cell, closed_box, open_box, reprimand
 from tests.support.callers import press, with_callers
+from tests.support.meeting import refusal_code
 
 MOMENTS = {
     "proposed": lambda: cell().move(),
@@ -112,7 +113,7 @@ def test_bare_majority_present_is_refused_for_the_attendance_floor():
     ],
 )
 def test_paper_needs_a_majority_and_two_counters_in_the_room(mode, afar, code):
-    assert refusal(reprimand(mode, afar=afar).on_motion, "open-vote", on_devices=False) == code
+    assert refusal_code(reprimand(mode, afar=afar).on_motion, "open-vote", on_devices=False) == code
 
 
 def test_opening_logs_the_counters_of_a_secret_vote_only():
@@ -128,7 +129,7 @@ def test_vote_on_devices_needs_a_secret_motion_and_a_finished_key():
 
 def test_repeat_on_devices_names_voters_without_one_and_starts_with_a_first_key():
     m = reprimand("hybrid").opened().void().drop("p02")
-    assert refusal(m.on_motion, "repeat-vote") == "box_without_device"
+    assert refusal_code(m.on_motion, "repeat-vote") == "box_without_device"
     m.on_motion("repeat-vote", despite_without_device=True)
     assert (m.motion.attempt, m.motion.stage, m.box.attempt) == (2, "proposed", 1)
 
@@ -139,14 +140,16 @@ def test_paper_vote_may_be_repeated_on_devices():
 
 
 def test_secret_vote_is_announced_only_after_its_count():
-    assert refusal(reprimand("hybrid").collected().on_motion, "announce") == "count_not_entered"
-    assert refusal(closed_box().on_motion, "announce") == "box_not_opened"
+    assert (
+        refusal_code(reprimand("hybrid").collected().on_motion, "announce") == "count_not_entered"
+    )
+    assert refusal_code(closed_box().on_motion, "announce") == "box_not_opened"
     assert closed_box().counted().on_motion("announce").entries[-1].type == "count-announced"
 
 
 def test_browser_votes_after_its_own_check_in_and_its_retry_does_not_undo_a_key_press():
     m = with_callers("p04").open_vote().connect("p04").certify("p04")
-    assert refusal(m.cast, "p04", "approve") == "checked_in_by_telephone"
+    assert refusal_code(m.cast, "p04", "approve") == "checked_in_by_telephone"
     ballot = m.check_in("p04").ballot("p04", "approve")
     press(m.give("p04", "cast-ballot", **ballot), "p04", "abstain")
     assert m.refused("p04", "cast-ballot", **ballot).code == "ballot_superseded"

@@ -8,7 +8,6 @@ from typing import Any, Self
 from server.session.law import box_entries
 from server.session.law.case import CommandContext
 from server.session.law.commands import allowed_commands
-from server.session.law.refusal import Unlawful
 from server.session.log import events
 from server.session.log.box_state import text_digest
 from tests.support.ballot_box import RULING, BoxHall
@@ -137,12 +136,3 @@ def open_box() -> Cell:
 @played_once
 def closed_box() -> Cell:
     return open_box().votes("p01", "p02", "p03").on_motion("close-vote")
-
-
-def refusal(act: Callable[..., object], *arguments: Any, **body: Any) -> str | None:
-    """Returns the code with which the act is refused, or None if it is accepted."""
-    try:
-        act(*arguments, **body)
-    except Unlawful as refused:
-        return refused.code
-    return None
