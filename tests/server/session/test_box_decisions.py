@@ -17,6 +17,8 @@ from tests.support.meeting import START, convened
 from voting.matter import Purpose
 from voting.rules import rules_at
 
+pytestmark = pytest.mark.slow
+
 ALLOWED = {"online.secret_ballot_allowed": True}
 ELECTIONS = {"committee", "secretary", "deputy", "delegates"}
 YES, NO = 0, 1  # the two boxes beside a name

@@ -18,6 +18,8 @@ from tests.support.hall import hall
 from tests.support.meeting import at_vote
 from voting import belenios
 
+pytestmark = pytest.mark.slow
+
 
 def refused(m: BoxHall, act: Callable[[], object]) -> str:
     seq = m.state.seq
