@@ -345,7 +345,7 @@ DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
     "paper-spliced": lambda f: f.put("papers/02.pdf", f.data[PAPER]),
     "paper-lost": lambda f: f.drop(PAPER).sealed(absent=[{"part": PAPER, "reason": "lost"}]),
     "paper-destroyed": lambda f: destroyed(f, PAPER),
-    "term-invented": lambda f: destroyed(f, PAPER, "2000-12-31", made_at="2999-01-01T00:00:00Z"),
+    "term-invented": lambda f: destroyed(f, PAPER, "2998-12-31", made_at="2999-01-01T00:00:00Z"),
     "record-destroyed": lambda f: destroyed(f, f"{RESOLUTION}.pdf"),
     "smuggled": lambda f: f.put("evidence/nghi-quyet.pdf", f.data[PAPER]),
     "metadata-changed": lambda f: f.edit("metadata.json", date=LONG_AGO),
