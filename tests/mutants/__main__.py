@@ -26,6 +26,7 @@ TESTS = (
     *("tests/server/accounts/bodies", "tests/server/accounts/identity/test_account_control.py"),
     *("tests/server/oversight/portal/test_need_to_know.py", "tests/server/test_near_misses.py"),
     "tests/server/http/test_socket_guard.py",
+    "tests/server/meeting/live/test_socket.py",
     "tests/server/store/test_scopes.py",
     "tests/server/oversight/tree/test_across_bodies.py",
     "tests/server/base/test_access_scope.py",

@@ -27,6 +27,7 @@ OVER_COMMUNE = Giver("staff", is_staff=True, bodies=frozenset({"commune"}))
         (SECRETARY, FORMER, "contact consent"),
         (SECRETARY, replace(FORMER, entries=(*FORMER.entries, MEMBER.entries[1])), "consent"),
         (Giver("operator", administers_all=True), MEMBER, "link contact administer"),
+        (DEPUTY, replace(MEMBER, offices=DEPUTY.offices), "card link contact vouch consent"),
         (Giver("stranger"), OFFICER, ""),
         (SECRETARY, replace(MEMBER, offices=SECRETARY.offices), "card link contact vouch consent"),
         (SECRETARY, Account("member", (MEMBER.entries[0], Entry("2", "other", "manages", ""))), ""),

@@ -11,7 +11,7 @@ from server.base.tree import ALWAYS, Body
 from server.store.accounts import assignments, scopes
 from server.store.bodies import tree
 from server.store.database import Database
-from server.store.tables.access import reading_grant
+from server.store.tables.access import cell_officer, reading_grant
 from server.store.tables.accounts import account, installation
 from server.store.tables.federation import peer
 from server.store.tables.oversight import followed
@@ -154,3 +154,13 @@ async def test_grant_counts_through_its_last_day_unless_the_cell_has_moved(datab
     assert await database.write(readable, "moved", "") == ""
     assert await database.write(readable, "moved", "april") == "april"
     assert await database.write(readable, "moved", "may") == ""
+
+
+async def test_assignment_without_a_body_is_one_of_the_root(database: Database) -> None:
+    def assigned(conn: Connection) -> dict:
+        of = {"peer_id": "p0", "cell_id": "old", "body_id": ""}
+        conn.execute(insert(cell_officer).values(**of, account_id="b0", assigned_at=NOW))
+        return scopes.access_scope(conn, "root", TODAY).assigned
+
+    await database.write(seed_moves)
+    assert await database.write(assigned) == {("p0", "old"): {"b0": ""}}

@@ -254,3 +254,7 @@ def test_roll_call_excuses_an_exempt_member_unasked():
         events.MarkedAbsent("p06", False, ""),
         events.RollCallFinished(4, 4),
     ]
+
+
+def test_roll_call_waits_for_a_connected_member_who_has_not_answered():
+    assert outcome("roll, attend p01 p02 p03, finish-roll-call") == "not_all_checked_in"
