@@ -232,7 +232,11 @@ class Screen:
         await expect(self.page.get_by_text(text).first).to_be_visible()
 
     async def press_in_notice(self, name: str) -> None:
-        await unfold_notices(self.page, self.page.get_by_text(name, exact=True))
+        label = self.page.get_by_text(name, exact=True)
+        await unfold_notices(self.page, label)
+        with contextlib.suppress(Unfinished):  # a notice that arrives meanwhile folds this one
+            await self.button(name).first.click(trial=True, timeout=5000)
+        await unfold_notices(self.page, label)
         await self.press(name)
 
     async def enter_as_member(self) -> None:
