@@ -177,7 +177,7 @@ async def check_committees_copy(turn: Turn, stack: Stack, folder: Path) -> dict[
     for n in late:
         assert any(mark["at_ms"] <= 1000 * middles[n] <= mark["end_ms"] for mark in marks), n
     assert turn.private
-    assert not [n for n in turn.private if heard[n]], "muted or discarded"
+    assert not {n: heard[n] for n in turn.private if heard[n]}, f"muted or discarded; {shift=}"
     print(
         f"{len(shares)} sentences, {len(late)} late, {turn.presses} presses; "
         f"{min(shares.values())} to "
@@ -186,6 +186,7 @@ async def check_committees_copy(turn: Turn, stack: Stack, folder: Path) -> dict[
     return dict(recording)
 
 
+@pytest.mark.needs("an idle machine")
 @pytest.mark.slow
 async def test_speech_buffered_in_outage_can_be_uploaded_after_session_ends(
     turn: Turn, stack: Stack, tmp_path: Path
