@@ -145,7 +145,8 @@ class _Series:
             partial.unlink()
         self._require_room(pool)
         minute = now.replace(second=0, microsecond=0)
-        ambiguous = minute in self._archives(name) or self._is_lost(minute)
+        # The name must show that this backup is later than any other, and than a takeover.
+        ambiguous = minute in self.made() | self.made(self.interim_name) or self._is_lost(minute)
         target = self.folder / f"{name}-{now.astimezone(VIETNAM):{STAMPS[ambiguous]}}.tar"
 
         def check(archive: Path) -> None:

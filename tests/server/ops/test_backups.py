@@ -567,3 +567,9 @@ def test_backups_newer_than_the_restored_one_are_never_pruned(config: Config):
     again = installation(config.data_dir.with_name("again"))
     restore_backup(again, interim, None)
     assert (again.recording_dir / HELD / "later").read_bytes() == b"recorded after the backup"
+
+
+def test_name_shows_which_of_two_backups_in_one_minute_is_later(config: Config):
+    back_up(config, NIGHT)
+    back_up(config, NIGHT + dt.timedelta(seconds=30), interim=True)
+    assert any(config.upkeep.backup_dir.glob("*-interim-20270301-023030.tar"))
