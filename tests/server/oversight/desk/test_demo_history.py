@@ -6,6 +6,7 @@ import pytest
 
 from server.demo.history import MONTHS, seed_history, simulate_sessions, store_sessions
 from server.oversight.desk.indexing import Indexer
+from server.oversight.verdict.jobs import recheck_next_document
 from tests.support.installations import Pair, ok
 from tests.support.waiting import until
 
@@ -32,6 +33,8 @@ async def test_demo_sessions_are_reported_signed_and_pass_verification(pair: Pai
         await seed_history(cell.config)
 
         async def signed() -> bool:
+            while await recheck_next_document(pair[1].services):  # each check renews the verdict
+                pass
             return not ok(await officer.get(f"{dossier}/verdict"))["unsigned"]
 
         await until(signed)
