@@ -738,25 +738,21 @@ def decide(command: str, case: CommandContext) -> Events:
     check_preconditions(law, case)
     with in_wording(case.state.convened.wording):
         decided = law.decide(secrets.redact_secret_text(command, case))
-    _require_long_enough(case.body)
     if case.body.warn:
         require_no_warning(case, decided)
         require_no_draft_warning(case, decided)
     return decided
 
 
-def _require_long_enough(body: requests.Command) -> None:
-    """Refuses text that only spaces make long enough: the log drops them, and a replay fails."""
-    for name, field in type(body).model_fields.items():
-        least = max((getattr(rule, "min_length", 0) for rule in field.metadata), default=0)
-        if isinstance(text := getattr(body, name), str) and len(text.strip()) < least:
-            raise Unlawful("text_too_short", least=least)
-
-
 def decide_once(command: str, case: CommandContext) -> Events:
     """Returns a command's events, or none if its id is already logged, as devices retry."""
-    written = (case.actor, case.body.command_id) in case.state.commands
-    return [] if written else decide(command, case)
+    if (case.actor, case.body.command_id) in case.state.commands:
+        return []
+    decided = decide(command, case)
+    for name, least in requests.minimum_lengths(type(case.body)).items():
+        if isinstance(text := getattr(case.body, name), str) and len(text.strip()) < least:
+            raise Unlawful("text_too_short", least=least)  # the log drops the spaces
+    return decided
 
 
 def _has(role: RequiredRole, case: CommandContext) -> bool:

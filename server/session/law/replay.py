@@ -26,6 +26,7 @@ from server.session.law.convened import amend_summons, require_convenable
 from server.session.law.draft_commands import about_drafts, unlawful_circulation
 from server.session.law.draft_comments import logged_comments
 from server.session.law.refusal import Unlawful
+from server.session.law.requests import minimum_lengths
 from server.session.law.secrets import secret_item_of
 from server.session.log import events as log_events
 from server.session.log.chain import Entry
@@ -180,6 +181,10 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
         return "" if allowed else say("session.replay.no_command")
     try:
         name, values = _command(state, first.actor, first.time, events)
+        if not state.convened.under_law(4):  # spaces could make a text long enough
+            for field, least in minimum_lengths(LAWS[name].carries).items():
+                if isinstance(values.get(field), str):
+                    values[field] = values[field].ljust(least)
         body = LAWS[name].carries.model_validate({"command_id": "00000000", **values})
         case = CommandContext(state, body, first.actor, first.time, _facts(first.time, events))
         expected = decide(name, case)

@@ -1,6 +1,7 @@
 """Request bodies of the commands: POST /api/sessions/{session_id}/commands/<name>."""
 
 from datetime import date, datetime
+from functools import cache
 from typing import Literal
 
 from pydantic import Field
@@ -19,6 +20,16 @@ class Command(Model):
 
     command_id: str = Field(min_length=8, max_length=64)
     warn: bool = False
+
+
+@cache
+def minimum_lengths(request: type[Command]) -> dict[str, int]:
+    return {
+        name: rule.min_length
+        for name, field in request.model_fields.items()
+        for rule in field.metadata
+        if hasattr(rule, "min_length")
+    }
 
 
 class PersonCommand(Command):

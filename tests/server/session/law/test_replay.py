@@ -174,3 +174,8 @@ def test_minutes_in_the_first_releases_words_are_lawful_only_in_its_sessions(law
 def test_extension_of_a_vote_that_never_opened_is_a_breach():
     extended = events.VoteExtended("m1", "2026-12-03T12:25:00.000Z")
     assert breaches(written(cell().move(), extended, command="command-forged")) == ["vote-extended"]
+
+
+def test_reason_that_an_earlier_release_accepted_with_its_spaces_is_no_breach():
+    m = Meeting(replace(convened(), law=3)).gather().open()
+    assert breaches(written(m, events.Abandoned("ốm"), command="command-9")) == []
