@@ -86,6 +86,7 @@ class _Series:
         # After a restore, another backup may hold the only copy of later work.
         self.may_prune = not database.write_blocking(restore_waits.review_pending)
         self.takeovers = database.write_blocking(restores.own, restores.TAKEOVERS)
+        self.takeovers += database.write_blocking(restores.own)  # all that 0.3.0 recorded
 
     def add(self, now: datetime) -> str:
         earlier, unreadable = self._earlier()

@@ -45,7 +45,7 @@ from server.store import key_values, schema
 from server.store.archive import stored_files
 from server.store.composition import build_core
 from server.store.database import Connection, Database
-from server.store.federation import peers, restore_waits, subjects
+from server.store.federation import peers, restore_waits, restores, subjects
 from server.store.meeting.sessions import GOING_ON
 from server.store.tables.meeting import session
 from server.verify.chain import read_log
@@ -573,3 +573,16 @@ def test_name_shows_which_of_two_backups_in_one_minute_is_later(config: Config):
     back_up(config, NIGHT)
     back_up(config, NIGHT + dt.timedelta(seconds=30), interim=True)
     assert any(config.upkeep.backup_dir.glob("*-interim-20270301-023030.tar"))
+
+
+def test_backups_newer_than_one_that_an_earlier_release_restored_are_kept(config: Config):
+    take_over(config, NIGHT - 2 * DAY)
+    confirm_review(config, NIGHT - 2 * DAY)
+    back_up(config, NIGHT, interim=True)
+    (newer,) = config.upkeep.backup_dir.glob("*.tar")
+    with closing(Database(config.database_url)) as database:
+        restore = restores.Restore(NIGHT - DAY, NIGHT + DAY)
+        database.write_blocking(restores.append, restores.RESTORES, restore)
+
+    assert newer.name in back_up(config, NIGHT + 2 * DAY)
+    assert newer.exists()
