@@ -46,7 +46,8 @@ def required_documents(course: SessionHistory) -> RequiredDocuments | None:
 
 
 def missing_documents(owed: RequiredDocuments, rows: Rows) -> list[str]:
-    here = {row.name: row.version for row in rows}
+    """Returns the required documents that have not arrived, or have not been checked yet."""
+    here = {row.name: row.version for row in rows if row.findings}
     return [name for name, version in owed.versions.items() if here.get(name, 0) < version]
 
 

@@ -9,9 +9,11 @@ from server.accounts.messages.queries import messages
 from server.accounts.messages.sender import address, link_to
 from server.documents.issuing import offline_check, signing
 from server.documents.issuing.files import issued_files
+from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.documents.issuing.reminders import send_due_reminders
 from server.documents.issuing.session_documents import load_session_documents
+from server.documents.issuing.signature_status import RequiredDocuments, missing_documents
 from server.documents.reports.bundle import unpack_report
 from server.documents.signatures import queries as signatures_queries
 from server.documents.signatures.personal_keys import unlock_personal_key
@@ -241,6 +243,11 @@ async def test_signers_get_reminders_and_committee_detects_forged_document_recor
         assert code(await odd) == "issued_unusable"
     assert code(await sent(session="s2")) == "issued_before_report"
     ok(await sent())  # said to be signed, and is not
+    unchecked = await committee.services.database.read(
+        issuing.next_due_for_check, committee.services.clock()
+    )
+    owed = RequiredDocuments({"resolution": 1}, NOW)
+    assert missing_documents(owed, [unchecked]) == ["resolution"]
     await tended(committee.services)
     async with await committee.officer() as officer:
         assert levels(by_name(await officer.get(RECEIVED))["resolution"]) == ["broken"]
