@@ -64,7 +64,7 @@ PLAY = """async ([again, end, faster]) => {
       small.drawImage(video, 0, 0, 1, 1);
       const light = small.getImageData(0, 0, 1, 1).data[0] > 128;
       // A busy page may be called too late for the first light frame.
-      const late = mediaTime * 1000 % 500;
+      const late = mediaTime * 1000 % 500 / video.playbackRate;
       if (light && dark && video.checkVisibility({visibilityProperty: true}))
         flashes.push(expectedDisplayTime - late);
       dark = !light;
