@@ -113,7 +113,7 @@ def run_blocking(job: Job, cancelled: threading.Event | None = None) -> Finished
         return _run_process(job, cancelled)
     except (OSError, MachineFault) as error:
         fault = error if isinstance(error, MachineFault) else MachineFault(str(error))
-        if not cancelled.is_set():
+        if not cancelled.is_set() and fault.cause != "SIGINT":  # Ctrl-C reaches children too
             log.warning("machine_fault", job=job.command[0], cause=fault.cause)
         raise fault from None
 

@@ -6,6 +6,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from structlog.testing import capture_logs
 
 from server.base.confined import paths
 from server.base.confined.runner import (
@@ -187,3 +188,13 @@ async def test_machine_fault_names_its_cause(code, cause, tmp_path, monkeypatch)
     with pytest.raises(MachineFault) as fault:
         await decode(Job(["sample.decoder"], Limits(), readable=[tmp_path]))
     assert fault.value.cause.startswith(cause)
+
+
+@pytest.mark.parametrize(("name", "warnings"), [("SIGINT", 0), ("SIGKILL", 1)])
+async def test_ctrl_c_is_not_logged_as_a_fault(name, warnings, tmp_path, monkeypatch) -> None:
+    code = f"import signal as s; s.signal(s.SIGINT, s.SIG_DFL); s.raise_signal(s.{name})"
+    (tmp_path / "decoder.py").write_text(f"def main(): {code}")
+    monkeypatch.setitem(paths.PACKAGES, "sample", str(tmp_path))
+    with capture_logs() as logged, pytest.raises(MachineFault):
+        await decode(Job(["sample.decoder"], Limits(), readable=[tmp_path]))
+    assert len(logged) == warnings
