@@ -118,7 +118,8 @@ def _input_for(command: str, view: dict[str, Any]) -> dict[str, Any]:
 
 def _milestone(command: str, view: dict[str, Any]) -> str:
     if command == "finish-roll-call":
-        return "Quorum: {present} of {base} present, {needed_half} needed".format(**view["quorum"])
+        line = "Quorum: {present} of {base} voters present, {needed_half} needed"
+        return line.format(**view["quorum"])
     if command == "announce":
         motion = view["motions"][-1]
         counts = "{approve} for, {disapprove} against, {needed} needed".format(**motion)
