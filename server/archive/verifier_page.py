@@ -14,8 +14,8 @@ ROOT = Path(__file__).parents[2]
 # The folders of all that `chibo verify` imports or reads; the libraries come with the web build.
 FOLDERS = (
     "base documents documents/issuing documents/render documents/render/fonts "
-    "documents/reports documents/signatures session session/law session/log session/minutes verify "
-    "verify/counting verify/files verify/log verify/recording verify/verdict"
+    "documents/reports documents/signatures session session/law session/log session/minutes "
+    "session/record verify verify/counting verify/files verify/log verify/recording verify/verdict"
 )
 ENDINGS = (".py", ".ttf", ".txt")
 

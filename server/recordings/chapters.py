@@ -52,7 +52,7 @@ def chapters_of(session: str, log: Sequence[LoggedEvent]) -> list[Chapter]:
 
 def _items(state: State, end: datetime) -> Iterator[Chapter]:
     for item in state.items.values():
-        title = short_title(f"{item.line.number}. {item.line.title}")
+        title = short_title(f"{item.label}. {item.line.title}")
         for span in item.spans:
             yield Chapter(kind="item", at=span.start, until=span.end or end, title=title)
 

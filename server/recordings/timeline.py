@@ -167,7 +167,7 @@ def _item_mark(item: Item, span: Interval, clock: RecordingClock) -> TimelineMar
         at_ms=clock.at(span.start),
         end_ms=clock.until(span.end),
         kind="item",
-        label=f"{item.line.number}. {item.line.title}",
+        label=f"{item.label}. {item.line.title}",
         detail=item.conclusion or item.postponed_why,
         person=None,
     )

@@ -75,7 +75,7 @@ def build_live_status(
         starts_at=state.starts_at,
         opened_at=state.opened_at,
         stage=state.stage.value,
-        item=f"{item.line.number}. {item.line.title}" if item else "",
+        item=f"{item.label}. {item.line.title}" if item else "",
         present=quorum.present,
         base=quorum.base,
         needed=needed_now(state),

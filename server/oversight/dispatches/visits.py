@@ -146,7 +146,7 @@ def _screen(call: Call, state: State, guest: str) -> GuestScreen:
     config, item = call.services.config, state.items.get(state.current or "")
     token = guest_token(config, state.session, guest)
     inside = {
-        "item": f"{item.line.number}. {item.line.title}" if item else "",
+        "item": f"{item.label}. {item.line.title}" if item else "",
         "names": {person: member.line.name for person, member in state.members.items()},
         "paper": _shown_paper(state),
         "media": MediaToken(url=config.livekit_url, token=token, ice_servers=[]),

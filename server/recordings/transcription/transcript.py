@@ -42,9 +42,7 @@ def append_utterances(text: Transcript, batch: TrackText, state: State) -> Trans
         "title": state.convened.title,
         "cell_name": state.convened.cell_name,
         "recognisers": sorted({*text.recognisers, batch.recogniser} - {""}),
-        "items": {
-            key: f"{item.line.number}. {item.line.title}" for key, item in state.items.items()
-        },
+        "items": {key: f"{item.label}. {item.line.title}" for key, item in state.items.items()},
         "roster": [member.line.name for member in state.members.values()],
         "utterances": sorted((*text.utterances, *new), key=lambda line: line.from_ms),
         "unread": text.unread + batch.unread,

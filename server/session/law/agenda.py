@@ -41,21 +41,19 @@ def next_item(state: State) -> Item | None:
 def ready_to_start_item(case: CommandContext) -> None:
     require_no_pending_vote(case.state)
     if case.state.current is not None:
-        raise Unlawful(
-            "item_still_current", number=case.state.items[case.state.current].line.number
-        )
+        raise Unlawful("item_still_current", number=case.state.items[case.state.current].label)
 
 
 def start_item(case: CommandContext) -> Events:
     body: ItemCommand = case.body
     state = case.state
     item = item_of(state, body.item)
-    number = item.line.number
+    number = item.label
     if item.stage is ItemStage.DONE:
         raise Unlawful("item_done", number=number)
     first = next_item(state)
     if item.stage is ItemStage.WAITING and first is not None and first.line.id != body.item:
-        raise Unlawful("item_out_of_order", number=number, first=first.line.number)
+        raise Unlawful("item_out_of_order", number=number, first=first.label)
     started: Events = [events.ItemStarted(body.item), *opening_paper(state, item.line)]
     first_time = not (state.motions_on(body.item) or state.draft_of(body.item))
     if item.line.motion and item.line.decision not in ON_PAPER and first_time:
@@ -85,7 +83,7 @@ def finish_item(case: CommandContext) -> Events:
     item = _current(state, body.item)
     require_no_pending_vote(state)
     if item.line.kind == "vote" and not item_decided(state, body.item):
-        raise Unlawful("item_not_voted", number=item.line.number)
+        raise Unlawful("item_not_voted", number=item.label)
     if owed := pending_election_round(state, body.item):
         raise Unlawful("round_owed", text=owed.text)
     # A reopened item keeps its conclusion unless the command has one.
@@ -96,7 +94,7 @@ def finish_item(case: CommandContext) -> Events:
 def _current(state: State, item: str) -> Item:
     agenda_item = item_of(state, item)
     if state.current != item:
-        raise Unlawful("item_not_current", number=agenda_item.line.number)
+        raise Unlawful("item_not_current", number=agenda_item.label)
     return agenda_item
 
 
@@ -104,15 +102,25 @@ def postpone_item(case: CommandContext) -> Events:
     body: PostponeItem = case.body
     state = case.state
     item = item_of(state, body.item)
-    number = item.line.number
+    number = item.label
     if item.stage in (ItemStage.DONE, ItemStage.POSTPONED):
         raise Unlawful("item_not_waiting", number=number)
     if not body.reason.strip():
         raise Unlawful("reason_missing")
+    if state.convened.under_law(4) and _is_adopted(state, item):
+        raise Unlawful("item_adopted", number=number)
     if state.current == body.item:
         require_no_pending_vote(state)
         return [*end_turn(state), events.ItemPostponed(body.item, body.reason.strip())]
     return [events.ItemPostponed(body.item, body.reason.strip())]
+
+
+def _is_adopted(state: State, item: Item) -> bool:
+    """Whether an item was finished with a motion passed, and nothing was proposed since."""
+    name = item.line.id
+    motions, steps = state.motions_on(name), state.history.steps
+    finished = any(isinstance(s.event, events.ItemFinished) and s.event.item == name for s in steps)
+    return finished and bool(motions and motions[-1].result and motions[-1].result.passed)
 
 
 def end_turn(state: State) -> Events:
@@ -149,7 +157,7 @@ def lower_hand(case: CommandContext) -> Events:
 def ready_to_give_floor(case: CommandContext) -> None:
     motion = case.state.pending
     if motion and motion.stage is MotionStage.OPEN and not case.state.convened.under_law(3):
-        raise Unlawful("vote_still_open", number=case.state.items[motion.item].line.number)
+        raise Unlawful("vote_still_open", number=case.state.items[motion.item].label)
 
 
 def give_floor(case: CommandContext) -> Events:
@@ -234,7 +242,7 @@ def reserve_opinion(case: CommandContext) -> Events:
     if not body.text.strip():
         raise Unlawful("text_missing")
     if body.item and (item := item_of(case.state, body.item)).started_at is None:
-        raise Unlawful("item_not_current", number=item.line.number)
+        raise Unlawful("item_not_current", number=item.label)
     return [_note(case.state, body.item or case.state.current, case.actor, body.text, "reserved")]
 
 

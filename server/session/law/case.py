@@ -13,7 +13,14 @@ from typing import Any
 from server.base.texts import say
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
-from server.session.log.events import Event, SingleSignOn
+from server.session.log.attendance import headcount
+from server.session.log.events import (
+    AgendaApproved,
+    Event,
+    ItemAdded,
+    RollCallFinished,
+    SingleSignOn,
+)
 from server.session.log.stages import CALLED, COUNTED, ENDED, Stage
 from server.session.log.state import Attendance, Item, Member, Motion, State
 
@@ -113,6 +120,14 @@ class Undo(Enum):
     PERSONAL = auto()  # a member's own act, not a step of the chair
 
 
+class Needs(Enum):
+    """Whom a command needs present. Every act in the cell's name needs the quorum."""
+
+    NOBODY = auto()
+    QUORUM = auto()
+    VOTERS = auto()  # enough to reach the vote's majority, and then the quorum
+
+
 @dataclass(frozen=True, slots=True)
 class Law:
     """The definition of one command: its role, stages, preconditions and resulting events.
@@ -130,6 +145,7 @@ class Law:
         None  # screens offer it only then; None: always
     )
     undo: str | Undo = field(kw_only=True)  # the command that corrects a mistaken use
+    needs: Needs = field(default=Needs.NOBODY, kw_only=True)
     asks: frozenset[Lookup] = frozenset()
     makes: type[Event] | None = None  # its last event, if that contains all of its arguments
     vital: bool = False  # rate-limited with ballots, apart from ordinary commands
@@ -137,6 +153,7 @@ class Law:
 
 
 Laws = Mapping[str, Law]
+_QUORATE_EARLIER = (RollCallFinished, AgendaApproved, ItemAdded)  # all that did before law 4
 _NOT_PRESENT = (Attendance.LEFT, Attendance.ABSENT_REASON, Attendance.ABSENT)
 
 
@@ -152,6 +169,15 @@ def check_preconditions(law: Law, case: CommandContext) -> None:
         raise Unlawful("wrong_stage", stage=say(f"session.stage.{state.stage}"))
     if law.ready is not None:
         law.ready(case)
+    if law.needs is Needs.QUORUM and (state.convened.under_law(4) or law.makes in _QUORATE_EARLIER):
+        require_quorum(state)
+
+
+def require_quorum(state: State) -> None:
+    count = headcount(state, state.time)
+    if not count.quorate:
+        figures = {"present": count.present, "base": count.base, "needed": count.needed}
+        raise Unlawful("too_few_present", missing=count.needed - count.present, **figures)
 
 
 def check_role(role: RequiredRole, case: CommandContext) -> None:
@@ -227,6 +253,6 @@ def require_no_pending_vote(state: State) -> None:
     motion = state.pending
     if motion is None:
         return
-    number = state.items[motion.item].line.number
+    number = state.items[motion.item].label
     code = "vote_still_open" if motion.stage == "open" else "vote_not_announced"
     raise Unlawful(code, number=number)

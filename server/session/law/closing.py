@@ -9,7 +9,7 @@ from server.session.law.requests import Adjourn, AgreeMinutes, Conclude, Reason
 from server.session.log import events
 from server.session.log.attendance import count_attendance
 from server.session.log.state import ItemStage, State
-from server.session.minutes.minutes import minutes_to_read_out, text_hash
+from server.session.minutes.minutes import minutes_to_read_out, must_read_again, text_hash
 
 
 def ready_for_recess(case: CommandContext) -> None:
@@ -32,9 +32,7 @@ def ready_to_conclude(case: CommandContext) -> None:
     state = case.state
     require_no_pending_vote(state)
     open_items = [
-        i.line.number
-        for i in state.items.values()
-        if i.stage in (ItemStage.WAITING, ItemStage.CURRENT)
+        i.label for i in state.items.values() if i.stage in (ItemStage.WAITING, ItemStage.CURRENT)
     ]
     if open_items:
         raise Unlawful(
@@ -49,7 +47,7 @@ def conclude(case: CommandContext) -> Events:
 
 def ready_to_read_minutes(case: CommandContext) -> None:
     # If the minutes changed after their approval, they must be read and approved again.
-    if case.state.minutes_agreed and not case.state.minutes_stale:
+    if case.state.minutes_agreed and not must_read_again(case.state):
         raise Unlawful("minutes_already_agreed")
     secretary = case.state.secretary
     if secretary is None:
@@ -65,7 +63,7 @@ def read_minutes(case: CommandContext) -> Events:
 
 
 def ready_to_agree_minutes(case: CommandContext) -> None:
-    if case.state.minutes_stale:
+    if must_read_again(case.state):
         raise Unlawful("minutes_changed")
 
 
@@ -80,12 +78,15 @@ def ready_to_close(case: CommandContext) -> None:
     state = case.state
     if not state.minutes_agreed:
         raise Unlawful("minutes_not_agreed")
-    if state.minutes_stale:
+    if must_read_again(state):
         raise Unlawful("minutes_changed")
 
 
 def close(case: CommandContext) -> Events:
-    state = case.state
+    return closing_events(case.state)
+
+
+def closing_events(state: State, leaderless_since: str | None = None) -> Events:
     sums = count_attendance(state)
     closed = events.Closed(
         members=sums.members,
@@ -94,6 +95,7 @@ def close(case: CommandContext) -> Events:
         absent_with_reason=len(sums.absent_with_reason),
         absent=sums.away_without_reason,
         minutes_hash=state.minutes_hash,
+        leaderless_since=leaderless_since,
     )
     return [*end_turn(state), closed]
 

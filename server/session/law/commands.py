@@ -8,6 +8,7 @@ from collections.abc import Iterable
 
 from server.base.texts import in_wording
 from server.session.law import (
+    absences,
     agenda,
     applicable,
     chair,
@@ -38,17 +39,19 @@ from server.session.law.case import (
     Law,
     Laws,
     Lookup,
+    Needs,
     RequiredRole,
     Undo,
     check_preconditions,
     check_role,
+    require_quorum,
 )
 from server.session.law.consequences import require_no_warning
 from server.session.law.draft_commands import DRAFT_LAWS
 from server.session.law.draft_votes import require_no_draft_warning
 from server.session.law.refusal import Unlawful
 from server.session.log import events
-from server.session.log.stages import COUNTED, ENDED, GATHERING, RUNNING, WORKING, Stage
+from server.session.log.stages import CALLED, COUNTED, ENDED, GATHERING, RUNNING, WORKING, Stage
 
 _LATE = frozenset({Stage.ITEMS, Stage.CONCLUDING, Stage.MINUTES})
 _SPEAKING = frozenset({Stage.ROLL_CALL, Stage.AGENDA}) | _LATE
@@ -141,6 +144,15 @@ LAWS: Laws = {
     "mark-absent": Law(
         _BOTH, COUNTED, requests.MarkAbsent, opening.mark_absent, undo="mark-absent"
     ),
+    "explain-absence": Law(
+        _BOTH,
+        CALLED,
+        absences.ExplainAbsence,
+        absences.explain_absence,
+        useful=absences.may_explain,
+        makes=events.AbsenceExplained,
+        undo="explain-absence",
+    ),
     "vouch": Law(
         _BOTH,
         COUNTED,
@@ -158,6 +170,7 @@ LAWS: Laws = {
         opening.ready_to_finish_roll_call,
         asks=_EXCUSES,
         makes=events.RollCallFinished,
+        needs=Needs.QUORUM,
         undo="mark-absent",
     ),
     "approve-agenda": Law(
@@ -167,6 +180,7 @@ LAWS: Laws = {
         opening.approve_agenda,
         opening.ready_to_approve_agenda,
         makes=events.AgendaApproved,
+        needs=Needs.QUORUM,
         undo="add-item",
     ),
     "start-item": Law(
@@ -211,6 +225,7 @@ LAWS: Laws = {
         corrections.add_item,
         opening.ready_to_approve_agenda,
         makes=events.ItemAdded,
+        needs=Needs.QUORUM,
         undo="postpone-item",
     ),
     "show-paper": Law(
@@ -404,6 +419,7 @@ LAWS: Laws = {
         scoring.require_votes_over,
         useful=scoring.score_to_agree,
         makes=events.ScoreAgreed,
+        needs=Needs.QUORUM,
         undo="claim-score",
     ),
     "correct-note": Law(
@@ -447,6 +463,7 @@ LAWS: Laws = {
         votes.open_vote,
         useful=applicable.motion_proposed,
         asks=_VOTING,
+        needs=Needs.VOTERS,
         undo="void-vote",
     ),
     "extend-vote": Law(
@@ -580,6 +597,7 @@ LAWS: Laws = {
         votes.repeat_vote,
         useful=applicable.vote_to_repeat,
         asks=_RECORDING,
+        needs=Needs.VOTERS,
         undo="void-vote",
     ),
     "answer-guest": Law(
@@ -652,6 +670,7 @@ LAWS: Laws = {
         closing.agree_minutes,
         closing.ready_to_agree_minutes,
         useful=applicable.minutes_to_agree,
+        needs=Needs.QUORUM,
         undo="reopen-item",
     ),
     "close": Law(
@@ -738,6 +757,8 @@ def decide(command: str, case: CommandContext) -> Events:
     check_preconditions(law, case)
     with in_wording(case.state.convened.wording):
         decided = law.decide(secrets.redact_secret_text(command, case))
+    if law.needs is Needs.VOTERS and decided and case.state.convened.under_law(4):
+        require_quorum(case.state)
     if case.body.warn:
         require_no_warning(case, decided)
         require_no_draft_warning(case, decided)

@@ -92,7 +92,7 @@ def _votes_ahead(state: State) -> Iterator[tuple[str, DecisionRule]]:
     for item_id, item in state.items.items():
         if item.stage is ItemStage.DONE:
             continue
-        subject = say("session.warning.item", number=item.line.number)
+        subject = say("session.warning.item", number=item.label)
         yield subject, decision_rule(DecisionKind(item.line.decision), state.rules)
         for motion in state.motions_on(item_id):
             if motion.stage in (MotionStage.PROPOSED, MotionStage.VOID):

@@ -3,6 +3,8 @@
 Each appends an entry. None changes an announced result or the base of an opened vote.
 """
 
+from dataclasses import replace
+
 from pydantic import Field
 
 from server.base.user_text import OneLine
@@ -14,6 +16,7 @@ from server.session.law.case import (
     member_of,
     require_no_pending_vote,
 )
+from server.session.law.kinds import content_bars
 from server.session.law.opening import require_may_attend
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command, ItemCommand, PersonCommand
@@ -32,6 +35,7 @@ class AddItem(Command):
     agreed: bool  # the chair asked the cell, and it agreed
     minutes: int = Field(default=10, ge=1, le=240)
     before: str | None = None
+    contents: list[events.Declared] | None = Field(default=None, max_length=4)
 
 
 def any_removed(case: CommandContext) -> bool:
@@ -65,7 +69,7 @@ def reopen_item(case: CommandContext) -> Events:
     if item.stage is ItemStage.CURRENT:
         return []
     if item.stage is ItemStage.WAITING:
-        raise Unlawful("item_not_reached", number=item.line.number)
+        raise Unlawful("item_not_reached", number=item.label)
     return [
         *end_turn(case.state),
         events.ItemReopened(body.item),
@@ -85,6 +89,17 @@ def add_item(case: CommandContext) -> Events:
     if body.before is not None:
         following = item_of(case.state, body.before)
         if following.stage is not ItemStage.WAITING:
-            raise Unlawful("item_begun", number=following.line.number)
+            raise Unlawful("item_begun", number=following.label)
     number = max((item.line.number for item in items.values()), default=0) + 1
-    return [events.ItemAdded(f"added-{number}", number, title, body.minutes, body.before, True)]
+    added = events.ItemAdded(f"added-{number}", number, title, body.minutes, body.before, True)
+    return [replace(added, contents=_declared(case.state, body.contents or []))]
+
+
+def _declared(state: State, contents: list[events.Declared]) -> tuple[events.Declared, ...] | None:
+    """Returns an added item's contents, which are barred where they are barred at the convening."""
+    if bars := content_bars(state.convened.mode, contents, state.rules):
+        raise Unlawful("barred_online", why=bars[0].text_vi)
+    # The title of a secret item would stand in the log.
+    if "state_secret" in contents or (contents and not state.convened.under_law(4)):
+        raise Unlawful("contents_need_summons")
+    return tuple(sorted(set(contents))) or None

@@ -9,7 +9,16 @@ from server.base.texts import say
 from server.base.times import from_text
 from server.session.law import draft_amendments as amendments
 from server.session.law import draft_requests, draft_votes, drafts
-from server.session.law.case import CommandContext, Events, Law, Laws, Lookup, RequiredRole, Undo
+from server.session.law.case import (
+    CommandContext,
+    Events,
+    Law,
+    Laws,
+    Lookup,
+    Needs,
+    RequiredRole,
+    Undo,
+)
 from server.session.law.drafts import circulate
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import ItemCommand
@@ -32,6 +41,7 @@ def _put(carries: type[draft_requests.Put], decide: Callable[[CommandContext], E
         decide,
         useful=draft_votes.draft_to_put,
         asks=frozenset({Lookup.RECORDING, Lookup.COMMENTS}),
+        needs=Needs.VOTERS,
         undo="void-vote",
     )
 

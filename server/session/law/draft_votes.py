@@ -87,7 +87,7 @@ def _draft_at_hand(state: State, item: str) -> Draft:
     require_no_pending_vote(state)
     draft = changeable_draft(state, item)
     if state.current != item:
-        raise Unlawful("item_not_current", number=state.items[item].line.number)
+        raise Unlawful("item_not_current", number=state.items[item].label)
     return draft
 
 

@@ -83,7 +83,7 @@ def withdraw_draft(case: CommandContext) -> Events:
 def require_draftable(state: State, item: str) -> None:
     """Raises Unlawful unless this agenda item may have a draft resolution."""
     target = item_of(state, item)
-    number = target.line.number
+    number = target.label
     if target.line.secret:
         raise Unlawful("secret_words", number=number)
     if target.line.decision not in PLAIN:
@@ -105,7 +105,7 @@ def changeable_draft(state: State, item: str) -> Draft:
     """Returns the item's draft. Raises Unlawful if it is missing, under vote or adopted."""
     require_draftable(state, item)
     if (draft := state.draft_of(item)) is None:
-        raise Unlawful("draft_missing", number=state.items[item].line.number)
+        raise Unlawful("draft_missing", number=state.items[item].label)
     if draft.adopted_by is not None:
         raise Unlawful("draft_adopted", version=draft.current.number)
     if (pending := state.pending) and pending.draft and pending.item == item:

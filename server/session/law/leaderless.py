@@ -1,4 +1,4 @@
-"""Ends a session that has nobody to chair it, without a resolution.
+"""Ends a session that has nobody to chair it. It is closed if its minutes were approved.
 
 A session is leaderless while nobody entitled to the chair attends. Two timeouts run
 from the moment when the last such person was disconnected: after the first the session
@@ -15,7 +15,7 @@ from server.base.times import clock_vi, date_vi, to_text
 from server.session.law.agenda import end_turn
 from server.session.law.case import CommandContext, Events, require_here
 from server.session.law.chair import answer_due, chair_away_since
-from server.session.law.closing import void_pending_vote
+from server.session.law.closing import closing_events, void_pending_vote
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Reason
 from server.session.log.events import Abandoned
@@ -114,6 +114,8 @@ def leaderless_timeout_events(state: State, reachable_since: datetime, now: date
 
 
 def _end(state: State, reason: str, since: datetime) -> Events:
+    if state.minutes_agreed and state.convened.under_law(4):
+        return closing_events(state, to_text(since))
     return [
         *void_pending_vote(state, reason),
         *end_turn(state),

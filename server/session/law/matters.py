@@ -70,7 +70,7 @@ def propose_matter(case: CommandContext) -> Events:
     body: ProposeMatter = case.body
     state, purpose = case.state, body.purpose
     if state.current != body.item:
-        raise Unlawful("item_not_current", number=item_of(state, body.item).line.number)
+        raise Unlawful("item_not_current", number=item_of(state, body.item).label)
     require_no_pending_vote(state)
     matter = Matter(
         purpose,
@@ -205,7 +205,7 @@ def require_in_order(state: State, matter: Matter) -> None:
     require_competent(state, KINDS[Purpose.BOARD if purpose is Purpose.SECRET else purpose])
     item = state.items.get(state.current or "")
     if item and item.line.secret and KINDS[purpose] in ON_PAPER:
-        raise Unlawful("secret_words", number=item.line.number)
+        raise Unlawful("secret_words", number=item.label)
     possible = state.convened.has_room or devices_allowed(state, KINDS[purpose], state.current)
     if purpose in (Purpose.BOARD, Purpose.SECRET) and not possible:
         raise Unlawful("paper_needs_room")

@@ -323,7 +323,6 @@ def ready_to_finish_roll_call(case: CommandContext) -> None:
         raise Unlawful("not_all_checked_in", count=len(waiting), names=abbreviate_names(waiting))
     if not state.members[state.chair].checked_in:
         raise Unlawful("chair_not_checked_in")
-    require_half(state)
 
 
 def abbreviate_names(names: list[str]) -> str:
@@ -332,20 +331,6 @@ def abbreviate_names(names: list[str]) -> str:
         return ", ".join(names)
     first = names[: MAX_NAMED - 1]
     return say("session.names.others", names=", ".join(first), count=len(names) - len(first))
-
-
-def require_half(state: State) -> None:
-    """Raises Unlawful unless attendance meets the roll call's quorum and any set minimum."""
-    count = quorum_now(state)
-    needed = max(needed_for_roll(state, count.base), count.floor_needed or 0)
-    if count.present < needed:
-        raise Unlawful(
-            "too_few_present",
-            missing=needed - count.present,
-            present=count.present,
-            base=count.base,
-            needed=needed,
-        )
 
 
 def finish_roll_call(case: CommandContext) -> Events:
@@ -383,4 +368,3 @@ def approve_agenda(case: CommandContext) -> Events:
 
 def ready_to_approve_agenda(case: CommandContext) -> None:
     require_no_pending_vote(case.state)
-    require_half(case.state)

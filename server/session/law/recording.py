@@ -1,13 +1,14 @@
 """Checks that a session is being recorded, and turns the recorder's reports into log events."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from server.base.times import to_text
-from server.session.law.case import CommandContext, Events, ExternalFacts, RecorderFacts
+from server.session.law.case import ROOM, CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.checkpoint import Checkpoint
 from server.session.law.refusal import Unlawful
-from server.session.log.events import Checkpointed, RecorderChanged, RecordingGap
+from server.session.log.events import Checkpointed, Medium, RecorderChanged, RecordingGap
 from server.session.log.stages import RUNNING
 from server.session.log.state import RecorderStage, State
 
@@ -118,9 +119,22 @@ def statement_events(
         changes.append(RecorderChanged("stopped", problem[:200]))
     answers = not state.recorder.nonce_answered and point.nonce == state.recorder.nonce
     last = state.recorder.checkpoint_at
-    if changes or answers or last is None or status.at - last >= CHECKPOINT_EVERY:
-        changes.append(point)
+    media = confirmed_media(status) if state.convened.under_law(4) else None
+    due = last is None or status.at - last >= CHECKPOINT_EVERY
+    if changes or answers or due or media != state.history.media_now:
+        changes.append(replace(point, media=media))
     return changes
+
+
+def confirmed_media(status: RecorderFacts) -> tuple[Medium, ...]:
+    tracks = status.tracks if status.state == "recording" else ()
+    written = {track.source for track in tracks if track.fresh and not track.muted}
+    media: dict[Medium, bool] = {
+        "sound": "microphone" in written,
+        "picture": "camera" in written,
+        "hall": any(track.person == ROOM for track in status.tracks),
+    }
+    return tuple(medium for medium, confirmed in media.items() if confirmed)
 
 
 def recorder_timeout_events(state: State, heard: datetime | None, now: datetime) -> Events:

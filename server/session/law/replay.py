@@ -237,6 +237,8 @@ def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -
         events[0], log_events.VoteAnnounced | log_events.CountAnnounced
     ):  # and what follows from it
         return "announce", {"motion": events[0].motion}
+    if isinstance(last, log_events.Closed) and last.leaderless_since:
+        return "end-leaderless", {"reason": "not logged"}
     if sheet := sheets.command_behind(events):
         return sheet
     if isinstance(events[0], log_events.ItemStarted) and isinstance(last, log_events.PaperShown):

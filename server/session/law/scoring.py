@@ -42,10 +42,10 @@ def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tupl
     came = {person for person, m in state.members.items() if m.attended}
     # In a meeting room people speak without asking for the floor; the secretary writes it down.
     noted = {note.person for note in state.notes if note.kind not in ("task", "conclusion")}
-    late = [
-        needs_late_reason(state.rules, state.starts_at, from_text(attachment.uploaded_at))
-        for attachment in state.documents
-    ]
+    sent = [from_text(attachment.uploaded_at) for attachment in state.documents]
+    if state.convened.under_law(4):  # members get no paper before the summons
+        sent = [max(at, state.convened_at) for at in sent]
+    late = [needs_late_reason(state.rules, state.starts_at, at) for at in sent]
     minutes = (now - duration_counted_from(state)) // timedelta(minutes=1)
     tasks = measured_tasks(state)
     measures = {

@@ -88,7 +88,7 @@ def require_requestable(state: State, motion: Motion) -> None:
         raise Unlawful("motion_replaced")
     require_no_pending_vote(state)
     if state.current != motion.item:
-        raise Unlawful("item_not_current", number=state.items[motion.item].line.number)
+        raise Unlawful("item_not_current", number=state.items[motion.item].label)
     require_votable(state, motion.kind)
     matters.require_settled(state, motion)
     require_allowed(state, motion)

@@ -16,7 +16,7 @@ from voting.eligibility import Circumstance, Eligibility, MemberCircumstance, el
 def ready_to_note_standing(case: CommandContext) -> None:
     """Refuses a change of a member's status during a vote, as the electorate must stay fixed."""
     if motion := case.state.pending:
-        raise Unlawful("standing_during_vote", number=case.state.items[motion.item].line.number)
+        raise Unlawful("standing_during_vote", number=case.state.items[motion.item].label)
 
 
 def note_standing(case: CommandContext) -> Events:

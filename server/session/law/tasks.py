@@ -150,7 +150,7 @@ def begin_step(case: CommandContext) -> Events:
     body: BeginStep = case.body
     state = case.state
     if state.current != body.item:
-        raise Unlawful("item_not_current", number=item_of(state, body.item).line.number)
+        raise Unlawful("item_not_current", number=item_of(state, body.item).label)
     require_no_pending_vote(state)
     if state.work.step_of(body.item) == body.step:
         return []

@@ -87,7 +87,7 @@ def hold_telephones(case: CommandContext) -> Events:
             raise Unlawful("telephone_matter_barred")
         return []
     if body.held and motion and motion.stage is MotionStage.OPEN:
-        raise Unlawful("vote_still_open", number=state.items[motion.item].line.number)
+        raise Unlawful("vote_still_open", number=state.items[motion.item].label)
     if not body.held:
         _require_no_barred_paper(case)
     return [events.TelephonesHeld(body.held)]

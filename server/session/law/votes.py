@@ -57,7 +57,7 @@ def propose_motion(case: CommandContext) -> Events:
     state = case.state
     item = item_of(state, body.item)
     if state.current != body.item:
-        raise Unlawful("item_not_current", number=item.line.number)
+        raise Unlawful("item_not_current", number=item.label)
     require_no_pending_vote(state)
     if body.decision not in set(DecisionKind):
         raise Unlawful("decision_unknown")
@@ -129,7 +129,7 @@ def require_openable(case: CommandContext, motion: Motion, on_devices: bool = Fa
 def require_puttable(state: State, motion: Motion, now: datetime, on_devices: bool) -> None:
     """Checks the preconditions for opening a vote, except counting board and recording."""
     require_no_pending_vote(state)
-    number = state.items[motion.item].line.number
+    number = state.items[motion.item].label
     if state.current != motion.item:
         raise Unlawful("item_not_current", number=number)
     if state.floor is not None:

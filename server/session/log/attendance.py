@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
+from server.session.log.history import Headcount
 from server.session.log.state import Attendance, Member, Motion, MotionStage, Place, State
 from voting.decision import BaseKind, DecisionKind, DecisionRule, decision_rule
 from voting.electorate import Base, Quorum, quorum, voting_base
@@ -51,6 +52,14 @@ def needed_for_roll(state: State, base: int) -> int:
     """Returns how many of the voting base must be present to finish the roll call."""
     half = state.rules.flag("quorum.roll_call_half")
     return Threshold.MORE_THAN_HALF.needed(base) if half else 1
+
+
+def headcount(state: State, now: datetime) -> Headcount:
+    """Counts the voters present against the session's quorum and any set minimum."""
+    base, here = base_now(state), present(state)
+    floor = quorum(base, here, state.rules).floor_needed or 0
+    needed = max(needed_for_roll(state, base.size), floor)
+    return Headcount(now, frozenset(base.members).intersection(here), base.size, needed)
 
 
 def needed_now(state: State) -> int:

@@ -1,14 +1,15 @@
 """Log events for convening, and for the leaders' changes before the opening."""
 
 from dataclasses import dataclass
-from typing import Any, ClassVar, Literal
+from typing import Annotated, Any, ClassVar, Literal
 
 from server.session.log.events_work import AnswerLine, TaskLine
+from server.session.log.resolution import OMITTED_IF_NONE
 from voting.kinds import ONE_ROOM, REHEARSAL, LoggedKind
 
 # A session is held, written up and judged by the versions that were current at its convening.
-LAW = 3  # increase when the law becomes stricter: see `Convened.under_law`
-WORDING = 3  # increase when a sentence of the log or documents changes: see base.texts
+LAW = 4  # increase when the law becomes stricter: see `Convened.under_law`
+WORDING = 4  # increase when a sentence of the log or documents changes: see base.texts
 IMPLIED_WORDING = 1  # of a log that names none
 
 SessionMode = Literal["online", "hybrid", "in_room"]
@@ -114,6 +115,7 @@ class Convened:
     cell_members: int = 0  # of the whole cell, where the roster is a part of it
     tasks: tuple[TaskLine, ...] = ()
     answers: tuple[AnswerLine, ...] = ()
+    month: Annotated[str | None, OMITTED_IF_NONE] = None  # that it is for, such as 2026-12
 
     def under_law(self, version: int) -> bool:
         """Whether the session uses this version of the rules of procedure, or a later one."""
@@ -180,6 +182,8 @@ class Rescheduled:
     eligibility: EligibilitySum | None = None
     rule_version: str = ""
     rules: dict[str, Any] | None = None
+    month: Annotated[str | None, OMITTED_IF_NONE] = None  # if it changes
+    title: Annotated[str | None, OMITTED_IF_NONE] = None  # likewise
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

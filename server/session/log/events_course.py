@@ -1,7 +1,9 @@
 """Log events that advance or end a session, and those for notes and chat."""
 
 from dataclasses import dataclass
-from typing import ClassVar, Literal
+from typing import Annotated, ClassVar, Literal
+
+from server.session.log.resolution import OMITTED_IF_NONE
 
 NoteKind = Literal[
     "opinion",
@@ -124,6 +126,7 @@ class Closed:
     absent_with_reason: int
     absent: int
     minutes_hash: str
+    leaderless_since: Annotated[str | None, OMITTED_IF_NONE] = None  # if the chair had gone
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,10 @@
 """Log events for the agenda, the floor, and the attachment that the chair shows."""
 
 from dataclasses import dataclass
-from typing import ClassVar, Literal
+from typing import Annotated, ClassVar, Literal
+
+from server.session.log.events_convened import Declared
+from server.session.log.resolution import OMITTED_IF_NONE
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +46,7 @@ class ItemAdded:
     minutes: int
     before: str | None  # None: at the end
     agreed: bool
+    contents: Annotated[tuple[Declared, ...] | None, OMITTED_IF_NONE] = None  # from law 4 on
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Any, ClassVar, Literal
 
 Standing = Literal["suspended", "prosecuted", "as_convened"]
+StatedCause = Literal["disconnected", "permitted", "unpermitted"]
 CheckInHow = Literal["device", "code", "secretary", "vouch", "telephone"]
 
 
@@ -139,6 +140,17 @@ class StandingNoted:
     document: str
 
 
+@dataclass(frozen=True, slots=True)
+class AbsenceExplained:
+    """Why an attendee was away from `since` on: no connection, or gone with or without leave."""
+
+    TYPE: ClassVar[str] = "absence-explained"
+    person: str
+    since: str
+    cause: StatedCause
+    reason: str
+
+
 PeopleEvent = (
     Connected
     | Disconnected
@@ -152,6 +164,7 @@ PeopleEvent = (
     | Removed
     | Readmitted
     | StandingNoted
+    | AbsenceExplained
 )
 
 

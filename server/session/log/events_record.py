@@ -1,7 +1,12 @@
 """Log events about the recording, the report and the upper committee's responses."""
 
 from dataclasses import dataclass
-from typing import ClassVar, Literal
+from typing import Annotated, ClassVar, Literal
+
+from server.session.log.resolution import OMITTED_IF_NONE
+
+# What the recorder is writing, and whether the hall's own device is connected.
+Medium = Literal["sound", "picture", "hall"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +49,7 @@ class Checkpointed:
     tracks: int
     segments: int
     bytes: int
+    media: Annotated[tuple[Medium, ...] | None, OMITTED_IF_NONE] = None  # from law 4 on
 
 
 @dataclass(frozen=True, slots=True)

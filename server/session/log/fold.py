@@ -17,6 +17,7 @@ from server.session.log import (
 )
 from server.session.log.ballot_ledger import LogLedger
 from server.session.log.events import LoggedEvent
+from server.session.log.fold_history import history_after, with_statuses
 from server.session.log.fold_items import apply_showing_event, put_away_if_over
 from server.session.log.fold_people import amended
 from server.session.log.fold_telephone import apply_telephone_event, update_calls
@@ -91,7 +92,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
     if logged.seq != state.seq + 1:
         raise BrokenLog(f"event {logged.seq} after {state.seq}")
     changed = put_away_if_over(state, _changed(state, logged), logged.time)
-    changed = update_calls(changed, logged)
+    changed = with_statuses(state, update_calls(changed, logged), logged.time)
     commands = changed.commands
     if logged.command is not None:
         commands = {**commands, (logged.actor, logged.command): logged.seq}
@@ -105,6 +106,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
         time=logged.time,
         ledger=changed.ledger.with_head(logged.hash),
         commands=commands,
+        history=history_after(state, changed, logged),
         typists=_with_typist(state, logged),
         unwitnessed=not isinstance(logged.event, events.HeadWitnessed),
     )
@@ -179,12 +181,13 @@ def _course(state: State, logged: LoggedEvent) -> State | None:
                 minutes_text=text,
                 minutes_hash=digest,
                 minutes_stale=False,
+                at_reading=replace(state, at_reading=None),
                 minutes_agreed=False,
             )
         case events.MinutesAgreed():
             return replace(state, minutes_agreed=True)
-        case events.Closed():
-            return _ended(state, Stage.CLOSED, logged)
+        case events.Closed(leaderless_since=since):
+            return replace(_ended(state, Stage.CLOSED, logged), leaderless_since=since or "")
         case events.Adjourned(reason, until):
             ended = _ended(state, Stage.ADJOURNED, logged)
             return replace(ended, end_reason=reason, adjourned_until=until)
@@ -315,8 +318,10 @@ def _moved(state: State, to: events.Rescheduled, logged: LoggedEvent) -> State:
         time_changed=from_text(to.starts_at) != state.starts_at,
         place_changed=to.place != state.place,
     )
+    first = state.convened
     return replace(
         state,
+        convened=replace(first, month=to.month or first.month, title=to.title or first.title),
         starts_at=from_text(to.starts_at),
         place=to.place,
         authorisation=to.authorisation,

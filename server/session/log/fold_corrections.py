@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import datetime
+from string import ascii_lowercase
 
 from server.session.log import events
 from server.session.log.events import LoggedEvent
@@ -80,8 +81,16 @@ def _with_item(state: State, added: events.ItemAdded) -> State:
         kind="discussion",
         title=added.title,
         minutes=added.minutes,
+        contents=added.contents or (),
     )
     items = list(state.items.items())
     place = len(items) if added.before is None else list(state.items).index(added.before)
-    items.insert(place, (line.id, Item(line)))
+    label = ""
+    if added.before is not None and state.convened.under_law(4):
+        number = str(items[place - 1][1].label).rstrip(ascii_lowercase) if place else "0"
+        taken = {item.label for item in state.items.values()}
+        label = min({number + letter for letter in ascii_lowercase} - taken)
+    elif any(item.inserted_as for item in state.items.values()):
+        label = str(int(items[-1][1].label) + 1)
+    items.insert(place, (line.id, Item(line, inserted_as=label)))
     return replace(state, items=dict(items))

@@ -86,6 +86,10 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
             )
             left = replace(_with(state, person, gone), minutes_stale=True)
             return remove_from_floor(left, person, now)
+        case events.AbsenceExplained(person, since) as why:
+            member = state.members[person]
+            explanations = {**member.explanations, since: why}
+            return _with(state, person, replace(member, explanations=explanations))
         case events.StandingNoted():
             return _standing_noted(state, logged.event, now)
         case _:

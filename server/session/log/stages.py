@@ -33,6 +33,7 @@ TRANSITIONS: dict[Stage, frozenset[Stage]] = {
     Stage.CONCLUDING: frozenset({Stage.ITEMS, Stage.MINUTES, Stage.RECESS}) | BROKEN_OFF,
     Stage.MINUTES: frozenset({Stage.ITEMS, Stage.CLOSED, Stage.RECESS}) | BROKEN_OFF,
     Stage.RECESS: frozenset({Stage.AGENDA, Stage.ITEMS, Stage.CONCLUDING, Stage.MINUTES})
+    | {Stage.CLOSED}  # left open after the minutes were approved
     | BROKEN_OFF,
     Stage.CLOSED: frozenset(),
     Stage.ADJOURNED: frozenset(),

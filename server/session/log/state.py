@@ -9,11 +9,13 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
+from server.base.times import VIETNAM
 from server.session.log.ballot_ledger import LogLedger
 from server.session.log.box_state import Box, PaperCountProgress
 from server.session.log.call_state import CallStep, TelephoneCall
 from server.session.log.drafts import Draft
 from server.session.log.events import (
+    AbsenceExplained,
     AgendaLine,
     AllMuted,
     Authorisation,
@@ -34,6 +36,7 @@ from server.session.log.events import (
     StandingNoted,
     SummonsAmended,
 )
+from server.session.log.history import History
 from server.session.log.stages import Stage
 from server.session.log.typists import TextKey, Typist
 from server.session.log.work import Work
@@ -66,6 +69,17 @@ class Place(StrEnum):
 class Interval:
     start: datetime
     end: datetime | None
+
+
+@dataclass(frozen=True, slots=True)
+class Status:
+    """A member's attendance from this moment on."""
+
+    at: datetime
+    attendance: Attendance
+    reason: str
+    on_hold: bool  # their telephone call
+    barred: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,6 +141,8 @@ class Member:
     barred: Exclusion | None = None  # why they take no part: convened so, or noted since
     noted: StandingNoted | None = None  # since the convening; `line` has it
     call: TelephoneCall | None = None  # `connected` is about browsers only
+    statuses: tuple[Status, ...] = ()
+    explanations: Mapping[str, AbsenceExplained] = field(default_factory=dict)  # by `since`
 
     @property
     def on_telephone(self) -> bool:
@@ -213,6 +229,12 @@ class Item:
     spans: tuple[Interval, ...] = ()  # when it was the current item; several if taken up again
     conclusion: str = ""
     postponed_why: str = ""
+    inserted_as: str = ""  # such as 3a, from law 4 on
+
+    @property
+    def label(self) -> int | str:
+        """The number by which people know the item."""
+        return self.inserted_as or self.line.number
 
 
 class MotionStage(StrEnum):
@@ -488,7 +510,8 @@ class State:
     conclusion: str = ""
     minutes_text: str = ""  # as last read out
     minutes_hash: str = ""
-    minutes_stale: bool = False  # the minutes' content changed after they were read out
+    minutes_stale: bool = False  # up to law 3; see `must_read_again`
+    at_reading: "State | None" = field(default=None, compare=False, repr=False)  # the last one
     minutes_agreed: bool = False
     end_reason: str = ""
     typists: Mapping[TextKey, Typist] = field(default_factory=dict)
@@ -508,6 +531,13 @@ class State:
     numbers: tuple[tuple[str, int], ...] = ()  # of the documents, by kind
     numbered: tuple[int, str] | None = None  # that entry's seq and hash
     commands: Mapping[tuple[str, str], int] = field(default_factory=dict)  # (actor, id) → seq
+    history: History = field(default_factory=History)
+
+    @property
+    def month(self) -> str:
+        """The month that the session is for; without one in the summons, the month it meets in."""
+        day = (self.opened_at or self.starts_at).astimezone(VIETNAM)
+        return self.convened.month or f"{day:%Y-%m}"
 
     @property
     def documents(self) -> tuple[DocumentLine, ...]:

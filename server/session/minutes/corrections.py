@@ -13,7 +13,7 @@ def correction_title(state: State, step: CorrectedStep) -> str:
     event, code = step.event, f"reports.corrected.{step.event.TYPE}"
     if isinstance(event, events.Readmitted | events.HandLowered):
         return say(code, name=state.name(event.person))
-    return say(code, number=state.items[event.item].line.number)
+    return say(code, number=state.items[event.item].label)
 
 
 def correction_sentence(state: State, step: CorrectedStep) -> str:

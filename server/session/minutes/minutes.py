@@ -68,6 +68,10 @@ def minutes_to_read_out(state: State) -> str:
     return "\n\n".join(lines) + "\n"
 
 
+def must_read_again(state: State) -> bool:
+    return state.minutes_stale
+
+
 def minutes_document(facts: SessionFacts, read: SessionFacts | None = None) -> Document:
     """Builds the minutes. `read` holds the facts as of the reading that the cell approved."""
     return Document(

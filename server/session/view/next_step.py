@@ -43,6 +43,7 @@ from server.session.log.decided import (
 from server.session.log.drafts import Draft, DraftAmendment
 from server.session.log.stages import CALLED, ENDED, Stage
 from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
+from server.session.minutes.minutes import must_read_again
 from server.session.minutes.phrases import place_at
 from server.session.view.acts import checked_step, make_act, matter_act
 from server.session.view.models import Act, NextStep, Refusal
@@ -76,7 +77,7 @@ def _nobody_writes(state: State) -> bool:
     vouch_due = state.roll_seq and any(not call.identified for call in state.calls.values())
     if vouch_due and not (writer and writer.connected):
         return True
-    settled = state.minutes_agreed and not state.minutes_stale
+    settled = state.minutes_agreed and not must_read_again(state)
     if state.stage not in CALLED or settled:
         return False
     if writer is None or writer.only_on_telephone:
@@ -129,10 +130,12 @@ def _chair(case: CommandContext) -> NextStep:
 
 def _minutes_step(case: CommandContext) -> NextStep:
     state = case.state
-    if state.minutes_stale:
+    if must_read_again(state):
         return _plain(case, "read_minutes", "read-minutes")
     if not state.minutes_agreed:
-        return _plain(case, "agree_minutes", "agree-minutes", minutes_hash=state.minutes_hash)
+        step = _plain(case, "agree_minutes", "agree-minutes", minutes_hash=state.minutes_hash)
+        ways_out = [make_act("adjourn", "adjourn")] if step.blocked else []
+        return step.model_copy(update={"others": ways_out})
     return _plain(case, "close", "close")
 
 

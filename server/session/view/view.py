@@ -7,7 +7,7 @@ from server.session.law.commands import allowed_commands
 from server.session.law.tasks import note_revision
 from server.session.log.stages import ENDED
 from server.session.log.state import Note, State
-from server.session.minutes.minutes import text_hash
+from server.session.minutes.minutes import must_read_again, text_hash
 from server.session.view import models
 from server.session.view.agenda_models import Document
 from server.session.view.context import ViewContext, Viewer
@@ -116,7 +116,7 @@ def _minutes(parts: SharedViewParts, presides: bool) -> str:
     """Returns the live minutes for chair and secretary; for others, the text last read out."""
     state = parts.state
     read = state.minutes_text
-    if presides and (not read or state.minutes_stale) and state.stage not in ENDED:
+    if presides and (not read or must_read_again(state)) and state.stage not in ENDED:
         return parts.minutes
     return read
 

@@ -2,8 +2,8 @@
 
 from server.session.law import motions, secret_ballots
 from server.session.law import votes as decide_votes
-from server.session.law.case import CommandContext
-from server.session.law.opening import abbreviate_names, require_half
+from server.session.law.case import CommandContext, require_quorum
+from server.session.law.opening import abbreviate_names
 from server.session.log.attendance import not_voted_and_dropped
 from server.session.log.decided import board_of, with_device
 from server.session.log.state import Motion, MotionStage, Place, State
@@ -62,7 +62,7 @@ def pending_step(case: CommandContext, motion: Motion) -> NextStep:
 def require_ready_to_vote(case: CommandContext, motion: Motion, on_devices: bool = False) -> None:
     """Also requires the session's quorum, which an election's smaller base does not imply."""
     decide_votes.require_openable(case, motion, on_devices)
-    require_half(case.state)
+    require_quorum(case.state)
 
 
 def vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
@@ -104,7 +104,7 @@ def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
     without = abbreviate_names([state.name(p) for p in borrowers])
     chosen = {**body, "on_devices": True, "despite_without_device": bool(without)}
     chosen["seconds"] = _seconds_for(motion.slip.rows if motion.slip else 1, len(borrowers))
-    number = state.items[motion.item].line.number
+    number = state.items[motion.item].label
     shown = make_act(f"{verb}_box", f"{verb}-vote", chosen, number=number)
     step = checked_step(case, shown, others, lambda: require_ready_to_vote(case, motion, True))
     if step.blocked is None:
@@ -148,7 +148,7 @@ def _with_remedy(state: State, step: NextStep) -> NextStep:
 
 def _opening_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
     """Returns the step that opens or repeats a public vote or a paper ballot."""
-    state, number = case.state, case.state.items[motion.item].line.number
+    state, number = case.state, case.state.items[motion.item].label
     verb = "repeat" if motion.stage is MotionStage.VOID else "open"
     code = f"{verb}_paper" if motion.slip else f"{verb}_vote"
     shown = make_act(code, f"{verb}-vote", {"motion": motion.id}, number=number)

@@ -26,7 +26,7 @@ _MOVES: Mapping[str, tuple[tuple[str, ...], str]] = {
     "minutes-read": (("concluding", "minutes"), "minutes"),
     "closed": (("minutes",), "ended"),
 }
-_BREAKING_OFF = ("vote-voided", "floor-ended", "abandoned")
+_BREAKING_OFF = ("vote-voided", "floor-ended", "abandoned", "closed")
 _STAGES: Mapping[str, tuple[str, ...]] = {
     "document-added": BEFORE_OPENING,
     "document-withdrawn": BEFORE_OPENING,
@@ -87,6 +87,7 @@ class ProcedureChecker:
         self.vacancy = ChairVacancyChecker(first, roll)
         self.work = tasks.WorkChecker(first, roll, self.vacancy)
         self.scores_in_items = first.get("law", 0) >= 2
+        self.closes_itself = first.get("law", 0) >= 4
         self.drafts = DraftChecker(first)
         self.one_room = first["mode"] == ONE_ROOM
         self.conveners = {CONVENER} if first.get("kind") == "group" else set()
@@ -188,6 +189,8 @@ class ProcedureChecker:
         stages = _STAGES.get(line.type) or _MOVES.get(line.type, ((self.stage,), ""))[0]
         if line.type in _SCORING and self.scores_in_items:
             stages = (*stages, "items")
+        if line.type == "closed" and self.breaking_off:
+            stages = (*stages, "recess") if self.closes_itself else ()
         return self.stage in stages
 
     def _contradiction(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
@@ -248,7 +251,7 @@ class ProcedureChecker:
                 checks = [(past, "dời buổi họp về quá khứ")]
             case "adjourned":
                 checks = [(parse_log_time(data["until"]) <= line.time, "hoãn đến một lúc đã qua")]
-            case "abandoned":
+            case "abandoned" | "closed":
                 since = self.vacancy.leaderless_since(self.stage) if self.breaking_off else None
                 claimed = data.get("leaderless_since", "")
                 differs = (parse_log_time(claimed) if claimed else None) != since
@@ -333,7 +336,7 @@ class ProcedureChecker:
         match line.type:
             case "resumed":
                 self.stage = self.resume_to
-            case "adjourned" | "abandoned":
+            case "adjourned" | "abandoned" | "closed":
                 self.stage, self.breaking_off = "ended", False
             case "document-added":
                 self.documents.add(data["document"]["id"])

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import asdict
-from datetime import date, timedelta, timezone
+from datetime import date, datetime, timedelta, timezone
 from typing import Any
 
 from server.verify.chain import VerifiedEntry
@@ -37,6 +37,7 @@ class WorkChecker:
         self.drafted: set[str] = set()  # motions about a draft, whose tasks drafts.py checks
         self.speakers: dict[str, str] = {}  # keyed by person for a turn, else by note id
         self.worked, self.since = timedelta(), vacancy.starts_at
+        self.summoned_at: datetime | None = None  # from law 4 on, no paper counts as sent earlier
         self.total: int | None = None
 
     def contradiction(self, line: VerifiedEntry, data: Data, current: str | None) -> str:
@@ -89,6 +90,8 @@ class WorkChecker:
         owed = [task for task, due in self.brought.items() if due <= day or task in done]
         minutes = int((self.worked + (line.time - self.since)).total_seconds() // 60)
         timely = sum(parse_log_time(at) <= latest for at in self.papers.values())
+        if self.summoned_at and self.summoned_at > latest:
+            timely = 0
         return {
             "length": Measure(max(0, minutes), least_minutes(self.kind, rules)),
             "present": Measure(len(expected) - len(absentees), len(expected), unexcused),
@@ -99,6 +102,8 @@ class WorkChecker:
 
     def follow(self, line: VerifiedEntry, data: Data) -> None:
         match line.type:
+            case "convened" if data.get("law", 0) >= 4:
+                self.summoned_at = line.time
             case "opened" | "resumed":
                 self.since = line.time
             case "recess-begun":

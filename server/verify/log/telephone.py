@@ -14,7 +14,7 @@ Data = Mapping[str, Any]
 # These decide the hold, so in a session with calls attendance depends on their content.
 HOLD_ENTRY_TYPES = frozenset(
     {"document-added", "document-withdrawn", "concluded"}
-    | {"item-started", "item-finished", "item-postponed"}
+    | {"item-added", "item-started", "item-finished", "item-postponed"}
 )
 _ABOUT_A_CALL = ("call-admitted", "call-vouched", "call-interrupted", "call-ended")
 
@@ -38,6 +38,8 @@ class BarredMatters:
                 for item in data["items"]:
                     self.contents[item["id"]] = item.get("contents", [])
                     self.decisions[item["id"]].add(item.get("decision", "ordinary"))
+            case "item-added":
+                self.contents[data["item"]] = data.get("contents", [])
             case "document-added":
                 self.documents[data["document"]["id"]] = data["document"]
             case "document-withdrawn":

@@ -97,7 +97,7 @@ class VoteChecker:
                 for item in data["items"]:
                     self.contents[item["id"]] = (*item.get("contents", ()), *self.congress)
             case "item-added":
-                self.contents[data["item"]] = self.congress
+                self.contents[data["item"]] = (*data.get("contents", ()), *self.congress)
             case "box-requested":
                 self._requested(line, data)
             case "motion-proposed":

@@ -1,0 +1,35 @@
+"""The command with which the chair or the minute-taker states why an attendee was away."""
+
+from pydantic import AwareDatetime, Field
+
+from server.base.times import to_text
+from server.base.user_text import OneLine
+from server.session.law.case import CommandContext, Events, member_of
+from server.session.law.refusal import Unlawful
+from server.session.law.requests import PersonCommand
+from server.session.log.events import AbsenceExplained, StatedCause
+from server.session.record.people import all_absences
+
+
+class ExplainAbsence(PersonCommand):
+    """`since` is the start of the absence. Its times come from the log and cannot be changed."""
+
+    since: AwareDatetime
+    cause: StatedCause
+    reason: OneLine = Field(default="", max_length=300)
+
+
+def may_explain(case: CommandContext) -> bool:
+    return case.state.convened.under_law(4)
+
+
+def explain_absence(case: CommandContext) -> Events:
+    body: ExplainAbsence = case.body
+    member = member_of(case.state, body.person)
+    # Somebody who pressed "leave" did not lose the connection.
+    causes = {"disconnected"} if body.cause == "disconnected" else {"disconnected", "left"}
+    absences = all_absences(case.state, member, case.now) if may_explain(case) else ()
+    if not any(away.period.start == body.since and away.cause in causes for away in absences):
+        raise Unlawful("absence_unknown", name=member.line.name)
+    event = AbsenceExplained(body.person, to_text(body.since), body.cause, body.reason.strip())
+    return [] if member.explanations.get(event.since) == event else [event]

@@ -1,0 +1,75 @@
+"""Extends a session's history by comparing the states before and after an event."""
+
+from dataclasses import replace
+from datetime import datetime
+
+from server.session.log import events
+from server.session.log.attendance import headcount
+from server.session.log.events import LoggedEvent
+from server.session.log.history import History, Step
+from server.session.log.stages import CALLED, ENDED
+from server.session.log.state import Attendance, Member, Place, RecorderStage, State, Status
+
+# Frequent entries that no document tells one by one.
+_NO_STEP = (
+    events.Connected,
+    events.Disconnected,
+    events.DeviceCertified,
+    events.CheckedIn,
+    events.BallotCast,
+    events.BoxBallot,
+    events.Checkpointed,
+    events.HeadWitnessed,
+    events.MessageSaid,
+    events.PaperShown,
+)
+
+
+def with_statuses(before: State, after: State, now: datetime) -> State:
+    """Notes each member's new attendance, so that every absence keeps its cause."""
+    if after.members is before.members:
+        return after
+    changed = {
+        person: replace(member, statuses=(*member.statuses, status))
+        for person, member in after.members.items()
+        if member is not before.members.get(person) and (status := _new_status(member, now))
+    }
+    return replace(after, members={**after.members, **changed}) if changed else after
+
+
+def _new_status(member: Member, now: datetime) -> Status | None:
+    held = member.attendance is Attendance.DROPPED and bool(member.call and member.call.held)
+    status = Status(now, member.attendance, member.reason, held, member.barred is not None)
+    same = member.statuses and replace(member.statuses[-1], at=now) == status
+    return None if same else status
+
+
+def history_after(before: State, after: State, logged: LoggedEvent) -> History:
+    history, event, now = before.history, logged.event, logged.time
+    if before.stage in ENDED:
+        return history
+    media = event.media if isinstance(event, events.Checkpointed) else None
+    if media is not None and media != history.media_now:
+        history = replace(history, media=(*history.media, (now, media)))
+    moved = after.members is not before.members or not history.counts
+    if after.stage in CALLED and (moved or media is not None):
+        count = headcount(after, now)
+        if not history.counts or replace(history.counts[-1], at=now) != count:
+            history = replace(history, counts=(*history.counts, count))
+        if _hall_is_cut_off(after, history) != bool(len(history.hall_link) % 2):
+            history = replace(history, hall_link=(*history.hall_link, now))
+    if isinstance(event, _NO_STEP):
+        return history
+    last = history.counts[-1] if history.counts else None
+    offices = after.chair, after.secretary
+    step = Step(logged.seq, now, logged.actor, event, after.current, *offices, last)
+    return replace(history, steps=(*history.steps, step))
+
+
+def _hall_is_cut_off(state: State, history: History) -> bool:
+    """Whether members sit in the hall, and neither its own device nor one of theirs is online."""
+    inside = [m for m in state.members.values() if m.present and m.place is Place.IN_ROOM]
+    known = history.media_now is not None and state.recorder.stage is RecorderStage.RECORDING
+    if not inside or not known or "hall" in (history.media_now or ()):
+        return False
+    return not any(member.connected for member in inside)

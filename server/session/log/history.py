@@ -1,0 +1,50 @@
+"""The part of a session's state that keeps what happened in which order, for the record."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from server.session.log.events import Event
+
+
+@dataclass(frozen=True, slots=True)
+class Headcount:
+    """The voters present from this moment on, and how many of the base the session needs."""
+
+    at: datetime
+    voters: frozenset[str]
+    base: int
+    needed: int
+
+    @property
+    def present(self) -> int:
+        return len(self.voters)
+
+    @property
+    def quorate(self) -> bool:
+        return self.present >= self.needed
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """An entry of the proceedings, with the current item, offices and headcount after it."""
+
+    seq: int
+    at: datetime
+    actor: str
+    event: Event
+    item: str | None
+    chair: str
+    secretary: str | None
+    count: Headcount | None  # from the end of the roll call on
+
+
+@dataclass(frozen=True, slots=True)
+class History:
+    steps: tuple[Step, ...] = ()
+    counts: tuple[Headcount, ...] = ()
+    media: tuple[tuple[datetime, tuple[str, ...]], ...] = ()  # each change of `Checkpointed.media`
+    hall_link: tuple[datetime, ...] = ()  # when it was lost and restored, alternately
+
+    @property
+    def media_now(self) -> tuple[str, ...] | None:
+        return self.media[-1][1] if self.media else None

@@ -1,0 +1,112 @@
+"""Each member's attendance: when they were away, why, and which votes they missed."""
+
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from datetime import datetime
+from itertools import zip_longest
+from typing import Literal
+
+from server.base.texts import say
+from server.session.log.state import Attendance, Member, State, Status
+from server.session.record.periods import Period
+
+# `permitted` and `unpermitted` are leaving with and without permission, as the chair states it.
+Cause = Literal[
+    "late", "disconnected", "on_hold", "left", "permitted", "unpermitted", "removed", "barred"
+]
+
+
+@dataclass(frozen=True, slots=True)
+class Absence:
+    """A period after the roll call, or after the check-in, in which an attendee was away."""
+
+    period: Period
+    cause: Cause
+    reason: str = ""
+    lasting: bool = False  # to the end of the session, or until now
+    explained: bool = False  # the chair or the minute-taker has stated its cause
+    missed: tuple[str, ...] = ()  # motions on which the member had a vote and cast none
+
+
+@dataclass(frozen=True, slots=True)
+class Person:
+    member: Member
+    minutes: int  # of working time in which they were present
+    absences: tuple[Absence, ...]  # without the short reconnects that cost nothing
+
+    @property
+    def id(self) -> str:
+        return self.member.line.id
+
+    @property
+    def name(self) -> str:
+        return self.member.line.name
+
+    @property
+    def attended(self) -> bool:
+        return self.member.attended
+
+    @property
+    def expected(self) -> bool:
+        """Whether this is one of the cell's own members, who came or had to come."""
+        return self.member.attendee.expected
+
+    @property
+    def excused(self) -> bool:
+        return not self.attended and self.member.attendance is Attendance.ABSENT_REASON
+
+    @property
+    def unexcused(self) -> bool:
+        return not self.attended and self.member.attendance is Attendance.ABSENT
+
+
+def with_distinct_names(state: State) -> State:
+    """Returns the state with the roster number after each name that several members have."""
+    names = Counter(member.line.name for member in state.members.values())
+    if len(names) == len(state.members):
+        return state
+    members = dict(state.members)
+    for number, (person, member) in enumerate(state.members.items(), 1):
+        if names[member.line.name] > 1:
+            name = say("ballots.minutes.namesake", name=member.line.name, n=number)
+            members[person] = replace(member, line=replace(member.line, name=name))
+    by_id = {member.line.member_id: member.line.name for member in members.values()}
+    tasks = (replace(row, name=by_id.get(row.member_id, row.name)) for row in state.convened.tasks)
+    return replace(state, members=members, convened=replace(state.convened, tasks=tuple(tasks)))
+
+
+def all_absences(state: State, member: Member, end: datetime) -> Iterator[Absence]:
+    """Yields every absence of an attendee up to `end`, however short."""
+    if state.opened_at and state.came_late(member):
+        yield Absence(Period(state.opened_at, member.intervals[0].start), "late")
+    for stay, following in zip_longest(member.intervals, member.intervals[1:]):
+        if stay.end is None or stay.end > end or (member.present and following is None):
+            continue
+        lasting = following is None or following.start > end
+        until = end if lasting else following.start
+        *earlier, last = _by_cause(member, Period(stay.end, until))
+        yield from (*earlier, replace(last, lasting=lasting))
+
+
+def _by_cause(member: Member, away: Period) -> list[Absence]:
+    parts: list[Absence] = []
+    for status in member.statuses:
+        if not away.start <= status.at <= away.end or (cause := _cause(status)) is None:
+            continue
+        if parts and (parts[-1].cause, cause) == ("disconnected", "left"):  # noted afterwards
+            parts[-1] = replace(parts[-1], cause=cause, reason=status.reason, explained=True)
+            continue
+        if parts:
+            parts[-1] = replace(parts[-1], period=Period(parts[-1].period.start, status.at))
+        parts.append(Absence(Period(status.at, away.end), cause, status.reason))
+    return parts or [Absence(away, "disconnected")]
+
+
+def _cause(status: Status) -> Cause | None:
+    causes: dict[Attendance, Cause] = {
+        Attendance.DROPPED: "on_hold" if status.on_hold else "disconnected",
+        Attendance.LEFT: "barred" if status.barred else "left",
+        Attendance.REMOVED: "removed",
+    }
+    return causes.get(status.attendance)
