@@ -22,6 +22,7 @@ _SECOND_BULLET = re.compile(r"^\s*o(?:\t(?!.*\t)|[ \xa0]{2})(?=\s*\S)")
 _BULLET = r"[-–—−•*+·▪■●○◦◆❖►➢➤]"
 _ROMAN = r"(?=[IVX])X{0,2}(?:IX|IV|V?I{0,3})"
 _ARABIC = r"\d{1,2}(?:\.\d{1,2})*"
+_ORDINAL = rf"(?i:(?:số\s)?{_ARABIC}[a-z]?|thứ\s(?:\d\d?|nhất|hai|ba|tư|năm|sáu|bảy|tám|chín))"
 _LETTER = r"[^\W\d_]"
 # A year, a decimal, a date, a range, a signed number or an initial is no list mark.
 _LIST_MARK = re.compile(
@@ -33,6 +34,7 @@ _LIST_MARK = re.compile(
       | {_ROMAN}[.)/–-](?={_LETTER}{{2}})(?<![VX][.–-])       # II.Đảng
       | [a-zđ](?:\)|[./]\s)\s*                                # b)  c.
       | \((?:\d{{1,2}}|[a-zđ])\)\s*                           # (1)
+      | (?i:mục|nội\ dung|phần)\ (?:{_ORDINAL}|{_ROMAN})\s?[.:)/–—-](?!\d)\s*  # Mục 2:
       | {_BULLET}(?:\s+|(?={_LETTER}))
     )(?=\S)""",
     re.VERBOSE,
@@ -75,10 +77,11 @@ def screen_text(text: str) -> str:
 
 
 def without_number(title: str) -> str:
-    """Strips a pasted heading's list number or bullet, and a final comma or semicolon."""
-    if mark := _LIST_MARK.match(title):
-        title = title[mark.end() :]
-    return re.sub(r"(?<=[^\s;,]) ?[;,]$", "", title)
+    """Strips a heading's numbers ("2.", "Mục 2:") and bullets, and a final comma or semicolon."""
+    start = 0
+    while mark := _LIST_MARK.match(title, start):
+        start = mark.end()
+    return re.sub(r"(?<=[^\s;,]) ?[;,]$", "", title[start:])
 
 
 def _paragraphs(text: str, plain: Callable[[str], str]) -> str:

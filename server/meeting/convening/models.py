@@ -146,6 +146,16 @@ class Sessions(Model):
     latest_resolution: str | None = None  # the last of them whose resolution is signed
 
 
+class MonthChange(Model):
+    """A month in a draft's agenda that differs from the same text of an earlier session."""
+
+    item_id: str
+    field: Literal["title", "motion"]
+    start: int  # of `text`, in code points
+    text: str
+    was: str
+
+
 class SessionDetail(Model):
     id: str
     cell_id: str
@@ -169,6 +179,8 @@ class SessionDetail(Model):
     authorised: bool
     obstacles: list[str]  # why it cannot be convened yet, as sentences
     warnings: list[str] = Field(default_factory=list)  # of a draft; they do not prevent convening
+    month_changes: list[MonthChange] = Field(default_factory=list)  # of a draft
+    to_summon: int | None = None  # of a draft: how many members would get the summons
     i_lead: bool
     cancelled: bool  # abandoned before it was opened
     end_reason: str  # why it was cancelled, adjourned or abandoned

@@ -17,6 +17,7 @@ from server.http.call import Call
 from server.meeting.convening import models
 from server.meeting.convening.amendments import PendingAmendment, pending_amendment, preparation_of
 from server.meeting.convening.models import SessionListed
+from server.meeting.convening.named_months import month_changes
 from server.meeting.convening.preparation import (
     Preparation,
     convening_obstacles,
@@ -24,6 +25,7 @@ from server.meeting.convening.preparation import (
     members_changed_since,
     with_open_work,
 )
+from server.meeting.convening.queries import drafts
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
 from server.session.minutes.amendments import amendment_sentence
@@ -153,7 +155,10 @@ def _readiness(
 ) -> dict[str, object]:
     if prepared is None:  # a convened session has passed these checks
         return {"eligible": True, "authorised": True, "obstacles": []}
+    earlier = drafts.earlier_items(conn, prepared.session, SESSIONS_BACK)
     return {
+        "month_changes": list(month_changes(prepared.items, earlier)),
+        "to_summon": len(prepared.summoned),
         "eligible": prepared.eligible,
         "authorised": prepared.authorised,
         "obstacles": convening_obstacles(conn, prepared, now, at_once),

@@ -9,6 +9,7 @@ from server.base.times import VIETNAM
 from server.http.call import Call
 from server.meeting.convening.agenda import YEARS, item_bars, validate_items, validate_session
 from server.meeting.convening.models import AgendaItemBody, SessionBody, SessionDetail
+from server.meeting.convening.named_months import shift_months
 from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.queries import drafts
 from server.meeting.convening.resolution.agenda_tie import resolution_items
@@ -37,7 +38,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     if model is None:
         raise Conflict("month_no_model")
     texts = await last_texts(call, model)
-    months = month - schedule.month_number(model.starts_at)
+    written_for = schedule.month_number(model.starts_at)
 
     def create(conn: Connection) -> str:
         lock_cell(conn, cell_id)
@@ -61,7 +62,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
             place=model.place,
             mode=model.mode,
             kind=model.kind if unfinished else "monthly",
-            items=[_next_item(item, months) for item in kept],
+            items=[_next_item(item, written_for, month) for item in kept],
         )
         session_id, items = services.new_id(), validate_items(body, (), rules, services.new_id)
         values = validate_session(body) | {"id": session_id, "cell_id": cell_id, "stage": "draft"}
@@ -69,7 +70,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         store.put_agenda(conn, session_id, items)
         new_ids = {old.id: new["id"] for old, new in zip(kept, items, strict=True)}
         carried = {
-            new_ids[item]: replace(text, title=schedule.shift_months(text.title, months))
+            new_ids[item]: replace(text, title=shift_months(text.title, written_for, month))
             for item, text in texts.items()
             if item in resolution_items(kept)
         }
@@ -103,7 +104,7 @@ def recurring_items(agenda: Sequence[AgendaItemRow], kind: str) -> list[AgendaIt
     ]
 
 
-def _next_item(item: AgendaItemRow, months: int) -> AgendaItemBody:
-    motion = item.motion and schedule.shift_months(item.motion, months)
-    title = schedule.shift_months(item.title, months)
+def _next_item(item: AgendaItemRow, written_for: int, month: int) -> AgendaItemBody:
+    motion = item.motion and shift_months(item.motion, written_for, month)
+    title = shift_months(item.title, written_for, month)
     return AgendaItemBody.from_row(item, id=None, title=title, motion=motion)

@@ -1,6 +1,5 @@
 """Chooses the session that the checklist shows, and the date of the next one. Pure."""
 
-import re
 from collections.abc import Sequence
 from datetime import date, datetime, time, timedelta
 
@@ -13,7 +12,6 @@ from voting.ruleset import RuleSet
 
 USUAL_HOUR = time(19, 30)  # until the cell has met once
 IMMINENT = timedelta(days=1)
-_NAMED_MONTH = re.compile(r"(?i)(ngày \d+ )?(tháng )(1[0-2]|0?[1-9])\b(?:( năm |/)(\d{4}))?")
 
 
 def month_number(when: date) -> int:
@@ -110,16 +108,3 @@ def next_start(sessions: Sequence[SessionRow], rules: RuleSet, now: datetime) ->
     return datetime.combine(
         max(due_day(month, rules), earliest), time(hour.hour, hour.minute), VIETNAM
     )
-
-
-def shift_months(title: str, months: int) -> str:
-    """Advances the months named in a title ("tháng 11" to "tháng 12"), except in full dates."""
-
-    def shifted(match: re.Match[str]) -> str:
-        day, word, month, separator, year = match.groups()
-        if day:
-            return match[0]
-        years, new = divmod(int(month) - 1 + months, 12)
-        return f"{word}{new + 1}" + (f"{separator}{int(year) + years}" if year else "")
-
-    return _NAMED_MONTH.sub(shifted, title) if months else title

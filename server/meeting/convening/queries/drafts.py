@@ -9,16 +9,20 @@ from sqlalchemy import Connection, delete, insert, select
 
 from server.session.log.resolution import ResolutionText, text_data
 from server.session.log.resolution_nesting import nested
+from server.session.log.stages import Stage
 from server.store.rows import fetch_all
 from server.store.tables.meeting import (
+    AgendaItemRow,
     CellSession,
     DraftCommentRow,
     SessionRow,
+    agenda_item,
     draft_comment,
     resolution_draft,
     session,
 )
 from server.store.tables.people import member
+from voting.kinds import REGULAR
 
 _TEXT = TypeAdapter(ResolutionText)
 
@@ -76,3 +80,18 @@ def ended_sessions(conn: Connection, later: CellSession, limit: int) -> Sequence
         session.c.stage.in_(("closed", "adjourned", "abandoned")),
     )
     return fetch_all(conn, SessionRow, query.order_by(session.c.starts_at.desc()).limit(limit))
+
+
+def earlier_items(conn: Connection, draft: CellSession, limit: int) -> Sequence[AgendaItemRow]:
+    """Returns the agendas of the cell's last `limit` convened regular sessions, newest first."""
+    latest = (
+        select(session.c.id, session.c.starts_at)
+        .filter_by(cell_id=draft.cell_id)
+        .where(session.c.kind.in_(REGULAR), session.c.stage.in_(list(map(str, Stage))))
+        .order_by(session.c.starts_at.desc())
+        .limit(limit)
+        .subquery()
+    )
+    query = select(agenda_item).join(latest, latest.c.id == agenda_item.c.session_id)
+    order = (latest.c.starts_at.desc(), agenda_item.c.number)
+    return fetch_all(conn, AgendaItemRow, query.order_by(*order))

@@ -115,6 +115,7 @@ async def test_next_session_is_drafted_once_from_previous_month(cell: Cell) -> N
     assert [(item.title, item.decision) for item in new.items][:-1] == [
         ("Báo cáo tháng 11", "ordinary")
     ]
+    assert [(c.start, c.was, c.text) for c in new.month_changes] == [(8, "tháng 10", "tháng 11")]
     assert [row.text for row in new.tasks] == ["Mua ống"]
     (carried,) = (await cell.desk("GET", SESSION + "/drafts", session_id=new.id)).drafts
     assert (carried.text.title, carried.text.parts[1].text) == ("Nghị quyết tháng 12", LEVY)

@@ -123,19 +123,6 @@ def test_checklist_shows_session_awaiting_signatures_unless_next_is_imminent() -
         assert current.id == expected
 
 
-@pytest.mark.parametrize(
-    ("title", "shifted"),
-    [
-        ("Báo cáo tháng 11, việc tháng 12 năm 2026", "Báo cáo tháng 12, việc tháng 1 năm 2027"),
-        ("Nghị quyết Tháng 09/2026", "Nghị quyết Tháng 10/2026"),
-        ("Kỷ niệm ngày 3 tháng 2", "Kỷ niệm ngày 3 tháng 2"),
-        ("Mỗi tháng 200 nghìn, 6 tháng cuối năm", "Mỗi tháng 200 nghìn, 6 tháng cuối năm"),
-    ],
-)
-def test_months_in_copied_agenda_titles_advance_except_in_dates(title: str, shifted: str) -> None:
-    assert schedule.shift_months(title, 1) == shifted
-
-
 def offered(stage: str, now: datetime, dues: DuesCount = PAID, **facts: Any) -> tuple[Any, ...]:
     """Returns the key, status and link of the suggested next task; `~` is the session URL."""
     facts = {"papers": ["Báo cáo"], "score_prepared": True} | facts

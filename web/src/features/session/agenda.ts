@@ -30,11 +30,10 @@ export const newItem = (from: Partial<DraftItem> = {}): DraftItem => ({
   ...from,
 });
 
-/** The order that 42-HD/BTCTW gives to a regular session, to start from. */
+/** The order that 42-HD/BTCTW gives to a regular session. Opening and closing are no items. */
 const regular = (): DraftItem[] => [
-  newItem({ kind: 'other', title: 'Khai mạc, điểm danh', minutes: '10' }),
   newItem({ kind: 'report', title: 'Đảng phí; báo cáo tình hình tháng qua', minutes: '20' }),
-  newItem({ kind: 'discussion', title: 'Thảo luận nhiệm vụ tháng tới', minutes: '30' }),
+  newItem({ kind: 'discussion', title: 'Thảo luận nhiệm vụ tháng tới', minutes: '40' }),
   newItem({
     kind: 'vote',
     title: 'Thông qua nghị quyết tháng',
@@ -42,7 +41,7 @@ const regular = (): DraftItem[] => [
     motion: 'Thông qua dự thảo nghị quyết tháng của chi bộ',
     decision: 'resolution',
   }),
-  newItem({ kind: 'other', title: 'Giao việc, chấm điểm, đọc biên bản, bế mạc', minutes: '20' }),
+  newItem({ kind: 'other', title: 'Giao việc, kiến nghị, chấm điểm', minutes: '20' }),
 ];
 
 export const KINDS = [
@@ -76,7 +75,7 @@ export function usualAgenda(kind: Draft['kind'] = 'monthly'): DraftItem[] {
       vote('Thông qua nghị quyết đại hội', 'resolution'),
     ],
     committee: [report('Đánh giá công tác tháng qua'), talk('Chuẩn bị sinh hoạt chi bộ')],
-    group: [...lines.slice(0, 3), talk('Góp ý với chi ủy', '15'), ...lines.slice(-1)],
+    group: [...lines.slice(0, 2), talk('Góp ý với chi ủy', '15'), ...lines.slice(-1)],
     review: [
       report('Báo cáo tổng kết năm của chi bộ'),
       talk('Kiểm điểm tập thể chi ủy, chi bộ'),

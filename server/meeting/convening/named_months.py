@@ -1,0 +1,80 @@
+"""Advances the months that a copied agenda names, and finds those changes again. Pure."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+
+from server.meeting.convening.models import MonthChange
+from server.store.tables.meeting import AgendaItemRow
+
+_MONTH = re.compile(
+    r"(?i)\b(tháng )(1[0-2]|0?[1-9])\b(?:(,? năm | ?[/–-] ?|\.| (?=(?:19|20)\d\d\b))(\d{4})\b)?"
+)
+_MONTHLY_BUSINESS = re.compile(
+    r"(?i)\b(?:báo cáo|kết quả|kết luận|nhiệm vụ|nghị quyết|công tác|việc|tình hình|đảng phí"
+    r"|kế hoạch|phương hướng|chương trình|thời sự|thông tin|bản tin|sinh hoạt|hoạt động|đánh giá"
+    r"|kiểm điểm|sơ kết|chuyên đề|thu chi)\b"
+)
+# The end of what precedes a rate, a full date, a deadline, or the month of an event.
+_OTHER_BEFORE = re.compile(
+    r"(?i)(?:\d |/ ?|\b(?:mỗi|hàng|hằng|một|từng|nửa|rằm|từ|đến|tới|trước|sau|hết|vào|hạn"
+    r"|xong trong|hoàn thành trong|cách mạng|bão|lũ|lụt) (?:đầu |giữa |cuối )?"
+    r"|\b(?:kỷ niệm|kỉ niệm|ban hành)\b[^,;:.]*)$"
+)
+# The start of what follows an amount, the first of several months, or a month of another year.
+_OTHER_AFTER = re.compile(
+    r"(?i)(?: ?(?:[.,/–+-]|và|đến) ?| )\d| ?%| \(?(?:lần|lượt|buổi|ngày|giờ|kỳ|đợt|hộ|người|suất"
+    r"|đồng|nghìn|ngàn|triệu|tỷ|kg|tạ|tấn|âm|âl|đến|năm(?! nay)|h[àằ]ng năm)\b"
+)
+
+
+def shift_months(text: str, written_for: int, wanted_for: int) -> str:
+    """Advances the clear references to a session's period. Months count from the year 0.
+
+    A clear reference follows a word for monthly business, and names the session's own month
+    or one next to it.
+    """
+
+    def shifted(match: re.Match[str]) -> str:
+        word, month, separator, year = match.groups()
+        before = text[: match.start()]
+        if (
+            not _MONTHLY_BUSINESS.search(before)
+            or _OTHER_BEFORE.search(before)
+            or (not year and _OTHER_AFTER.match(text, match.end()))
+        ):
+            return match[0]
+        for step in (-1, 0, 1):
+            old_year, old_month = divmod(written_for + step, 12)
+            if (int(year or old_year), int(month)) == (old_year, old_month + 1):
+                new_year, new_month = divmod(wanted_for + step, 12)
+                number = str(new_month + 1).zfill(2 if month[0] == "0" else 1)
+                return word + number + (f"{separator}{new_year}" if year else "")
+        return match[0]
+
+    return _MONTH.sub(shifted, text)
+
+
+def month_changes(
+    agenda: Sequence[AgendaItemRow], earlier: Sequence[AgendaItemRow]
+) -> Iterator[MonthChange]:
+    """Yields the changed months of each title and motion that otherwise repeats an earlier one."""
+    for field in ("title", "motion"):
+        unpaired = [getattr(item, field) or "" for item in earlier]
+        for item in agenda:
+            text = getattr(item, field) or ""
+            if (source := _same_but_for_months(text, unpaired)) is None:
+                continue
+            unpaired.remove(source)
+            for old, new in zip(_MONTH.finditer(source), _MONTH.finditer(text), strict=True):
+                if old[0] != new[0]:
+                    yield MonthChange(
+                        item_id=item.id, field=field, start=new.start(), text=new[0], was=old[0]
+                    )
+
+
+def _same_but_for_months(text: str, others: Iterable[str]) -> str | None:
+    def between_months(of: str) -> list[str]:
+        return _MONTH.split(of)[:: _MONTH.groups + 1]
+
+    wanted = between_months(text)
+    return next((other for other in others if between_months(other) == wanted), None)
