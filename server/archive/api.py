@@ -188,7 +188,7 @@ def _transfer_list_row(
     status = "archive.damaged" if row.faults else "archive.sound"
     return [
         *map(one_line, (row.session_id, row.cell_name, row.title)),
-        row.starts_at.astimezone(VIETNAM).date(),
+        row.meets_at.astimezone(VIETNAM).date(),
         *(term.words for term in retention_schedule(rules, row.starts_at) if term.kind in KINDS),
         say(status, day=date_vi(row.checked_at)) if row.checked_at else None,
         f"{date_vi(filing.at)}, {filing.by}: {filing.reference}" if filing else None,

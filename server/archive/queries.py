@@ -11,18 +11,19 @@ from server.base.access_scope import AccessScope
 from server.store.accounts.scopes import scope_filter
 from server.store.rows import fetch_all, fetch_first, fetch_one, insert_if_absent
 from server.store.tables.documents import report
-from server.store.tables.meeting import session
+from server.store.tables.meeting import meets_at, session
 from server.store.tables.oversight import FollowedHeaderRow, followed, followed_header, inbox
 from server.store.tables.people import cell
 
 WHOLE = ""  # stands for the session id in a check of the whole store
 _s, _f, _c = session.c, followed.c, archive_check.c
 _received = select(
-    _f.session_id, _f.peer_id, _f.cell_id, _f.cell_name, _f.title, _f.starts_at,
+    _f.session_id, _f.peer_id, _f.cell_id, _f.cell_name, _f.title, _f.starts_at, meets_at(followed),
     inbox.c.received_at.label("since"),
 ).join(inbox, (inbox.c.peer_id == _f.peer_id) & (inbox.c.session_id == _f.session_id))  # fmt: skip
 _own = (
-    select(_s.id, literal(""), _s.cell_id, cell.c.name, _s.title, _s.starts_at, _s.closed_at)
+    select(_s.id, literal(""), _s.cell_id, cell.c.name, _s.title, _s.starts_at)
+    .add_columns(meets_at(session), _s.closed_at)
     .join(cell, cell.c.id == _s.cell_id)
     .where(_s.closed_at.is_not(None))
 )
@@ -44,6 +45,7 @@ class ArchivedSession:
     cell_name: str
     title: str
     starts_at: datetime
+    meets_at: datetime
     since: datetime  # when it ended, or its report arrived
     checked_at: datetime | None
     faults: list[str] | None

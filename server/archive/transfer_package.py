@@ -12,7 +12,6 @@ from datetime import datetime
 from typing import Any
 
 from server.archive.dossier import load_dossier_source
-from server.archive.metadata import session_times
 from server.base.errors import Conflict, NotFound
 from server.base.names import fold_for_matching
 from server.base.texts import say
@@ -23,8 +22,8 @@ from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import load_session_documents
 from server.http.services import Services
 from server.oversight.desk.sheets import Rows, Value, as_xlsx
-from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import format_document_number
+from server.session.record.record import SessionRecord
 
 SHEET, CHECKLIST = "phieu-thong-tin.xlsx", "viec-can-lam.txt"
 
@@ -44,7 +43,7 @@ async def build_filing_package(services: Services, session_id: str, now: datetim
             files[f"{stem}.docx"] = await read_version_file(
                 services, folder.course, version, "docx"
             )
-    rows = [*_session_rows(metadata, folder.course.facts)]
+    rows = [*_session_rows(metadata, SessionRecord(folder.course.state))]
     for name, record in records.items():
         rows += [[], *_document_rows(name, record, files[name])]
     files[SHEET] = await in_thread_pool(as_xlsx, rows, (44, 80))
@@ -60,14 +59,15 @@ def _labelled(**values: Value) -> Rows:
     return [[say(f"archive.field.{name}"), value] for name, value in values.items()]
 
 
-def _session_rows(metadata: Mapping[str, Any], facts: SessionFacts) -> Rows:
-    began, ended = map(stamp_vi, session_times(metadata))
+def _session_rows(metadata: Mapping[str, Any], record: SessionRecord) -> Rows:
+    began, ended = stamp_vi(record.opened_at), stamp_vi(record.ended_at)
+    attended = sum(person.attended for person in record.people.values())
     field_names = ("identifier", "title", "creator", "audience", "temporal", "accessRights")
     return [
         *_labelled(
             head=say("archive.field.value"), **{name: metadata[name] for name in field_names}
         ),
-        *_labelled(began=began, ended=ended, members=facts.members, attended=facts.attended),
+        *_labelled(began=began, ended=ended, members=len(record.people), attended=attended),
         *([say("archive.field.kept", **term), term["words"]] for term in metadata["retention"]),
     ]
 

@@ -88,7 +88,7 @@ def _cell_and_day(conn: Connection, session_id: str) -> str:
     row = reported or convening.session_by_id(conn, session_id)
     if row is None:
         return session_id
-    return f"{row.cell_name[:120]} {row.starts_at.astimezone(VIETNAM):%Y-%m-%d}"
+    return f"{row.cell_name[:120]} {row.meets_at.astimezone(VIETNAM):%Y-%m-%d}"
 
 
 async def blob_response(

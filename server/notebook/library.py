@@ -52,7 +52,7 @@ async def list_signed(call: Call) -> SignedDocuments:
                     session_id=session.id,
                     session_title=session.title,
                     cell_id=session.cell_id,
-                    held_at=session.starts_at,
+                    held_at=session.meets_at,
                     name=record.name,
                     title=record.title,
                     number=_number(record),

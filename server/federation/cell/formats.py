@@ -17,11 +17,13 @@ from server.federation.protocol.formats import (
     PASSED_SIGNATURES,
     RELEASE_0_1_0,
     RELEASE_0_2_0,
+    SESSION_MONTH,
     SET_APART,
     Formats,
     formats_of_log,
     own_formats,
 )
+from server.federation.protocol.models import ScheduleBody
 from server.store.core import CoreServices
 from server.store.federation import peers
 
@@ -63,6 +65,15 @@ async def require_document_formats(
         raise RetryLater(say("signers.committee_older", release=supported.release))
     if record.set_apart and supported.lacks(SET_APART):
         raise RetryLater(say("issuing.sending.set_apart", release=supported.release))
+
+
+async def supported_schedule(
+    services: CoreServices, client: PeerClient, to: Peer, schedule: ScheduleBody
+) -> ScheduleBody:
+    """Returns the schedule without its month if the committee's release would refuse that."""
+    if schedule.month and (await exchange_formats(services, client, to)).lacks(SESSION_MONTH):
+        return schedule.model_copy(update={"month": None})
+    return schedule
 
 
 async def exchange_formats(services: CoreServices, client: PeerClient, to: Peer) -> Formats:

@@ -8,7 +8,7 @@ import structlog
 
 from server.base.model import Done
 from server.base.texts import say
-from server.federation.cell.formats import require_supported_formats
+from server.federation.cell.formats import require_supported_formats, supported_schedule
 from server.federation.cell.report_delivery import PATH as REPORTS
 from server.federation.cell.tree import sync_tree
 from server.federation.outbox import RetryLater
@@ -79,7 +79,9 @@ async def _list_older(link: Link) -> Inventory:
 async def _send_schedule(link: Link, session_id: str, _seq: str) -> None:
     last = await link.services.database.read(holdings.last_schedules, link.peer.id, [session_id])
     await sync_tree(link.services, link.client, link.peer)
-    await link.post("/api/peer/schedule", ScheduleBody(**last[session_id]), Done)
+    stored = ScheduleBody(**last[session_id])
+    body = await supported_schedule(link.services, link.client, link.peer, stored)
+    await link.post("/api/peer/schedule", body, Done)
 
 
 LOST_REPORTS = Replica(

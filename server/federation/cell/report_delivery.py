@@ -4,7 +4,7 @@ from collections.abc import Awaitable, Callable, Sequence
 
 from server.base.model import Done
 from server.base.texts import say
-from server.federation.cell.formats import require_supported_formats
+from server.federation.cell.formats import require_supported_formats, supported_schedule
 from server.federation.cell.tree import claim_first
 from server.federation.outbox import (
     Kind,
@@ -22,7 +22,7 @@ from server.federation.protocol.client import (
     PeerUnavailable,
     upload_resumable,
 )
-from server.federation.protocol.models import ReportReceipt
+from server.federation.protocol.models import ReportReceipt, ScheduleBody
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import outbox as store
@@ -36,8 +36,9 @@ PATH = "/api/peer/reports"
 def report_kinds(services: CoreServices, client: PeerClient) -> list[Kind[OutboxRow]]:
     async def send_schedule(to: Peer, row: OutboxRow) -> None:
         assert row.body is not None
-        body = row.body.encode()
-        await client.post(address(to), "/api/peer/schedule", body, "application/json", Done)
+        stored = ScheduleBody.model_validate_json(row.body)
+        body = await supported_schedule(services, client, to, stored)
+        await client.post_model(address(to), "/api/peer/schedule", body, Done)
         await services.database.write(store.acknowledge, row.id)
 
     async def send_report(to: Peer, row: OutboxRow) -> None:

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from server.base.errors import BadInput, Conflict, NotFound, Unavailable
+from server.base.months import fitting_month
 from server.base.threads import in_thread_pool
 from server.base.times import from_text, to_millisecond, to_text
 from server.documents.reports.bundle import (
@@ -65,7 +66,8 @@ async def store_schedule(
         known = max(old.seq, status.get("scheduled_at_seq", 0)) if old else 0
         if not status.get("opened") and body.seq >= known:
             status = {**status, "scheduled_at_seq": body.seq}
-            store.put_followed(conn, _followed_row(peer_id, body, status, now))
+            month = {"for_month": fitting_month(body.month, body.starts_at)}
+            store.put_followed(conn, _followed_row(peer_id, body, status, now) | month)
 
     await services.database.write(write)
 

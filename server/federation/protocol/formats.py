@@ -56,6 +56,8 @@ MONTHLY_SUMMARY = Formats(release=VERSION, versions={"monthly_summary": 1}, entr
 TREE = Formats(release=VERSION, versions={"tree": 1}, entry_types=[])
 # Support for storing a peer's access revocations and listing members who left the register.
 ACCESS_REVOCATIONS = Formats(release=VERSION, versions={"access_revocations": 1}, entry_types=[])
+# Support for `month` in a schedule, which came with this law.
+SESSION_MONTH = Formats(release=VERSION, versions={"law": 4}, entry_types=[])
 
 
 def own_formats() -> Formats:

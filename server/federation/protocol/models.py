@@ -9,6 +9,7 @@ from server.accounts.access.audit_models import ReadingRecord
 from server.accounts.identity.models import KeyRotation
 from server.base.model import Model
 from server.base.revisions import Edit
+from server.session.log.resolution import OMITTED_IF_NONE
 from server.session.view.agenda_models import LoggedStage
 from server.verify.answers import Tone
 
@@ -205,6 +206,8 @@ class ScheduleBody(Model):
     starts_at: datetime
     stage: LoggedStage
     seq: int = 1  # the log entry that states it: a later one wins
+    # The month that it is for, if not that of `starts_at`. Needs the format SESSION_MONTH.
+    month: Annotated[str | None, OMITTED_IF_NONE] = None
 
 
 class ReportStatus(Model):
@@ -334,6 +337,7 @@ class CellTile(Model):
     session_id: str | None
     title: str
     starts_at: datetime | None
+    month: str | None = None  # that the session is for
     present: int | None
     base: int | None
     needed: int | None

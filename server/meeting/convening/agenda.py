@@ -1,9 +1,11 @@
 """Validates a draft session and its agenda, and finds items that are barred online."""
 
 from collections.abc import Callable, Iterable, Sequence
+from datetime import datetime
 from typing import Any
 
 from server.base.errors import BadInput, Conflict
+from server.base.months import fitting_month, month_of, month_vi
 from server.base.texts import say
 from server.base.user_text import one_line, paragraphs, without_number
 from server.meeting.convening.models import SessionBody
@@ -17,10 +19,21 @@ YEARS = range(2023, 2101)  # online sessions begin with 03-HD/TW; a later year i
 MAX_MINUTES = 600
 
 
-def validate_session(body: SessionBody) -> dict[str, Any]:
-    title, place = one_line(body.title), one_line(body.place)
-    if not 3 <= len(title) <= 200:
+def validate_title(text: str) -> str:
+    if not 3 <= len(title := one_line(text)) <= 200:
         raise BadInput("bad_title")
+    return title
+
+
+def validate_month(month: str | None, starts_at: datetime) -> str:
+    """Returns the month that a session is for, by default that of its day. Raises BadInput."""
+    if month != fitting_month(month, starts_at):
+        raise BadInput("session_month_unfit", month=month_vi(month_of(starts_at)))
+    return month or month_of(starts_at)
+
+
+def validate_session(body: SessionBody) -> dict[str, Any]:
+    title, place = validate_title(body.title), one_line(body.place)
     if not 2 <= len(place) <= 200:
         raise BadInput("bad_place")
     if body.starts_at.tzinfo is None or body.starts_at.year not in YEARS:
@@ -28,6 +41,7 @@ def validate_session(body: SessionBody) -> dict[str, Any]:
     return {
         "title": title,
         "starts_at": body.starts_at,
+        "for_month": validate_month(body.month, body.starts_at),
         "place": place,
         "mode": body.mode,
         "kind": body.kind,

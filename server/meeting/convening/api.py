@@ -248,7 +248,7 @@ def _finish_convening(conn: Connection, call: Call) -> None:
     session = store.session_by_id(conn, session_id)
     if session is None or session.convened_at is not None:
         return
-    values: dict[str, Any] = {"convened_at": call.now}
+    values: dict[str, Any] = {"convened_at": call.now, "for_month": session.month}
     if session.stage == "draft":
         values["stage"] = "convened"
     store.change_session(conn, session_id, values)
@@ -259,6 +259,7 @@ def _finish_convening(conn: Connection, call: Call) -> None:
         title=session.title,
         starts_at=session.starts_at,
         stage="convened",
+        month=session.month,
     )
     queue_schedule(conn, call.actor, message)
     enqueue_notifications(conn, call.actor, session_id, session.starts_at, "summons")

@@ -11,13 +11,14 @@ from server.accounts.messages.queries import messages
 from server.accounts.messages.queue import News, enqueue_notifications
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done, Model
+from server.base.months import fitting_month, month_of
 from server.base.revisions import require_revision
 from server.base.texts import say
 from server.base.times import clock_vi, date_vi, to_text
 from server.base.user_text import one_line
 from server.http.call import Call
 from server.meeting.convening import amendments, attachments
-from server.meeting.convening.agenda import YEARS
+from server.meeting.convening.agenda import YEARS, validate_month, validate_title
 from server.meeting.convening.models import ReasonBody, RescheduleBody, SessionDetail
 from server.meeting.convening.notifications import (
     SessionNotice,
@@ -59,7 +60,12 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
     session_id = call.path["session_id"]
     before = await _state(call)
     await call.services.database.write(require_session_revision, session_id, body.revision)
-    roster = await call.services.database.read(_preparation_at, session_id, body.starts_at)
+    # A session convened without a month is for that of its day.
+    implied = before.convened.month or month_of(body.starts_at)
+    wanted = fitting_month(implied, body.starts_at) if body.month is None else body.month
+    month = validate_month(wanted, body.starts_at)
+    title = None if body.title is None else validate_title(body.title)
+    roster = await call.services.database.read(_preparation_at, session_id, body.starts_at, month)
     prepared = with_noted_standings(roster, before)
     ahead = before.stage is Stage.CONVENED  # otherwise the law says what is wrong
     keeps_hour = body.starts_at == before.starts_at  # its capacity is already reserved
@@ -80,6 +86,8 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
             eligibility_sum(prepared),
             rules.version if rules else "",
             rules.to_data() if rules else None,
+            month=None if month == implied else month,
+            title=None if title == state.convened.title else title,
         )
 
     def notice(state: State) -> SessionNotice:
@@ -103,6 +111,8 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
     def beside(conn: Connection, state: State) -> None:
         reserve_capacity(conn, prepared, call.now, at_once, "cannot_reschedule")
         move = state.moves[-1]
+        heading = {"title": state.convened.title, "for_month": state.convened.month}
+        store.change_session(conn, session_id, heading)
         summonses.renew(conn, session_id, call.now, keep_answers=not move.time_changed)
         notify_summoned(conn, call.actor, session_id, notice(state))
         enqueue_notifications(conn, call.actor, session_id, state.starts_at, _news(move))
@@ -204,11 +214,13 @@ async def _state(call: Call) -> State:
     return await call.services.session.state(session_id)
 
 
-def _preparation_at(conn: Connection, session_id: str, starts_at: datetime) -> Preparation:
+def _preparation_at(
+    conn: Connection, session_id: str, starts_at: datetime, month: str
+) -> Preparation:
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
-    return load_preparation(conn, replace(session, starts_at=starts_at))
+    return load_preparation(conn, replace(session, starts_at=starts_at, for_month=month))
 
 
 async def _change(

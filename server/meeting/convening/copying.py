@@ -6,6 +6,7 @@ The draft has the same agenda, attachments and draft resolutions, for another da
 from dataclasses import replace
 
 from server.base.errors import BadInput, Conflict, NotFound
+from server.base.months import fitting_month
 from server.base.user_text import one_line
 from server.http.call import Call
 from server.meeting.convening import attachments
@@ -24,12 +25,13 @@ from voting.rules import RuleSet
 
 
 async def copy_session(call: Call[CopyBody]) -> SessionDetail:
-    """Copies a cancelled session into a new draft, without its summonses."""
+    """Copies a cancelled or adjourned session into a new draft, without its summonses."""
     services, old_id, body = call.services, call.path["session_id"], call.body
     old, agenda, documents = await services.database.read(_load_called_off, old_id)
     texts = logged_texts(await services.session.state(old_id))
     draft = _as_body(old, agenda, body)
     values = validate_session(draft) | {"participants": old.participants}
+    values["for_month"] = fitting_month(old.month, body.starts_at)
     rules = await services.database.read(rules_of_cell, old.cell_id, vietnamese_day(body.starts_at))
     late = _late_reason(body, documents, rules, call)
     items = validate_items(draft, (), rules, services.new_id)
@@ -71,11 +73,11 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
 def _load_called_off(
     conn: Connection, session_id: str
 ) -> tuple[SessionRow, list[AgendaItemRow], list[DocumentRow]]:
-    """Loads a cancelled session, its agenda and attachments. Raises Conflict for any other."""
+    """Loads a cancelled or adjourned session, its agenda and attachments. Raises Conflict."""
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
-    if session.stage not in ("abandoned", "adjourned") or session.opened_at is not None:
+    if session.stage != "adjourned" and (session.stage != "abandoned" or session.opened_at):
         raise Conflict("not_called_off")
     documents = store.documents(conn, session_id, None)
     return session, list(store.agenda(conn, session_id)), list(documents)

@@ -4,11 +4,10 @@ It also checks the rules on how often a cell may meet by groups.
 """
 
 from collections.abc import Sequence
-from datetime import date
 
 from server.base.errors import BadInput
+from server.base.months import month_number
 from server.base.texts import say
-from server.base.times import VIETNAM
 from server.meeting.convening.models import SessionBody
 from server.store.accounts import people
 from server.store.accounts.people import MemberWithFactor
@@ -49,13 +48,13 @@ def participating_members(
     return [row for row in members if row.id in named or row.account_id in leading]
 
 
-def group_months(conn: Connection, session: CellSession, day: date) -> frozenset[int]:
+def group_months(conn: Connection, session: CellSession) -> frozenset[int]:
     """Returns the other months of that year in which the cell meets in party groups."""
     if session.kind != "group":
         return frozenset()
-    times = store.group_session_times(conn, session.cell_id, session.id)
-    days = [at.astimezone(VIETNAM) for at in times]
-    return frozenset(start.month for start in days if start.year == day.year) - {day.month}
+    own, others = month_number(session.month), store.other_sessions(conn, session, ["group"])
+    months = {month_number(other.month) for other in others} - {own}
+    return frozenset(month % 12 + 1 for month in months if month // 12 == own // 12)
 
 
 def group_rule_violations(members: int, months: frozenset[int], rules: RuleSet) -> list[str]:

@@ -35,6 +35,7 @@ class SessionBody(Edit):
     kind: SessionKind = "monthly"
     # Member ids of a committee or a group; the first of a group presides.
     participants: list[str] = Field(default_factory=list, max_length=1000)
+    month: str | None = None  # that it is for, such as 2026-12; None: that of `starts_at`
 
 
 class DocumentOptions(Model):
@@ -78,6 +79,8 @@ class RescheduleBody(Edit):
     starts_at: datetime
     place: str
     reason: str
+    month: str | None = None  # None: it stays, unless the new day is more than a month from it
+    title: str | None = None
 
 
 class CopyBody(Model):
@@ -124,6 +127,7 @@ class SessionListed(Model):
     cell_name: str
     title: str
     starts_at: datetime
+    month: str | None = None  # that it is for
     place: str
     mode: SessionMode
     kind: SessionKind = "monthly"
@@ -163,6 +167,7 @@ class SessionDetail(Model):
     committee: str
     title: str
     starts_at: datetime
+    month: str | None = None  # that it is for, such as 2026-12
     place: str
     mode: SessionMode
     kind: SessionKind = "monthly"

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from server.accounts.messages.queue import enqueue_notifications
+from server.base.months import month_of
 from server.base.times import clock_vi, date_vi, from_text
 from server.federation.protocol.models import ScheduleBody
 from server.meeting.convening.queries.summonses import REPLY_NOTICES
@@ -26,6 +27,7 @@ SCHEDULE_NOTICE_CODES = (
     "session_cancelled",
     "session_adjourned",
     "session_leaderless",
+    "session_left_open",
 )
 # These notices do not replace an unread one about the time, which still needs a reply.
 PLACE_NOTICE_CODES = ("session_relocated", "session_relocated_rules")
@@ -87,7 +89,8 @@ def notify_session_ending(conn: Connection, actor: Actor, state: State) -> None:
         notify_summoned(conn, actor, state.session, SessionNotice("session_cancelled", words))
     elif state.leaderless_since and state.ended_at is not None:
         words |= {"time": clock_vi(state.ended_at), "day": date_vi(state.ended_at)}
-        notify_summoned(conn, actor, state.session, SessionNotice("session_leaderless", words))
+        code = "session_left_open" if state.stage is Stage.CLOSED else "session_leaderless"
+        notify_summoned(conn, actor, state.session, SessionNotice(code, words))
     if state.opened_at is None:
         enqueue_notifications(conn, actor, state.session, state.starts_at, "cancelled")
         notify_committee(conn, actor, state)
@@ -104,12 +107,14 @@ def notify_committee(conn: Connection, actor: Actor, state: State) -> None:
         starts_at=state.starts_at,
         stage=state.stage.value if state.stage in ENDED else "convened",
         seq=state.seq,
+        month=state.month,
     )
     queue_schedule(conn, actor, message)
 
 
 def queue_schedule(conn: Connection, actor: Actor, message: ScheduleBody) -> None:
-    body = message.model_dump_json()
+    implied = message.month == month_of(message.starts_at)
+    body = message.model_dump_json(exclude={"month"} if implied else None)
     digest = hashlib.sha256(body.encode()).hexdigest()
     if to := routing.bind_session(conn, message.session_id, actor.today):
         about = actor.new_id(), to.id, "schedule", message.session_id

@@ -173,7 +173,7 @@ def load_preparation(
         revoked=permits.permit_on(conn, session.cell_id, day, revoked=True),
         rules=rules_of_cell(conn, session.cell_id, day),
         cell_members=sum(row.temporary != "here" for row in members),
-        group_months=group_months(conn, session, day),
+        group_months=group_months(conn, session),
         drafts=drafts.texts(conn, session.id),
     )
 
@@ -323,6 +323,7 @@ def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> eve
         tasks=prepared.tasks,
         answers=prepared.answers,
         kind=session.kind,
+        month=session.month,
         cell_members=prepared.cell_members,
     )
 

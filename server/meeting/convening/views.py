@@ -3,13 +3,15 @@
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import astuple
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from server.accounts.messages.queries import messages
 from server.accounts.messages.timing import is_too_late
 from server.base.errors import NotFound
+from server.base.months import month_vi
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
+from server.base.times import date_vi
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.http.authorise import leads
@@ -39,6 +41,7 @@ from server.store.tables.messages import MessageRow
 from voting.box_limits import most_voters
 from voting.decision import DecisionKind
 from voting.electorate import Exclusion, barred_from_attending
+from voting.kinds import REGULAR
 from voting.matter import ON_PAPER
 from voting.paper import Slip
 
@@ -79,6 +82,7 @@ def _detail(
     return models.SessionDetail.model_validate(
         {
             **{name: getattr(session, name) for name in (*own, "stage", "kind", "participants")},
+            "month": session.month,
             "items": agenda_items(agenda),
             "revision": session_revision(session, agenda),
             "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
@@ -162,7 +166,7 @@ def _readiness(
         "eligible": prepared.eligible,
         "authorised": prepared.authorised,
         "obstacles": convening_obstacles(conn, prepared, now, at_once),
-        "warnings": list(size_warnings(prepared)),
+        "warnings": [*_schedule_warnings(conn, prepared, now), *size_warnings(prepared)],
     }
 
 
@@ -203,6 +207,16 @@ def _summons(row: NamedSummons, news: Sequence[MessageRow], now: datetime) -> mo
         reached_at=max(sent, default=None),
         not_reached="" if sent else " ".join(errors),
     )
+
+
+def _schedule_warnings(conn: Connection, prepared: Preparation, now: datetime) -> Iterator[str]:
+    session, days = prepared.session, prepared.rules.number("materials.lead_days")
+    if now < session.starts_at < now + timedelta(days=days):
+        yield say("convening.short_notice", hours=days * 24)
+    others = store.other_sessions(conn, session, REGULAR) if session.kind in REGULAR else []
+    if first := next((other for other in others if other.month == session.month), None):
+        month, day = month_vi(session.month), date_vi(first.meets_at)
+        yield say("convening.second_monthly", month=month, day=day)
 
 
 def size_warnings(prepared: Preparation) -> Iterator[str]:
@@ -248,7 +262,8 @@ def latest_signed_resolution(conn: Connection, ended: Sequence[SessionListed]) -
 def session_revision(session: SessionRow, agenda: Sequence[AgendaItemRow]) -> str:
     """Returns a hash of the session's editable fields, to detect concurrent edits."""
     heading = (session.title, session.starts_at.timestamp(), session.place, session.mode)
-    return revision_of(heading, session.kind, session.participants, list(map(astuple, agenda)))
+    items = list(map(astuple, agenda))
+    return revision_of(heading, session.kind, session.participants, session.month, items)
 
 
 def require_session_revision(conn: Connection, session_id: str, read: str | None) -> None:

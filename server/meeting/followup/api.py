@@ -86,5 +86,5 @@ def _calendar_session(row: CalendarEntry) -> CalendarSession:
     roll = Roll.model_validate(stored_roll) if stored_roll else None
     kind = roll.kind if roll else row.kind
     return CalendarSession(
-        row.title, kind, row.starts_at, row.stage, row.received, roll, row.session_id
+        row.title, kind, row.meets_at, row.stage, row.received, roll, row.session_id, row.for_month
     )

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
+from server.base.months import month_number
 from server.base.texts import say
 from server.base.times import VIETNAM, stamp_vi
 from server.meeting.followup.days_off import day_off
@@ -28,28 +29,33 @@ class CalendarSession:
 
     title: str
     kind: str  # empty at the upper committee until its report has come
-    starts_at: datetime
+    meets_at: datetime
     stage: str
     received: bool  # its report, by the upper committee
     roll: Roll | None  # once it has ended and its log was read
     id: str | None = None
+    for_month: str | None = None
+
+    @property
+    def month(self) -> int:
+        return month_number(self.for_month or self.meets_at)
 
     @property
     def day(self) -> date:
-        return self.starts_at.astimezone(VIETNAM).date()
+        return self.meets_at.astimezone(VIETNAM).date()
 
 
 def calendar_duties(
     sittings: Sequence[CalendarSession], rules: RuleSet, now: datetime
 ) -> list[Duty]:
     today = now.astimezone(VIETNAM).date()
-    ordered = sorted(sittings, key=lambda session: session.starts_at)
+    ordered = sorted(sittings, key=lambda session: session.meets_at)
     closed = [session for session in ordered if session.stage == "closed"]
     ahead = [session for session in ordered if session.stage not in ENDED and session.day >= today]
     # One that was called off before it opened has no roll.
     broken_off = [session for session in ordered if session.stage in BROKEN_OFF and session.roll]
-    first = min([today, *(session.day for session in closed)])
-    months = range(max(_month(first), _month(today) - MONTHS_BACK), _month(today) + 1)
+    first = min([month_number(today), *(session.month for session in closed)])
+    months = range(max(first, month_number(today) - MONTHS_BACK), month_number(today) + 1)
     return [
         *_monthly([*closed, *ahead], broken_off, months, rules, today),
         *_themes(closed, months, rules),
@@ -65,8 +71,8 @@ def next_congress(
     days = [row.day for row in sittings if (row.kind, row.stage) == ("congress", "closed")]
     if not days:
         return
-    due = _month(max(days)) + rules.number("election.term_months")
-    leeway, late = rules.number("election.term_leeway_months"), _month(today) - due
+    due = month_number(max(days)) + rules.number("election.term_months")
+    leeway, late = rules.number("election.term_leeway_months"), month_number(today) - due
     months = {"earliest": due - leeway, "due": due, "latest": due + leeway}
     month_texts = {name: f"{month % 12 + 1:02}/{month // 12}" for name, month in months.items()}
     yield Duty(
@@ -74,11 +80,6 @@ def next_congress(
         urgency="missed" if late > leeway else "due" if late >= -leeway else "met",
         sentence=say("ballots.congress", last=f"{max(days):%d/%m/%Y}", **month_texts),
     )
-
-
-def _month(day: date) -> int:
-    """Returns the number of months since the year 0; dividing by 3 gives the quarter."""
-    return day.year * 12 + day.month - 1
 
 
 def _duty(
@@ -101,18 +102,18 @@ def _monthly(
     """
     usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
     for month in (months.stop, *reversed(months)):
-        due, over = date(month // 12, month % 12 + 1, usual), month < _month(today)
+        due, over = date(month // 12, month % 12 + 1, usual), month < month_number(today)
         off = day_off(due, rules)
         params = {"month": f"{due:%m/%Y}", "usual": usual, "last": last, "off": off}
-        within = [row for row in held if _month(row.day) == month]
+        within = [row for row in held if row.month == month]
         session = next((row for row in within if row.kind in MONTHLY), None)
-        begun = [row for row in broken_off if _month(row.day) == month and row.kind in MONTHLY]
-        late = over or (month == _month(today) and today.day > last)
+        begun = [row for row in broken_off if row.month == month and row.kind in MONTHLY]
+        late = over or (month == month_number(today) and today.day > last)
         if session is not None:
             done = session.stage == "closed"
             what = say(f"course.duty.{'held' if done else 'convened'}", day=f"{session.day:%d/%m}")
             what += say("course.duty.by_groups") if session.kind == "group" else ""
-            if session.day.day > last:
+            if session.day > due + timedelta(days=last - usual):
                 yield _duty("month", "missed", "late_day", session, **params, what=what)
             elif not over:
                 key = "usual_day" if session.day == due else "moved" if off else "other_day"
@@ -132,7 +133,7 @@ def _monthly(
 
 def _themes(closed: Sequence[CalendarSession], months: range, rules: RuleSet) -> Iterator[Duty]:
     least, this = rules.number("session.thematic_per_quarter"), months[-1] // 3
-    held = Counter(_month(session.day) // 3 for session in closed if session.kind in THEMATIC)
+    held = Counter(session.month // 3 for session in closed if session.kind in THEMATIC)
     whole = {month // 3 for month in months if month % 3 == 0}
     for quarter in sorted(whole | {this}, reverse=True):
         params = {"quarter": quarter % 4 + 1, "year": quarter // 4, "n": held[quarter]}
@@ -142,6 +143,13 @@ def _themes(closed: Sequence[CalendarSession], months: range, rules: RuleSet) ->
             )
         elif quarter == this:
             yield _duty("theme", "met", "theme", **params, least=least)
+
+
+def _years_to_review(closed: Sequence[CalendarSession], today: date) -> list[int]:
+    """Returns this year, and the last one until its review, which is held from July to June."""
+    last = today.year - 1
+    reviewed = any(row.kind == "review" and row.day >= date(last, 7, 1) for row in closed)
+    return [today.year] if reviewed or today.month >= 7 else [last, today.year]
 
 
 def _absences(closed: Sequence[CalendarSession], rules: RuleSet, today: date) -> Iterator[Duty]:
@@ -157,18 +165,17 @@ def _absences(closed: Sequence[CalendarSession], rules: RuleSet, today: date) ->
             who: running.get(who, 0) + 1 for who in roll.absent
         }
         names |= {who: absent.name for who, absent in roll.absent.items()}
-        if session.day.year == today.year:
-            for who in roll.came:
-                attended[who].add(session.day.month)
-            for who in (who for who, absent in roll.absent.items() if not absent.excused):
-                missed[who].add(session.day.month)
+        for who in roll.came:
+            attended[who].add(session.month)
+        for who in (who for who, absent in roll.absent.items() if not absent.excused):
+            missed[who].add(session.month)
+    years = _years_to_review(closed, today)
     for who, name in names.items():
-        months = sorted(missed[who] - attended[who])
-        if len(months) >= rules.number("absence.months_per_year"):
-            month_list = ", ".join(map(str, months))
-            yield _duty(
-                "absence", "missed", "months", name=name, months=month_list, year=today.year
-            )
+        for year in years:
+            months = sorted(m % 12 + 1 for m in missed[who] - attended[who] if m // 12 == year)
+            if len(months) >= rules.number("absence.months_per_year"):
+                month_list = ", ".join(map(str, months))
+                yield _duty("absence", "missed", "months", name=name, months=month_list, year=year)
         if running.get(who, 0) >= rules.number("absence.unbroken_limit"):
             yield _duty("absence", "due", "running", name=name, n=running[who])
 
@@ -177,7 +184,7 @@ def _reports(sittings: Sequence[CalendarSession], rules: RuleSet, now: datetime)
     for session in sittings:
         if session.stage != "closed" and session.roll is None:
             continue
-        ended = session.roll.ended_at if session.roll else session.starts_at
+        ended = session.roll.ended_at if session.roll else session.meets_at
         due = ended + timedelta(days=rules.number("report.deadline_days"))
         params = {"title": session.title, "due": stamp_vi(due)}
         if not session.received:

@@ -11,9 +11,10 @@ from typing import Any
 from sqlalchemy import Connection, and_, exists, literal, select
 
 from server.base.access_scope import AccessScope
+from server.base.months import month_number
 from server.store.accounts.scopes import scope_filter
 from server.store.rows import fetch_all
-from server.store.tables.meeting import event, event_payload, session, summons
+from server.store.tables.meeting import event, event_payload, meets_at, session, summons
 from server.store.tables.oversight import followed, inbox, summary
 from server.store.tables.people import member
 from voting.kinds import REHEARSAL
@@ -84,9 +85,15 @@ class CalendarEntry:
     title: str
     kind: str
     starts_at: datetime
+    meets_at: datetime
+    for_month: str | None
     stage: str
     figures: dict[str, Any] | None
     received: bool  # the upper committee has its report
+
+    @property
+    def month(self) -> int:
+        return month_number(self.for_month or self.meets_at)
 
 
 def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[CalendarEntry]:
@@ -94,7 +101,7 @@ def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Ca
     query = (
         select(*session.c["cell_id", "title", "kind", "starts_at", "stage"], summary.c.figures)
         .add_columns(literal("").label("peer_id"), received.label("received"))
-        .add_columns(session.c.id.label("session_id"))
+        .add_columns(session.c.id.label("session_id"), session.c.for_month, meets_at(session))
         .outerjoin(summary, summary.c.session_id == session.c.id)
         .where(
             session.c.cell_id == cell_id,
@@ -115,7 +122,7 @@ def followed_sessions(
     query = (
         select(*followed.c["peer_id", "cell_id", "title", "starts_at", "stage"], summary.c.figures)
         .add_columns(literal("").label("kind"), exists().where(reported).label("received"))
-        .add_columns(followed.c.session_id)
+        .add_columns(followed.c.session_id, followed.c.for_month, meets_at(followed))
         .outerjoin(summary, summed)
         .where(followed.c.starts_at >= since, scope_filter(scope, followed))
     )

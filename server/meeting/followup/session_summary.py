@@ -6,7 +6,7 @@ The cell and the upper committee store the same summary.
 from datetime import datetime
 
 from server.base.model import Model
-from server.session.log.state import Attendance, State
+from server.session.record.record import SessionRecord
 from voting.electorate import not_expected
 
 
@@ -24,19 +24,15 @@ class Roll(Model):
     absent: dict[str, Absent]
 
 
-def roll_of(state: State) -> Roll:
-    members, marked = state.members.values(), (Attendance.ABSENT, Attendance.ABSENT_REASON)
+def roll_of(record: SessionRecord) -> Roll:
+    people = {person.member.line.member_id: person for person in record.people.values()}
     return Roll(
-        kind=state.convened.kind,
-        ended_at=state.ended_at or state.time,
-        came=[member.line.member_id for member in members if member.attended],
+        kind=record.state.convened.kind,
+        ended_at=record.ended_at,
+        came=[member_id for member_id, person in people.items() if person.attended],
         absent={
-            member.line.member_id: Absent(
-                name=member.line.name, excused=member.attendance is Attendance.ABSENT_REASON
-            )
-            for member in members
-            if member.attendance in marked
-            and not member.attended
-            and not not_expected(member.standing)
+            member_id: Absent(name=person.name, excused=person.excused)
+            for member_id, person in people.items()
+            if (person.excused or person.unexcused) and not not_expected(person.member.standing)
         },
     )

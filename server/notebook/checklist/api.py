@@ -5,13 +5,15 @@ from dataclasses import asdict, replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
+from server.base.months import month_number, month_of
 from server.base.texts import say
-from server.base.times import VIETNAM, from_text, hour_vi
+from server.base.times import VIETNAM, hour_vi
 from server.base.user_text import shorten
 from server.http.call import Call
 from server.notebook.attention import Attention, Source
 from server.notebook.checklist import schedule
 from server.notebook.checklist.models import MonthNote, MonthSession, MonthView
+from server.notebook.checklist.preparing import adjourned_until, month_to_prepare
 from server.notebook.checklist.progress import (
     is_fully_signed,
     load_progress,
@@ -21,7 +23,7 @@ from server.notebook.checklist.progress import (
 from server.notebook.checklist.queries import cell_sessions
 from server.notebook.checklist.replies import reply_counts
 from server.notebook.checklist.tasks import Progress, Signatures, Upcoming, month_tasks, next_step
-from server.notebook.dues.ledger import month_of, paid_count
+from server.notebook.dues.ledger import paid_count
 from server.notebook.opinions.exchange import unanswered_opinions
 from server.notebook.record.reading import waiting_requests
 from server.notebook.review.assessments import assessments_missing
@@ -58,7 +60,7 @@ async def show_month(call: Call) -> MonthView:
     in_time = (key for key, due in owed.items() if due.titles and due.due_at and due.due_at >= now)
     current = schedule.session_at_hand(sessions, next(in_time, None), now)
     upcoming = await _upcoming(call, sessions)
-    month = schedule.month_number((current or upcoming).starts_at)
+    month = month_number((current or upcoming).month)
 
     progress = None
     if current:
@@ -81,7 +83,7 @@ async def show_month(call: Call) -> MonthView:
     ]
     attention.sort(key=lambda line: not line.urgent)
     return MonthView(
-        month=month_of(schedule.day_of(month)),
+        month=month_of(month),
         is_new=all(row.stage == "draft" for row in sessions),
         session=await _session_card(call, current) if current else None,
         tasks=tasks,
@@ -96,14 +98,13 @@ async def _upcoming(call: Call, sessions: Sequence[SessionRow]) -> Upcoming:
     """Proposes the next monthly session; after an adjournment, at the time the chair set."""
     rules = await call.services.database.read(rules_of_cell, call.path["cell_id"], call.actor.today)
     starts_at = schedule.next_start(sessions, rules, call.now)
-    unfinished = schedule.broken_off(sessions, schedule.month_number(call.now))
-    if unfinished and unfinished.stage == "adjourned":
-        until = from_text((await call.services.session.state(unfinished.id)).adjourned_until)
-        if until > call.now and not schedule.monthly_session(
-            sessions, schedule.month_number(until)
-        ):
-            starts_at = until
-    replaced = schedule.broken_off(sessions, schedule.month_number(starts_at))
+    this = month_number(call.now)
+    for month in (this, this - 1):
+        until = await adjourned_until(call, schedule.broken_off(sessions, month))
+        if until and until > call.now:
+            wanted = await month_to_prepare(call, sessions, until)
+            starts_at = starts_at if schedule.monthly_session(sessions, wanted) else until
+    replaced = schedule.broken_off(sessions, await month_to_prepare(call, sessions, starts_at))
     return Upcoming(starts_at, schedule.last_regular(sessions) is not None, replaced)
 
 
@@ -140,7 +141,7 @@ def held_sessions(
     held: Sequence[SessionRow], owed: Mapping[str, Signatures], returned: Mapping[str, str]
 ) -> Iterator[Attention]:
     for session in held:
-        page, day = f"/phien/{session.id}", f"{session.starts_at.astimezone(VIETNAM):%d/%m}"
+        page, day = f"/phien/{session.id}", f"{session.meets_at.astimezone(VIETNAM):%d/%m}"
         if session.id in returned:
             yield _note("returned", page, urgent=True, day=day, note=returned[session.id])
         if (signatures := owed.get(session.id)) and signatures.impeded:
@@ -155,7 +156,7 @@ def skipped_month(sessions: Sequence[SessionRow], shown: int, now: datetime) -> 
 
     Applies only to a cell that has closed a session on this installation.
     """
-    month = schedule.month_number(now)
+    month = month_number(now)
     met_here = any(session.stage == "closed" for session in sessions)
     if not met_here or shown <= month or schedule.monthly_session(sessions, month):
         return []

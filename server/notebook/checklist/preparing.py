@@ -2,10 +2,12 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from server.base.errors import BadInput, Conflict
+from server.base.months import month_number, month_of
 from server.base.texts import say
-from server.base.times import VIETNAM
+from server.base.times import VIETNAM, from_text
 from server.http.call import Call
 from server.meeting.convening.agenda import YEARS, item_bars, validate_items, validate_session
 from server.meeting.convening.models import AgendaItemBody, SessionBody, SessionDetail
@@ -31,14 +33,14 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     services, cell_id, starts_at = call.services, call.path["cell_id"], call.body.starts_at
     if starts_at <= call.now or starts_at.year not in YEARS:
         raise BadInput("bad_start")
-    month = schedule.month_number(starts_at)
     sessions = await services.database.read(cell_sessions, cell_id)
+    month = await month_to_prepare(call, sessions, starts_at)
     unfinished = schedule.broken_off(sessions, month)
     model = unfinished or schedule.last_regular(sessions)
     if model is None:
         raise Conflict("month_no_model")
     texts = await last_texts(call, model)
-    written_for = schedule.month_number(model.starts_at)
+    written_for = month_number(model.month)
 
     def create(conn: Connection) -> str:
         lock_cell(conn, cell_id)
@@ -59,6 +61,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
             if unfinished
             else say("month.title", month=local.month, year=local.year),
             starts_at=starts_at,
+            month=month_of(month),
             place=model.place,
             mode=model.mode,
             kind=model.kind if unfinished else "monthly",
@@ -79,6 +82,23 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         return session_id
 
     return await session_detail(call, await services.database.write(create), None)
+
+
+async def adjourned_until(call: Call, session: SessionRow | None) -> datetime | None:
+    if session is None or session.stage != "adjourned":
+        return None
+    return from_text((await call.services.session.state(session.id)).adjourned_until)
+
+
+async def month_to_prepare(call: Call, sessions: Sequence[SessionRow], starts_at: datetime) -> int:
+    """Returns the month of that time, or the one before if its session was put off into it."""
+    month = month_number(starts_at)
+    if unfinished := schedule.broken_off(sessions, month - 1):
+        until = await adjourned_until(call, unfinished) or unfinished.starts_at
+        return month - 1 if month_number(until) == month else month
+    prepared = schedule.monthly_session(sessions, month - 1)
+    is_repeat = prepared and (prepared.stage, prepared.starts_at) == ("draft", starts_at)
+    return month - 1 if is_repeat else month
 
 
 async def last_texts(call: Call, model: SessionRow) -> dict[str, ResolutionText]:

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import date, datetime, time, timedelta
 
+from server.base.months import month_number
 from server.base.times import VIETNAM
 from server.meeting.followup.days_off import day_off
 from server.session.log.stages import BROKEN_OFF, ENDED, GATHERING, RUNNING
@@ -12,12 +13,6 @@ from voting.ruleset import RuleSet
 
 USUAL_HOUR = time(19, 30)  # until the cell has met once
 IMMINENT = timedelta(days=1)
-
-
-def month_number(when: date) -> int:
-    """Returns the number of months since the year 0, using the date in Vietnam."""
-    day = when.astimezone(VIETNAM) if isinstance(when, datetime) else when
-    return day.year * 12 + day.month - 1
 
 
 def day_of(month: int, day: int = 1) -> date:
@@ -39,7 +34,7 @@ def ahead(sessions: Sequence[SessionRow], now: datetime) -> list[SessionRow]:
 
 def monthly_session(sessions: Sequence[SessionRow], month: int) -> SessionRow | None:
     """Returns the month's regular session that was not called off, preferring a convened one."""
-    own = (s for s in sessions if s.kind in MONTHLY and month_number(s.starts_at) == month)
+    own = (s for s in sessions if s.kind in MONTHLY and month_number(s.month) == month)
     standing = (s for s in own if s.stage not in BROKEN_OFF)
     return min(standing, key=lambda s: (s.stage == "draft", s.starts_at), default=None)
 
@@ -62,7 +57,7 @@ def session_at_hand(
     own, following = monthly_session(sessions, this), monthly_session(sessions, this + 1)
     last_month = this + 1 if following else this
     for session in coming:
-        month = month_number(session.starts_at)
+        month = month_number(session.month)
         spare = session.stage == "draft" and session.kind in REGULAR
         if month <= last_month and not (spare and monthly_session(sessions, month) is not session):
             return session
@@ -71,7 +66,7 @@ def session_at_hand(
 
 def broken_off(sessions: Sequence[SessionRow], month: int) -> SessionRow | None:
     """Returns the month's last regular session if it was cancelled, adjourned or abandoned."""
-    own = [s for s in sessions if s.kind in REGULAR and month_number(s.starts_at) == month]
+    own = [s for s in sessions if s.kind in REGULAR and month_number(s.month) == month]
     return own[-1] if own and not monthly_session(sessions, month) else None
 
 

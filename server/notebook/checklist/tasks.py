@@ -5,13 +5,14 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Literal
 
+from server.base.months import month_number, month_of
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.meeting.convening.replies import BEFORE_ROLL
 from server.notebook.checklist.models import MonthStep, MonthTask, TaskKey, TaskState
-from server.notebook.checklist.schedule import month_number, was_held
+from server.notebook.checklist.schedule import was_held
 from server.notebook.dues.ledger import DuesCount
-from server.session.law.opening import abbreviate_names
+from server.session.law.opening import abbreviate_names, day_has_passed
 from server.session.log.stages import GATHERING, RUNNING
 from server.store.tables.meeting import SessionRow
 from voting.kinds import MONTHLY, ONE_ROOM
@@ -61,6 +62,10 @@ class Upcoming:
     has_model: bool
     broken_off: SessionRow | None = None  # the one that it replaces
 
+    @property
+    def month(self) -> str:
+        return self.broken_off.month if self.broken_off else month_of(self.starts_at)
+
 
 def month_tasks(
     progress: Progress | None, upcoming: Upcoming, dues: DuesCount, now: datetime
@@ -82,7 +87,7 @@ def month_tasks(
         state: TaskState = "done" if progress.score_prepared else "optional"
         tasks.append(_task("score", state, case, f"/phien/{session.id}/cham-diem"))
     tasks += [_meet(progress, now), _sign(progress, now)]
-    months_on = month_number(upcoming.starts_at) - month_number(session.starts_at)
+    months_on = month_number(upcoming.month) - month_number(session.month)
     if months_on <= 0 or (months_on == 1 and (was_held(session) or session.kind not in MONTHLY)):
         tasks.append(_prepare(upcoming, "next"))
     return tasks
@@ -128,7 +133,7 @@ def _prepare(upcoming: Upcoming, key: TaskKey) -> MonthTask:
     if old is not None:
         case = "broken_off" if old.opened_at else "called_off"
         task = _task(
-            "prepare", "open", case, day=f"{old.starts_at.astimezone(VIETNAM):%d/%m}", when=when
+            "prepare", "open", case, day=f"{old.meets_at.astimezone(VIETNAM):%d/%m}", when=when
         )
         update |= {
             "title": say("month.prepare.again"),
@@ -230,7 +235,7 @@ def _meet(progress: Progress, now: datetime) -> MonthTask:
     if progress.to_amend:
         return _task("meet", "locked", "unamended")
     days = (session.starts_at.astimezone(VIETNAM).date() - now.astimezone(VIETNAM).date()).days
-    if now - session.starts_at > MISSED_AFTER:
+    if now - session.starts_at > MISSED_AFTER or day_has_passed(session.starts_at, now):
         return _task("meet", "open", "missed", _page(progress), when=when)
     if session.starts_at - now <= JOINING:
         return _task("meet", "open", "due", join_link, when=when).model_copy(update=overrides)

@@ -1,13 +1,13 @@
 """HTTP handlers that show and edit a cell's dues record, and summarise it for a session."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from server.base.errors import BadInput, Conflict, NotFound
+from server.base.months import month_of
 from server.base.texts import say
-from server.base.times import VIETNAM
 from server.http.call import Call
 from server.notebook.dues import queries
-from server.notebook.dues.ledger import month_of, owing_members, paid_count
+from server.notebook.dues.ledger import owing_members, paid_count
 from server.notebook.dues.models import DuesBody, DuesLine, DuesReading, DuesYear
 from server.notebook.dues.tables import DuesMarkRow
 from server.store.accounts import people
@@ -114,9 +114,9 @@ def _sentence(conn: Connection, session_id: str) -> str:
         raise NotFound
     if session.kind not in REGULAR:
         return ""
-    day = session.starts_at.astimezone(VIETNAM).date()
+    day = date.fromisoformat(f"{session.month}-01")
     parts: list[str] = []
-    for when in (day, day.replace(day=1) - timedelta(days=1)):
+    for when in (day, day - timedelta(days=1)):
         count = paid_count(conn, session.cell_id, month_of(when))
         if (count.paid or count.exempt) and (count.unpaid or not parts):
             exempt = say("dues.exempt", n=count.exempt) if count.exempt else ""

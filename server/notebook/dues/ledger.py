@@ -24,10 +24,6 @@ class DuesCount:
         return self.paid + self.unpaid
 
 
-def month_of(day: date) -> str:
-    return f"{day.year:04d}-{day.month:02d}"
-
-
 def owing_members(members: Sequence[MemberHistory], month: str) -> set[str]:
     """Returns the ids of the members who owe dues to this cell for the month.
 

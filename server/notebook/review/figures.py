@@ -3,18 +3,21 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 
-from server.base.times import VIETNAM
+from server.base.times import VIETNAM, vietnam_day
 from server.meeting.followup import queries as followup_queries
 from server.meeting.followup.open_tasks import GivenTask, event_of, given_tasks, list_petitions
-from server.meeting.followup.queries import EndedSessionEntry
+from server.meeting.followup.queries import CalendarEntry, EndedSessionEntry
 from server.notebook.dues import queries as dues_queries
 from server.notebook.dues.ledger import DuesCount, count
+from server.oversight.desk.figures import StoredFigures, compute_figures
 from server.session.log import events as log_events
+from server.session.log.fold import fold
 from server.store.accounts.member_history import MemberHistory
 from server.store.accounts.member_periods import cell_histories
 from server.store.database import Connection
+from server.store.meeting.events import entries_after
 
 _SESSION_ENTRIES = (
     *("closed", "score-claimed", "score-agreed"),
@@ -24,11 +27,12 @@ _SESSION_ENTRIES = (
 
 @dataclass(frozen=True, slots=True)
 class HeldSession:
-    """Statistics of one closed session, with attendance as recorded at its closing."""
+    """Statistics of one closed session."""
 
     day: date
+    month: int  # that it is for, from 1 to 12
     kind: str
-    members: int
+    expected: int
     attended: int
     excused: int
     score: log_events.ScoreClaimed | None  # if the cell agreed to it
@@ -60,7 +64,7 @@ def load_figures(conn: Connection, cell_id: str, year: int, today: date) -> Year
     return YearFigures(
         year=year,
         today=today,
-        sessions=_sessions(followup_queries.log_entries(conn, cell_id, _SESSION_ENTRIES), year),
+        sessions=_sessions(conn, cell_id, year),
         tasks=_tasks(given_tasks(conn, cell_id, until=date(year, 12, 31)), year),
         petitions=len(petitions),
         answered=sum(bool(petition.answer) for petition in petitions),
@@ -69,23 +73,34 @@ def load_figures(conn: Connection, cell_id: str, year: int, today: date) -> Year
     )
 
 
-def _day(row: EndedSessionEntry) -> date:
-    return row.opened_at.astimezone(VIETNAM).date()
-
-
-def _sessions(rows: Iterable[EndedSessionEntry], year: int) -> list[HeldSession]:
+def _sessions(conn: Connection, cell_id: str, year: int) -> list[HeldSession]:
     logs: dict[str, list[EndedSessionEntry]] = defaultdict(list)
-    for row in rows:
-        if row.stage == "closed" and _day(row).year == year:
-            logs[row.session_id].append(row)
-    return [_session(log) for log in logs.values()]
+    for entry in followup_queries.log_entries(conn, cell_id, _SESSION_ENTRIES):
+        logs[entry.session_id].append(entry)
+    rows = followup_queries.own_sessions(conn, cell_id, datetime(year - 1, 1, 1, tzinfo=VIETNAM))
+    return [
+        _session(row, _stored_figures(conn, row), logs[row.session_id])
+        for row in sorted(rows, key=lambda row: row.meets_at)
+        if row.stage == "closed" and row.session_id in logs and row.month // 12 == year
+    ]
 
 
-def _session(log: Sequence[EndedSessionEntry]) -> HeldSession:
+def _stored_figures(conn: Connection, row: CalendarEntry) -> StoredFigures:
+    """Returns a session's indexed figures, or computes them if the worker has not yet."""
+    if row.figures and row.figures.get("excused") is not None:
+        return StoredFigures.model_validate(row.figures)
+    entries = entries_after(conn, row.session_id, 0)
+    state = fold(row.session_id, (entry.logged() for entry in entries))
+    assert state is not None
+    return compute_figures(state)
+
+
+def _session(
+    row: CalendarEntry, stored: StoredFigures, log: Sequence[EndedSessionEntry]
+) -> HeldSession:
     claim = score = None
     resolutions, passed = set[str](), set[str]()
-    events = [event_of(row) for row in log]
-    for event in events:
+    for event in map(event_of, log):
         match event:
             case log_events.ScoreClaimed():
                 claim, score = event, None
@@ -97,9 +112,9 @@ def _session(log: Sequence[EndedSessionEntry]) -> HeldSession:
                 passed.add(event.motion)
             case _:
                 pass
-    closed = next(event for event in events if isinstance(event, log_events.Closed))
-    attendance = closed.members, closed.attended, closed.absent_with_reason
-    return HeldSession(_day(log[0]), log[0].kind, *attendance, score, len(resolutions & passed))
+    when = vietnam_day(row.meets_at), row.month % 12 + 1
+    attendance = stored.figures.expected, stored.figures.attended, stored.excused or 0
+    return HeldSession(*when, row.kind, *attendance, score, len(resolutions & passed))
 
 
 def _is_resolution(motion: log_events.MotionProposed) -> bool:

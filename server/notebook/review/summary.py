@@ -49,7 +49,7 @@ def _sessions(figures: YearFigures) -> Iterator[str]:
     parts = (text("of_kind", count=n, kind=text(f"kind.{kind}")) for kind, n in kinds.items())
     if kinds:
         yield text("held", year=figures.year, count=kinds.total(), kinds=", ".join(parts))
-    held = {session.day.month for session in figures.sessions if session.kind in MONTHLY}
+    held = {session.month for session in figures.sessions if session.kind in MONTHLY}
     if missing := [month for month in figures.months if month not in held]:
         yield text("months_missing", months=_listed(missing))
     elif len(held) == 12:
@@ -60,7 +60,7 @@ def _sessions(figures: YearFigures) -> Iterator[str]:
 
 def _attendance(figures: YearFigures) -> Iterator[str]:
     whole = [session for session in figures.sessions if session.kind not in PARTIAL]
-    members, attended = sum(row.members for row in whole), sum(row.attended for row in whole)
+    members, attended = sum(row.expected for row in whole), sum(row.attended for row in whole)
     if members:
         excused, share = sum(row.excused for row in whole), percent_vi(attended, members)
         absent = {"excused": excused, "unexcused": members - attended - excused}
@@ -141,4 +141,4 @@ def summary_document(
 
 def _row(row: HeldSession) -> tuple[str, ...]:
     kind, score = text(f"kind.{row.kind}").capitalize(), str(row.score.total) if row.score else ""
-    return f"{row.day:%d/%m/%Y}", kind, f"{row.attended}/{row.members}", score
+    return f"{row.day:%d/%m/%Y}", kind, f"{row.attended}/{row.expected}", score

@@ -189,7 +189,7 @@ def put_session(conn: Connection, state: State, now: datetime) -> None:
         cell_row = {"id": first.cell_id, "name": first.cell_name, "committee": first.committee}
         conn.execute(insert(cell).values(**cell_row, created_at=now))
     values = {name: getattr(first, name) for name in ("cell_id", "title", "mode", "kind")}
-    values |= {"starts_at": state.starts_at, "place": state.place}
+    values |= {"starts_at": state.starts_at, "place": state.place, "for_month": first.month}
     if convening.lock_session(conn, session_id) is None:
         convening.create_session(
             conn, values | {"id": session_id, "stage": "draft", "created_at": now}

@@ -17,6 +17,7 @@ from starlette.responses import Response
 from server.accounts.access import audit_log
 from server.base.access_scope import AccessScope, Cell
 from server.base.errors import BadInput, NotFound
+from server.base.months import month_of
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
@@ -41,6 +42,7 @@ from voting.ruleset import RuleSet
 MAX_SESSIONS = 50_000  # per request, including the baseline sessions
 _PERIOD = re.compile(r"(2[0-9]{3})(?:-(0[1-9]|1[0-2]))?")
 BASELINE_PERIOD = timedelta(days=190)  # the half year that a session is compared with
+HELD_LATE = timedelta(days=31)  # a session may be for the month before its day
 MIN_BASELINE_SESSIONS = 3  # earlier sessions; fewer say nothing about what is usual
 
 
@@ -119,14 +121,15 @@ def _period_history(conn: Connection, call: Call) -> History:
     scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
     bodies = _chosen_bodies(conn, call, scope)
     rows = queries.summaries_between(
-        conn, scope, begin - BASELINE_PERIOD, end, MAX_SESSIONS + 1, bodies
+        conn, scope, begin - BASELINE_PERIOD, end + HELD_LATE, MAX_SESSIONS + 1, bodies
     )
     if len(rows) > MAX_SESSIONS:
         raise BadInput("period_too_large")
 
     def is_wanted(session: SessionSummary) -> bool:
         body_id = scope.body_at((session.peer_id, session.cell_id), session.starts_at)
-        return session.starts_at >= begin and (bodies is None or body_id in bodies)
+        during = month_of(begin) <= (session.month or "") < month_of(end)
+        return during and (bodies is None or body_id in bodies)
 
     return History(
         name=say("desk.month" if match[2] else "desk.year", month=first, year=year),
@@ -170,8 +173,10 @@ def _summarise(
     unreadable = [Anomaly(kind="unreadable", sentence=say("desk.anomaly.unreadable"), at=None)]
     for row in rows:
         cell, figures, anomalies = (row.peer_id, row.cell_id), None, unreadable
+        opened_at, month = None, month_of(row.starts_at)
         if row.figures is not None:
             stored = StoredFigures.model_validate(row.figures)
+            opened_at, month = stored.opened_at, stored.month or month_of(stored.opened_at)
             if row.peer_id:
                 day = row.starts_at.astimezone(VIETNAM).date()
                 stored = stored.measured_by(book.of_cell(cell, day))
@@ -183,6 +188,8 @@ def _summarise(
         readable = scope.covers_session(cell, row.session_id, row.starts_at)
         body_id = scope.body_at(cell, row.starts_at)
         visible = {
+            "opened_at": opened_at,
+            "month": month,
             "readable": readable,
             "title": row.title if readable else "",
             "body_name": bodies[body_id].name if body_id in scope.below else "",

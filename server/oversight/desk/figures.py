@@ -6,15 +6,19 @@ from typing import Self
 from pydantic import Field
 
 from server.base.model import Model
+from server.base.months import fitting_month, month_of
 from server.base.times import from_text
 from server.meeting.followup.session_summary import Roll, roll_of
 from server.meeting.followup.task_counting import CountedTask, fingerprint
 from server.oversight.desk.models import SessionFigures
 from server.session.law.scoring import measured_tasks, score_sheet
-from server.session.log.state import Attendance, State
+from server.session.log.state import State
+from server.session.record.record import SessionRecord
 from voting.errors import RuleMissing
 from voting.kinds import PARTIAL, least_minutes
 from voting.rules import RuleSet
+
+_DEPARTURES = ("left", "permitted", "unpermitted", "disconnected")
 
 
 class StoredFigures(Model):
@@ -26,13 +30,15 @@ class StoredFigures(Model):
     ended_at: datetime
     least_minutes: int  # this and the next come from the session's own rules
     least_lead_hours: int
+    month: str | None = None  # this and the next are None until an old row is indexed again
+    excused: int | None = None
     roll: Roll | None = None  # for the calendar
     whole_cell: bool = True  # only sessions of the whole cell are compared
     recorded: bool = True
     unexcused: list[str] = Field(default=[])  # members, by their id at the cell
-    left: list[datetime] = Field(default=[])  # times at which members left for good
+    left: list[datetime] = Field(default=[])  # when members left or lost their connection for good
     gaps: list[tuple[datetime, int]] = Field(default=[])  # of the recording, with their seconds
-    undiscussed: list[tuple[datetime, int, int]] = Field(default=[])  # vote, item, its seconds
+    undiscussed: list[tuple[datetime, int | str, int]] = Field(default=[])  # vote, item, seconds
     tasks: list[CountedTask] = Field(default=[])
 
     def measured_by(self, rules: RuleSet) -> Self:
@@ -47,18 +53,17 @@ class StoredFigures(Model):
 
 def compute_figures(state: State) -> StoredFigures:
     """Computes the statistics of a session that was opened and has ended."""
-    opened, ended = state.opened_at, state.ended_at
-    assert opened is not None
-    assert ended is not None
-    own = [member for member in state.members.values() if member.attendee.expected]
-    came = {member.line.id for member in own if member.attended}
-    paused = sum(((pause.end or ended) - pause.start for pause in state.recesses), timedelta())
+    record = SessionRecord(state)
+    opened, ended = record.opened_at, record.ended_at
     last_upload = max((from_text(paper.uploaded_at) for paper in state.documents), default=None)
+    if last_upload and state.convened.under_law(4):  # members get no paper before the summons
+        last_upload = max(last_upload, state.convened_at)
     figures = SessionFigures(
-        expected=len(own),
-        attended=len(came),
-        minutes=(ended - opened - paused) // timedelta(minutes=1),
-        speakers=len(came & {person for person, _ in _contributions(state)}),
+        expected=len(record.expected),
+        attended=len(record.attendees),
+        partly_present=len(record.partly_present),
+        minutes=record.minutes,
+        speakers=sum(person.id in record.speakers for person in record.attendees),
         lead_hours=(state.starts_at - last_upload) // timedelta(hours=1) if last_upload else None,
         **_outcome(state, ended),
     )
@@ -67,16 +72,32 @@ def compute_figures(state: State) -> StoredFigures:
         opened_at=opened,
         roll_at=state.roll_at,
         ended_at=ended,
-        roll=roll_of(state),
+        month=fitting_month(state.month, state.starts_at) or month_of(opened),
+        excused=sum(person.excused for person in record.expected),
+        roll=roll_of(record),
         least_minutes=least_minutes(state.convened.kind, state.rules),
         whole_cell=state.convened.kind not in PARTIAL,
         recorded=not state.convened.one_room,
         least_lead_hours=state.rules.number("materials.lead_days") * 24,
-        unexcused=[row.line.member_id for row in own if row.attendance is Attendance.ABSENT],
-        left=sorted(row.since for row in own if row.attendance is Attendance.LEFT and row.since),
-        gaps=[(gap.start, _seconds(gap.start, gap.end or ended)) for gap in state.recorder.gaps],
+        unexcused=[person.member.line.member_id for person in record.expected if person.unexcused],
+        left=_departures(record),
+        gaps=[
+            (gap.start, _seconds(gap.start, min(gap.end or ended, ended)))
+            for gap in state.recorder.gaps
+            if gap.start <= ended
+        ],
         undiscussed=_undiscussed(state),
         tasks=_tasks(state),
+    )
+
+
+def _departures(record: SessionRecord) -> list[datetime]:
+    end = record.approval.at if record.approval else record.ended_at
+    return sorted(
+        absence.period.start
+        for person in record.partly_present
+        for absence in person.absences
+        if absence.lasting and absence.cause in _DEPARTURES and absence.period.start <= end
     )
 
 
@@ -115,14 +136,14 @@ def _contributions(state: State) -> list[tuple[str | None, datetime]]:
     return [*noted, *((turn.person, turn.began_at) for turn in state.turns)]
 
 
-def _undiscussed(state: State) -> list[tuple[datetime, int, int]]:
+def _undiscussed(state: State) -> list[tuple[datetime, int | str, int]]:
     """Lists the votes that were opened before anybody had spoken, on any agenda item."""
     first = min((at for _, at in _contributions(state)), default=None)
     votes = []
     for motion in state.motions.values():
         item, at = state.items.get(motion.item), motion.opened_at
         if item and at and motion.result and (first is None or at < first):
-            votes.append((at, item.line.number, _seconds(item.started_at or at, at)))
+            votes.append((at, item.label, _seconds(item.started_at or at, at)))
     return votes
 
 

@@ -28,6 +28,7 @@ class SessionFigures(Model):
     score_reckoned: int | None = None
     tasks_due: int | None = None
     tasks_done: int | None = None
+    partly_present: int | None = None  # of those who attended: late, gone or disconnected
 
 
 class SessionSummary(Model):
@@ -37,6 +38,8 @@ class SessionSummary(Model):
     cell_name: str
     title: str
     starts_at: datetime
+    opened_at: datetime | None = None  # None: its log cannot be read
+    month: str | None = None  # that it is for, such as 2026-12
     figures: SessionFigures | None  # None: its log cannot be read
     anomalies: list[Anomaly]
     readable: bool = True  # false: the officer sees only these figures, and no title

@@ -95,6 +95,10 @@ def put(conn: Connection, row: UnsummarisedSession, reckoning: int, figures: Any
     values = {name: getattr(row, name) for name in (*NAMED, "version")}
     conn.execute(insert(summary).values(**values, reckoning=reckoning, figures=figures))
     put_figures(conn, row.peer_id, row.session_id, figures)
+    if row.peer_id and figures:
+        opened_at = datetime.fromisoformat(figures["opened_at"])
+        change = followed.update().filter_by(peer_id=row.peer_id, session_id=row.session_id)
+        conn.execute(change.values(for_month=figures.get("month"), opened_at=opened_at))
 
 
 def put_petitions(conn: Connection, session_id: str, texts: Mapping[str, str]) -> None:

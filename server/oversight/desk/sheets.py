@@ -14,19 +14,22 @@ from server.store.federation.verdicts import StoredMarks
 
 Value = str | int | date | None
 Rows = Sequence[Sequence[Value]]
-FIGURES = tuple(SessionFigures.model_fields)
+APPENDED = ("partly_present", "month")  # last, so that released columns keep their places
+FIGURES = tuple(name for name in SessionFigures.model_fields if name not in APPENDED)
 QUESTIONS = ("lawful", "intact", "witnesses")
-WIDTHS = (30, 12, 40, *(13 for _ in FIGURES), 90, *(50 for _ in QUESTIONS), 20)
+WIDTHS = (30, 12, 40, *(13 for _ in FIGURES), 90, *(50 for _ in QUESTIONS), 20, 13, 13)
 FORMULA_PREFIXES = tuple("=+-@＝＋－＠")
 
 
 def rows_of(sessions: Sequence[SessionSummary], marks: Sequence[StoredMarks]) -> Rows:
-    names = ("cell", "day", "title", *FIGURES, "anomalies", *QUESTIONS, "checked")
+    names = ("cell", "day", "title", *FIGURES, "anomalies", *QUESTIONS, "checked", *APPENDED)
     stored = {(row.peer_id, row.session_id): row for row in marks}
     rows = (
         [
             *_row(session),
             *_answers(stored.get((session.peer_id, session.session_id)), session.readable),
+            session.figures.partly_present if session.figures else None,
+            session.month,
         ]
         for session in sessions
     )
@@ -47,7 +50,7 @@ def _answers(stored: StoredMarks | None, readable: bool) -> list[Value]:
 def _row(row: SessionSummary) -> list[Value]:
     return [
         one_line(f"{row.cell_name}, {row.body_name}" if row.body_name else row.cell_name),
-        row.starts_at.astimezone(VIETNAM).date(),
+        (row.opened_at or row.starts_at).astimezone(VIETNAM).date(),
         one_line(row.title),
         *(getattr(row.figures, name, None) for name in FIGURES),
         " ".join(anomaly.sentence for anomaly in row.anomalies),

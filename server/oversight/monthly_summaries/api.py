@@ -6,6 +6,7 @@ from server.accounts.access import audit_log
 from server.accounts.access.queries import name_of
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
+from server.base.months import month_of, month_vi
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.documents.issuing.models import Way
@@ -14,7 +15,7 @@ from server.federation.committee import dossiers
 from server.http.call import Call
 from server.oversight.monthly_summaries import drafting, files, queries, views
 from server.oversight.monthly_summaries.drafting import Draft, sign_draft
-from server.oversight.monthly_summaries.figures import FIGURES, is_month, month_of, month_vi
+from server.oversight.monthly_summaries.figures import FIGURES, is_month
 from server.oversight.monthly_summaries.models import (
     BodyMonth,
     DueSummaries,

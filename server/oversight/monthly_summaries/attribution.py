@@ -119,7 +119,7 @@ def _row(
 ) -> CountedSession:
     return CountedSession(
         session_id=session.session_id,
-        day=vietnam_day(session.starts_at),
+        day=vietnam_day(session.meets_at),
         progress=progress,
         kind=session.kind or "",
         expected=session.expected,
@@ -198,7 +198,7 @@ def trend_counts(
     sums, met_in = defaultdict[str, Counter[str]](Counter), dict[Cell, str]()
     for meeting in meetings:
         if (cell := (meeting.peer_id, meeting.cell_id)) in known:
-            body_id = history.counted_in(tree, cell, vietnam_day(meeting.starts_at))
+            body_id = history.counted_in(tree, cell, vietnam_day(meeting.meets_at))
             of_body = sums[body_id]
             of_body["expected"] += meeting.expected
             of_body["attended"] += meeting.attended

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import get_args
 
+from server.base.months import month_vi
 from server.base.texts import say
 from server.oversight.monthly_summaries.figures import (
     CountedSession,
@@ -16,7 +17,6 @@ from server.oversight.monthly_summaries.figures import (
     MonthTrend,
     last_day,
     midnight,
-    month_vi,
     shifted,
 )
 from server.oversight.monthly_summaries.record import SummaryContent

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from server.base.errors import Conflict
+from server.base.months import month_vi
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.threads import in_thread_pool
@@ -17,7 +18,7 @@ from server.documents.signatures.authority import CertificateAuthority
 from server.documents.signatures.messages import Pkcs11Token, SignatureFault, SoftwareKey
 from server.oversight.monthly_summaries import files, queries
 from server.oversight.monthly_summaries.document import proposed_assessment, proposed_proposals
-from server.oversight.monthly_summaries.figures import MAX_NAME, MonthCounts, month_vi
+from server.oversight.monthly_summaries.figures import MAX_NAME, MonthCounts
 from server.oversight.monthly_summaries.loading import load_figures, load_months
 from server.oversight.monthly_summaries.queries import StoredSummary
 from server.oversight.monthly_summaries.record import (

@@ -245,10 +245,6 @@ def is_month(text: str) -> bool:
     return re.fullmatch(MONTH_PATTERN, text) is not None and text >= "2001"
 
 
-def month_of(day: date) -> str:
-    return f"{day.year}-{day.month:02d}"
-
-
 def first_day(month: str) -> date:
     return date(int(month[:4]), int(month[5:]), 1)
 
@@ -268,7 +264,3 @@ def midnight(day: date) -> datetime:
 
 def month_span(month: str) -> tuple[datetime, datetime]:
     return midnight(first_day(month)), midnight(first_day(shifted(month, 1)))
-
-
-def month_vi(month: str) -> str:
-    return f"{month[5:]}/{month[:4]}"

@@ -8,6 +8,7 @@ from typing import Any
 from starlette.responses import Response
 
 from server.base.errors import NotFound, Unavailable
+from server.base.months import month_vi
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.user_text import one_line
@@ -28,7 +29,6 @@ from server.oversight.monthly_summaries.figures import (
     MonthCounts,
     MonthTrend,
     midnight,
-    month_vi,
 )
 from server.oversight.monthly_summaries.record import (
     SummaryContent,

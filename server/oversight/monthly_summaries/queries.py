@@ -20,6 +20,7 @@ from sqlalchemy import (
     update,
 )
 
+from server.base.months import month_of
 from server.federation.tables import registered_cell
 from server.oversight.confirmations.tables import confirmation, confirmation_answer
 from server.oversight.desk.tables import session_figures
@@ -29,6 +30,7 @@ from server.store.federation.subjects import Subjects
 from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
 from server.store.tables.bodies import CellPeriod, body, cell_body
 from server.store.tables.federation import dispatch, told_cell
+from server.store.tables.meeting import meets_at
 from server.store.tables.oversight import followed, inbox, petition, verdict_summary
 from voting.kinds import PARTIAL
 
@@ -116,14 +118,16 @@ SUBJECTS = Subjects(
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """A filter for sessions that start in [begin, end). It may match more than `cell_ids`."""
+    """A filter for the sessions of the month [begin, end). It may match more than `cell_ids`."""
 
     begin: datetime
     end: datetime
     cell_ids: Collection[str]
 
     def condition(self) -> ColumnElement[bool]:
-        during = (followed.c.starts_at >= self.begin) & (followed.c.starts_at < self.end)
+        starts = (followed.c.starts_at >= self.begin) & (followed.c.starts_at < self.end)
+        named = followed.c.for_month
+        during = (named == month_of(self.begin)) | (named.is_(None) & starts)
         if len(self.cell_ids) > MAX_FILTERED_CELLS:
             return during
         return during & followed.c.cell_id.in_(self.cell_ids)
@@ -136,7 +140,7 @@ class AnnouncedSession:
     peer_id: str
     cell_id: str
     session_id: str
-    starts_at: datetime
+    meets_at: datetime
     stage: str
     reported: bool
     status: dict[str, Any] | None  # only if it is not reported
@@ -156,7 +160,7 @@ class MeasuredMeeting:
 
     peer_id: str
     cell_id: str
-    starts_at: datetime
+    meets_at: datetime
     kind: str
     expected: int
     attended: int
@@ -210,7 +214,8 @@ def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
     reported, newest = inbox.c.number.is_not(None), verdict_summary.c.version == inbox.c.number
     query = (
         select(
-            *followed.c["peer_id", "cell_id", "session_id", "starts_at", "stage"],
+            *followed.c["peer_id", "cell_id", "session_id", "stage"],
+            meets_at(followed),
             reported.label("reported"),
             case((~reported, followed.c.status)).label("status"),
             *session_figures.c["kind", "expected", "attended", "score", "tasks_due", "tasks_done"],
@@ -229,7 +234,8 @@ def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
 def meetings(conn: Connection, span: Span) -> list[MeasuredMeeting]:
     """Returns the completed whole-cell sessions in the span that have figures, oldest first."""
     query = select(
-        *followed.c["peer_id", "cell_id", "starts_at"],
+        *followed.c["peer_id", "cell_id"],
+        meets_at(followed),
         *session_figures.c["kind", "expected", "attended", "score"],
     ).join_from(followed, session_figures, _same(session_figures))
     whole = followed.c.stage.not_in(list(map(str, BROKEN_OFF))) & session_figures.c.kind.not_in(

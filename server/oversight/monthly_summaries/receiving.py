@@ -4,6 +4,7 @@ from collections.abc import Collection
 from datetime import datetime, timedelta
 
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Unavailable
+from server.base.months import month_of
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import to_millisecond, vietnam_day
@@ -14,7 +15,7 @@ from server.documents.signatures.messages import INCONCLUSIVE_CODES, SignatureFa
 from server.federation.committee.chunks import read_upload
 from server.http.call import Call
 from server.oversight.monthly_summaries import files, queries
-from server.oversight.monthly_summaries.figures import count, first_day, midnight, month_of
+from server.oversight.monthly_summaries.figures import count, first_day, midnight
 from server.oversight.monthly_summaries.record import (
     MAX_VERSIONS,
     SummariesHeld,

@@ -4,18 +4,12 @@ from collections.abc import Sequence
 from datetime import date
 
 from server.base.access_scope import AccessScope
+from server.base.months import month_of
 from server.base.names import title_order
 from server.base.tree import Tree
 from server.oversight.monthly_summaries import queries
 from server.oversight.monthly_summaries.drafting import upper_name
-from server.oversight.monthly_summaries.figures import (
-    MonthCell,
-    behind,
-    midnight,
-    month_of,
-    shifted,
-    urgency,
-)
+from server.oversight.monthly_summaries.figures import MonthCell, behind, midnight, shifted, urgency
 from server.oversight.monthly_summaries.loading import (
     LoadedMonth,
     carried_cells,

@@ -12,6 +12,7 @@ from functools import lru_cache
 from typing import Any
 
 from server.base.keys import fingerprint
+from server.base.months import month_of
 from server.base.names import fold_for_matching, title_order
 from server.base.times import VIETNAM
 from server.federation.protocol.models import CellBoard, CellTile, DossierListed
@@ -77,12 +78,12 @@ def build_board(
     reported: set[tuple[str, str]] = set()
     dossiers = defaultdict[tuple[str, str], list[DossierListed]](list)
     names = dict(listed)
-    month = month_start(now)
+    month = month_of(now)
     for row in sessions:
         key = (row.peer_id, row.cell_id)
         if row.review is not None:
             dossiers[key].append(_dossier(row))
-        past = row.starts_at < month
+        past = row.month < month
         names[key] = row.cell_name
         if (
             row.review == "accepted"
@@ -99,7 +100,8 @@ def build_board(
         if tile.state == "reported":
             if past:
                 continue  # it waits for its officer, and says nothing of this month
-            reported.add(key)
+            if row.month == month:
+                reported.add(key)
         if key not in tiles or _rank(tile, now) < _rank(tiles[key], now):
             tiles[key] = tile
     known = {peer.peer_id: peer for peer in peers}
@@ -223,6 +225,7 @@ def _tile(
         session_id=row.session_id,
         title=row.title,
         starts_at=row.starts_at,
+        month=row.month,
         present=status.get("present") if live else None,
         base=status.get("base") if live else None,
         needed=status.get("needed") if live else None,

@@ -2,6 +2,7 @@
 
 from datetime import date, datetime, timedelta
 
+from server.base.months import fitting_month
 from server.base.texts import say
 from server.base.times import VIETNAM, from_text
 from server.session.law.case import Events
@@ -33,6 +34,7 @@ def require_convenable(convened: events.Convened, now: datetime) -> None:
     if not convened.eligibility.eligible and not convened.one_room:
         raise Unlawful("not_eligible", sentence=convened.eligibility.sentence)
     starts_at, permit = from_text(convened.starts_at), convened.authorisation
+    _require_fit_month(convened.month, starts_at)
     if rules.flag("online.authorisation_required"):
         if date.fromisoformat(permit.valid_until) < now.astimezone(VIETNAM).date():
             raise Unlawful("authorisation_expired", number=permit.number)
@@ -44,15 +46,21 @@ def require_convenable(convened: events.Convened, now: datetime) -> None:
             raise Unlawful("document_late", name=attachment.name)
 
 
+def _require_fit_month(month: str | None, starts_at: datetime) -> None:
+    if month != fitting_month(month, starts_at):
+        raise Unlawful("month_unfit")
+
+
 def needs_late_reason(rules: RuleSet, starts_at: datetime, uploaded_at: datetime) -> bool:
     """Whether a document came later than the rules' lead time before the session."""
     return uploaded_at > starts_at - timedelta(days=rules.number("materials.lead_days"))
 
 
 def reschedule(state: State, actor: str, to: events.Rescheduled, now: datetime) -> Events:
-    """Changes the time or place. Refused once people gather: the chair then adjourns.
+    """Changes the time or place, and with them the month or title.
 
-    The caller checks eligibility, authorisation and rules for the new day.
+    Refused once people gather: the chair then adjourns. The caller checks eligibility,
+    authorisation and rules for the new day.
     """
     require_leader(state, actor)
     if state.stage is not Stage.CONVENED:
@@ -61,6 +69,11 @@ def reschedule(state: State, actor: str, to: events.Rescheduled, now: datetime) 
     if from_text(to.starts_at) <= now:
         raise Unlawful("rescheduled_to_the_past")
     same = (from_text(to.starts_at), to.place) == (state.starts_at, state.place)
+    if (to.month or to.title) and not state.convened.under_law(4):
+        raise Unlawful("heading_fixed")
+    if (to.month or to.title) and same:
+        raise Unlawful("heading_without_move")
+    _require_fit_month(to.month or state.convened.month, from_text(to.starts_at))
     return [] if same else [to]
 
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from server.base.texts import say
-from server.base.times import VIETNAM, clock_vi, date_vi, to_text
+from server.base.times import VIETNAM, clock_vi, date_vi, to_text, vietnam_day
 from server.session.law import recording
 from server.session.law.case import (
     CommandContext,
@@ -35,6 +35,7 @@ from voting.errors import RuleMissing
 from voting.signing import PublicKey
 
 MAX_NAMED = 4  # names per message; the people column has the full list
+A_LITTLE_LATE = timedelta(hours=3)  # an opening this late may fall on the next day
 
 
 def waiting_opens_at(state: State) -> datetime:
@@ -53,6 +54,11 @@ def may_open_at(state: State) -> datetime:
     return max(waiting_opens_at(state), state.starts_at - timedelta(minutes=early))
 
 
+def day_has_passed(starts_at: datetime, now: datetime) -> bool:
+    """Whether a session that opened now would meet on a later day than members were told."""
+    return vietnam_day(now) > vietnam_day(starts_at) and now - starts_at > A_LITTLE_LATE
+
+
 def ready_to_open(case: CommandContext) -> None:
     # First check what would need an amended summons, so that nobody gathers in vain.
     if names := case.facts.changed:
@@ -68,6 +74,10 @@ def ready_to_open(case: CommandContext) -> None:
     required = case.state.rules.flag("online.authorisation_required")
     if required and date.fromisoformat(authorisation.valid_until) < today:
         raise Unlawful("authorisation_expired", number=authorisation.number)
+    if case.state.convened.under_law(4) and day_has_passed(case.state.starts_at, case.now):
+        if case.state.stage is Stage.CONVENED:
+            raise Unlawful("day_passed", date=date_vi(case.state.starts_at))
+        raise Unlawful("day_passed_gathered", date=date_vi(case.state.starts_at))
     recording.require_recording(case)
 
 

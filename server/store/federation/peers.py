@@ -21,6 +21,7 @@ from sqlalchemy import (
 from sqlalchemy.exc import IntegrityError
 
 from server.base.access_scope import AccessScope
+from server.base.months import month_of
 from server.store import comparisons, revocations
 from server.store.accounts.scopes import cell_filter, scope_filter
 from server.store.federation.outbox import end_backoff
@@ -239,6 +240,7 @@ def all_followed(conn: Connection, since: datetime, scope: AccessScope) -> Seque
         .where(
             or_(
                 followed.c.starts_at >= since,
+                followed.c.for_month >= month_of(since),
                 inbox.c.state.is_(None),
                 inbox.c.state != "accepted",
                 (followed.c.starts_at >= since - A_YEAR) & scope_filter(scope, followed),

@@ -61,15 +61,15 @@ def sessions_near(
     return [(starts_at, minutes) for starts_at, minutes in conn.execute(query)]
 
 
-def group_session_times(conn: Connection, cell_id: str, but: str) -> Sequence[datetime]:
-    """Returns the start times of the cell's convened or completed party group sessions."""
-    query = select(session.c.starts_at).where(
-        session.c.cell_id == cell_id,
-        session.c.kind == "group",
+def other_sessions(conn: Connection, of: CellSession, kinds: Iterable[str]) -> list[CellSession]:
+    """Returns the cell's other convened or completed sessions of these kinds, oldest first."""
+    query = _sessions().where(
+        session.c.cell_id == of.cell_id,
+        session.c.kind.in_(list(kinds)),
         session.c.stage.in_((*NOT_ENDED, "closed")),
-        session.c.id != but,
+        session.c.id != of.id,
     )
-    return conn.execute(query).scalars().all()
+    return fetch_all(conn, CellSession, query.order_by(session.c.starts_at))
 
 
 def upcoming_sessions(conn: Connection, cell_id: str) -> Sequence[CellSession]:

@@ -4,8 +4,9 @@ import datetime as dt
 from dataclasses import dataclass
 from typing import Annotated, Any
 
-from sqlalchemy import Index
+from sqlalchemy import Index, Label, Table, func
 
+from server.base.months import month_of
 from server.session.log.events_convened import Declared, SessionMode
 from server.session.view.agenda_models import ItemKind
 from server.store.columns import Flag, Id, Key, Sql, ref, table
@@ -33,6 +34,16 @@ class SessionRow:
     corrections: Annotated[int, Sql(default="0")]  # copy of the fold
     # The peer that it reports to; empty until one has heard of it.
     committee_id: Annotated[str, Sql(40, default="")]
+    for_month: Annotated[str | None, Sql(7)]  # null: the month in which it meets
+
+    @property
+    def meets_at(self) -> dt.datetime:
+        return self.opened_at or self.starts_at
+
+    @property
+    def month(self) -> str:
+        """The month that the session is for, like `State.month`."""
+        return self.for_month or month_of(self.meets_at)
 
 
 session = table(
@@ -41,6 +52,11 @@ session = table(
     Index("ix_session_committee_id", "committee_id", "cell_id"),
     Index("ix_session_stage", "stage", "starts_at"),
 )
+
+
+def meets_at(sessions: Table) -> Label[dt.datetime]:
+    """Selects when a local or followed session was opened, or else when it is summoned for."""
+    return func.coalesce(sessions.c.opened_at, sessions.c.starts_at).label("meets_at")
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,6 +6,7 @@ from typing import Annotated, Any, Literal
 
 from sqlalchemy import JSON, Index
 
+from server.base.months import month_of
 from server.store.columns import Id, Key, Sql, ref, table
 
 ReviewState = Literal["received", "accepted", "returned"]
@@ -25,6 +26,16 @@ class FollowedRow:
     seq: Annotated[int, Sql(default="0")]
     head: Annotated[str, Sql(64, default="")]
     heard_at: dt.datetime
+    for_month: Annotated[str | None, Sql(7)]  # from the schedule, and later from the report's log
+    opened_at: dt.datetime | None  # from the report's log
+
+    @property
+    def meets_at(self) -> dt.datetime:
+        return self.opened_at or self.starts_at
+
+    @property
+    def month(self) -> str:
+        return self.for_month or month_of(self.starts_at)
 
 
 followed = table(
@@ -33,6 +44,7 @@ followed = table(
     Index("ix_followed_session_id", "session_id"),
     Index("ix_followed_cell", "peer_id", "cell_id", "starts_at"),
     Index("ix_followed_starts_at", "starts_at"),
+    Index("ix_followed_month", "for_month", "starts_at"),
 )
 
 

@@ -4,16 +4,19 @@ from collections.abc import Iterator
 from datetime import date, datetime, timedelta
 
 from server.verify.answers import Ground
+from server.verify.chain import VerifiedEntry
 from server.verify.log.session import VIETNAM
-from server.verify.log.vote_history import History
+from server.verify.log.vote_history import History, read_history
 from server.verify.verdict.telephone import telephone_grounds
 from voting.attendance import Attendee, attendance_figure
-from voting.electorate import barred_from_attending
+from voting.electorate import barred_from_attending, voting_base
 from voting.eligibility import Circumstance, MemberCircumstance, eligibility
 from voting.kinds import ONE_ROOM, held_under, least_minutes
 from voting.rules import RuleSet, rules_of_log
 
 FAR_TOO_EARLY = timedelta(hours=1)  # before the time in the summons
+A_LITTLE_LATE = timedelta(hours=3)  # an opening this late may fall on the next day
+CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
 
 
 def session_grounds(history: History) -> Iterator[Ground]:
@@ -25,7 +28,7 @@ def session_grounds(history: History) -> Iterator[Ground]:
         yield _permit(history, rules)
         yield _eligibility(history, rules)
     yield from _notice(history, rules)
-    yield from _quorum(history)
+    yield from _quorum(history, rules)
     yield from telephone_grounds(history, rules)
     yield from _ending(history, rules)
 
@@ -100,7 +103,7 @@ def _eligibility(history: History, rules: RuleSet) -> Ground:
 
 
 def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
-    """Yields findings on the notice period (never a fault), late documents and an early start."""
+    """Yields findings on the notice period (never a fault), late documents and the start."""
     starts_at = _starts_at(history)
     summons = [entry for entry in history.log if entry.type in ("convened", "rescheduled")][-1]
     ahead, lead = starts_at - summons.time, timedelta(days=rules.number("materials.lead_days"))
@@ -123,15 +126,47 @@ def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
             f"{missed} đồng chí không dự."
         )
         yield Ground("doubt", "opened_early", sentence, opened.seq)
+    if opened and opened.time - starts_at > A_LITTLE_LATE:
+        summoned, met = (at.astimezone(VIETNAM).date() for at in (starts_at, opened.time))
+        if met > summoned:
+            sentence = (
+                f"Triệu tập ngày {summoned:%d/%m/%Y} nhưng khai mạc ngày {met:%d/%m/%Y}; "
+                "nhật ký không ghi việc báo đổi sang ngày này."
+            )
+            yield Ground("doubt" if missed else "info", "opened_late", sentence, opened.seq)
 
 
-def _quorum(history: History) -> Iterator[Ground]:
+def _approval(history: History) -> VerifiedEntry | None:
+    """Returns the approval of the minutes, unless they were read again or an item was reopened."""
+    types = ("minutes-agreed", "minutes-read", "item-reopened")
+    last = next((entry for entry in reversed(history.log) if entry.type in types), None)
+    return last if last and last.type == "minutes-agreed" else None
+
+
+def _approval_without_quorum(history: History, rules: RuleSet) -> Ground | None:
+    if (approval := _approval(history)) is None:
+        return None
+    roll = read_history(history.log[: approval.seq]).roll
+    standings = [person.standing for person in roll.people.values()]
+    base = voting_base(standings, roll.present, rules, came=roll.came)
+    present = len(set(roll.present).intersection(base.members))
+    if 2 * present > base.size:
+        return None
+    sentence = (
+        f"Khi thông qua biên bản chỉ có mặt {present} trong {base.size} đồng chí được biểu quyết, "
+        "chưa quá nửa."
+    )
+    return Ground("doubt", "minutes_quorum_low", sentence, approval.seq)
+
+
+def _quorum(history: History, rules: RuleSet) -> Iterator[Ground]:
     if (counts := _most_voters(history)) is None:
         return
     present, base = counts
     share = f"{present} trong {base} đồng chí được biểu quyết có mặt cùng lúc"
     if 2 * present > base:
-        yield Ground("good", "quorum", f"{share}, đủ tỷ lệ.")
+        good = Ground("good", "quorum", f"{share}, đủ tỷ lệ.")
+        yield _approval_without_quorum(history, rules) or good
     else:
         closed = history.first("closed") is not None
         yield Ground("doubt" if closed else "info", "quorum_low", f"Chỉ {share}, chưa quá nửa.")
@@ -147,10 +182,24 @@ def _ending(history: History, rules: RuleSet) -> Iterator[Ground]:
         why = f": “{reason}”" if reason else ""
         yield Ground("open", "unfinished", f"Buổi họp {how}{why}.", end.seq)
     elif opened:
+        if (end.data or {}).get("leaderless_since"):
+            sentence = "Biên bản đã thông qua; buổi họp được đóng sau khi chủ trì rời đi."
+            yield Ground("info", "closed_leaderless", sentence, end.seq)
         least = least_minutes(history.terms.get("kind", "monthly"), rules)
-        if (length := end.time - opened.time) < timedelta(minutes=least):
+        if (length := _working_time(history, opened, end)) < timedelta(minutes=least):
             sentence = f"Họp {_duration(length)}, ngắn hơn mức {least} phút."
             yield Ground("info", "short", sentence, end.seq)
+
+
+def _working_time(history: History, opened: VerifiedEntry, end: VerifiedEntry) -> timedelta:
+    """Returns a closed session's length without recesses and the time it was left open."""
+    approval = _approval(history) or end
+    if (end.data or {}).get("leaderless_since") or end.time - approval.time > CLOSING_WORDS:
+        end = approval
+    course = history.log[: end.seq]
+    pauses = [entry.time for entry in course if entry.type in ("recess-begun", "resumed")]
+    times = [opened.time, *pauses, end.time]
+    return sum((b - a for a, b in zip(times[::2], times[1::2], strict=False)), timedelta())
 
 
 def _duration(length: timedelta) -> str:

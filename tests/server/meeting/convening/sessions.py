@@ -14,7 +14,10 @@ async def hold(cell: Cell, month: int, *acts: tuple[str, dict[str, Any]], **more
     hour = STARTS.replace(year=2027, month=month, day=3)
     state: State = await convened(cell, starts_at=hour.isoformat(), **more)
     cell.desk.now = hour
+    return await run_to_close(cell, state, *acts)
 
+
+async def run_to_close(cell: Cell, state: State, *acts: tuple[str, dict[str, Any]]) -> State:
     async def give(command: str, **body: Any) -> State:
         body["command_id"] = cell.desk.services.new_id()
         await cell.desk("POST", f"{SESSION}/commands/{command}", body, session_id=state.session)

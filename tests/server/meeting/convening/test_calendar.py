@@ -78,7 +78,10 @@ def test_calendar_flags_three_absences_in_a_row_or_three_unexcused_in_a_year() -
     (_, an), (_, binh) = told("absence", at(5), *sittings)
     assert "An vắng không lý do các tháng 1, 2, 4" in an
     assert "Bình vắng 3 lần liên tiếp" in binh
-    assert len(told("absence", at(1).replace(year=2027), *sittings)) == 1
+    january, july = (at(month).replace(year=2027) for month in (1, 7))
+    assert "các tháng 1, 2, 4 năm 2026" in told("absence", january, *sittings)[0][1]
+    assert len(told("absence", january, *sittings, held(12, kind="review"))) == 1
+    assert len(told("absence", july, *sittings)) == 1
 
 
 async def test_open_tasks_carry_over_to_later_sessions(cell: Cell) -> None:

@@ -65,6 +65,7 @@ def report(
     tone: str | None = "good",
     kind: str = "monthly",
     petitions: tuple[str, ...] = (),
+    month: str | None = None,
     **more: int,
 ) -> str:
     """Stores a received report of a cell of twenty, and returns the session's id.
@@ -85,7 +86,7 @@ def report(
         )
         times = dict.fromkeys(("opened_at", "roll_at", "ended_at"), at)
         kept = StoredFigures(
-            figures=numbers, **times, least_minutes=90, least_lead_hours=24, roll=roll
+            figures=numbers, **times, least_minutes=90, least_lead_hours=24, roll=roll, month=month
         )
         figures = kept.model_dump(mode="json")
     desk_queries.put(

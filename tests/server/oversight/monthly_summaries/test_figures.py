@@ -302,3 +302,14 @@ def test_task_counts_once_in_month_with_several_sessions(conn_test):
         assert (b.counts.tasks_done, b.counts.tasks_due) == (1, 2)
 
     conn_test(check)
+
+
+async def test_session_counts_for_the_month_in_its_log(database: Database) -> None:
+    def check(conn: Connection) -> None:
+        province(conn)
+        add_cell(conn, "late", "A")
+        report(conn, "late", "2025-04-02", month="2025-03")
+        assert [figures_of(conn, "A", month).counts.met for month in (MONTH, "2025-04")] == [1, 0]
+        assert_same_a_month_later(conn, "A")
+
+    await database.write(check)

@@ -24,6 +24,8 @@ def row(n: int, stage: str, starts: timedelta, **more: Any) -> BoardSession:
         "stage": stage,
         "status": {},
         "heard_at": NOW,
+        "for_month": None,
+        "opened_at": None,
         "review": None,
         "received_at": None,
         "corrected": False,

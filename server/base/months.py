@@ -1,0 +1,27 @@
+"""Months in Vietnam, as text (2026-12) or as a number counted from the year 0."""
+
+from datetime import date, datetime
+
+from server.base.times import vietnam_day
+
+
+def month_number(when: date | str) -> int:
+    if isinstance(when, str):
+        return int(when[:4]) * 12 + int(when[5:]) - 1
+    day = vietnam_day(when) if isinstance(when, datetime) else when
+    return day.year * 12 + day.month - 1
+
+
+def month_of(when: date | int) -> str:
+    year, index = divmod(when if isinstance(when, int) else month_number(when), 12)
+    return f"{year:04d}-{index + 1:02d}"
+
+
+def month_vi(month: str) -> str:
+    return f"{month[5:]}/{month[:4]}"
+
+
+def fitting_month(month: str | None, starts_at: datetime) -> str | None:
+    """Returns `month` if a session at that time can be for it: its own or an adjacent one."""
+    own = month_number(starts_at)
+    return month if month in map(month_of, (own - 1, own, own + 1)) else None

@@ -1,0 +1,14 @@
+"""A session has the month that it is for, and the committee keeps when it was opened."""
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0070"
+down_revision = "0069"
+
+
+def upgrade() -> None:
+    op.add_column("session", sa.Column("for_month", sa.String(7)))
+    op.add_column("followed", sa.Column("for_month", sa.String(7)))
+    op.add_column("followed", sa.Column("opened_at", sa.DateTime(timezone=True)))
+    op.create_index("ix_followed_month", "followed", ["for_month", "starts_at"])
