@@ -25,6 +25,8 @@ _MOTTO = ("cong hoa xa hoi chu nghia", "dang cong san viet nam")  # OCR loses to
 _PAGE_NUMBER = re.compile(r"[-–— ]*(?:trang |page )?\d{1,3}(?: ?/ ?\d{1,3})?[-–— ]*", re.IGNORECASE)
 _LAST_OF_LETTERHEAD = re.compile(r"^Số\b|ngày.*tháng.*năm")
 _SUBJECT = re.compile(r"V/v|Về\b")
+_ARTICLE = re.compile(r"Điều \d+[a-z]?[.:] ")
+_BEFORE_NUMBER = re.compile(r"(?i)\b(?:điều|khoản|điểm|mục|số|tháng|quý|tại|theo|và)$")
 _SENTENCE_END = (".", ":", ";", "!", "?", "…", ".”", ".)", './.')  # fmt: skip
 
 
@@ -346,7 +348,9 @@ def _begins_paragraph(before: list[Line], line: Line, column: _Column) -> bool:
     sibling = first.text == before[0].words[0].text and abs(line.left - before[0].left) < 2
     if label_of(line.text)[0] and (ended or short or sibling or last.bold or last.text.isupper()):
         return True
-    if last.text.isupper() != line.text.isupper() and short:
+    if _begins_clause(before, line, column) or (
+        last.text.isupper() != line.text.isupper() and short
+    ):
         return True
     if line.text[0].islower():
         return False
@@ -357,6 +361,21 @@ def _begins_paragraph(before: list[Line], line: Line, column: _Column) -> bool:
     indented = line.left > (last.left if len(before) > 1 else column.left) + line.size
     spaced = step > 1.2 * column.leading
     return short or ((ended or last.bold != line.bold) and (indented or spaced))
+
+
+def _begins_clause(before: list[Line], line: Line, column: _Column) -> bool:
+    """Whether a numbered line begins a paragraph even after a full, unpunctuated line."""
+    label, last = label_of(line.text)[0], before[-1]
+    numbered = any(map(str.isalnum, label)) or _ARTICLE.match(line.text)
+    if not numbered or _BEFORE_NUMBER.search(last.text):
+        return False
+    if label == "1." and _ARTICLE.match(before[0].text):
+        return True
+    if len(before) > 1:
+        return last.left + line.size < line.left < last.left + 5 * line.size
+    # A second line that is indented further than the first may be a hanging indent.
+    indent = line.left - column.left
+    return line.size < indent < 5 * line.size and abs(line.left - last.left) < 2
 
 
 def _pieces(lines: list[Line]) -> Iterator[tuple[str, bool]]:

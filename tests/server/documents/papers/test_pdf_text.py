@@ -68,3 +68,26 @@ def test_docx_paragraphs_get_page_numbers_from_pdf() -> None:
     document.save(out)
     text = located(docx_text(out.getvalue()).model_dump_json(), report_pdf())
     assert (text.source, [block.page for block in text.blocks]) == ("document", [1, 2, 2])
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "indents", "blocks"),
+    [
+        ("Điều 1. Việc giữ rừng của các hộ dân", "1. Mỗi tổ cử hai người.", (2, 2), 2),
+        ("Điều 1. Việc giữ rừng của các hộ dân", "1. Mỗi tổ cử hai người.", (0, 0), 2),
+        ("2. Việc giữ rừng của các hộ trong bản", "a) Mỗi tổ cử hai người.", (2, 2), 2),
+        ("Các hộ cùng giữ rừng và giữ mó nước", "Điều 2. Mó nước.", (2, 2), 2),
+        ("Điều 3. Các hộ giữ rừng theo khoản", "1. Mỗi tổ cử hai người.", (0, 0), 1),
+        ("Việc giữ rừng được giao cho dân ở tổ", "2. Mỗi hộ cử hai người.", (2, 0), 1),
+        ("a) Việc giữ rừng được giao cho dân tổ", "2. Mỗi hộ cử hai người.", (0, 2), 1),
+    ],
+)
+def test_numbered_line_after_a_full_line_is_judged_by_its_indent(
+    first: str, second: str, indents: tuple[int, int], blocks: int
+) -> None:
+    source = (
+        "#set page(width: 250pt, margin: (x: 20pt, y: 100pt))\n"
+        f'#h({indents[0]}em)#"{first}"#linebreak(justify: true)#h({indents[1]}em)#"{second}"'
+        "\n\nHết."
+    )
+    assert len(pdf_text(untagged(typst.compile(source.encode()))).blocks[:-1]) == blocks
