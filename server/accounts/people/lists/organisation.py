@@ -12,7 +12,7 @@ from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.decoding import is_lossy
 from server.accounts.people.lists.offices import Office, OfficeAnswer, offices_in
 from server.accounts.people.lists.places import Place, PlaceTracker, are_namesakes, normalise_code
-from server.accounts.people.lists.rows import TableReader, is_person, section_of, with_name
+from server.accounts.people.lists.rows import TableReader, is_person, section_after, with_name
 from server.accounts.people.lists.sheets import MB, Limits, Sheet, UnreadableSheet, sheets_of_file
 from server.accounts.people.lists.table import Row, Table, find_table
 from server.accounts.people.lists.titles import field_of
@@ -162,7 +162,7 @@ class _Reading:
                 self._add_place(tracker.place, row, source)
             else:
                 text = " ".join(" ".join((*row.cells.values(), *row.others)).split())
-                section = section_of(text) or section
+                section = section_after(row, section)
                 text = say("list.row_passed", text=shorten(text, 60))
                 parsed.findings.append(Finding("note", replace(source, name=""), text))
         parsed.notes += [*reader.guesses(), *reader.passed_over()]

@@ -38,6 +38,10 @@ SHOWN = 3  # examples quoted in one message
 NAMED_CELLS = 12  # cells named in one message
 SELDOM = ("exempt", "suspended", "temporary", "circumstance")  # what few lists have a column for
 _SUM = re.compile(r"\s*(tổng (cộng|số)|cộng)\b", re.I)
+_SECTION = re.compile(
+    r"((phan |muc )?([ivx]+|\d+|[a-h]) )?(danh sach )?(cac )?(dang vien |dv |dong chi )?"
+    r"(?P<kind>chinh thuc|du bi)( (gom |co |tong so )?\d+( dong chi| d ?c| dang vien| dv| nguoi)?)?"
+)
 _SIGNED = re.compile(
     r"\b(người lập|bí thư|t/m|tm\.|ký tên|ký, ghi|xác nhận|chi ủy|chi uỷ|đảng ủy|đảng uỷ)"
     r"|ngày.*tháng.*năm",
@@ -179,10 +183,10 @@ def is_person(row: Row, table: Table) -> bool:
         return False
     if not known and (party_cells.named_in(name) or _is_header(row)):
         return False
-    if known or (numbered and name and not section_of(name)):
+    if known or (numbered and name and not _names_standing(name)):
         return True
     words = [value for value in row.cells.values() if value]
-    if not name or section_of(name) or any(_SIGNED.search(value) for value in words):
+    if not name or _names_standing(name) or any(_SIGNED.search(value) for value in words):
         return False
     return len(words) > 1 or "number" not in table.fields
 
@@ -231,7 +235,7 @@ class TableReader:
             if not is_person(row, self._table):
                 text = " ".join((*row.cells.values(), *row.others)).strip()
                 self._passed.append(shorten(" ".join(text.split()), 60))
-                section = section_of(text) or section
+                section = section_after(row, section)
             elif not lists_cells.has_no_phone(row.cells.get("left", "")):
                 self._left.append(shorten(row.cells["name"], 60))
             else:
@@ -384,15 +388,22 @@ def with_name(row: Row) -> Row:
     return replace(row, cells={**row.cells, "name": name})
 
 
-def section_of(text: str) -> MemberKind | None:
-    """Returns the membership kind that a heading such as “II. Đảng viên dự bị” introduces."""
-    official, probationary = (
-        "chinh thuc" in fold_for_matching(text),
-        "du bi" in fold_for_matching(text),
-    )
-    if official == probationary or _SUM.match(text):
-        return None
-    return "official" if official else "probationary"
+def _names_standing(text: str) -> bool:
+    return re.search(r"\b(chinh thuc|du bi)\b", fold_for_matching(text)) is not None
+
+
+def section_after(row: Row, section: MemberKind | None) -> MemberKind | None:
+    """Returns the membership kind of the people below a row that is no person.
+
+    Only a heading such as “II. Đảng viên dự bị” gives one. After any other mention of a
+    standing it is unknown, so that the user is asked.
+    """
+    parts = (text for field, text in row.cells.items() if field not in ("family", "given"))
+    text = " ".join((*parts, *row.others))
+    if heading := _SECTION.fullmatch(fold_for_matching(text)):
+        return lists_cells.KINDS[heading["kind"]]
+    unclear = _names_standing(text) and not _SUM.match(text) and not _is_header(row)
+    return None if unclear else section
 
 
 def _refused(line: int, code: str, **params: int | str) -> ParsedList:

@@ -49,6 +49,15 @@ class MemberKindResolver:
             if (kind := lists_cells.KINDS.get(fold_for_matching(kind_text))) is None:
                 errors.append(say("csv.bad_kind", value=shorten(kind_text, 40)))
             return kind
+        kind = self._inferred(row, section, errors)
+        if kind and _stated_kinds(row, section) - {kind}:
+            errors.append(say("csv.kind_unclear"))
+            return None
+        return kind
+
+    def _inferred(
+        self, row: Row, section: MemberKind | None, errors: list[str]
+    ) -> MemberKind | None:
         official, admitted = self._days(row)
         if lists_cells.is_mark(row.cells.get("official", "")) or (
             official and official <= self._today
@@ -69,7 +78,8 @@ class MemberKindResolver:
             return "probationary"
         if self.by_date and not {"probationary", "dates"} & self._fields:
             return "probationary"
-        kind = section or ("official" if self._marked else self._unsaid)
+        stated = next(iter(_stated_kinds(row, section)), None)
+        kind = stated or ("official" if self._marked else self._unsaid)
         if kind is None:
             self.asked = True
             errors.append(say("csv.kind_missing"))
@@ -81,6 +91,16 @@ class MemberKindResolver:
         official = lists_cells.days(row.cells.get("official", "")) or both[1:2]
         admitted = lists_cells.days(row.cells.get("probationary", "")) or both[:1]
         return next(iter(official), None), next(iter(admitted), None)
+
+
+def _stated_kinds(row: Row, section: MemberKind | None) -> set[MemberKind]:
+    """Returns what a row's section, mark and remarks say about its membership kind."""
+    stated = {section} if section else set()
+    remarks = set(map(fold_for_matching, row.others))
+    marked = lists_cells.is_mark(row.cells.get("probationary", ""))
+    if marked or remarks & {"du bi", "dang vien du bi", "dv du bi"}:
+        stated.add("probationary")
+    return stated
 
 
 def _date_cells(*rows: Row) -> Iterator[str]:

@@ -1,13 +1,15 @@
 """Finds the member table in a sheet, below any titles.
 
-Its header may span two rows or merged columns.
+Its header may span three rows or merged columns.
 """
 
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from itertools import islice
 
+from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.legacy_fonts import (
     CONVERT,
@@ -19,12 +21,14 @@ from server.accounts.people.lists.legacy_fonts import (
 )
 from server.accounts.people.lists.sheets import Sheet
 from server.accounts.people.lists.titles import PLACE_FIELDS, Field, field_of, organisation_field_of
-from server.base.names import fold_for_matching
+from server.base.names import fold_for_matching, normalise_name
 
 SEARCHED = 60  # rows in which the header is looked for
+SAMPLED = 50  # values by which a column is judged
 MAX_COLUMNS = 100
 _HEADING = re.compile(r"\(?(\d{1,2}|[a-hA-H])\)?")  # the numbers or letters below a header
 _DIGITS = re.compile(r"\d")
+_MEMBERSHIP = re.compile(r"\b(dang vien|dv|dang tich)\b")
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,10 +81,14 @@ def _header(
     titles = [_read(title, font) for title in rows[at][1][:MAX_COLUMNS]]
     if not any(titles):
         return None
-    second = [_read(title, font) for title in rows[at + 1][1]] if at + 1 < len(rows) else []
     below = at + 1
-    if _is_second(titles, second):
-        titles, below = _joined(titles, second[:MAX_COLUMNS]), at + 2
+    for least, (_, row) in enumerate(rows[below : below + 2], 1):
+        lower = [_read(title, font) for title in row[:MAX_COLUMNS]]
+        # Some programs write a merged title into each of its rows.
+        lower = ["" if [title] == titles[n : n + 1] else title for n, title in enumerate(lower)]
+        if sum(map(bool, lower)) < least or not _continues_header(titles, lower):
+            break
+        titles, below = _joined(titles, lower), below + 1
     fields = {_field_of(title, organisation) for title in titles} - {None}
     has_name = "name" in fields or "given" in fields
     if not has_name or len(fields) < 2:
@@ -97,15 +105,18 @@ def _read(text: str, font: Font | None) -> str:
     return CONVERT[font](text) if font and not text.isascii() else text
 
 
-def _is_second(titles: list[str], second: list[str]) -> bool:
-    """Returns whether `second` is the second row of a two-row header rather than a person."""
-    own = [n for n, title in enumerate(second) if title]
-    if not own or any(_DIGITS.search(second[n]) for n in own):
+def _continues_header(titles: list[str], lower: list[str]) -> bool:
+    """Returns whether `lower` is a further row of the header rather than a person."""
+    own = [(titles[n] if n < len(titles) else "", text) for n, text in enumerate(lower) if text]
+    if any(field_of(above) in ("name", "number") for above, _ in own):
         return False
-    named = [n for n, title in enumerate(titles) if field_of(title) in ("name", "number")]
-    return all(n >= len(second) or not second[n] for n in named) and any(
-        n >= len(titles) or not titles[n] or field_of(second[n]) for n in own
-    )
+    figures = [(above, text) for above, text in own if _DIGITS.search(text)]
+    if figures and not any(field_of(title) in ("name", "given") for title in titles):
+        return False
+    # “Dưới 30” or “2025” is a title, unless it stands where a member's value belongs.
+    if any(field_of(above) and not field_of(text) for above, text in figures):
+        return False
+    return any(not above or field_of(text) for above, text in own)
 
 
 def _joined(titles: list[str], second: list[str]) -> list[str]:
@@ -129,7 +140,7 @@ def _table(
 ) -> Table:
     while rows and all(_HEADING.fullmatch(cell.strip()) for cell in rows[0][1] if cell.strip()):
         rows = rows[1:]
-    fields, twice = _fields(titles, rows, organisation)
+    fields, twice = _fields(titles, rows, font, organisation)
     merged = _fill_merged(sheet, fields, rows) if organisation else frozenset()
     passed = [
         " ".join(title.split())
@@ -183,15 +194,26 @@ def _fill_merged(
 
 
 def _fields(
-    titles: list[str], rows: list[tuple[int, list[str]]], organisation: bool
+    titles: list[str], rows: list[tuple[int, list[str]]], font: Font | None, organisation: bool
 ) -> tuple[list[Field | None], str]:
-    """Maps a member list's columns to fields, preferring shorter titles.
+    """Maps a member list's columns to fields, by their titles and the values beneath them.
 
     Also returns the name column's title if it occurs twice.
     """
     fields = [_field_of(title, organisation) for title in titles]
     twice = ""
+
+    def holds(n: int, column: Field) -> bool:
+        filled = (row[n] for _, row in rows if n < len(row) and row[n].strip())
+        fitting = [_fits(column, _read(value, font)) for value in islice(filled, SAMPLED)]
+        return sum(fitting) * 2 > len(fitting)
+
     for n, title in enumerate(titles):
+        of_membership = _MEMBERSHIP.search(fold_for_matching(title))
+        if (of_membership or fields[n] in ("official", "probationary")) and holds(n, "kind"):
+            fields[n] = "kind"
+        elif of_membership and fields[n] == "name" and "given" in fields and not holds(n, "name"):
+            fields[n] = None
         if "party_cell" not in fields and fields[n] in (None, "temporary") and title:
             values = [row[n] for _, row in rows if n < len(row) and row[n].strip()]
             if party_cells.is_column_of_cells(title, values):
@@ -207,7 +229,7 @@ def _fields(
         "dates",
     ):
         same = [n for n, other in enumerate(fields) if other == column]
-        same.sort(key=lambda n: (_rank(titles[n]), len(titles[n])))
+        same.sort(key=lambda n: (not holds(n, column), _rank(titles[n]), len(titles[n])))
         for n in same[1:]:
             if column == "name" and fold_for_matching(titles[n]) == fold_for_matching(
                 titles[same[0]]
@@ -225,9 +247,28 @@ def _fields(
     return fields, twice
 
 
+def _fits(column: Field, value: str) -> bool:
+    """Returns whether a value can stand in a column of this field."""
+    match column:
+        case "name":
+            return " " in (normalise_name(lists_cells.name_in(value)) or "")
+        case "kind":
+            return fold_for_matching(value) in lists_cells.KINDS
+        case "phone":
+            return bool(lists_cells.phones(value)) or lists_cells.is_rounded(value)
+        case "email":
+            return "@" in value
+        case "official" | "probationary" | "dates":
+            return bool(lists_cells.days(value)) or lists_cells.is_mark(value)
+        case _:
+            return True
+
+
 def _rank(title: str) -> int:
-    """Returns a sort key that puts a mobile phone column before other phone columns."""
+    """Returns a sort key that puts a mobile phone first, and the vague “Đảng viên” last."""
     words = fold_for_matching(title)
+    if words == "dang vien":
+        return 2
     return 0 if re.search(r"\b(di dong|dtdd|mobile)\b", words) else 1
 
 
