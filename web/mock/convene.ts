@@ -55,6 +55,7 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
     committee: 'Đảng ủy xã Mường Tha',
     title: 'Sinh hoạt thường kỳ tháng 12',
     starts_at: at('19:30:00'),
+    month: null,
     place: 'Nhà văn hóa bản Nà Lúa',
     mode: 'hybrid',
     kind: 'monthly',
@@ -96,6 +97,10 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
                   ? 'Chưa có địa chỉ e-mail. Chưa có số điện thoại.'
                   : '',
           })),
+    month_changes: [
+      { item_id: 'm5', field: 'title', start: 21, text: 'tháng 12', was: 'tháng 11' },
+    ],
+    to_summon: 22,
     eligible: true,
     authorised: stage !== 'draft',
     obstacles:
@@ -118,6 +123,7 @@ export function listed(): Sessions {
   const one = {
     cell_id: 'c1',
     cell_name: 'Chi bộ bản Nà Lúa',
+    month: null,
     place: 'Nhà văn hóa bản Nà Lúa',
     mode: 'hybrid' as const,
     kind: 'monthly' as const,

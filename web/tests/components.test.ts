@@ -5,6 +5,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import DateField from '../src/lib/ui/DateField.svelte';
 import Roles from '../src/features/accounts/people/Roles.svelte';
 import Changes from '../src/features/meeting/convening/Changes.svelte';
+import DraftForm from '../src/features/meeting/convening/DraftForm.svelte';
+import { earlierTitle } from '../src/features/meeting/convening/month-marks';
+import { detail } from '../mock/convene';
 import SummonsList from '../src/features/meeting/convening/SummonsList.svelte';
 import Outcome from '../src/features/meeting/summons/Outcome.svelte';
 import { settle, stubServer } from './server';
@@ -81,6 +84,7 @@ const SESSION = {
   stage: 'convened',
   starts_at: '2026-12-03T19:30:00+07:00',
   place: 'Nhà văn hóa',
+  title: 'Họp tháng 12 năm 2026',
   revision: 'r1',
   rescheduled: [],
   not_summoned: [],
@@ -98,6 +102,53 @@ test('a new place keeps the time that another leader has set meanwhile', async (
   const newer = { starts_at: '2026-12-05T19:30:00+07:00', revision: 'r2' };
   await requests[1]!.answer({ ...SESSION, ...newer });
   expect(requests[2]!.body).toEqual({ ...newer, place: 'Trường học', reason: 'Mất điện' });
+});
+
+test('a session moved into January still counts for December, and can be renamed', async () => {
+  const requests = stubServer();
+  await show(Changes, { session: SESSION, onchange() {} });
+  await press('.acts button');
+  await type(0, '02/01/2027 19:30');
+  expect(text()).toContain('Tháng 12/2026');
+  await type(2, 'Họp bù tháng 12');
+  await type(3, 'Mất điện');
+  await submit();
+  expect(requests[0]!.body).toMatchObject({ month: '2026-12', title: 'Họp bù tháng 12' });
+});
+
+test('a changed month is marked until its text is edited', async () => {
+  stubServer();
+  await show(DraftForm, { cell: 'c1', from: detail(), save: vi.fn() });
+  expect(document.querySelector('#line-m5 mark')?.textContent).toBe('tháng 12');
+  expect(text()).toContain('1 chỗ tô vàng');
+  expect(text()).toContain('Tổng 97 phút');
+  const title = document.querySelector<HTMLTextAreaElement>('#line-m5 textarea')!;
+  title.value = 'Nghị quyết cuối năm';
+  title.dispatchEvent(new Event('input', { bubbles: true }));
+  await settle();
+  expect(document.querySelector('mark')).toBeNull();
+});
+
+test.each([
+  ['Nghị quyết tháng 1 năm 2027', 'Nghị quyết tháng 12 năm 2026'],
+  ['Nghị quyết tháng 12 năm 2026', undefined],
+  ['Nghị quyết về nước sạch', undefined],
+])('the resolution “%s” repeats %s with another month', (title, was) => {
+  expect(earlierTitle(title, ['Nghị quyết tháng 12 năm 2026'])).toBe(was);
+});
+
+test.each([
+  ['2026-12', '02/01/2027', '2027-01', 'Họp tháng 1 năm 2027'],
+  ['2026-11', '05/12/2026', '2026-11', 'Họp tháng 11 năm 2026'],
+])('a draft of 3 December for %s, set to %s, counts for %s', async (was, day, month, title) => {
+  stubServer();
+  const save = vi.fn();
+  const from = { ...detail(), ...SESSION, month: was, title: `Họp tháng ${was.slice(5)} năm 2026` };
+  await show(DraftForm, { cell: 'c1', from, save });
+  await type(0, '0');
+  await type(0, `${day} 19:30`);
+  await submit();
+  expect(save.mock.calls[0]![0]).toMatchObject({ month, title });
 });
 
 test.each([

@@ -89,7 +89,7 @@ export function usualAgenda(kind: Draft['kind'] = 'monthly'): DraftItem[] {
 const serialize = (part: DraftItem[]): string =>
   JSON.stringify(part, (name, value: unknown) => (name === 'key' ? undefined : value));
 
-/** The month in a title follows the day, unless it was another than the day's already. */
+/** The month in a title follows the session's, unless it was another one already. */
 export function retitled(title: string, before: string, starts: string): string {
   const month = (local: string) => `tháng ${Number(local.slice(5, 7))} năm ${local.slice(0, 4)}`;
   return title.replace(month(before), month(starts));
@@ -133,6 +133,8 @@ export interface Draft {
   title: string;
   /** As `When` has it. */
   starts: string;
+  /** The month that it counts for, as `2026-12`; that of `starts` if left out. */
+  month?: string;
   place: string;
   mode: SessionBody['mode'];
   kind: (typeof KINDS)[number];
@@ -141,9 +143,13 @@ export interface Draft {
   lines: DraftItem[];
 }
 
+export const monthOf = (session: SessionDetail): string =>
+  session.month || localTime(new Date(session.starts_at)).slice(0, 7);
+
 export const draftOf = (session: SessionDetail): Draft => ({
   title: session.title,
   starts: localTime(new Date(session.starts_at)),
+  month: monthOf(session),
   place: session.place,
   mode: session.mode,
   kind: session.kind,
@@ -171,6 +177,7 @@ export const bodyOf = (draft: Draft, stored: SessionDetail | null = null): Sessi
   revision: stored?.revision,
   title: draft.title.trim(),
   starts_at: toIso(draft.starts),
+  month: draft.month,
   place: draft.place.trim(),
   mode: draft.mode,
   kind: draft.kind,

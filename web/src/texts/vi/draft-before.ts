@@ -10,6 +10,7 @@ export const t = texts({
   cancel: 'Thôi',
 
   'card.why': 'Đảng viên đọc trước và góp ý. Chi bộ thông qua bản nào thì ký đúng bản ấy.',
+  'card.month': 'Đã đổi tháng trong tên; kỳ trước là “{was}”.',
   'card.write': 'Soạn dự thảo',
   'card.writeFor': 'Soạn dự thảo cho mục {number}',
   'card.edit': 'Sửa dự thảo',

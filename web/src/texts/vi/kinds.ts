@@ -12,7 +12,6 @@ export const t = texts({
   group: 'Họp tổ đảng',
   review: 'Kiểm điểm cuối năm',
   'review.help': 'Kiểm điểm rồi bỏ phiếu kín xếp loại; không thay cho sinh hoạt thường kỳ.',
-  'monthly.help': 'Việc kỳ trước chưa xong sẽ tự vào chương trình.',
   'thematic.help': 'Không thay cho sinh hoạt thường kỳ.',
   'monthly_thematic.help': 'Làm xong phần này mới sang phần kia.',
   'extraordinary.help': 'Không thay cho sinh hoạt thường kỳ.',

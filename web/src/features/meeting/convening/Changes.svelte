@@ -19,7 +19,10 @@
   import { convene } from '$texts/vi/convene';
   import { fieldValue } from '$texts/vi/edit';
   import { inWords, localTime, toIso } from '$lib/ui/date-input';
+  import { monthOf, retitled } from '$features/session/agenda';
   import CopyDialog from './CopyDialog.svelte';
+  import MonthSelect from './MonthSelect.svelte';
+  import { monthInWords } from './months';
   import ReasonDialog from './ReasonDialog.svelte';
 
   interface Props {
@@ -33,7 +36,12 @@
   const edit = new Edit(
     untrack(() => session),
     {
-      formOf: (stored) => ({ starts: startOf(stored), place: stored.place }),
+      formOf: (stored) => ({
+        starts: startOf(stored),
+        place: stored.place,
+        month: monthOf(stored),
+        title: stored.title,
+      }),
       async reload() {
         const newer = await get(`/api/sessions/${session.id}`);
         onchange(newer);
@@ -42,7 +50,11 @@
       describe: ({ path: [field] }, theirs) =>
         field === 'starts'
           ? fieldValue(t('draft.starts'), inWords(theirs.starts))
-          : fieldValue(t('draft.place'), theirs.place),
+          : field === 'month'
+            ? fieldValue(t('draft.month'), monthInWords(theirs.month))
+            : field === 'title'
+              ? fieldValue(t('draft.name'), theirs.title)
+              : fieldValue(t('draft.place'), theirs.place),
     },
   );
 
@@ -63,12 +75,18 @@
     asking = 'move';
   }
 
+  function countFor(month: string) {
+    edit.form.title = retitled(edit.form.title, edit.form.month, month);
+    edit.form.month = month;
+  }
+
   async function reschedule(reason: string) {
-    await edit.save(async ({ starts, place }, read) => {
+    await edit.save(async ({ starts, place, month, title }, read) => {
       const moved = await post(`/api/sessions/${read.id}/reschedule`, {
         // The field has no seconds, so an untouched one must not count as another time.
         starts_at: starts === startOf(read) ? read.starts_at : toIso(starts),
         place: place.trim(),
+        ...(starts !== startOf(read) && { month, title: title.trim() }),
         reason,
         revision: read.revision,
       });
@@ -148,6 +166,11 @@
     />
     <Field label={t('draft.place')} bind:value={edit.form.place} maxlength={200} required />
     <CharacterNotice text={edit.form.place} />
+    {#if !keepsTime}
+      <MonthSelect starts={edit.form.starts} bind:value={() => edit.form.month, countFor} />
+      <Field label={t('draft.name')} bind:value={edit.form.title} maxlength={200} required />
+      <CharacterNotice text={edit.form.title} />
+    {/if}
     <OthersChanges {edit} />
   </ReasonDialog>
 {:else if asking === 'amend'}

@@ -136,6 +136,12 @@
       onchange();
     });
 
+  export function attachTo(id: string) {
+    item = id;
+    picker?.focus();
+    picker?.form?.scrollIntoView({ block: 'center' });
+  }
+
   function showIfLinked(section: HTMLElement) {
     if (location.hash === '#tai-lieu') section.scrollIntoView();
   }

@@ -25,6 +25,7 @@
   import DraftForm from './DraftForm.svelte';
   import DraftResolutions from './DraftResolutions.svelte';
   import ShareSummons from '$features/notebook/checklist/ShareSummons.svelte';
+  import SaveBar from './SaveBar.svelte';
   import SummonsList from './SummonsList.svelte';
   import Earlier from '../followup/Earlier.svelte';
   import { entryPath, isOver, memberStep } from '$features/session/sessions';
@@ -47,6 +48,8 @@
   let asking = $state(false);
   let deleting = $state(false);
   let dirty = $state(false);
+  let form = $state<DraftForm>();
+  let documents = $state<Documents>();
   let changes = $state<Changes>();
 
   // Messages go out and answers come in while the secretary looks at whom to phone.
@@ -89,14 +92,13 @@
   const blocked = $derived(
     !session
       ? ''
-      : dirty
-        ? t('draft.unsaved')
-        : session.obstacles.length > 1
-          ? t('draft.blocked', { n: session.obstacles.length })
-          : session.obstacles.length
-            ? t('draft.blocked.one')
-            : '',
+      : session.obstacles.length > 1
+        ? t('draft.blocked', { n: session.obstacles.length })
+        : session.obstacles.length
+          ? t('draft.blocked.one')
+          : '',
   );
+  const warnings = $derived(session?.warnings?.join(' '));
 </script>
 
 {#if detail.error && !session}
@@ -106,12 +108,24 @@
 {:else}
   {#if detail.error}<Banner urgent title={detail.error} />{/if}
   <main>
+    {#if session.stage === 'draft'}
+      <DiskSpaceWarning {session} />
+      {#key session.id}
+        <DraftForm
+          bind:this={form}
+          cell={session.cell_id}
+          from={session}
+          {save}
+          {reload}
+          onattach={(item) => documents?.attachTo(item)}
+          bind:dirty
+        />
+      {/key}
+    {/if}
     <div class="columns">
       <div class="form">
         {#if session.stage === 'draft'}
-          {#key session.id}
-            <DraftForm cell={session.cell_id} from={session} {save} {reload} bind:dirty />
-          {/key}
+          <Documents bind:this={documents} {session} onchange={detail.reload} />
         {:else}
           <h2>{t('draft.agenda')}</h2>
           <Card rows>
@@ -129,10 +143,6 @@
         {/if}
       </div>
       <div class="aside">
-        <DiskSpaceWarning {session} />
-        {#each session.warnings ?? [] as warning (warning)}
-          <Banner title={t('draft.too_large')}>{warning}</Banner>
-        {/each}
         {#if session.obstacles.length}
           <section class="obstacles" aria-labelledby="obstacles-title">
             <h2 id="obstacles-title">{t('draft.obstacles')}</h2>
@@ -144,12 +154,12 @@
           </section>
         {/if}
         {#if session.stage !== 'draft'}
+          <DiskSpaceWarning {session} />
           <Changes bind:this={changes} {session} onchange={(answer) => (detail.value = answer)} />
         {/if}
         <DraftResolutions {session} />
         <Earlier session={session.id} tasks={session.tasks} answers={session.answers} />
-        <Documents {session} onchange={detail.reload} />
-        {#if session.stage === 'draft'}
+        {#if session.stage !== 'draft'}<Documents {session} onchange={detail.reload} />{:else}
           <div>
             <Button small kind="quiet" onclick={() => (deleting = true)}>
               {#snippet icon()}<Trash size={18} />{/snippet}
@@ -160,10 +170,13 @@
       </div>
     </div>
   </main>
-  {#if session.stage === 'draft'}
+  {#if form && dirty}
+    <SaveBar title={t('draft.unsaved')} {form} />
+  {:else if session.stage === 'draft'}
     <NextStepBar
-      title={blocked || t('draft.convene.title')}
-      detail={blocked && !dirty ? session.obstacles[0] : t('draft.convene.line')}
+      title={blocked ||
+        t(warnings ? 'draft.convene.warned' : 'draft.convene.title', { n: session.to_summon ?? 0 })}
+      detail={session.obstacles[0] || warnings || t('draft.convene.line')}
       refused={!!blocked}
       brief={!blocked}
     >
@@ -224,6 +237,7 @@
       onsubmit={conveneNow}
     >
       <p>{t('draft.convene.line')}</p>
+      {#each session.warnings ?? [] as warning (warning)}<Banner title={warning} />{/each}
       {#if carried}<p><b>{t('draft.convene.carried')}</b></p>{/if}
       <ErrorText text={convening.error} />
       {#snippet foot()}
@@ -240,13 +254,14 @@
     width: 100%;
     max-width: 1366px;
     margin: 0 auto;
-    padding: 12px 24px 40px;
+    padding: 0 24px 40px;
   }
   .columns {
     display: grid;
     grid-template-columns: minmax(0, 1.5fr) minmax(0, 1fr);
     align-items: start;
     gap: 32px;
+    padding-top: 16px;
   }
   .form,
   .aside {
@@ -288,7 +303,7 @@
   }
   @media (max-width: 899px) {
     main {
-      padding: 16px var(--side) 32px;
+      padding: 0 var(--side) 32px;
     }
     .columns {
       grid-template-columns: minmax(0, 1fr);

@@ -1,9 +1,5 @@
 <!-- The form of a draft: title, time, place, mode and agenda. -->
 <script lang="ts">
-  import ArrowDown from '@lucide/svelte/icons/arrow-down';
-  import ArrowUp from '@lucide/svelte/icons/arrow-up';
-  import Plus from '@lucide/svelte/icons/plus';
-  import Trash from '@lucide/svelte/icons/trash-2';
   import { tick, untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
   import { get, post, put, ApiError } from '$lib/api/client';
@@ -19,23 +15,20 @@
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import DateField from '$lib/ui/DateField.svelte';
   import { convene } from '$texts/vi/convene';
-  import DecisionSelect from '../console/DecisionSelect.svelte';
-  import { thresholds } from '$features/accounts/rules/thresholds.svelte';
   import { inWords, localTime, toIso } from '$lib/ui/date-input';
   import {
     bodyOf,
     draftOf,
     itemsOf,
     missing,
-    moved,
-    newItem,
     retitled,
-    total,
     type Draft,
     type Missing,
   } from '$features/session/agenda';
   import { t as k } from '$texts/vi/kinds';
-  import Declare from './Declare.svelte';
+  import AgendaTable from './AgendaTable.svelte';
+  import MonthSelect from './MonthSelect.svelte';
+  import { monthsNear } from './months';
   import { describeChange } from './draft-changes';
   import Kind from './Kind.svelte';
 
@@ -47,10 +40,10 @@
     reload?: () => Promise<SessionDetail>;
     /** Unsaved changes exist. */
     dirty?: boolean;
+    onattach?: (item: string) => void;
   }
-  let { cell, from, save, reload, dirty = $bindable(false) }: Props = $props();
+  let { cell, from, save, reload, dirty = $bindable(false), onattach }: Props = $props();
   const t = texts(convene);
-  thresholds.load();
 
   const edit = new Edit(
     untrack(() => from),
@@ -65,18 +58,11 @@
   const draft = $derived(edit.form);
   let wrong = $state<Missing | null>(null);
   const action = new Action();
-  let announcement = $state('');
+  let form = $state<HTMLFormElement>();
   /** The line that may not be held this way, and the draft in one room that takes such lines. */
   let barred = $state('');
   let apart = $state.raw<SessionDetail | null>(null);
   const barredAt = $derived(draft.lines.findIndex((line) => line.key === barred));
-  const minutes = $derived(total(draft.lines));
-  const LEAST: Partial<Record<Draft['kind'], string>> = {
-    monthly: 'session.min_minutes',
-    group: 'session.min_minutes',
-    monthly_thematic: 'session.min_minutes_with_theme',
-  };
-  const least = $derived(Number(thresholds.valueOf(LEAST[draft.kind] ?? '')) || 0);
 
   $effect(() => {
     dirty = edit.dirty;
@@ -86,10 +72,6 @@
     untrack(() => edit.follow(newest));
   });
 
-  const kinds = (['report', 'discussion', 'vote', 'other'] as const).map((value) => ({
-    value,
-    label: t(`draft.item.kind.${value}`),
-  }));
   const modes = (['hybrid', 'online', 'in_room'] as const).map((value) => ({
     value,
     label: t(`draft.mode.${value}`),
@@ -100,41 +82,20 @@
   $effect(() => {
     dated = draft.starts || dated;
   });
+  const month = $derived(draft.month ?? draft.starts.slice(0, 7));
+
+  function countFor(chosen: string) {
+    draft.title = retitled(draft.title, month, chosen);
+    draft.month = chosen;
+  }
+
+  /** The month follows the day, unless another one near it was chosen. */
   function appoint(starts: string) {
+    untrack(() => {
+      if (starts && (dated.startsWith(month) || !monthsNear(starts).includes(month)))
+        countFor(starts.slice(0, 7));
+    });
     draft.starts = starts;
-    if (!starts) return;
-    draft.title = retitled(
-      untrack(() => draft.title),
-      dated,
-      starts,
-    );
-    dated = starts;
-  }
-
-  async function move(at: number, by: number) {
-    const line = draft.lines[at];
-    draft.lines = moved(draft.lines, at, by);
-    announcement = t('draft.item.moved', { title: line?.title ?? '', number: at + by + 1 });
-    // The pressed button moved with its line: keep the keyboard on it.
-    await tick();
-    const row = document.getElementById(line?.key ?? '');
-    const button = row?.querySelector<HTMLElement>(by < 0 ? '.up' : '.down');
-    (button?.getAttribute('aria-disabled')
-      ? row?.querySelector<HTMLElement>('input')
-      : button
-    )?.focus();
-  }
-
-  function remove(at: number) {
-    announcement = t('draft.item.removed', { title: draft.lines[at]?.title ?? '' });
-    draft.lines = draft.lines.filter((_, i) => i !== at);
-  }
-
-  async function add() {
-    const line = newItem();
-    draft.lines = [...draft.lines, line];
-    await tick();
-    document.getElementById(line.key)?.querySelector<HTMLElement>('input')?.focus();
   }
 
   async function setApart() {
@@ -144,6 +105,7 @@
         ...draft,
         title: k('apart.title'),
         starts: localTime(new Date(Date.parse(toIso(draft.starts)) + 86_400_000)),
+        month: undefined,
         mode: 'in_room',
         kind: draft.kind === 'committee' ? 'committee' : 'extraordinary',
         lines: [...(stored ? itemsOf(stored) : []), draft.lines[barredAt]!],
@@ -153,7 +115,7 @@
     apart = await (apart
       ? put(`/api/sessions/${apart.id}`, body)
       : post(`/api/cells/${cell}/sessions`, body));
-    remove(barredAt);
+    draft.lines = draft.lines.filter((line) => line.key !== barred);
   }
 
   const saveDraft = () => edit.save((form, read) => save(bodyOf(form, 'id' in read ? read : null)));
@@ -171,126 +133,60 @@
       }),
     );
   }
+
+  export const isSaving = () => action.busy;
+
+  /** For the bar's button, from which a refusal may be out of sight. */
+  export async function saveNow() {
+    await submit();
+    await tick();
+    form?.querySelector('[role=alert]')?.scrollIntoView({ block: 'center' });
+  }
 </script>
 
 <Unsaved when={() => dirty && !action.busy} />
 <form
+  bind:this={form}
   novalidate
   onsubmit={(event) => {
     event.preventDefault();
-    void submit();
+    void saveNow();
   }}
 >
-  <Kind {cell} bind:draft={edit.form} />
-  <Field
-    label={t('draft.name')}
-    bind:value={draft.title}
-    maxlength={200}
-    error={wrong === 'title' ? t('draft.missing.title') : ''}
-  />
-  <CharacterNotice text={draft.title} />
-  <div class="pair">
-    <DateField
-      label={t('draft.starts')}
-      hint={inWords(draft.starts)}
-      hour
-      bind:value={() => draft.starts, appoint}
-      error={wrong === 'starts' ? t('draft.missing.starts') : ''}
-    />
+  <div class="facts">
+    <Kind {cell} bind:draft={edit.form} />
+    <MonthSelect starts={draft.starts} bind:value={() => month, countFor} />
+    <div class="when">
+      <DateField
+        label={t('draft.starts')}
+        hint={inWords(draft.starts)}
+        hour
+        bind:value={() => draft.starts, appoint}
+        error={wrong === 'starts' ? t('draft.missing.starts') : ''}
+      />
+    </div>
     <Select label={t('draft.mode')} bind:value={draft.mode} options={modes} />
+    <div class="wide">
+      <Field
+        label={t('draft.name')}
+        bind:value={draft.title}
+        maxlength={200}
+        error={wrong === 'title' ? t('draft.missing.title') : ''}
+      />
+      <CharacterNotice text={draft.title} />
+    </div>
+    <div class="wide">
+      <Field
+        label={t('draft.place')}
+        placeholder={t('draft.place.hint')}
+        bind:value={draft.place}
+        maxlength={200}
+        error={wrong === 'place' ? t('draft.missing.place') : ''}
+      />
+      <CharacterNotice text={draft.place} />
+    </div>
   </div>
-  <Field
-    label={t('draft.place')}
-    hint={t('draft.place.hint')}
-    bind:value={draft.place}
-    maxlength={200}
-    error={wrong === 'place' ? t('draft.missing.place') : ''}
-  />
-  <CharacterNotice text={draft.place} />
-  <div class="head">
-    <h2>{t('draft.agenda')}</h2>
-    <span class={minutes < least ? 'warn' : 'meta'} role="status">
-      {t('draft.total', { minutes })}{#if minutes < least}. {t('draft.short', { least })}{/if}
-    </span>
-  </div>
-  <ol>
-    {#each draft.lines as line, i (line.key)}
-      <li id={line.key}>
-        <div class="row">
-          <b>{t('draft.item', { number: i + 1 })}</b>
-          <div class="moves">
-            <Button
-              small
-              kind="quiet"
-              class="up"
-              lock={false}
-              quietReason
-              blocked={i ? '' : t('draft.item.first')}
-              onclick={() => move(i, -1)}
-            >
-              {#snippet icon()}<ArrowUp size={18} />{/snippet}
-              {t('draft.item.up')}
-            </Button>
-            <Button
-              small
-              kind="quiet"
-              class="down"
-              lock={false}
-              quietReason
-              blocked={i < draft.lines.length - 1 ? '' : t('draft.item.last')}
-              onclick={() => move(i, 1)}
-            >
-              {#snippet icon()}<ArrowDown size={18} />{/snippet}
-              {t('draft.item.down')}
-            </Button>
-            <Button small kind="quiet" onclick={() => remove(i)}>
-              {#snippet icon()}<Trash size={18} />{/snippet}
-              {t('draft.item.remove')}
-            </Button>
-          </div>
-        </div>
-        <Declare what="item" bind:value={line.content} />
-        {#if line.content !== 'state_secret'}
-          <Field label={t('draft.item.title')} bind:value={line.title} maxlength={300} />
-          <CharacterNotice text={line.title} />
-        {/if}
-        <div class="pair">
-          <Select label={t('draft.item.kind')} bind:value={line.kind} options={kinds} />
-          <Field
-            label={t('draft.item.minutes')}
-            type="number"
-            min="1"
-            max="480"
-            inputmode="numeric"
-            bind:value={() => line.minutes, (value) => (line.minutes = String(value ?? ''))}
-          />
-        </div>
-        {#if line.kind === 'vote'}
-          {#if line.content !== 'state_secret'}
-            <Field
-              label={t('draft.item.motion')}
-              bind:value={line.motion}
-              rows={2}
-              maxlength={2000}
-            />
-            <CharacterNotice text={line.motion} />
-          {/if}
-          <DecisionSelect
-            bind:value={line.decision}
-            text={line.content === 'state_secret' ? '' : `${line.title}. ${line.motion}`}
-            mode={draft.mode}
-          />
-        {/if}
-      </li>
-    {/each}
-  </ol>
-  <p class="sr" role="status">{announcement}</p>
-  <div>
-    <Button small onclick={add}>
-      {#snippet icon()}<Plus size={20} />{/snippet}
-      {t('draft.item.add')}
-    </Button>
-  </div>
+  <AgendaTable bind:draft={edit.form} stored={'id' in from ? from : null} {onattach} />
   {#if wrong === 'items' || wrong === 'motion'}
     <p class="warn" role="alert">{t(`draft.missing.${wrong}`)}</p>
   {/if}
@@ -305,51 +201,62 @@
   {:else if apart}
     <p role="status">{k('apart.done')}</p>
   {/if}
-  <div class="foot">
-    {#if dirty}<span class="meta">{t('draft.unsaved')}</span>{/if}
-    <Button kind={dirty ? 'primary' : 'second'} type="submit" busy={action.busy}
-      >{t('draft.save')}</Button
-    >
-  </div>
+  <!-- Lets Enter save; the visible button is in the bar. -->
+  <input type="submit" hidden />
 </form>
 
 <style>
   form,
-  ol {
+  .facts {
     display: flex;
     flex-direction: column;
-    gap: 16px;
+    gap: 8px;
+    font-size: 1rem;
   }
-  .pair {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
-    align-items: end;
-    gap: 16px;
-  }
-  .head,
-  .row,
-  .moves,
-  .foot {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: 8px 12px;
-  }
-  .foot {
-    justify-content: flex-end;
-  }
-  .moves {
-    justify-content: flex-start;
-  }
-  li {
-    display: flex;
-    flex-direction: column;
-    gap: 12px;
-    padding: 14px 18px 18px;
+  .facts {
+    padding: 6px 12px 10px;
     border: 1px solid var(--line);
     border-radius: var(--r-card);
     background: var(--surface);
+  }
+  form :global(div.field) {
+    gap: 0;
+  }
+  form :global(.field .hint) {
+    margin: 0;
+  }
+  form :global(.field .box) {
+    min-height: 0;
+  }
+  form :global(.field :is(input, select)) {
+    min-height: 44px;
+    padding-block: 4px;
+    padding-left: 12px;
+    font-size: 1rem;
+  }
+  form :global(.field input) {
+    padding-right: 6px;
+  }
+  @media (min-width: 60em) {
+    .facts {
+      display: grid;
+      grid-template-columns: minmax(0, 3.2fr) minmax(11.5rem, 2fr) minmax(0, 4.4fr) minmax(
+          0,
+          3.2fr
+        );
+      grid-auto-flow: dense;
+      gap: 2px 10px;
+    }
+    .wide {
+      grid-column: span 2;
+    }
+    .when :global(div.field) {
+      flex-flow: wrap;
+      column-gap: 10px;
+    }
+    .when :global(.box) {
+      width: 100%;
+    }
   }
   .warn {
     font-weight: 600;

@@ -7,6 +7,7 @@
   import Card from '$lib/ui/Card.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/draft-before';
+  import { earlierTitle } from './month-marks';
 
   let { session }: { session: SessionDetail } = $props();
   // Read again with each new `session`: the agenda may have changed, or comments have come.
@@ -19,6 +20,11 @@
   /** Saving then adds the item to the agenda. */
   const noItem = $derived(editable && session.stage === 'draft' && !drafts.length && !free.length);
   const write = $derived(`/phien/${session.id}/chuan-bi/nghi-quyet`);
+  const unsent = $derived(session.stage === 'draft' && drafts.length ? session.id : '');
+  const offered = resource(() => (unsent ? get(`/api/sessions/${unsent}/draft-sources`) : null));
+  const earlier = $derived(
+    offered.value?.sources.filter((one) => one.held_at).map((one) => one.text.title) ?? [],
+  );
 </script>
 
 {#if drafts.length || free.length || noItem || listed.error}
@@ -32,8 +38,10 @@
           version && t('version', { version }),
           comments.length && t('comments', { n: comments.length }),
         ]}
+        {@const was = unsent && earlierTitle(text?.title ?? '', earlier)}
         <div>
           <b>{text?.title}</b>
+          {#if was}<p><mark>{t('card.month', { was })}</mark></p>{/if}
           <p class="meta">{facts.filter(Boolean).join(' · ')}</p>
         </div>
         <Button small href="{editable ? write : `/phien/${session.id}/du-thao`}/{item_id}">
@@ -53,6 +61,10 @@
 {/if}
 
 <style>
+  mark {
+    background: var(--warn-tint);
+    color: inherit;
+  }
   .stack {
     display: flex;
     flex-direction: column;

@@ -42,40 +42,51 @@
 <Select
   label={t('kind')}
   options={KINDS.map((value) => ({ value, label: t(value) }))}
-  hint={t(`${draft.kind}.help`)}
   bind:value={() => draft.kind, choose}
 />
-{#if draft.kind === 'committee'}
-  <Checkboxes
-    label={t('committee.who')}
-    options={named(
-      official.filter(
-        (one) => !one.roles.some((role) => role === 'secretary' || role === 'deputy'),
-      ),
-    )}
-    bind:chosen={draft.participants}
-  />
-{:else if draft.kind === 'group'}
-  {#if groups.length}
-    <Select
-      label={years('groups')}
-      options={named(groups)}
-      empty={years('group.choose')}
-      bind:value={() => chosen?.id ?? '', fill}
-    />
-  {/if}
-  <Select
-    label={t('group.chair')}
-    options={named(official)}
-    empty={t('choose')}
-    bind:value={() => chair, (id) => group(id, ...draft.participants.slice(1))}
-  />
-  {#if chair}
-    <Checkboxes
-      label={t('group.who')}
-      options={named(members.filter((one) => one.id !== chair))}
-      bind:chosen={() => draft.participants.slice(1), (ids) => group(chair, ...ids)}
-    />
-  {/if}
-{/if}
-<ErrorText text={roster.error} />
+{#if draft.kind !== 'monthly'}<div>
+    <p class="meta">{t(`${draft.kind}.help`)}</p>
+    {#if draft.kind === 'committee'}
+      <Checkboxes
+        label={t('committee.who')}
+        options={named(
+          official.filter(
+            (one) => !one.roles.some((role) => role === 'secretary' || role === 'deputy'),
+          ),
+        )}
+        bind:chosen={draft.participants}
+      />
+    {:else if draft.kind === 'group'}
+      {#if groups.length}
+        <Select
+          label={years('groups')}
+          options={named(groups)}
+          empty={years('group.choose')}
+          bind:value={() => chosen?.id ?? '', fill}
+        />
+      {/if}
+      <Select
+        label={t('group.chair')}
+        options={named(official)}
+        empty={t('choose')}
+        bind:value={() => chair, (id) => group(id, ...draft.participants.slice(1))}
+      />
+      {#if chair}
+        <Checkboxes
+          label={t('group.who')}
+          options={named(members.filter((one) => one.id !== chair))}
+          bind:chosen={() => draft.participants.slice(1), (ids) => group(chair, ...ids)}
+        />
+      {/if}
+    {/if}
+    <ErrorText text={roster.error} />
+  </div>{/if}
+
+<style>
+  div {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+    grid-column: 1 / -1;
+  }
+</style>

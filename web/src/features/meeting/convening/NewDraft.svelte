@@ -12,7 +12,9 @@
   import { localTime } from '$lib/ui/date-input';
   import { usualAgenda, type Draft } from '$features/session/agenda';
   import DraftForm from './DraftForm.svelte';
+  import SaveBar from './SaveBar.svelte';
 
+  let form = $state<DraftForm>();
   const cell = own.id;
   const t = texts(convene);
 
@@ -23,6 +25,7 @@
     return {
       title: t('draft.name.value', { month: Number(starts.slice(5, 7)), year: starts.slice(0, 4) }),
       starts,
+      month: starts.slice(0, 7),
       place: '',
       mode: 'hybrid',
       kind: 'monthly',
@@ -43,6 +46,7 @@
   <ForLeaders
     ><Loaded of={month}
       >{#snippet children({ next_starts_at })}<DraftForm
+          bind:this={form}
           {cell}
           from={usualDraft(next_starts_at)}
           {save}
@@ -50,9 +54,10 @@
     ></ForLeaders
   >
 </main>
+{#if form}<SaveBar title={t('draft.save.first')} {form} />{/if}
 
 <style>
   main {
-    max-width: 860px;
+    max-width: 1366px;
   }
 </style>

@@ -6,6 +6,7 @@ import { fieldValue, t as edit } from '$texts/vi/edit';
 import { t as kinds } from '$texts/vi/kinds';
 import { inWords } from '$lib/ui/date-input';
 import { type Draft, type DraftItem } from '$features/session/agenda';
+import { monthInWords } from './months';
 
 const t = texts(convene);
 const changed = (label: string) => edit('field', { label, value: edit('changed') });
@@ -41,6 +42,7 @@ export function describeChange(change: Change, theirs: Draft): string {
   const fields: Record<keyof Draft, () => string> = {
     title: () => fieldValue(t('draft.name'), theirs.title),
     starts: () => fieldValue(t('draft.starts'), inWords(theirs.starts)),
+    month: () => fieldValue(t('draft.month'), monthInWords(theirs.month ?? theirs.starts)),
     place: () => fieldValue(t('draft.place'), theirs.place),
     mode: () => fieldValue(t('draft.mode'), t(`draft.mode.${theirs.mode}`)),
     kind: () => fieldValue(kinds('kind'), kinds(theirs.kind)),

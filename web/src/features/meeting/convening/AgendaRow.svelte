@@ -1,0 +1,186 @@
+<!-- One item of a draft's agenda. Its motion, declaration and place in the order unfold below. -->
+<script lang="ts">
+  import Ellipsis from '@lucide/svelte/icons/ellipsis';
+  import type { Snippet } from 'svelte';
+  import type { SessionDetail } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import Field from '$lib/ui/Field.svelte';
+  import Select from '$lib/ui/Select.svelte';
+  import { convene } from '$texts/vi/convene';
+  import { t as k } from '$texts/vi/kinds';
+  import type { Draft, DraftItem } from '$features/session/agenda';
+  import DecisionSelect from '../console/DecisionSelect.svelte';
+  import Declare from './Declare.svelte';
+  import MarkedField from './MarkedField.svelte';
+  import { markedPieces } from './month-marks';
+
+  interface Props {
+    line: DraftItem;
+    number: number;
+    mode: Draft['mode'];
+    stored: SessionDetail | null;
+    onattach?: (item: string) => void;
+    /** The buttons that move and remove the item. */
+    children: Snippet;
+  }
+  let { line = $bindable(), number, mode, stored, onattach, children }: Props = $props();
+  const t = texts(convene);
+  const kinds = (['report', 'discussion', 'vote', 'other'] as const).map((value) => ({
+    value,
+    label: t(`draft.item.kind.${value}`),
+  }));
+  // A new item opens, so that it can be declared secret before anything is typed.
+  let open = $state(!line.title);
+  const secret = $derived(line.content === 'state_secret');
+  const voted = $derived(line.kind === 'vote');
+  const motion = $derived(markedPieces(line, 'motion', stored));
+  const showsMotion = $derived(open || motion.length > 1 || line.motion.trim().length < 3);
+  const papers = $derived(stored?.documents.filter((one) => one.item_id === line.id).length);
+  const resolves = $derived(
+    voted && stored?.items.find((item) => item.id === line.id)?.decision === 'resolution',
+  );
+</script>
+
+<li id={line.key}>
+  <div class="row" role="group" aria-label={t('draft.item', { number })}>
+    <b>{number}</b>
+    <div class="title">
+      {#if secret}{k('secret.item')}{:else}
+        <MarkedField
+          label={t('draft.item.title')}
+          bind:value={line.title}
+          pieces={markedPieces(line, 'title', stored)}
+          maxlength={300}
+          oneLine
+          oninput={() => (open ||= voted)}
+        />
+      {/if}
+    </div>
+    <div class="kind">
+      <Select label={t('draft.item.kind')} bind:value={line.kind} options={kinds} />
+    </div>
+    <div class="minutes">
+      <Field
+        label={t('draft.item.minutes')}
+        type="number"
+        min="1"
+        max="480"
+        inputmode="numeric"
+        bind:value={
+          () => line.minutes,
+          (value: string | number | null) => (line.minutes = String(value ?? ''))
+        }
+      />
+    </div>
+    <div class="attached">
+      {#if line.content}<b>{k(`content.${line.content}`)}</b>{/if}
+      {#if line.id && !secret}
+        {@const id = line.id}
+        <button type="button" onclick={() => onattach?.(id)}>
+          {papers ? t('draft.item.papers', { n: papers }) : t('draft.item.attach')}
+        </button>
+      {/if}
+      {#if stored && resolves && !secret}
+        <a href="/phien/{stored.id}/chuan-bi/nghi-quyet/{line.id}">{t('draft.item.resolution')}</a>
+      {:else if voted && !secret}
+        <button type="button" aria-expanded={open} onclick={() => (open = !open)}
+          >{t('draft.item.question')}</button
+        >
+      {/if}
+    </div>
+    <button
+      type="button"
+      aria-label={t('draft.item.more', { number })}
+      aria-expanded={open}
+      onclick={() => (open = !open)}><Ellipsis size={22} /></button
+    >
+  </div>
+  <div class={['details', { open }]}>
+    {#if voted}
+      {#if showsMotion && !secret}
+        <MarkedField
+          label={t('draft.item.motion')}
+          bind:value={line.motion}
+          pieces={motion}
+          maxlength={2000}
+          oninput={() => (open = true)}
+        />
+      {/if}
+      <DecisionSelect
+        bind:value={line.decision}
+        text={secret ? '' : `${line.title}. ${line.motion}`}
+        {mode}
+      />
+    {/if}
+    {#if open}
+      <Declare what="item" bind:value={line.content} />
+      <div class="moves">{@render children()}</div>
+    {/if}
+  </div>
+</li>
+
+<style>
+  li {
+    padding: 10px 12px;
+    border-bottom: 1px solid var(--line);
+  }
+  .row,
+  .attached,
+  .moves {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 10px;
+  }
+  .title {
+    flex: 1 1 calc(100% - 2.5rem);
+  }
+  .kind {
+    flex: 1 1 9rem;
+  }
+  .minutes {
+    width: 5rem;
+  }
+  .attached {
+    flex: 1 1 70%;
+  }
+  a,
+  button {
+    display: grid;
+    place-items: center;
+    min-width: 44px;
+    min-height: 44px;
+    padding: 0;
+    border: 0;
+    background: none;
+    text-decoration: underline;
+    text-underline-offset: 3px;
+  }
+  .details > :global(*) {
+    margin-block: 4px;
+  }
+  /* Only the select is folded: its warnings stay. */
+  .details:not(.open) > :global(.field) {
+    display: none;
+  }
+  @media (min-width: 60em) {
+    li {
+      padding-block: 2px;
+    }
+    .row {
+      display: grid;
+      grid-template-columns: var(--columns);
+    }
+    .row :global(label) {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+    .details {
+      max-width: 52rem;
+      padding-left: calc(2.25rem + 10px);
+    }
+  }
+</style>
