@@ -1,6 +1,7 @@
 """Tests that a session recorded by an earlier release keeps its verdict in later ones."""
 
 import json
+import lzma
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -17,6 +18,7 @@ from server.session.law.commands import LAWS
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import replay_findings
 from server.session.log import events
+from tests.releases.digests import digests_of
 from tests.releases.sessions import RELEASES, current_levels, recorded_levels
 from tests.releases.wording import recorded_sentences, sentences_of
 from tests.support.evidence import lines
@@ -42,6 +44,11 @@ def test_reports_from_earlier_releases_are_regenerated_identically(release: Path
         _, written = report_contents(entries[0].session, entries)
     for name in ("minutes.html", "report.html"):
         assert written[name].decode() == sealed[name].decode()
+
+
+def test_documents_in_wording_3_keep_the_bytes_of_release_0_4_0() -> None:
+    log = lzma.decompress((HERE / "wording/3-log.jsonl.xz").read_bytes())
+    assert digests_of(log) == json.loads((HERE / "wording/3-digests.json").read_text())
 
 
 @pytest.mark.parametrize("version", range(WORDING + 1))

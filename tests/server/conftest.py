@@ -8,6 +8,7 @@ import pytest
 
 from server.app import build_services
 from server.base.confined import runner
+from server.base.texts import in_wording
 from server.config import Config
 from tests.support import forked_decoders
 from tests.support.databases import with_schema
@@ -63,3 +64,10 @@ def member() -> Callable[..., dict[str, Any]]:
         return body | more
 
     return make
+
+
+@pytest.fixture
+def wording_3() -> Iterator[None]:
+    """Writes every session of the test in the wording of release 0.4.0."""
+    with in_wording(3):
+        yield

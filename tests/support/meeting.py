@@ -282,6 +282,10 @@ class Meeting:
         self.wait(1)
         return self._statement("")
 
+    def confirm(self, *tracks: TrackFact) -> "Meeting":
+        """Logs the recorder's statement that it has these tracks."""
+        return self.hear_recorder("recording", *tracks)._statement("")
+
     def recorder_on_off(self, state: str, problem: str) -> "Meeting":
         """Simulates the recorder reporting a state other than recording, with its cause."""
         self.recorder_on = False

@@ -8,6 +8,7 @@ from functools import partial
 from typing import Literal
 
 from server.base.texts import say, wording_before
+from server.base.times import date_vi
 from server.documents.issuing.kinds import SessionHistory, passed_votes, title_of
 from server.documents.issuing.passages import approval_share, text
 from server.documents.issuing.table_layout import document_table
@@ -23,12 +24,14 @@ from server.session.minutes.document import (
     sentence,
 )
 from server.session.minutes.facts import SessionFacts
+from server.session.minutes.numbers import cited_number
 from server.session.minutes.origins import Origin, TypedText, said_by_chair
 from server.session.minutes.phrases import places
 from server.session.minutes.vote_facts import VoteFacts
 from voting.decision import DecisionKind
 
-Form = Literal["lines", "item", "paragraph", "heading", "subject"]
+Form = Literal["lines", "item", "paragraph", "heading", "enacting", "subject"]
+_ENACTING = re.compile(r"(chi bộ )?quyết (nghị|định):?", re.I)
 KEY_PREFIX = "decided."  # of a passage's correction among the texts of a version
 
 
@@ -68,8 +71,9 @@ class Passage:
     def blocks(self, texts: Mapping[str, str]) -> list[Block]:
         if self.form == "subject":
             return []
-        if self.form == "heading":
-            return [Heading(f"{self.label} {self.marked(texts)}".lstrip())]
+        if self.form in ("heading", "enacting"):
+            words = f"{self.label} {self.marked(texts)}".lstrip()
+            return [Heading(words, centred=self.form == "enacting")]
         corrected = self.corrected(texts)
         words = self._cited(texts)
         lines = [words] if self.form == "paragraph" else list(filter(None, words.splitlines()))
@@ -129,10 +133,18 @@ def adopted_resolutions(course: SessionHistory) -> Iterator[Block | Decided]:
     for vote in votes:
         if adopted := texts.get(vote.motion):
             yield from _adopted_text(course, adopted, alone=len(votes) == 1)
-            share = approval_share(vote)
-            yield paragraph(text("adopted.passed", version=adopted.version, share=share))
+            yield _adoption(course.ended, adopted, approval_share(vote))
         else:
             yield from _passed_motion(course.ended, vote)
+
+
+def _adoption(facts: SessionFacts, adopted: AdoptedText, share: str) -> Paragraph:
+    if wording_before(4):
+        return paragraph(text("adopted.passed", version=adopted.version, share=share))
+    day = date_vi(facts.record.votes[adopted.motion].period.end)
+    minutes = cited_number("minutes", facts.numbers)
+    words = say("reports.record.resolved", day=day, share=share, minutes=minutes)
+    return Paragraph((Run(words, italic=True),))
 
 
 def _passed_motion(facts: SessionFacts, vote: VoteFacts) -> Iterator[Block | Decided]:
@@ -170,11 +182,13 @@ def _adopted_text(
             continue
         form: Form = "heading" if part.kind == "section" or not part.text else "lines"
         form = "item" if form == "lines" and part.kind == "paragraph" and part.label else form
+        if _ENACTING.fullmatch(part.text) and not numbers[part.id] and not wording_before(4):
+            form = "enacting"
         yield passage(f"part.{part.id}", names[part.id], part.text, form, numbers[part.id])
     rows = tuple(
         (
             passage(f"task.{task.id}", text("name.task", label=n), task.text, "paragraph", str(n)),
-            course.state.name(task.person),
+            (course.state if wording_before(4) else course.ended.record.state).name(task.person),
             f"{date.fromisoformat(task.due):%d/%m/%Y}" if task.due else "",
         )
         for n, task in enumerate(voted.tasks, 1)

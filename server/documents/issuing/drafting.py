@@ -25,10 +25,8 @@ from server.documents.issuing.kinds import (
 from server.documents.issuing.passages import text
 from server.documents.issuing.record import Record
 from server.documents.reports.addendum import addendum_document, correction_facts
-from server.documents.reports.report import report_document, session_blocks, vote_blocks
 from server.documents.signatures.messages import Signer
 from server.session.log.decided import adopted_texts
-from server.session.minutes.course import on_behalf, review_table, score_blocks
 from server.session.minutes.document import (
     Aside,
     Block,
@@ -43,13 +41,11 @@ from server.session.minutes.document import (
     superior_of,
     time_vi,
 )
-from server.session.minutes.facts import SessionFacts
-from server.session.minutes.minutes import group_hex_digits, manner_of, minutes_document
+from server.session.minutes.minutes import minutes_document, report_document, worded
 from server.session.minutes.numbers import format_document_number
 from server.session.minutes.origins import Origin, TypedText
 from server.session.minutes.paper_ballots import paper_table
-from server.session.minutes.phrases import quoted, within_sentence
-from server.session.minutes.vote_wording import vote_paragraphs
+from server.session.minutes.phrases import footer, manner_of, on_behalf, quoted, within_sentence
 from voting.decision import DecisionKind
 
 # The upper committee decides on these; the cell's vote asks it to.
@@ -154,7 +150,6 @@ def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
         blocks = [*_filled(parts, lambda place: _lines(texts[place.key])), *_replacing(issue)]
     *scribes, last = issue.signers
     annex, behalf = kind in ANNEXES, on_behalf(convened.kind)
-    seq, head = source_log_head(course)
     return Document(
         kind=kind,
         superior=superior_of(convened.committee),
@@ -172,13 +167,7 @@ def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
         right=Signature(
             (last.line,) if annex or last.line == behalf else (behalf, last.line), last.name
         ),
-        footer=say(
-            "reports.footer",
-            cell=convened.cell_name,
-            session=state.session,
-            seq=seq,
-            head=group_hex_digits(head[:12]),
-        ),
+        footer=footer(course.facts.record.state if course.facts else state),
     )
 
 
@@ -283,47 +272,42 @@ def _set_apart(course: SessionHistory, issue: VersionInput) -> list[Block]:
     return blocks
 
 
-def _introduction(facts: SessionFacts) -> Iterable[Block]:
-    """Returns the opening paragraphs without roster amendments, whose reasons are personal."""
-    return session_blocks(replace(facts, amendments=()))
-
-
 # Each ends with a short paragraph of the log's, which stays on one page with the signatures.
 
 
 def _resolution(course: SessionHistory, _name: str) -> Iterator[Part]:
+    if adopted_texts(course.state) and not wording_before(4):
+        yield from (*decided.adopted_resolutions(course), EditableText("more"))
+        return
     yield from _adopted(course) if adopted_texts(course.state) else _without_draft(course)
     yield passages.according_to_minutes(course.ended, "resolution.end")
 
 
 def _adopted(course: SessionHistory) -> Iterator[Part]:
-    """Yields the content of the resolution document for a session that adopted a written draft.
-
-    Reviews, other tasks and the session's score appear only in the minutes.
-    """
+    """Yields the content of the resolution document up to wording 3, if a draft was adopted."""
     yield from decided.adopted_resolutions(course)
-    yield from _introduction(course.ended)
+    yield from worded().introduction(course.ended)
     yield EditableText("more")
 
 
 def _without_draft(course: SessionHistory) -> Iterator[Part]:
     facts = course.ended
-    yield from _introduction(facts)
+    yield from worded().introduction(facts)
     yield EditableText("opening")
-    yield Section("review", [EditableText("review"), *review_table(facts)])
+    yield Section("review", [EditableText("review"), *worded().reviews(facts)])
     yield Section(
         "resolved",
         [*decided.passed_motions(course, DecisionKind.RESOLUTION), EditableText("plan")],
     )
-    yield Section("tasks", [*passages.task_blocks(facts), EditableText("carrying_out")])
-    yield Section("score", list(score_blocks(facts)))
+    yield Section("tasks", [*worded().tasks(facts), EditableText("carrying_out")])
+    yield Section("score", list(worded().score(facts)))
 
 
 def _conclusion(course: SessionHistory, _name: str) -> Iterator[Part]:
     facts = course.ended
-    yield from _introduction(facts)
+    yield from worded().introduction(facts)
     yield Section("concluded", [*decided.conclusions(facts), EditableText("more")])
-    yield Section("tasks", [*passages.task_blocks(facts), EditableText("carrying_out")])
+    yield Section("tasks", [*worded().tasks(facts), EditableText("carrying_out")])
     yield passages.according_to_minutes(facts, "conclusion.end")
 
 
@@ -349,10 +333,10 @@ def _decision(course: SessionHistory, name: str) -> Iterator[Part]:
 
 def _notice(course: SessionHistory, _name: str) -> Iterator[Part]:
     facts = course.ended
-    yield from _introduction(facts)
+    yield from worded().introduction(facts)
     general = (DecisionKind.RESOLUTION, DecisionKind.ORDINARY)  # nothing that is about a person
     yield Section("passed", list(decided.passed_motions(course, *general)))
-    yield Section("tasks", list(passages.task_blocks(facts)))
+    yield Section("tasks", list(worded().tasks(facts)))
     yield Section("other", [EditableText("more")])
     yield paragraph(text("notice.end"))
 
@@ -374,17 +358,17 @@ def _summons(course: SessionHistory, _name: str) -> Iterator[Part]:
 
 
 def _attendance(course: SessionHistory, _name: str) -> Iterator[Part]:
-    yield from session_blocks(course.ended)
-    yield passages.attendance_table(course.state)
+    yield from worded().session(course.ended)
+    yield from worded().attendance(course.ended)
     yield EditableText("more")
     yield passages.according_to_minutes(course.ended, "annex")
 
 
 def _tally(course: SessionHistory, _name: str) -> Iterator[Part]:
     facts = course.ended
-    yield from session_blocks(facts)
-    yield Section("sum", list(vote_blocks(facts)))
-    yield Section("each", [block for vote in facts.votes for block in vote_paragraphs(vote)])
+    yield from worded().session(facts)
+    yield Section("sum", list(worded().results(facts)))
+    yield Section("each", list(worded().each_vote(facts)))
     yield EditableText("more")
     yield passages.according_to_minutes(facts, "annex")
 

@@ -13,9 +13,8 @@ from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import DocumentVersion
 from server.documents.render.html import render_html
 from server.documents.reports.addendum import addendum_document, correction_facts
-from server.documents.reports.report import report_document
 from server.http.files import file_stem
-from server.session.minutes.minutes import minutes_document
+from server.session.minutes.minutes import minutes_document, report_document
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.federation import peers

@@ -11,8 +11,8 @@ from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog, fold
 from server.session.log.stages import ENDED
 from server.session.log.state import State
-from server.session.minutes.course import on_behalf
 from server.session.minutes.facts import NotEnded, SessionFacts, fold_ended_entries
+from server.session.minutes.phrases import on_behalf
 from server.session.minutes.vote_facts import VoteFacts
 from voting.decision import DecisionKind
 from voting.errors import VotingError

@@ -91,11 +91,9 @@ def lines_of(document: Document) -> Iterator[str]:
     doc = document
     yield _joined((doc.title, doc.number, doc.subject, doc.place_date, doc.issuer, doc.superior))
     yield doc.addressee
-    for block in doc.blocks:
+    for block in (*doc.blocks, *doc.annex):
         match block:
-            case Heading():
-                yield block.text
-            case Paragraph():
+            case Heading() | Paragraph():
                 yield plain(block)
             case Aside():
                 yield from (f"{block.heading}: {plain(line)}" for line in block.paragraphs)

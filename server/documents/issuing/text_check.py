@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from server.base.texts import say
 from server.documents.render.glyphs import printable
 from server.documents.signatures.messages import TextSpan, VisibleText
-from server.session.minutes.document import Aside, Document, Heading, Signature, Table, plain
+from server.session.minutes.document import Aside, Block, Document, Signature, Table, plain
 
 LINE, KERNING = 7, 2  # points: lines are further apart, and neighbours overlap less
 Cells = tuple[str, ...]
@@ -153,7 +153,14 @@ def _rows(document: Document) -> Iterator[Row]:
     yield Row((issuer, f"{say('reports.party')} {document.place_date}"))
     yield Row((f"{document.title} {document.subject}" + " -----" * bool(document.place_date),))
     yield Row((document.addressee,))
-    for block in document.blocks:
+    yield from _block_rows(document.blocks)
+    left = " ".join(document.recipients) or _signed(document.left)
+    yield Row((left, _signed(document.right)), signed_on=True)
+    yield from _block_rows(document.annex)
+
+
+def _block_rows(blocks: Sequence[Block]) -> Iterator[Row]:
+    for block in blocks:
         if isinstance(block, Table):
             yield Row(block.head)
             yield from (Row(cells, block.head) for cells in block.rows)
@@ -161,9 +168,7 @@ def _rows(document: Document) -> Iterator[Row]:
             yield Row((block.heading,))
             yield from (Row((plain(line),), (block.heading,)) for line in block.paragraphs)
         else:
-            yield Row((block.text if isinstance(block, Heading) else plain(block),))
-    left = " ".join(document.recipients) or _signed(document.left)
-    yield Row((left, _signed(document.right)), signed_on=True)
+            yield Row((plain(block),))
 
 
 def _signed(signature: Signature | None) -> str:

@@ -85,6 +85,10 @@ def render_docx(document: Document, at: datetime) -> bytes:
     left = [(line, "Recipients Head") for line in document.recipients[:1]]
     left += [(line, "Recipients") for line in document.recipients[1:]]
     _beside(file, left or _signature(document.left), _signature(document.right), 100)
+    for n, block in enumerate(document.annex):
+        _block(file, block, "Heading 1")
+        if n == 0:
+            file.paragraphs[-1].paragraph_format.page_break_before = True
     buffer = io.BytesIO()
     file.save(buffer)
     return buffer.getvalue()
@@ -132,9 +136,12 @@ def _block(file: Any, block: Block, heading: str) -> None:
         case Paragraph(runs):
             paragraph = file.add_paragraph(style="Body Text")
             for run in runs:
-                paragraph.add_run(_text(run.text), "Strong" if run.bold else None)
-        case Heading(words):
-            file.add_paragraph(_text(words), heading)
+                style = "Strong" if run.bold else "Emphasis" if run.italic else None
+                paragraph.add_run(_text(run.text), style)
+        case Heading(words, note, centred):
+            paragraph = file.add_paragraph(_text(words), "Enacting" if centred else heading)
+            if note:
+                paragraph.add_run(("\n" if centred else " ") + _text(note), "Emphasis").bold = False
         case Aside(words, paragraphs):
             table = _table(file, (1,))
             table.style = "Table Grid"

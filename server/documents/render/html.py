@@ -9,6 +9,7 @@ from server.session.minutes.document import (
     Document,
     Heading,
     Paragraph,
+    Run,
     Signature,
     Table,
 )
@@ -28,6 +29,9 @@ th,td{border:1px solid;padding:.3em .4em;text-align:left;vertical-align:top}
 footer{margin-top:3em;font-size:.8rem;color:#444}
 """
 WRAP_LONG_RUNS = "body{overflow-wrap:break-word}td,header,.signatures{overflow-wrap:anywhere}\n"
+FROM_WORDING_4 = """h2 em{font-weight:normal}.centred{text-align:center}.centred em{display:block}
+table{margin:.6em 0}.annex{margin-top:3em;border-top:1px solid;break-before:page}
+"""
 ASIDE = """.later{border:2px solid;margin:1.2em 0;padding:0 .8em .4em}.later h2{text-align:center}
 .body .later p{text-indent:0;text-align:left;font-style:italic}.later strong{font-style:normal}
 """
@@ -48,6 +52,9 @@ def render_html(document: Document) -> bytes:
     style = STYLE if wording_before(2) else STYLE + WRAP_LONG_RUNS
     if any(isinstance(block, Aside) for block in document.blocks):
         style += ASIDE
+    style += "" if wording_before(4) else FROM_WORDING_4
+    annex = "\n".join(map(_block, document.annex))
+    annex = annex and f'<section class="body annex">\n{annex}\n</section>\n'
     page = (
         f'<!doctype html>\n<html lang="vi">\n<head>\n<meta charset="utf-8">\n'
         f'<meta name="viewport" content="width=device-width">\n<title>{title}</title>\n'
@@ -55,7 +62,8 @@ def render_html(document: Document) -> bytes:
         f"<h1>{escape(document.title)}</h1>\n"
         f'<p class="subject">{escape(document.subject)}</p>\n<div class="body">\n{addressee}\n'
         + "\n".join(map(_block, document.blocks))
-        + f"\n</div>\n{_signatures(document)}\n<footer>{escape(document.footer)}</footer>\n"
+        + f"\n</div>\n{_signatures(document)}\n{annex}"
+        f"<footer>{escape(document.footer)}</footer>\n"
         "</body>\n</html>\n"
     )
     return page.encode()
@@ -64,13 +72,10 @@ def render_html(document: Document) -> bytes:
 def _block(block: Block) -> str:
     match block:
         case Paragraph(runs):
-            inner = "".join(
-                f"<strong>{_text(run.text)}</strong>" if run.bold else _text(run.text)
-                for run in runs
-            )
-            return f"<p>{inner}</p>"
-        case Heading(words):
-            return f"<h2>{escape(words)}</h2>"
+            return f"<p>{''.join(map(_run, runs))}</p>"
+        case Heading(words, note, centred):
+            tag = '<h2 class="centred">' if centred else "<h2>"
+            return f"{tag}{escape(words)}{note and f' <em>{escape(note)}</em>'}</h2>"
         case Aside(heading, paragraphs):
             inner = _block(Heading(heading)) + "".join(map(_block, paragraphs))
             return f'<section class="later">{inner}</section>'
@@ -83,6 +88,11 @@ def _block(block: Block) -> str:
                 for row in rows
             )
             return f"<table><thead><tr>{heads}</tr></thead><tbody>{body}</tbody></table>"
+
+
+def _run(run: Run) -> str:
+    tag = "strong" if run.bold else "em" if run.italic else ""
+    return f"<{tag}>{_text(run.text)}</{tag}>" if tag else _text(run.text)
 
 
 def _merged_row(table: Table, y: int) -> str:

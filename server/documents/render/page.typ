@@ -68,10 +68,22 @@
   if part.type == "aside" { return aside(part) }
   if part.type == "merged" { return merged-table(part) }
   if part.type == "table" { return block-table(part) }
+  if part.at("centred", default: false) {
+    return block(width: 100%, inset: (y: 2mm), align(center, {
+      set par(justify: false)
+      text(size: 14pt, weight: "bold", fit(part.text, 165mm))
+      if part.note != "" { linebreak(); text(style: "italic", part.note) }
+    }))
+  }
   par(first-line-indent: (amount: left-margin, all: true), {
-    if part.type == "heading" { text(weight: "bold", fit(part.text, 155mm)) } else {
+    if part.type == "heading" {
+      text(weight: "bold", fit(part.text, 155mm))
+      if part.note != "" { text(style: "italic", " " + part.note) }
+    } else {
       for run in part.runs {
-        if run.bold { text(weight: "bold", lines(run.text)) } else { lines(run.text) }
+        if run.bold { text(weight: "bold", lines(run.text)) } else if run.italic {
+          text(style: "italic", lines(run.text))
+        } else { lines(run.text) }
       }
     }
   })
@@ -117,12 +129,16 @@
 }
 // What is sealed keeps its bytes, for the committee makes it anew and compares.
 #let sealed = doc.kind in ("minutes", "report", "addendum")
-#for part in doc.blocks.slice(0, -1) {
+#let flow(parts) = for (part, next) in parts.zip(parts.slice(1)) {
+  let introduces = part.type == "paragraph" and next.type == "table"
   if part.type == "heading" and doc.kind == "decision" {
     set par(justify: false)
     block(sticky: true, width: 100%, spacing: 1.2em, align(center, text(weight: "bold", fit(part.text, 165mm))))
+  } else if doc.keep_with_next and (part.type == "heading" or introduces) {
+    block(sticky: true, width: 100%, above: if introduces { 0.75em } else { 1.1em }, shown(part))
   } else if part.type == "heading" and not sealed { block(sticky: true, shown(part)) } else { shown(part) }
 }
+#flow(doc.blocks)
 // The last paragraph stays with the signatures: a page of signatures alone proves nothing.
 #block(breakable: false, width: 100%, {
   shown(doc.blocks.last())
@@ -139,3 +155,9 @@
     sign(doc.right),
   )
 })
+#if doc.annex.len() > 0 {
+  pagebreak()
+  set text(size: 12pt)
+  flow(doc.annex)
+  shown(doc.annex.last())
+}

@@ -84,6 +84,8 @@ def page_count(data: bytes) -> int:
 def _data(document: Document) -> dict[str, object]:
     plain = asdict(document)
     plain["blocks"] = [_block(block) for block in document.blocks]
+    plain["annex"] = [_block(block) for block in document.annex]
+    plain["keep_with_next"] = not wording_before(4)
     plain["party"] = say("reports.party")
     return plain
 
@@ -92,8 +94,8 @@ def _block(block: Block) -> dict[str, object]:
     match block:
         case Paragraph(runs):
             return {"type": "paragraph", "runs": [asdict(run) for run in runs]}
-        case Heading(words):
-            return {"type": "heading", "text": words}
+        case Heading():
+            return {"type": "heading", **asdict(block)}
         case Table(weights, (), rows):
             cells = [
                 (row[x], x, width, y == span[0], y == span[-1])

@@ -18,13 +18,13 @@ from server.session.minutes.document import (
     date_vi,
     paragraph,
     place_date,
+    sentence,
     superior_of,
     time_vi,
 )
 from server.session.minutes.facts import SessionFacts
-from server.session.minutes.minutes import footer, group_hex_digits, sentence
 from server.session.minutes.origins import Origin, TypedText
-from server.session.minutes.phrases import comrade, within_sentence
+from server.session.minutes.phrases import comrade, footer, group_hex_digits, within_sentence
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +77,7 @@ def addendum_document(facts: SessionFacts, corrections: Sequence[CorrectionFacts
         left=Signature((text("writer"),), last.by),
         recipients=(),
         right=Signature((say("reports.minutes.presiding"),), facts.chair),
-        footer=footer(replace(facts, head_seq=last.seq, head=last.head)),
+        footer=footer(replace(facts.record.state, seq=last.seq, head=last.head)),
     )
 
 

@@ -27,10 +27,9 @@ from server.base.times import to_text
 from server.documents.render.html import render_html
 from server.documents.render.pdf import page_count, render_pdf
 from server.documents.reports.addendum import CorrectionFacts, addendum_document, correction_facts
-from server.documents.reports.report import report_document
 from server.session.log.chain import Entry
 from server.session.minutes.facts import FoldedLog, SessionFacts, fold_ended_entries
-from server.session.minutes.minutes import minutes_document
+from server.session.minutes.minutes import minutes_document, report_document
 from server.session.minutes.numbers import format_document_number
 from voting.signing import PrivateKey, PublicKey, canonical_bytes, statement_hash, to_base64url
 from voting.succession import Rotation

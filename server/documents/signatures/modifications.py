@@ -18,8 +18,10 @@ OF_SIGNING = ("/AcroForm", "/DSS", "/Extensions", "/Version", "/Metadata", "/Per
 ACTIVE = {"/A", "/AA", "/XFA"}
 
 
-def require_only_signatures(reader: PdfFileReader, unsigned: bytes, top: float) -> None:
-    """Raises SignatureFault unless only signatures were added, below `top` on the last page."""
+def require_only_signatures(
+    reader: PdfFileReader, unsigned: bytes, on_page: int, top: float
+) -> None:
+    """Raises SignatureFault unless only signatures were added, below `top` on that page."""
     issued = PdfFileReader(BytesIO(unsigned))
     first, total = issued.xrefs.total_revisions, reader.xrefs.total_revisions
     begins = [file.xrefs.get_startxref_for_revision(0) for file in (issued, reader)]
@@ -31,7 +33,7 @@ def require_only_signatures(reader: PdfFileReader, unsigned: bytes, top: float) 
     for holder, key in ((issued.trailer_view, "/Info"), (issued.root, "/Metadata")):
         if key in holder:
             issued_ids.discard(holder.get_value_as_reference(key).idnum)
-    last_page = issued.find_page_for_modification(-1)[0].idnum
+    signed_page = issued.find_page_for_modification(on_page)[0].idnum
     for revision in range(first, total):
         resolver = reader.get_historical_resolver(revision)
         freed = {ref.idnum for ref in reader.xrefs.refs_freed_in_revision(revision)}
@@ -48,7 +50,7 @@ def require_only_signatures(reader: PdfFileReader, unsigned: bytes, top: float) 
     for number in range(int(issued.root["/Pages"]["/Count"])):
         page = reader.find_page_for_modification(number)[0]
         for annot in _part(page.get_object(), "/Annots"):
-            _require_signature(annot.get_object(), top if page.idnum == last_page else None)
+            _require_signature(annot.get_object(), top if page.idnum == signed_page else None)
 
 
 def _part(holder: Any, key: str) -> Any:

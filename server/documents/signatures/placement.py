@@ -1,5 +1,6 @@
-"""The position and appearance of each visible signature on a PDF's last page."""
+"""The position and appearance of each visible signature in a PDF."""
 
+import re
 from datetime import datetime
 
 import pypdfium2
@@ -22,13 +23,25 @@ _MARK = f"""
 """
 
 
-def signature_box(unsigned: bytes, signer: Signer) -> Box:
-    """Returns the rectangle for a visible signature, under the signer's title on the last page.
+def signature_page(unsigned: bytes) -> int:
+    """Returns the index of the page with the signatures: the last, or the one before an annex."""
+    of = say("reports.record.annex.of", number="|", day="").partition("|")[0]
+    annex = re.compile(rf"(\d+\s+)?{say('reports.record.annex.title')}\r?\n{re.escape(of)}")
+    with pypdfium2.PdfDocument(unsigned) as document:
+        pages = [page.get_textpage().get_text_bounded() for page in document]
+    for n in reversed(range(len(pages) - 1)):
+        if annex.match(pages[n + 1]) and say("reports.minutes.presiding") in pages[n]:
+            return n
+    return len(pages) - 1
+
+
+def signature_box(unsigned: bytes, page: int, signer: Signer) -> Box:
+    """Returns the rectangle for a visible signature, under the signer's title.
 
     Searching the page also works for minutes of earlier releases. Raises SignatureFault.
     """
     with pypdfium2.PdfDocument(unsigned) as document:
-        words = document[len(document) - 1].get_textpage()
+        words = document[page].get_textpage()
         search, positions = words.search(signer.line, match_case=True), []
         while match := search.get_next():
             left, bottom, _, _ = words.get_charbox(match[0])

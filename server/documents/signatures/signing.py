@@ -29,7 +29,13 @@ from server.documents.signatures.messages import (
     TimestampSource,
     ValidatedPdf,
 )
-from server.documents.signatures.placement import HEIGHT, WIDTH, signature_appearance, signature_box
+from server.documents.signatures.placement import (
+    HEIGHT,
+    WIDTH,
+    signature_appearance,
+    signature_box,
+    signature_page,
+)
 from server.documents.signatures.revocation_data import RevocationData
 from server.documents.signatures.timestamps import stamp_chain, timestamper
 from server.documents.signatures.trust import Chain, TrustStore
@@ -65,7 +71,9 @@ async def add_signature(
 ) -> ValidatedPdf:
     """Signs and time-stamps a PDF as the signer at index `turn`. Raises SignatureFault."""
     person, field = expected.signers[turn], f"Signature{turn + 1}-{secrets.token_hex(4)}"
-    left, bottom, right, top = map(round, signature_box(pdf[: expected.unsigned_size], person))
+    unsigned = pdf[: expected.unsigned_size]
+    page = signature_page(unsigned)
+    left, bottom, right, top = map(round, signature_box(unsigned, page, person))
     metadata = signers.PdfSignatureMetadata(
         field, "sha256", name=person.name, subfilter=fields.SigSeedSubFilter.PADES
     )
@@ -80,7 +88,7 @@ async def add_signature(
             stamp_style=StaticStampStyle(
                 background=appearance, border_width=0, background_layout=WHOLE_BOX
             ),
-            new_field_spec=fields.SigFieldSpec(field, -1, (left, bottom, right, top)),
+            new_field_spec=fields.SigFieldSpec(field, page, (left, bottom, right, top)),
         ).async_sign_pdf(
             IncrementalPdfFileWriter(BytesIO(pdf)),
             bytes_reserved=2 * STAMP_BYTES if stamping.url else None,

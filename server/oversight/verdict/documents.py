@@ -64,9 +64,9 @@ def _read_otherwise(log: Sequence[VerifiedEntry]) -> Iterator[Finding]:
     if len(ending) < 2 or ending[-1].type != "closed":
         return
     read = ending[-2]
-    text = str((read.data or {}).get("text", ""))
+    text = " ".join(str((read.data or {}).get("text", "")).split())
     for seq, what, words in logged_remarks(log[: read.seq]):
-        if what == CONCLUSION and words not in text:
+        if what == CONCLUSION and " ".join(words.split()) not in text:
             yield Finding("broken", _finding_text("read_otherwise", text=quoted(words), line=seq))
 
 

@@ -35,8 +35,8 @@ from server.session.log.events import Event, LoggedEvent
 from server.session.log.fold import BrokenLog, apply, initial_state
 from server.session.log.stages import IllegalTransition
 from server.session.log.state import State
+from server.session.minutes.earlier.law0 import first_version_minutes
 from server.session.minutes.minutes import text_hash
-from server.session.minutes.wording_law0 import first_version_minutes
 from server.verify.findings import LAW_REPLAYED, Finding
 from voting.eligibility import MemberCircumstance, eligibility
 from voting.errors import VotingError

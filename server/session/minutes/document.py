@@ -22,6 +22,7 @@ Words = TypeVar("Words", str, TypedText)
 class Run:
     text: str
     bold: bool = False
+    italic: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +33,8 @@ class Paragraph:
 @dataclass(frozen=True, slots=True)
 class Heading:
     text: str
+    note: str = ""  # follows it in italics
+    centred: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +92,7 @@ class Document:
     recipients: tuple[str, ...]
     right: Signature
     footer: str
+    annex: tuple[Block, ...] = ()  # on pages of its own, after the signatures
 
 
 def paragraph(text: str, lead: str = "") -> Paragraph:
@@ -104,8 +108,10 @@ def sentence(words: Words) -> Words:
     return words if not words.strip() or has_stop(words.rstrip()) else words.rstrip() + "."
 
 
-def plain(paragraph: Paragraph) -> str:
-    return "".join(run.text for run in paragraph.runs)
+def plain(block: Paragraph | Heading) -> str:
+    if isinstance(block, Heading):
+        return f"{block.text} {block.note}" if block.note else block.text
+    return "".join(run.text for run in block.runs)
 
 
 def time_vi(time: datetime) -> str:

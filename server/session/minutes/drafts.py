@@ -90,22 +90,32 @@ def around_votes(draft: DraftFacts | None, votes: Iterable[Paragraph]) -> Iterab
     """Yields the minutes' paragraphs on a draft's amendments, then `votes`, then its outcome."""
     yield from _debate(draft) if draft else ()
     yield from votes
-    yield from _outcome(draft) if draft else ()
+    yield from outcome_paragraphs(draft) if draft else ()
 
 
 def _debate(draft: DraftFacts) -> Iterable[Paragraph]:
     """Yields paragraphs on the draft's origin, and on each amendment and its outcome."""
+    yield from origin_paragraphs(draft)
+    yield from map(amendment_paragraph, draft.amendments)
+    yield from map(request_paragraph, draft.requests)
+
+
+def origin_paragraphs(draft: DraftFacts) -> Iterable[Paragraph]:
     origin = "circulated" if draft.circulated else "begun"
     yield paragraph(text(origin, title=without_stop(draft.title), version=draft.circulated))
     if draft.comments:
         counts = {fate: draft.comments.count(fate) for fate in get_args(CommentFate)}
         fates = (text(f"comment.{fate}", count=count) for fate, count in counts.items() if count)
         yield paragraph(text("comments", count=len(draft.comments), fates=", ".join(fates)))
-    for amendment in draft.amendments:
-        yield paragraph(" ".join(_amendment(amendment)))
-    for request in draft.requests:
-        wording = text("request", version=request.version, name=request.name)
-        yield paragraph(f"{wording} {sentence(request.reason).cited()}".strip())
+
+
+def request_paragraph(request: RequestFacts) -> Paragraph:
+    wording = text("request", version=request.version, name=request.name)
+    return paragraph(f"{wording} {sentence(request.reason).cited()}".strip())
+
+
+def amendment_paragraph(change: AmendmentFacts) -> Paragraph:
+    return paragraph(" ".join(_amendment(change)))
 
 
 def _amendment(change: AmendmentFacts) -> Iterable[str]:
@@ -125,7 +135,7 @@ def _amendment(change: AmendmentFacts) -> Iterable[str]:
         yield text("changed_again")
 
 
-def _outcome(draft: DraftFacts) -> Iterable[Paragraph]:
+def outcome_paragraphs(draft: DraftFacts) -> Iterable[Paragraph]:
     """Yields the adopted resolution word for word, or a sentence that none was adopted."""
     if draft.motion is None:
         yield paragraph(

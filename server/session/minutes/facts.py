@@ -5,14 +5,14 @@ documents at any time and on any machine. Names and numbers come from here only.
 """
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import lru_cache, reduce
 from typing import Annotated
 
 from pydantic import Field
 
-from server.base.texts import in_wording
+from server.base.texts import in_wording, wording_before
 from server.base.times import VIETNAM, from_text
 from server.session.log import events
 from server.session.log.attendance import AttendanceFigures, count_attendance, seconds_present
@@ -38,6 +38,8 @@ from server.session.minutes.origins import Origin, TypedText, members_own, noted
 from server.session.minutes.telephone import call_sentences
 from server.session.minutes.vote_facts import VoteFacts as VoteFacts
 from server.session.minutes.vote_facts import in_order_held, vote_facts
+from server.session.record import people
+from server.session.record.record import SessionRecord
 from voting.decision import DecisionKind
 
 
@@ -183,12 +185,16 @@ class SessionFacts:
     web_bundle: str
     head_seq: int
     head: str
+    record: Annotated[SessionRecord, Field(exclude=True)] = field(compare=False, repr=False)
     numbers: tuple[tuple[str, int], ...] = ()  # of the documents, by kind
     amendments: tuple[Amendment, ...] = ()  # of the summons
     # A sentence for each. Without any, the data lacks the key, as in earlier releases.
     corrected_steps: Annotated[tuple[str, ...], Field(exclude_if=lambda steps: not steps)] = ()
     calls: Annotated[tuple[str, ...], Field(exclude_if=lambda calls: not calls)] = ()  # likewise
     drafts: tuple[DraftFacts, ...] = ()
+    absences: Annotated[  # of attendees, with their names; from wording 4 on
+        tuple[tuple[str, people.Absence], ...], Field(exclude_if=lambda rows: not rows)
+    ] = ()
 
     @property
     def running(self) -> bool:
@@ -278,7 +284,13 @@ def session_facts(
     assert state.opened_at is not None
     sums, convened = count_attendance(state), state.convened
     chair = state.members[state.chair].line
+    record, earlier = SessionRecord(state), wording_before(4)
+    named = state if earlier else record.state
+    everybody = () if earlier else record.people.values()
+    agreed = state.stage is Stage.CLOSED if earlier else state.minutes_agreed
     return SessionFacts(
+        record=record,
+        absences=tuple((person.name, away) for person in everybody for away in person.absences),
         session=state.session,
         cell_name=convened.cell_name,
         committee=convened.committee,
@@ -326,16 +338,16 @@ def session_facts(
             _attender(state, m, ended_at) for m in state.members.values() if m.attended
         ),
         agenda_approved_at=state.agenda_approved_at,
-        items=tuple(_item(state, item) for item in state.items.values()),
+        items=tuple(_item(named, item) for item in state.items.values()),
         recesses=tuple((pause.start, pause.end or ended_at) for pause in state.recesses),
-        speakers=_speakers(state, None),
-        said=_remarks(state, None),
+        speakers=_speakers(named, None),
+        said=_remarks(named, None),
         conclusion=said_by_chair(state.conclusion),
         minutes_read=state.minutes_text,
         minutes_hash=state.minutes_hash,
-        minutes_agreed_at=_agreed_at(log) if state.stage is Stage.CLOSED else None,
+        minutes_agreed_at=_agreed_at(log) if agreed else None,
         recording=_recording(state, log),
-        course=course_facts(state),
+        course=course_facts(named),
         rule_version=state.rules.version,
         web_bundle=convened.web_bundle,
         head_seq=state.seq,
@@ -343,7 +355,7 @@ def session_facts(
         amendments=state.amendments,
         corrected_steps=tuple(correction_sentence(state, step) for step in state.corrected_steps),
         calls=tuple(call_sentences(state)),
-        drafts=draft_facts(state),
+        drafts=draft_facts(named),
     )
 
 
@@ -421,13 +433,13 @@ def _speakers(state: State, item: str | None) -> tuple[str, ...]:
 
 def _remarks(state: State, item: str | None) -> tuple[Remark, ...]:
     return tuple(
-        Remark(n.kind, state.name(n.person), _note_text(state, n))
+        Remark(n.kind, state.name(n.person), note_text(state, n))
         for n in state.notes
         if n.item == item
     )
 
 
-def _note_text(state: State, note: Note) -> TypedText:
+def note_text(state: State, note: Note) -> TypedText:
     if note.own:
         return members_own(note.text)
     words = noted(state, "note", note.id, note.text)

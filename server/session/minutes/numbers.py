@@ -56,3 +56,7 @@ def format_document_number(kind: str, numbers: Sequence[tuple[str, int]]) -> str
     number = dict(numbers).get(kind)
     text = f"{number:02d}" if number is not None else "        "
     return say("reports.number", number=text, symbol=SYMBOLS[kind])
+
+
+def cited_number(kind: str, numbers: Sequence[tuple[str, int]]) -> str:
+    return format_document_number(kind, numbers).removeprefix("Số ")

@@ -63,6 +63,10 @@ class TypedText:
         """Omits "not voted on" from the label, for a text such as a reason or an opinion."""
         return replace(self, says_unvoted=False)
 
+    def unlabelled(self, *stated: Origin) -> "TypedText":
+        """Keeps the quotation marks but omits the label, if the passage states that origin."""
+        return replace(self, origin=Origin.PROPOSED) if self.origin in stated else self
+
     def cited(self) -> str:
         """Returns the text and its origin, for a paragraph or a table cell of its own."""
         return f"“{self.raw}”{_label(self)}" if _needs_quotes(self) else self.raw

@@ -8,6 +8,7 @@ from server.session.log.resolution import Position, ResolutionText, positions
 from server.session.log.state import State
 from server.session.minutes.document import Words
 from server.session.minutes.origins import TypedText, cite
+from voting.kinds import ONE_ROOM
 
 # Capitals alone do not tell a name from a common word ("Tết trồng cây", "Lan báo cáo"). So only
 # these usual openings are lowered: a needless capital is harmless, a lowered name is not.
@@ -92,3 +93,28 @@ def within_sentence(title: str) -> str:
     if wording_before(2) or _OPENING.match(title):
         return title[:1].lower() + title[1:]
     return title
+
+
+def group_hex_digits(digits: str) -> str:
+    """Splits hex digits into groups of four, for reading aloud."""
+    return " ".join(digits[i : i + 4] for i in range(0, len(digits), 4)).upper()
+
+
+def manner_of(mode: str, place: str) -> str:
+    if mode == ONE_ROOM:
+        return say("course.minutes.one_room", place=place)
+    if mode == "hybrid":
+        return say("reports.hybrid", place=place)
+    return say("reports.online")
+
+
+def on_behalf(kind: str) -> str:
+    """Returns the "on behalf of" line above the chair's signature for this kind of session."""
+    own = kind in ("congress", "committee", "group")
+    return say(f"course.minutes.on_behalf.{kind}") if own else say("reports.report.on_behalf")
+
+
+def footer(state: State) -> str:
+    """Returns the footer of a document that covers the log up to this state."""
+    cell, head = state.convened.cell_name, group_hex_digits(state.head[:12])
+    return say("reports.footer", cell=cell, session=state.session, seq=state.seq, head=head)

@@ -50,6 +50,7 @@ class SessionRecord:
     def __init__(self, state: State) -> None:
         assert state.opened_at is not None
         self.state, self.opened_at = with_distinct_names(state), state.opened_at
+        self.logged = state  # with the names as the roster has them
         self.running = state.ended_at is None
 
     @classmethod
@@ -141,10 +142,13 @@ class SessionRecord:
                 person in motion.counting.voters if motion.on_paper else motion.has_voted(person)
             )
         )
+        opening = next(s for s in self.steps(events.VoteOpened) if s.seq == motion.opened_seq)
+        there = self.count_at(opening).voters if opening.count else frozenset()
         away = tuple(
             person
             for person in not_cast
-            if not any(
+            if person not in there
+            and not any(
                 stay.start <= end and (stay.end is None or stay.end > start)
                 for stay in self.state.members[person].intervals
             )
@@ -202,7 +206,8 @@ class SessionRecord:
     def _matters(self, person: str, lost: Absence) -> bool:
         """Whether to mention a lost connection. One that was read out stays mentioned."""
         period, read = lost.period, self.steps(events.MinutesRead)[-1:]
-        if lost.missed or any(period.start <= step.at < period.end for step in read):
+        moments = [*read, self.approval] if self.approval else read
+        if lost.missed or any(period.start <= step.at <= period.end for step in moments):
             return True
         if self.approval and period.start >= self.approval.at:
             return False

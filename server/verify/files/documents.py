@@ -20,6 +20,7 @@ KINDS = {"minutes": "Biên bản", "report": "Báo cáo"}
 READ = "minutes-read.txt"
 CONCLUSION = "kết luận"
 OPINION = "ý kiến"
+TASK, ADOPTED = "việc giao", "nội dung nghị quyết đã thông qua"
 MAX_QUOTED = 120  # characters
 _MARKUP = re.compile(r"<[^<>]*>")
 
@@ -57,13 +58,19 @@ def wording_faults(source: Source, log: Sequence[VerifiedEntry], minutes_hash: s
 def agreed_minutes(log: Sequence[VerifiedEntry]) -> tuple[int, str] | None:
     """Returns the seq and text of the minutes as last read out and sealed verbatim.
 
-    None where the session was broken off, or held by a version that sealed other words.
+    None where they were not approved, or where an earlier version sealed other words.
     """
-    if all(entry.type != "closed" for entry in log):
+    steps = [e.type for e in log if e.type in ("minutes-read", "minutes-agreed", "item-reopened")]
+    approved = _wording(log) >= 4 and steps[-1:] == ["minutes-agreed"]
+    if not approved and all(entry.type != "closed" for entry in log):
         return None
     read = [(entry.seq, entry.data) for entry in log if entry.type == "minutes-read" and entry.data]
     seq, data = read[-1] if read else (0, {})
     return (seq, data["text"]) if data.get("verbatim") else None
+
+
+def _wording(log: Sequence[VerifiedEntry]) -> int:
+    return int((log[0].data or {}).get("wording", 1))
 
 
 def _text(page: bytes) -> str:
@@ -81,6 +88,8 @@ def quoted(words: str) -> str:
 def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
     """Yields (seq, kind, text) of logged values that the documents' JSON must contain."""
     yield from logged_remarks(log)
+    for adopted in adoptions(log) if _wording(log) >= 4 else ():
+        yield from ((adopted.seq, ADOPTED, row["text"]) for row in adopted.version.text["parts"])
     summons = last_summons(log)
     for entry in log:
         if entry.data and entry is summons:
@@ -92,12 +101,18 @@ def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
 
 def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str, str]]:
     """Yields (seq, kind, text) of logged passages that the document's HTML must contain."""
-    for seq, what, words in logged_remarks(log):
-        if what != OPINION or kind == "minutes":
-            yield seq, what, words
+    attached = set[str]()  # from wording 4 on, the minutes name an adopted text by its hash
     for adopted in adoptions(log):
-        for row in (*adopted.version.text["parts"], *adopted.version.text["tasks"]):
-            yield adopted.seq, "nội dung nghị quyết đã thông qua", row["text"]
+        text, digest = adopted.version.text, adopted.version.hash
+        if _wording(log) < 4:
+            yield from ((adopted.seq, ADOPTED, r["text"]) for r in (*text["parts"], *text["tasks"]))
+            continue
+        attached |= {row["text"] for row in text["tasks"]}
+        if kind == "minutes":
+            yield adopted.seq, f"mã của {ADOPTED}", " ".join(re.findall(r"....", digest))
+    for seq, what, words in logged_remarks(log):
+        if (what != OPINION or kind == "minutes") and not (what == TASK and words in attached):
+            yield seq, what, words
     motions = {
         entry.data["motion"]: entry.data["text"]
         for entry in log
@@ -119,7 +134,7 @@ def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str
         "concluded": (CONCLUSION, "text"),
         "note-added": (OPINION, "text"),
         "note-corrected": (OPINION, "text"),
-        "task-given": ("việc giao", "text"),
+        "task-given": (TASK, "text"),
         "petition-made": ("kiến nghị", "text"),
     }
     undoing = {"note-corrected": "note", "task-withdrawn": "task", "petition-withdrawn": "petition"}

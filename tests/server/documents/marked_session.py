@@ -86,6 +86,8 @@ def marked_session(typist: str, ending: str) -> Meeting:
 
 def _people(m: MarkedMeeting, typist: str) -> None:
     m.mark(typist, "mark-absent", person="p10", with_reason=True)
+    since = m.drop("p05").now
+    m.connect("p05").mark(typist, "explain-absence", person="p05", since=since, cause="permitted")
     m.drop("p09")
     m.mark(typist, "mark-absent", person="p09", with_reason=True, reason=marker("left early"))
     m.mark(typist, "note-standing", person="p08", standing="suspended", since="2026-12-01")

@@ -30,9 +30,10 @@ TASKS = RECORD | {"conclusion", "notice"}
 INTRODUCTIONS = VOTES | TASKS | {"resolution", "attendance"}
 ENDINGS = ("close", "adjourn", "abandon", "end-leaderless")
 
-# For each marker: its origin as printed, and the documents that print it.
+# For each marker: its origin as wording 3 prints it, and the documents that print it.
 FIELDS: dict[str, tuple[str, set[str]]] = {
     "mark-absent.reason": ("ghi khi điểm danh", {"minutes", "attendance"}),
+    "explain-absence.reason": (NOTED, set()),
     "remove.reason": (SAID, RECORD | {"attendance"}),
     "note-standing.document": (NOTED, INTRODUCTIONS),
     "finish-item.conclusion": (SAID + UNVOTED, RECORD | {"conclusion"}),
@@ -99,6 +100,7 @@ def test_every_text_field_of_every_command_has_an_expected_origin() -> None:
     assert set(FIELDS) == TEXT_FIELDS
 
 
+@pytest.mark.usefixtures("wording_3")
 @pytest.mark.parametrize(
     ("typist", "ending"), [(CHAIR, "close"), *((SECRETARY, e) for e in ENDINGS)]
 )
@@ -112,6 +114,18 @@ def test_each_marker_is_printed_under_its_origin(typist: str, ending: str) -> No
         if origin == VOTED:  # the passage on its vote quotes it
             printed = {(kind, VOTED if label == PROPOSED else label) for kind, label in printed}
         assert printed == {(kind, origin.format(typist=role)) for kind in documents}, field
+
+
+@pytest.mark.parametrize("ending", ENDINGS)
+def test_current_wording_quotes_all_unvoted_text_and_drops_none(ending: str) -> None:
+    pages = list(pages_of(marked_session(SECRETARY, ending)))
+    for field, (origin, documents) in (FIELDS | SECOND_USES).items():
+        if field.partition(".")[0] in set(ENDINGS) - {ending}:
+            continue
+        printed = {(kind, label) for kind, page in pages for label in printed_origins(page, field)}
+        assert (VOTED in {label for _, label in printed}) == (origin == VOTED), field
+        filed = {kind for kind, _ in printed} & {"minutes", "resolution", "addendum"}
+        assert bool(filed) == (bool(documents) or field == "explain-absence.reason"), field
 
 
 def test_typed_text_cannot_be_formatted_without_its_origin() -> None:

@@ -1,9 +1,9 @@
 """Helpers shared by the tests of the different kinds of session."""
 
 from server.documents.render.html import render_html
-from server.documents.reports.report import report_document
 from server.session.law.replay import find_breaches
 from server.session.minutes.facts import fold_ended_log
+from server.session.minutes.minutes import report_document
 from tests.support.evidence import faults
 from tests.support.meeting import Meeting
 

@@ -11,8 +11,8 @@ from server.documents.issuing.kinds import fold_history
 from server.documents.reports.bundle import build_signed_report
 from server.session.log import events
 from server.session.minutes.document import plain
+from server.session.minutes.earlier.votes import vote_paragraphs
 from server.session.minutes.vote_facts import vote_facts
-from server.session.minutes.vote_wording import vote_paragraphs
 from tests.server.documents.issuing.voted import version_of
 from tests.support.ballot_box import APPROVE, DISAPPROVE, BoxHall, disciplined, online
 
@@ -41,7 +41,7 @@ def test_documents_describe_device_ballot_without_mentioning_paper(sealed, name)
     m, files = sealed
     page, ruling = files[name].decode(), m.state.rules.rule("online.secret_ballot_allowed").source
     for words in (
-        "Chi bộ bỏ phiếu kín trên máy",
+        "hội nghị bỏ phiếu kín trên máy",
         f"được cho phép tại văn bản số {ruling}.",
         "Ban kiểm phiếu gồm các đồng chí Đảng viên 03, Đảng viên 04, Đảng viên 05.",
         "4 đã bỏ phiếu; 1 không bỏ phiếu, vẫn tính trong tổng số",

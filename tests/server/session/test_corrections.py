@@ -55,7 +55,7 @@ def test_member_readmitted_during_a_vote_votes_and_the_base_stays():
     m.connect("p07").cast("p07", "approve")
     assert m.state.motions["m1"].base == base
     minutes = minutes_to_read_out(m.state)
-    assert "mời đồng chí Đảng viên 07 vào họp lại" in minutes
+    assert "Đảng viên 07 được chủ trì mời rời phòng họp trong" in minutes
     assert "Bấm nhầm" in minutes
     assert_lawful(m)
 
@@ -116,8 +116,8 @@ def test_returning_after_the_minutes_keeps_the_result_and_needs_a_new_reading(co
     m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash).give("p01", "close")
     assert m.state.motions == motions
     _, files = report_contents("s1", m.entries)
+    assert "quay lại mục 2" in files["minutes.html"].decode()
     for name in ("minutes.html", "report.html"):
-        assert "quay lại mục 2" in files[name].decode()
         assert (conclusion or "Đã thông qua.") in files[name].decode()
     assert_lawful(m)
 
@@ -187,7 +187,7 @@ def test_added_item_takes_its_place_and_can_be_voted_on():
     assert [state.item.number for state in m.view("p04").items] == [1, 2, 4, 3]
     m.item("added-4").give("p01", "propose-motion", item="added-4", text="Sửa cầu trước Tết")
     minutes = minutes_to_read_out(m.open_vote("m2").state)
-    assert "bổ sung mục 4" in minutes
+    assert "2a. Nội dung bổ sung: " in minutes
     assert "gồm 3 " in minutes, "the agenda as approved did not have it"
     assert_lawful(m)
 

@@ -17,10 +17,9 @@ def test_complete_session_closes_with_results_in_minutes():
     m.to_close()
     assert m.state.stage is Stage.CLOSED
     text = m.state.minutes_text
-    assert "tán thành 3/5, đạt 60% (cần ít nhất 3). Nội dung được thông qua." in text
+    assert "\n3/5 (60%)\t1\t0\t1\t0\n\nNội dung được thông qua." in text
     assert "Không tán thành: đồng chí Đảng viên 04." in text
-    reason = "lý do (lời chủ trì): “Thiếu hồ sơ.”"
-    assert f"Mục 3. Đề nghị kết nạp. Chưa giải quyết tại hội nghị này, {reason}" in text
+    assert "Mục 3 chưa giải quyết tại hội nghị này; chủ trì nêu lý do “Thiếu hồ sơ”." in text
 
 
 def test_no_command_is_offered_after_close():
@@ -288,7 +287,7 @@ def test_agreed_minutes_must_match_version_read_out():
     assert m.refused("p01", "agree-minutes", minutes_hash=read).code == "minutes_changed"
     assert m.view("p01").next.act.code == "read_minutes"
     m.give("p01", "read-minutes")
-    assert "Ý kiến bảo lưu của đồng chí Đảng viên 04" in m.state.minutes_text
+    assert "Đảng viên 04 bảo lưu ý kiến" in m.state.minutes_text
     m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash).give("p01", "close")
     assert m.state.stage is Stage.CLOSED
 

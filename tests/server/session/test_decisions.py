@@ -173,6 +173,7 @@ def test_minutes_note_when_failed_proposal_is_voted_again():
     m.closed().holds()
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_say_who_recorded_each_raised_hand():
     m = hall("ordinary", 5).press()
     for writer, person in (("p01", "p04"), ("p03", "p05")):

@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 
-from server.documents.reports.report import report_document
 from server.documents.search.log_passages import passages_of
 from server.session.law.refusal import Unlawful
 from server.session.log.decided import adopted_texts
@@ -16,6 +15,7 @@ from server.session.log.resolution import Part, text_hash
 from server.session.log.resolution_nesting import nested
 from server.session.minutes.document import Paragraph, plain
 from server.session.minutes.facts import fold_ended_log
+from server.session.minutes.minutes import report_document
 from tests.server.session.amending import amendment
 from tests.support.drafting import (
     LABOUR,
@@ -36,6 +36,7 @@ from tests.support.drafting import (
 )
 from tests.support.hall import hall
 from tests.support.meeting import Meeting, at_vote
+from tests.support.sealed import sealed_texts
 
 
 def bar(m: Meeting) -> list[str]:
@@ -182,9 +183,9 @@ def test_adjournment_without_quorum_leaves_draft_unadopted() -> None:
     m = amend(at_draft()).drop("p02", "p04", "p05")
     assert m.refused("p01", "put-amendment", amendment="a1").code == "vote_lacks_half"
     m.give("p01", "adjourn", reason="Mất mạng", until="2026-12-10T12:00:00Z")
-    report = report_text(m)
-    assert "Đề nghị chưa được xem xét.\nDự thảo (bản số 1) chưa được thông qua." in report
-    assert "Lắp xong" not in report
+    minutes, report = sealed_texts(m)
+    assert "Đề nghị chưa được xem xét.\nDự thảo (bản số 1) chưa được thông qua." in minutes
+    assert "Lắp xong" not in minutes + report
 
 
 def test_postponed_item_keeps_draft_for_later_vote() -> None:
@@ -259,6 +260,7 @@ def report_text(m: Meeting) -> str:
     )
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_report_and_search_include_adopted_text_and_amendments() -> None:
     m = debated().to_close()
     for document in (m.state.minutes_text, report_text(m)):

@@ -55,4 +55,4 @@ def test_text_about_state_secret_item_never_enters_log() -> None:
     assert m.refused("p03", "note", item="i1", text=words).code == "secret_words"
     m.give("p01", "abandon", reason="Mất điện")
     assert not [entry.seq for entry in m.entries if words in entry.body]
-    assert "Ý kiến bảo lưu của đồng chí Đảng viên 04" in reported(m)
+    assert "Đảng viên 04 bảo lưu ý kiến" in reported(m)

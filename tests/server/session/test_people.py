@@ -22,6 +22,7 @@ from server.session.minutes.minutes import minutes_to_read_out
 from server.session.view.context import ViewContext
 from tests.support.evidence import faults
 from tests.support.meeting import Meeting, at_vote, convened, meeting
+from tests.support.sealed import sealed_texts
 from voting.electorate import BaseKind
 
 VOUCHED = "Chủ trì và thư ký thấy mặt, nghe tiếng và xác nhận có mặt"
@@ -187,7 +188,7 @@ def test_reading_minutes_requires_secretary_present():
     m.give("p01", "name-secretary", person="p04").drop("p04")
     assert m.refused("p01", "read-minutes").code == "secretary_away"
     m.connect("p04").give("p01", "read-minutes")
-    assert "Thư ký: đồng chí Đảng viên 04." in m.state.minutes_text
+    assert "Đảng viên 03; từ 19 giờ 20 là đồng chí Đảng viên 04." in m.state.minutes_text
 
 
 def test_chairs_vouching_alone_does_not_replace_second_factor():
@@ -292,6 +293,7 @@ def test_delayed_remote_check_in_does_not_override_in_room_mark():
     assert m.state.members["p04"].place is Place.IN_ROOM
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_must_be_reread_after_member_changes_location():
     m = at_vote(rules={"factor.fresh_minutes": 600})
     m.code_good = True
@@ -379,9 +381,7 @@ def test_check_in_needed_for_quorum_cannot_be_struck():
 def test_minutes_mention_check_in_struck_after_roll_call():
     m = in_room_by_mistake().give("p01", "finish-roll-call").to_items()
     m.give("p03", "strike-check-in", person="p04")
-    assert "Đảng viên 04 đã được ghi nhầm là có mặt tại phòng họp từ" in minutes_to_read_out(
-        m.state
-    )
+    assert "Đảng viên 04 đã được ghi nhầm là có mặt tại phòng họp từ" in sealed_texts(m)[0]
 
 
 def test_striking_in_room_mark_of_disconnected_member_restores_that_status():
@@ -433,9 +433,9 @@ def test_mistaken_absence_can_be_corrected_to_present_from_start():
     assert m.refused("p03", "mark-in-room", **body).code == "not_marked_absent"
     m.give("p03", "mark-absent", person="p04", with_reason=False).give("p01", "finish-roll-call")
     m.to_items().wait(600).give("p03", "mark-in-room", **body)
-    words = minutes_to_read_out(m.state)
+    words, _ = sealed_texts(m)
     assert "Đảng viên 04 có mặt từ đầu; khi điểm danh bị ghi nhầm là vắng" in words
-    assert "Đảng viên 04 đến lúc" not in words
+    assert "Đảng viên 04 vào họp lúc" not in words
 
 
 def test_secretary_sees_excuses_during_roll_call():
@@ -451,7 +451,7 @@ def test_excused_absence_requires_reason():
     body = {"person": "p04", "with_reason": True}
     assert m.refused("p03", "mark-absent", **body).code == "absence_reason_missing"
     m.give("p03", "mark-absent", **body, reason="Đi viện")
-    assert "Đảng viên 04, “Đi viện”" in m.view("p03").minutes_draft
+    assert "Đảng viên 04 (“Đi viện”)" in m.view("p03").minutes_draft
     m.check_in("p02")
     body = {"person": "p02", "with_reason": False}
     assert m.refused("p03", "mark-absent", **body).code == "is_present"
@@ -616,7 +616,7 @@ def test_secretarys_note_is_visible_to_quoted_member_but_not_others():
     assert len(m.view("p03").notes) == 1
     assert len(m.view("p04").notes) == 1
     assert m.view("p05").notes == []
-    assert "Ý kiến của đồng chí Đảng viên 04 (thư ký ghi): “Nhất trí" in m.view("p01").minutes_draft
+    assert "Đảng viên 04 phát biểu: “Nhất trí" in m.view("p01").minutes_draft
     assert m.view("p05").minutes_draft == ""
 
 

@@ -2,10 +2,11 @@
 
 from dataclasses import replace
 
-from server.documents.reports.report import report_document
+import pytest
+
 from server.session.minutes.document import Document, Paragraph, Table, plain
 from server.session.minutes.facts import SessionFacts, fold_ended_log
-from server.session.minutes.minutes import minutes_document
+from server.session.minutes.minutes import minutes_document, report_document
 from tests.support.meeting import Meeting, at_vote, meeting
 
 THREE_OF_FIVE = {"p01": "approve", "p02": "approve", "p03": "approve"}
@@ -57,6 +58,7 @@ def test_documents_omit_counts_of_vote_voided_before_any_ballot() -> None:
         assert "không tán thành 0, không có ý kiến 0." not in text
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_documents_list_removed_member_as_absent_from_vote() -> None:
     m = at_vote().give("p01", "remove", person="p05", reason="Gây mất trật tự")
     minutes, report = both(m.voted(**THREE_OF_FIVE).to_close())
@@ -68,6 +70,7 @@ def test_documents_list_removed_member_as_absent_from_vote() -> None:
     assert table.rows[0][table.head.index("Không biểu quyết")] == "2 (trong đó 1 vắng)"
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_the_report_states_permit_eligibility_notice_and_quorum() -> None:
     m = meeting().gather().open().roll_call().to_items().to_vote()
     facts = facts_of(m.voted(**THREE_OF_FIVE).to_close())
@@ -78,6 +81,7 @@ def test_the_report_states_permit_eligibility_notice_and_quorum() -> None:
         assert "có mặt 5/5 đảng viên có quyền biểu quyết" in text
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_report_claims_recording_only_if_segments_exist() -> None:
     facts = facts_of(at_vote().voted(**THREE_OF_FIVE).to_close())
 
@@ -90,6 +94,7 @@ def test_report_claims_recording_only_if_segments_exist() -> None:
     assert "chưa lưu được đoạn" in report(0)
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_last_paragraph_has_closing_time_and_hash() -> None:
     facts = facts_of(at_vote().voted(**THREE_OF_FIVE).to_close())
     last = words(minutes_document(facts)).splitlines()[-1]

@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 
 from server.session.log import events
+from server.session.minutes.earlier.law0 import first_version_minutes
 from server.session.minutes.minutes import text_hash
-from server.session.minutes.wording_law0 import first_version_minutes
 from tests.server.session.replaying import judged
 from tests.support.callers import call, dial, with_callers
 from tests.support.meeting import Meeting, at_vote, convened, meeting

@@ -36,6 +36,7 @@ from tests.support.drafting import (
 )
 from tests.support.meeting import Meeting
 from tests.support.resolution_trees import VILLAGE, as_released_editor_sends, tree
+from tests.support.sealed import resolution_text
 
 FORBIDDEN = (
     "Các hộ không được làm:\na) Đốt nương[1].\nb) Thả rông trâu[2].\n[1] Trừ khi xã cho phép."
@@ -62,7 +63,7 @@ def test_deleted_point_takes_its_sub_items_and_own_footnote_and_says_so(
     assert numbers(current(m)) == "I. 1. a) 2. 3. 4. II. 1. - - 2. 3. [2]"
     minutes = adopt(m).to_close().state.minutes_text
     assert f"đề nghị bỏ điểm 2 phần I (bản số 1): “{FORBIDDEN[:-1]}”" in minutes
-    assert "a) Lấy củi khô[2].\n\n2. Mỗi hộ góp" in minutes
+    assert "a) Lấy củi khô[2].\n2. Mỗi hộ góp" in resolution_text(m)
     holds(m)
 
 
@@ -146,7 +147,7 @@ def test_amendment_changes_one_cell_of_a_table() -> None:
         assert m.refused("p04", "propose-amendment", **body).code == "draft_cell_unknown"
     proposed(m, "change", "table", text="15", cell=[2, 3])
     decide(m.give("p01", "put-amendment", amendment="a1"), passes=True)
-    assert "phần I | 10 | 11 | 15\n\n[1]" in adopt(m).to_close().state.minutes_text
+    assert "phần I · 10 · 11 · 15\n[1]" in resolution_text(adopt(m).to_close())
     assert "của dự thảo: “12” thành “15”" in m.state.minutes_text  # the question of the vote
     assert "ở hàng 3: “12” thành “15”." in m.state.minutes_text
     holds(m)

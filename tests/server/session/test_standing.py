@@ -8,11 +8,10 @@ from dataclasses import replace
 import pytest
 
 from server.documents.render.html import render_html
-from server.documents.reports.report import report_document
 from server.session.law.replay import replay_findings as replayed
 from server.session.log.attendance import base_now
 from server.session.minutes.facts import fold_ended_log
-from server.session.minutes.minutes import minutes_document
+from server.session.minutes.minutes import minutes_document, report_document
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.log.session import read_session

@@ -7,14 +7,14 @@ from typing import Any
 
 import pytest
 
-from server.documents.issuing.passages import attendance_table
 from server.documents.render.html import render_html
-from server.documents.reports.report import report_document
 from server.oversight.confirmations.statement import statement_of
 from server.session.law import telephone
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import present, tally_of
+from server.session.minutes.earlier.issued import attendance_table
 from server.session.minutes.facts import session_facts
+from server.session.minutes.minutes import report_document
 from server.session.view.projection import for_audience
 from server.verify.chain import read_log
 from server.verify.findings import Findings

@@ -7,11 +7,8 @@ from typing import Any
 import pytest
 
 from server.documents.reports.bundle import report_contents
-from server.documents.reports.report import report_document
 from server.session.law.replay import find_breaches
 from server.session.log.chain import Entry
-from server.session.minutes.document import Heading
-from server.session.minutes.facts import session_facts
 from server.verify.chain import read_log
 from server.verify.files.documents import wording_faults
 from server.verify.findings import Findings
@@ -19,27 +16,30 @@ from server.verify.source import ZipSource
 from tests.server.session.kinds import YES, reported
 from tests.support.evidence import faults, forged, lines
 from tests.support.meeting import at_vote
+from tests.support.sealed import sealed_texts
 from tests.support.working import TASK, at_work, concluded, full_marks, worked
 
 
 def test_minutes_include_task_reviews_new_tasks_petitions_and_score() -> None:
     m = worked()
     for words in (
-        "Sửa mương (đồng chí Đảng viên 04, hạn 30/11/2026): Đã hoàn thành. “Xong 200 m.”",
+        "“Sửa mương” (đồng chí Đảng viên 04, hạn 30/11/2026).",
+        "ghi nhận: Đã hoàn thành. “Xong 200 m.”",
         "Chưa xong, tiếp tục thực hiện. Hạn mới: 20/12/2026.",
-        "hạn 01/02/2027): Chưa kiểm điểm",
+        "hạn 01/02/2027) chưa được kiểm điểm",
         "Cấp 5 tấn trong tháng 12",
-        "tự phê bình và phê bình. Phát biểu: đồng chí Đảng viên 04.",
-        "Tự phê bình của đồng chí Đảng viên 04 (thư ký ghi): “Còn chậm hai ngày.”",
-        "Vận động làm đường”. Hạn: 25/12/2026. Giao thêm sau biểu quyết ở mục 2.",
+        "tự phê bình và phê bình.",
+        "Đảng viên 04 tự phê bình: “Còn chậm hai ngày.”",
+        "không qua biểu quyết: “Vận động làm đường”, hạn ngày 25/12/2026.",
         "Sửa cầu treo",
-        "4 + 5 + 10 + 38 + 5 + 15 + 5 = 82/100 điểm, xếp loại Khá",
+        "tự chấm 82/100 điểm, xếp loại Khá",
     ):
         assert words in m.state.minutes_text
     assert "Ghi nhầm" not in m.state.minutes_text
     report = reported(m)
     assert all(
-        words in report for words in ("Sửa cầu treo", "25/12/2026", "80/90 phút", "1/2 việc")
+        words in report
+        for words in ("Sửa cầu treo", "25/12/2026", "80 phút", "Tự ghi nhận hoàn thành 1/2 việc")
     )
 
 
@@ -122,8 +122,6 @@ def test_congress_refuses_session_self_scoring() -> None:
 
 
 def test_petitions_have_a_section_of_their_own_in_the_report() -> None:
-    state = worked().state
-    *before, heading, petition = report_document(session_facts(state, state.time)).blocks
-    assert heading == Heading("6. Kiến nghị với cấp trên")
-    assert "Sửa cầu treo" in str(petition)
-    assert "Sửa cầu treo" not in str(before)
+    before, petitions = sealed_texts(worked())[1].split("\n6. Kiến nghị\n")
+    assert "Sửa cầu treo" in petitions.splitlines()[0]
+    assert "Sửa cầu treo" not in before

@@ -13,11 +13,10 @@ from server.documents.issuing.kinds import (
     signers_of,
 )
 from server.documents.render import pdf
-from server.documents.reports.report import report_document
 from server.documents.signatures.messages import Signer
 from server.session.log.events import AgendaLine
 from server.session.minutes.document import Document
-from server.session.minutes.minutes import minutes_document
+from server.session.minutes.minutes import minutes_document, report_document
 from tests.support.meeting import START, Meeting, convened, meeting
 
 LONG = "Công Tằng Tôn Nữ Nguyễn Thị Hoàng Phương Thảo"

@@ -17,7 +17,6 @@ from server.base.texts import in_wording
 from server.base.times import VIETNAM
 from server.documents.render.html import render_html
 from server.documents.render.pdf import page_count, render_pdf
-from server.documents.reports.report import report_document
 from server.session.law.leaderless import leaderless_timeout_events
 from server.session.log.attendance import tally_of
 from server.session.log.events import Convened, LoggedEvent
@@ -30,7 +29,7 @@ from server.session.minutes.document import (
     time_vi,
 )
 from server.session.minutes.facts import NotEnded, SessionFacts, fold_ended_log
-from server.session.minutes.minutes import minutes_document, minutes_to_read_out
+from server.session.minutes.minutes import minutes_document, minutes_to_read_out, report_document
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.log.session import read_session
@@ -77,12 +76,9 @@ def test_vote_counts_in_minutes_match_tally(choices: list[str | None]):
         counted.base,
     )
     words = text_of(render_html(minutes_document(facts)))
-    assert (
-        f"tán thành {counted.approve}, không tán thành {counted.disapprove}, "
-        f"không có ý kiến {counted.abstain}, không biểu quyết {counted.not_voted}; "
-        f"số tán thành {counted.approve}/{counted.base}"
-    ) in words
-    assert f"(cần ít nhất {counted.needed})." in words
+    approve, *others = map(choices.count, CHOICES)
+    assert f"{approve}/5 ({approve * 20}%) {' '.join(map(str, others))} 0 " in words
+    assert "Số tán thành cần có: 3." in words
     assert ("Nội dung được thông qua." in words) == counted.passed
     assert f"{counted.approve}/{counted.base}" in text_of(render_html(report_document(facts)))
 
@@ -114,6 +110,7 @@ def whole() -> Meeting:
     return m.to_close()
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_contain_all_required_fields():
     words = text_of(render_html(minutes_document(facts_of(whole()))))
     for wanted in (
@@ -165,6 +162,7 @@ def test_minutes_omit_attendance_if_session_ended_before_roll_call():
         assert "không lý do" not in words
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_list_uncalled_members_after_interrupted_roll_call():
     m = meeting().gather().open().give("p01", "start-roll-call").check_in("p01").check_in("p02")
     m.give("p03", "mark-absent", person="p04", with_reason=False)
@@ -174,6 +172,7 @@ def test_minutes_list_uncalled_members_after_interrupted_roll_call():
     assert "3 đồng chí chưa điểm danh." in reported
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_member_ejected_from_room_before_roll_call_is_not_listed_absent():
     m = meeting().gather().give("p01", "remove", person="p05", reason="gây rối").open().roll_call()
     m.to_items().to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
@@ -204,7 +203,8 @@ def test_suspended_or_temporarily_relocated_member_has_excused_absence():
 
 def test_temporary_members_are_excluded_from_cell_attendance_totals():
     """A member on temporary activities counts in the cell they belong to (208-QĐ/TW)."""
-    m = roster(convened(official=7), p06={"temporary": "here"}, p07={"temporary": "here"})
+    first = replace(convened(official=7), wording=3)
+    m = roster(first, p06={"temporary": "here"}, p07={"temporary": "here"})
     m.gather("p01", "p02", "p03", "p04", "p06").open().roll_call().to_items()
     m.to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
     facts, read = facts_of(m), m.state.minutes_text
@@ -232,6 +232,7 @@ def test_temporary_members_are_excluded_from_cell_attendance_totals():
         )
 
 
+@pytest.mark.usefixtures("wording_3")
 @pytest.mark.parametrize("voided", [True, False])
 def test_minutes_keep_notes_and_votes_of_postponed_item(voided: bool):
     m = at_vote().give("p03", "note", item="i2", person="p04", text="Nên lùi hạn")
@@ -251,6 +252,7 @@ def test_minutes_keep_notes_and_votes_of_postponed_item(voided: bool):
         assert ".." not in words
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_record_roll_call_agenda_approval_and_recess():
     m = at_vote(official=7).drop("p07").give("p01", "recess").wait(600).give("p01", "resume")
     began, ended = (t.astimezone(VIETNAM) for t in (m.now - timedelta(seconds=601), m.now))
@@ -265,6 +267,7 @@ def test_minutes_record_roll_call_agenda_approval_and_recess():
     assert "Chương trình chưa được thông qua." in minutes
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_final_minutes_contain_agreed_text_verbatim_plus_closing():
     m = at_vote(official=7).voted(p01="approve", p02="approve", p03="approve", p04="approve")
     m.give("p03", "note", item="i2", person="p04", text="Nên lùi hạn\nsang tháng Giêng")
@@ -279,6 +282,7 @@ def test_final_minutes_contain_agreed_text_verbatim_plus_closing():
     assert "SHA-256" in closed
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_list_members_who_spoke_outside_any_agenda_item():
     m = meeting().gather().open().roll_call().give("p01", "give-floor", person="p04")
     m.give("p01", "end-floor").give("p01", "approve-agenda")
@@ -288,12 +292,14 @@ def test_minutes_list_members_who_spoke_outside_any_agenda_item():
         assert "Phát biểu ngoài các mục: đồng chí Đảng viên 04." in words
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_report_shows_void_reason_and_repeated_vote_result():
     words = text_of(render_html(report_document(facts_of(whole()))))
     assert "Thông qua Nghị quyết tháng 12 (lần 2) 4/7" in words
     assert "đã hủy, lý do (lời chủ trì): “mất tiếng khi đọc dự thảo." in words
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_record_late_arrivals_departures_and_returns():
     m = meeting().gather("p01", "p02", "p03", "p04").open().roll_call().to_items().to_vote()
     m.wait(600).connect("p05").check_in("p05").give("p04", "leave").wait(600).check_in("p04")
@@ -313,6 +319,7 @@ def test_minutes_record_late_arrivals_departures_and_returns():
         assert "Đảng viên 02 đến lúc" not in words
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_must_be_reread_after_member_returns():
     m = at_vote().give("p04", "leave").voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Chờ")
@@ -321,6 +328,7 @@ def test_minutes_must_be_reread_after_member_returns():
     assert m.refused("p01", "agree-minutes", **body).code == "minutes_changed"
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_of_session_past_midnight_show_both_dates():
     m = meeting()
     m.now = START + timedelta(hours=4)
@@ -334,6 +342,7 @@ def test_minutes_of_session_past_midnight_show_both_dates():
         assert "00 giờ 30 phút, ngày 04 tháng 12 năm 2026" in words
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_list_replaced_chair_and_secretary_only_if_they_served():
     m = meeting().alive("p02", "p03", "p04", "p05").wait(11 * 60).give("p02", "take-chair")
     m.give("p02", "open").give("p02", "name-secretary", person="p03")
@@ -349,6 +358,7 @@ def test_minutes_list_replaced_chair_and_secretary_only_if_they_served():
         assert "Trước đó ghi biên bản: đồng chí Đảng viên 03." in words
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_minutes_must_be_reread_after_chair_handover():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Chờ")
@@ -359,6 +369,7 @@ def test_minutes_must_be_reread_after_chair_handover():
     )
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_short_recording_gap_is_printed_with_seconds():
     m = at_vote().voted(p01="approve")
     m.recorder_stops().recorder_returns().to_close()
@@ -372,6 +383,7 @@ def test_short_recording_gap_is_printed_with_seconds():
     assert f"Gián đoạn 1 lần: {span}" in text_of(render_html(report_document(facts_of(m))))
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_quoted_motion_loses_its_trailing_full_stop():
     facts = facts_of(whole())
     items = tuple(
@@ -383,6 +395,7 @@ def test_quoted_motion_loses_its_trailing_full_stop():
     assert "“Góp công” đã hủy" in words
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_report_contains_attendance_tasks_and_log_length():
     m = whole()
     words = text_of(render_html(report_document(facts_of(m))))
@@ -431,6 +444,7 @@ def test_minutes_and_report_render_deterministically():
         assert render_pdf(document, once.ended_at) == render_pdf(document, again.ended_at)
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_documents_state_that_session_was_abandoned_or_adjourned():
     m = at_vote().give("p01", "abandon", reason="mất điện toàn xã")
     words = text_of(render_html(minutes_document(facts_of(m))))
@@ -441,6 +455,7 @@ def test_documents_state_that_session_was_abandoned_or_adjourned():
     assert "chuyển sang 19 giờ 30 phút, ngày 05 tháng 12 năm 2026" in words
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_documents_state_who_ended_leaderless_session():
     m = at_vote().drop("p01", "p02").wait(15 * 60)
     m.give("p03", "end-leaderless", reason="Mất điện cả xã")
@@ -481,6 +496,7 @@ def test_minutes_record_switch_between_room_and_online_attendance():
     assert faults(m.entries) == []
 
 
+@pytest.mark.usefixtures("wording_3")
 def test_documents_omit_no_resolution_phrase_if_abandoned_after_passed_vote():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "abandon", reason="Lũ về")

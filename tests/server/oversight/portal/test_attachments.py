@@ -20,10 +20,10 @@ from server.documents.reports.bundle import (
     report_contents,
     unpack_report,
 )
-from server.documents.reports.report import report_document
 from server.oversight.verdict.documents import check_documents_against_log
 from server.session.log.chain import Entry
 from server.session.log.events import LAW
+from server.session.minutes.minutes import report_document
 from server.store.tables.oversight import followed_header
 from server.verify.chain import read_log
 from server.verify.findings import Findings

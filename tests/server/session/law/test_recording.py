@@ -11,6 +11,7 @@ from tests.server.session.law.scripted import after, clock, result_of
 from tests.support.meeting import START
 
 STATUS = RecorderFacts(START, "recording", (), 10**10)
+SOUND = replace(STATUS, tracks=(TrackFact("p01", "microphone", False, True),))
 WAITING = replace(STATUS, state="waiting")
 POINT = events.Checkpointed(
     hash="0" * 64,
@@ -19,6 +20,7 @@ POINT = events.Checkpointed(
     manifest_head="0" * 64,
     nonce="",
     tracks=1,
+    media=("sound",),
     segments=1,
     bytes=1,
 )
@@ -77,8 +79,9 @@ def test_unrecorded_camera_is_named(person, name):
     [
         ("waiting", STATUS, "nothing"),
         ("opened", STATUS, "checkpointed"),
-        (REPORTED, replace(STATUS, at=clock("19:30:59")), "nothing"),
-        (REPORTED, replace(STATUS, at=clock("19:31")), "checkpointed"),
+        (REPORTED, STATUS, "checkpointed"),
+        (REPORTED, replace(SOUND, at=clock("19:30:59")), "nothing"),
+        (REPORTED, replace(SOUND, at=clock("19:31")), "checkpointed"),
         (REPORTED, WAITING, "recorder-changed checkpointed"),
         (STOPPED, WAITING, "nothing"),
         (STOPPED, STATUS, "recorder-changed checkpointed"),
@@ -92,10 +95,10 @@ def test_report_is_logged_once_a_minute_and_with_every_change(script, status, ex
 def test_first_report_that_answers_a_votes_challenge_is_logged():
     m = after("vote, recorder_returns")
     answer = replace(POINT, nonce=m.state.recorder.nonce)
-    assert recording.statement_events(m.state, STATUS, "", POINT, []) == []
-    assert recording.statement_events(m.state, STATUS, "", answer, []) == [answer]
+    assert recording.statement_events(m.state, SOUND, "", POINT, []) == []
+    assert recording.statement_events(m.state, SOUND, "", answer, []) == [answer]
     m.append([answer], events.RECORDER)
-    assert recording.statement_events(m.state, STATUS, "", answer, []) == []
+    assert recording.statement_events(m.state, SOUND, "", answer, []) == []
 
 
 def test_gaps_are_logged_once_and_in_order():
@@ -105,7 +108,7 @@ def test_gaps_are_logged_once_and_in_order():
     )
     m = after(REPORTED)
     m.append([one], events.RECORDER)
-    logged = recording.statement_events(m.state, STATUS, "", POINT, [three, one, two])
+    logged = recording.statement_events(m.state, SOUND, "", POINT, [three, one, two])
     assert logged == [two, three, POINT]
 
 

@@ -8,8 +8,8 @@ from server.base.texts import in_wording
 from server.session.law.drafts import circulate
 from server.session.law.replay import find_breaches, replay_findings
 from server.session.log import events
+from server.session.minutes.earlier.law0 import first_version_minutes
 from server.session.minutes.minutes import text_hash
-from server.session.minutes.wording_law0 import first_version_minutes
 from tests.server.session.law.voters import cell, closed_box, open_box, reprimand
 from tests.server.session.replaying import judged
 from tests.support.callers import with_callers

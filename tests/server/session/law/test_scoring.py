@@ -58,7 +58,11 @@ def test_only_an_unexcused_absence_forfeits_the_points_for_attendance():
 def test_papers_count_if_they_came_in_time():
     days = ("2026-11-01", "2026-11-02", "2026-12-03")
     papers = tuple(replace(REPORT, id=day, uploaded_at=f"{day}T00:00:00.000Z") for day in days)
-    assert measured(Meeting(replace(convened(), documents=papers)), "papers") == (2, 3, False)
+    m = Meeting(replace(convened(), documents=papers))  # summoned ten minutes ahead
+    assert measured(m, "papers") == (0, 3, False)
+    assert measured(Meeting(replace(m.state.convened, law=3)), "papers") == (2, 3, False)
+    m.state = replace(m.state, convened_at=m.state.convened_at.replace(month=11))
+    assert measured(m, "papers") == (2, 3, False)
 
 
 def test_speakers_had_the_floor_or_an_opinion_noted():

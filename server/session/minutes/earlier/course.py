@@ -29,12 +29,6 @@ def kind_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
         yield paragraph(text("secret", numbers=", ".join(map(str, course.secret_items))))
 
 
-def on_behalf(kind: str) -> str:
-    """Returns the "on behalf of" line above the chair's signature for this kind of session."""
-    own = kind in ("congress", "committee", "group")
-    return text(f"on_behalf.{kind}") if own else say("reports.report.on_behalf")
-
-
 def step_paragraphs(facts: SessionFacts, item: int) -> Iterable[Paragraph]:
     for step in facts.course.steps:
         if step.item == item:

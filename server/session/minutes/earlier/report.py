@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from server.base.texts import say, wording_before
 from server.base.times import from_text
-from server.session.minutes import course, drafts
+from server.session.minutes import drafts
 from server.session.minutes.document import (
     Block,
     Document,
@@ -18,10 +18,8 @@ from server.session.minutes.document import (
     superior_of,
     time_vi,
 )
-from server.session.minutes.facts import Remark, SessionFacts, VoteFacts
-from server.session.minutes.minutes import (
-    footer,
-    group_hex_digits,
+from server.session.minutes.earlier import course
+from server.session.minutes.earlier.minutes import (
     guests_text,
     leaderless_text,
     manner,
@@ -33,18 +31,27 @@ from server.session.minutes.minutes import (
     sentence,
     standing_sentences,
 )
-from server.session.minutes.numbers import format_document_number
-from server.session.minutes.origins import cite
-from server.session.minutes.paper_ballots import paper_outcome, paper_table, slip_count_paragraph
-from server.session.minutes.phrases import comrade, names, within_sentence, without_stop
-from server.session.minutes.secret_ballots import box_text
-from server.session.minutes.vote_wording import (
+from server.session.minutes.earlier.votes import (
     not_voted_text,
     override_paragraphs,
     paper_vote_paragraph,
     telephone_paragraphs,
     voided_vote_text,
 )
+from server.session.minutes.facts import Remark, SessionFacts, VoteFacts
+from server.session.minutes.numbers import format_document_number
+from server.session.minutes.origins import cite
+from server.session.minutes.paper_ballots import paper_outcome, paper_table, slip_count_paragraph
+from server.session.minutes.phrases import (
+    comrade,
+    footer,
+    group_hex_digits,
+    names,
+    on_behalf,
+    within_sentence,
+    without_stop,
+)
+from server.session.minutes.secret_ballots import box_text
 from voting.kinds import ONE_ROOM
 
 WEIGHTS = (2, 9, 3, 3, 3, 3, 2, 4)
@@ -55,11 +62,7 @@ def text(key: str, **params: object) -> str:
 
 
 def report_document(facts: SessionFacts) -> Document:
-    signs = (
-        (course.on_behalf(facts.course.kind), facts.chair_title.upper())
-        if facts.chair_title
-        else ()
-    )
+    signs = (on_behalf(facts.course.kind), facts.chair_title.upper()) if facts.chair_title else ()
     return Document(
         kind="report",
         superior=superior_of(facts.committee),
@@ -76,8 +79,8 @@ def report_document(facts: SessionFacts) -> Document:
             text("recipient_committee", committee=facts.committee),
             text("recipient_keep"),
         ),
-        right=Signature(signs or (course.on_behalf(facts.course.kind),), facts.chair),
-        footer=footer(facts),
+        right=Signature(signs or (on_behalf(facts.course.kind),), facts.chair),
+        footer=footer(facts.record.state),
     )
 
 

@@ -1,0 +1,1 @@
+"""The current wording of minutes and report, written from the session's record."""

@@ -1,0 +1,153 @@
+"""The annex of the minutes: attendance, corrected slips, the recording and the codes."""
+
+from collections.abc import Iterator
+
+from server.base.texts import say
+from server.session.log import events
+from server.session.log.state import Attendance
+from server.session.minutes import drafts
+from server.session.minutes.corrections import correction_sentence
+from server.session.minutes.current.attendance import absence_clause, struck_sentences
+from server.session.minutes.current.sentences import (
+    capital,
+    closed_period_text,
+    during_votes,
+    head,
+    in_quotes,
+    joined,
+    length_text,
+    text,
+    vote_names,
+)
+from server.session.minutes.document import Block, Heading, Table, paragraph, time_vi
+from server.session.minutes.facts import SessionFacts
+from server.session.minutes.numbers import cited_number
+from server.session.minutes.phrases import group_hex_digits
+from server.session.record.people import Person
+from server.session.record.periods import Period, duration, within
+from server.session.record.record import SessionRecord
+from voting.decision import DecisionKind
+
+_NOT_ATTENDED = {
+    Attendance.ABSENT: "absent",
+    Attendance.ABSENT_REASON: "absent_with_reason",
+    Attendance.REMOVED: "turned_away",
+}
+
+
+def annex_blocks(facts: SessionFacts) -> Iterator[Block]:
+    record, number = facts.record, cited_number("minutes", facts.numbers)
+    of = text("annex.of", number=number, day=f"{record.day:%d/%m/%Y}")
+    yield Heading(text("annex.title"), of, centred=True)
+    parts: dict[str, list[Block]] = {
+        "attendance": list(attendance_list(facts)),
+        "corrections": list(map(paragraph, correction_sentences(record))),
+        "recording": [paragraph(joined(recorded_sentence(facts), *recording_faults(facts)))],
+        "texts": list(_adopted_texts(facts)),
+        "codes": [Table((2, 3), head("document", "code"), tuple(_codes(facts)))],
+    }
+    for n, key in enumerate(filter(parts.get, parts), 1):
+        yield from (Heading(f"{n}. {text(f'annex.{key}')}"), *parts[key])
+
+
+def attendance_list(facts: SessionFacts) -> Iterator[Block]:
+    record = facts.record
+    rows = tuple(
+        (str(n), person.name, str(person.minutes), ". ".join(map(capital, _notes(record, person))))
+        for n, person in enumerate(record.people.values(), 1)
+    )
+    yield paragraph(text("annex.minutes", minutes=record.minutes))
+    yield Table((2, 9, 5, 17), head("n", "name", "minutes", "remarks"), rows)
+
+
+def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
+    state, member, line = record.state, person.member, person.member.line
+    if person.id in (state.chair, *state.chairs):
+        yield text("by_chair")
+    if person.id in (state.secretary, *state.secretaries):
+        yield text("by_secretary")
+    absent = _NOT_ATTENDED.get(member.attendance, "uncalled")
+    facts = {
+        "probationary": not line.official,
+        "exempt": line.exempt,
+        line.temporary: line.temporary != "none",
+        "in_room": member.place == "in_room" and not state.convened.one_room,
+        "telephone": state.attended_by_telephone(person.id),
+        absent if person.expected else "not_counted": not person.attended,
+    }
+    yield from (say(f"issuing.roll.{key}") for key, applies in facts.items() if applies)
+    if member.reason and not person.attended:
+        yield text("noted_reason", reason=in_quotes(member.reason))
+    yield from (absence_clause(record, absence) for absence in person.absences)
+
+
+def correction_sentences(record: SessionRecord) -> Iterator[str]:
+    state = record.state
+    for member in state.members.values():
+        if at := state.absence_corrected_at(member):
+            yield say("reports.minutes.misnoted", name=member.line.name, time=time_vi(at))
+    yield from (words for words, _ in struck_sentences(record))
+    for step in state.corrected_steps:
+        if not isinstance(step.event, events.ItemAdded | events.HandLowered):
+            yield correction_sentence(state, step)
+    for approval in record.steps(events.MinutesAgreed):
+        if approval is not record.approval:
+            yield text("approved_earlier", time=time_vi(approval.at))
+
+
+def recorded_sentence(facts: SessionFacts) -> str:
+    record = facts.record
+    if record.state.convened.one_room:
+        return say("course.minutes.unrecorded")
+    sound, picture = record.recorded("sound"), record.recorded("picture")
+    lengths = {"sound": sound, "picture": picture, "working": record.working}
+    figures = {key: length_text(duration(periods)) for key, periods in lengths.items()}
+    paused = any(vote.box and vote.box.paused for vote in facts.votes)
+    recorded = text("recorded" if sound or picture else "nothing_recorded", **figures)
+    return joined(recorded, say("ballots.minutes.box.evidence_paused") if paused else "")
+
+
+def recording_faults(facts: SessionFacts) -> Iterator[str]:
+    """Yields the recorder's outages, and the votes of which neither sound nor picture exists."""
+    record = facts.record
+    for gap in (gap for gap in facts.recording.gaps if gap.start < record.ended_at):
+        period = Period(gap.start, min(gap.end or record.ended_at, record.ended_at))
+        reason = gap.reason or say("recordings.gap.unknown")
+        stopped = text("gap", when=closed_period_text(period), reason=reason)
+        yield joined(stopped, during_votes(record, period))
+    recorded = [*record.recorded("sound"), *record.recorded("picture")]
+    lacking = [key for key, vote in record.votes.items() if not within(recorded, [vote.period])]
+    if lacking and not record.state.convened.one_room:
+        yield text("votes_unrecorded", votes=vote_names(record, lacking))
+
+
+def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:
+    """Yields the adopted drafts that are not issued as the resolution."""
+    motions = facts.record.state.motions
+    for draft in facts.drafts:
+        if draft.motion and motions[draft.motion].kind is not DecisionKind.RESOLUTION:
+            yield from drafts.outcome_paragraphs(draft)
+
+
+def _codes(facts: SessionFacts) -> Iterator[tuple[str, str]]:
+    record = facts.record
+    if facts.minutes_hash:
+        yield text("code.minutes"), _digits(facts.minutes_hash)
+    for draft in facts.drafts:
+        if draft.motion:
+            name = vote_names(record, [draft.motion])
+            yield text("code.text", name=name, version=draft.version), _digits(draft.hash)
+    for vote in facts.votes:
+        if vote.paper and vote.paper.photo:
+            name = vote_names(record, [vote.motion])
+            yield (
+                text("code.photo", name=name, line=vote.paper.photo_seq),
+                _digits(vote.paper.photo),
+            )
+    yield text("code.log", lines=facts.head_seq), _digits(facts.head)
+    yield text("code.session"), facts.session
+    yield text("code.rules"), facts.rule_version
+
+
+def _digits(digest: str) -> str:
+    return f"{group_hex_digits(digest[:32])}\n{group_hex_digits(digest[32:])}"

@@ -1,0 +1,202 @@
+"""Sentences on who held office, who attended, and who was away when."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from datetime import timedelta
+from itertools import groupby
+
+from server.base.texts import say
+from server.session.log import events
+from server.session.log.state import Attendance, Place, State
+from server.session.minutes.amendments import amendment_sentence
+from server.session.minutes.current.sentences import (
+    capital,
+    circumstance,
+    closed_period_text,
+    comrades,
+    day_text,
+    during_votes,
+    in_quotes,
+    joined,
+    period_text,
+    text,
+    vote_names,
+)
+from server.session.minutes.document import Paragraph, paragraph, time_vi
+from server.session.minutes.origins import cite, noted
+from server.session.minutes.phrases import comrade, quoted
+from server.session.minutes.telephone import call_sentences
+from server.session.record.people import Absence, Person
+from server.session.record.periods import Period, duration
+from server.session.record.record import SessionRecord
+
+SLIP = timedelta(minutes=5)  # a removal that was undone sooner stands only in the annex
+
+
+def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
+    state = record.state
+    yield from (circumstance(f"- {line}") for line in office_sentences(record))
+    for line in (*guest_sentences(state), _totals(record), *_roll(record)):
+        yield paragraph(f"- {line}")
+    yield from map(paragraph, standing_sentences(state))
+    for line in (
+        *absence_sentences(record, lambda absence: not _is_slip(record, absence)),
+        *_places(record),
+        *call_sentences(state),
+        *interruption_sentences(record),
+    ):
+        yield circumstance(line)
+    yield from (paragraph(line) for line, in_vote in struck_sentences(record) if in_vote)
+
+
+def _is_slip(record: SessionRecord, absence: Absence) -> bool:
+    undone = absence.cause == "removed" and not absence.lasting
+    return undone and duration([absence.period]) < SLIP and not record.votes_during(absence.period)
+
+
+def office_sentences(record: SessionRecord) -> Iterator[str]:
+    """Yields who presided since the opening, and who took the minutes since the roll call."""
+    state, opened = record.state, record.steps(events.Opened)[0].seq
+    steps = state.history.steps
+    for office, first in (("chair", opened), ("secretary", state.roll_seq or steps[-1].seq)):
+        held = ((getattr(step, office), step.at) for step in steps if step.seq >= first)
+        holders: list[str] = []
+        for person, term in groupby((pair for pair in held if pair[0]), lambda pair: pair[0]):
+            line = state.members[person].line
+            who = comrade(line.name, line.title if office == "chair" else "")
+            since = time_vi(next(term)[1])
+            holders.append(text("successor", who=who, time=since) if holders else who)
+        yield text(office, who="; ".join(holders) or say("reports.none"))
+
+
+def guest_sentences(state: State) -> Iterator[str]:
+    for guest in state.guests.values():
+        if guest.came_at:
+            time = time_vi(guest.came_at)
+            yield say("desk.sat_in", name=guest.name, committee=guest.committee, time=time)
+
+
+def _standings(people: list[Person]) -> dict[str, int]:
+    official = sum(person.member.line.official for person in people)
+    return {"count": len(people), "official": official, "probationary": len(people) - official}
+
+
+def _own(record: SessionRecord) -> list[Person]:
+    return [person for person in record.people.values() if person.member.line.temporary != "here"]
+
+
+def _totals(record: SessionRecord) -> str:
+    exempt = sum(person.member.line.exempt for person in _own(record))
+    totals = text("totals", **_standings(_own(record)))
+    return joined(totals, text("exempt", count=exempt) if exempt else "")
+
+
+def _roll(record: SessionRecord) -> Iterator[str]:
+    if record.state.roll_seq:
+        expected = record.expected
+        yield text("attended", **_standings(record.attendees), expected=len(expected))
+        yield text("excused", who=_with_reasons([p for p in expected if p.excused]))
+        yield text("unexcused", who=_with_reasons([p for p in expected if p.unexcused]))
+        if others := [person for person in _own(record) if not person.expected]:
+            yield text("not_expected", who=_with_reasons(others))
+    yield from uncounted_sentences(record)
+
+
+def roll_sentences(record: SessionRecord) -> Iterator[str]:
+    for step in record.steps(events.RollCallFinished):
+        count = record.count_at(step)
+        figures = {"present": count.present, "base": count.base, "needed": count.needed}
+        yield text("roll", time=time_vi(step.at), **figures)
+
+
+def uncounted_sentences(record: SessionRecord) -> Iterator[str]:
+    """Yields sentences on those who count neither as attending nor as absent."""
+    people = record.people.values()
+    uncalled = [p.name for p in record.expected if p.member.attendance is Attendance.EXPECTED]
+    if not record.state.roll_seq and not record.running:
+        yield say("reports.minutes.no_roll")
+    elif record.state.roll_seq and uncalled:
+        yield say("reports.minutes.not_yet_called", names=comrades(uncalled))
+    for member in (person.member for person in people if not person.attended):
+        if member.attendance is Attendance.REMOVED and member.since:
+            params = {"name": member.line.name, "time": time_vi(member.since)}
+            yield text("turned_away", **params, reason=in_quotes(member.reason))
+    if visitors := [person for person in people if person.member.line.temporary == "here"]:
+        came = comrades(person.name for person in visitors if person.attended)
+        yield text("visitors", count=len(visitors), who=came)
+
+
+def _with_reasons(people: list[Person]) -> str:
+    if not any(person.member.reason for person in people):
+        return comrades(person.name for person in people)
+    return "; ".join(
+        text("with_reason", name=person.name, reason=in_quotes(person.member.reason))
+        if person.member.reason
+        else comrade(person.name)
+        for person in people
+    )
+
+
+def absence_clause(record: SessionRecord, absence: Absence) -> str:
+    period = absence.period
+    lasting = text("lasting", begin=time_vi(period.start))
+    when = lasting if absence.lasting else closed_period_text(period)
+    clauses = [text(f"away.{absence.cause}", when=when, end=time_vi(period.end))]
+    if absence.reason:
+        key = "chairs_reason" if absence.cause == "removed" else "noted_reason"
+        clauses.append(text(key, reason=in_quotes(absence.reason)))
+    if absence.missed:
+        clauses.append(text("missed", votes=vote_names(record, absence.missed)))
+    return "; ".join(clauses)
+
+
+def absence_sentences(record: SessionRecord, wanted: Callable[[Absence], bool]) -> Iterator[str]:
+    """Yields the absences in time order. Those who were away together share a sentence."""
+    absences = ((a, p.name) for p in record.people.values() for a in p.absences if wanted(a))
+    names = defaultdict(list)
+    for absence, name in sorted(absences, key=lambda pair: pair[0].period.start):
+        names[absence_clause(record, absence)].append(name)
+    for clause, group in names.items():
+        yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
+
+
+def interruption_sentences(record: SessionRecord) -> Iterator[str]:
+    for key, periods in (("no_quorum", record.without_quorum), ("hall_lost", record.hall_outages)):
+        for period in periods:
+            yield joined(text(key, when=period_text(record, period)), during_votes(record, period))
+
+
+def _places(record: SessionRecord) -> Iterator[str]:
+    members = [person.member for person in record.people.values() if person.attended]
+    inside = sum(member.arrivals[0].place is Place.IN_ROOM for member in members)
+    if inside and not record.state.convened.one_room:
+        yield text("in_room", count=inside)
+    for member in members:
+        for move in member.moves:
+            time = time_vi(move.at)
+            yield say(f"reports.minutes.to_{move.place}", name=member.line.name, time=time)
+    if vouched := [member.line.name for member in members if member.vouched]:
+        yield say("reports.minutes.vouched", names=comrades(vouched))
+
+
+def standing_sentences(state: State) -> Iterator[str]:
+    """Yields sentences on changes of the roster and of standings since the convening."""
+    yield from map(amendment_sentence, state.amendments)
+    for at, note in state.standings:
+        yield cite(
+            f"reports.standing.{note.standing}",
+            time=time_vi(at),
+            name=state.name(note.person),
+            document=quoted(noted(state, "standing", (note.person, at), note.document).brief()),
+            since=note.since and day_text(note.since),
+        )
+
+
+def struck_sentences(record: SessionRecord) -> Iterator[tuple[str, bool]]:
+    """Yields a sentence for each mistaken check-in, and whether a vote fell into its time."""
+    for person, wrong in record.state.struck:
+        period = Period(wrong.start, wrong.end or record.ended_at)
+        times = {"since": time_vi(period.start), "until": time_vi(period.end)}
+        struck = say("reports.minutes.struck", name=record.state.name(person), **times)
+        votes = during_votes(record, period)
+        yield joined(struck, votes), bool(votes)

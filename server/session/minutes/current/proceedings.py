@@ -1,0 +1,190 @@
+"""The proceedings of the minutes, in the order of the clock."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from itertools import groupby
+
+from server.base.texts import say
+from server.session.log import events
+from server.session.log.history import Step
+from server.session.log.state import Item, ItemStage
+from server.session.minutes import drafts
+from server.session.minutes.corrections import correction_sentence
+from server.session.minutes.course_facts import course_facts
+from server.session.minutes.current import work
+from server.session.minutes.current.attendance import roll_sentences
+from server.session.minutes.current.sentences import (
+    circumstance,
+    comrades,
+    day_text,
+    in_quotes,
+    item_title,
+    joined,
+    period_text,
+    text,
+)
+from server.session.minutes.current.votes import held_votes, vote_blocks
+from server.session.minutes.document import Block, Heading, paragraph, sentence, time_vi
+from server.session.minutes.origins import Origin, said_by_chair
+from server.session.minutes.phrases import quoted
+from server.session.record.record import SessionRecord
+
+
+@dataclass(slots=True)
+class Section:
+    """A stretch of the session under one item, or between two."""
+
+    first: Step
+    content: list[Block | str] = field(default_factory=list)  # a string is a speaker's name
+
+
+class Proceedings:
+    """Tells each step as it finally stands: a corrected note, and no withdrawn task."""
+
+    def __init__(self, record: SessionRecord) -> None:
+        self.record, self.state = record, record.state
+        self.course = course_facts(self.state)
+        self.votes = {vote.motion.id: (vote, counted) for vote, counted in held_votes(record)}
+        self.notes = {note.id: note for note in self.state.notes}
+        ids = {item.line.number: key for key, item in self.state.items.items()}
+        self.drafts = {ids[draft.item]: draft for draft in drafts.draft_facts(self.state)}
+
+    def blocks(self) -> Iterator[Block]:
+        sections = self._sections()
+        held = [section.first.item for section in sections]
+        for n, (section, key) in enumerate(zip(sections, held, strict=True)):
+            content = list(_with_speakers(section.content))
+            if key is None:
+                yield from [circumstance(text("between_items"))] if n and content else ()
+                yield from content
+                continue
+            again, item = key in held[:n], self.state.items[key]
+            when = text("resumed_at" if again else "begun_at", time=time_vi(section.first.at))
+            yield self._heading(item, when)
+            content[:0] = () if again else self._introduction(item)
+            content += () if key in held[n + 1 :] else self._outcome(item)
+            yield from content or [circumstance(text("no_notes"))]
+        for key, item in self.state.items.items():
+            if key not in held:
+                yield from (self._heading(item), *self._introduction(item), *self._outcome(item))
+
+    def _sections(self) -> list[Section]:
+        sections: list[Section] = []
+        for step in self.state.history.steps:
+            if not sections or sections[-1].first.item != step.item:
+                sections.append(Section(step))
+            if isinstance(step.event, events.NoteAdded):
+                self._add_note(sections, step.event.id)
+            elif isinstance(step.event, events.RecessBegun):  # it needs no section of its own
+                shown = (s for s in reversed(sections) if s.first.item or s.content)
+                next(shown).content += self._procedure(step)
+            else:
+                sections[-1].content += (*self._procedure(step), *self._work(step))
+        return sections
+
+    def _add_note(self, sections: list[Section], note_id: str) -> None:
+        """Puts a note under its item, even if it was written later."""
+        if (note := self.notes.get(note_id)) is None:
+            return
+        words = work.note_sentence(self.state, note, Origin.NOTED_BY_SECRETARY)
+        own = [section for section in sections if note.item in (None, section.first.item)]
+        if note.item and note.item != sections[-1].first.item:
+            label = self.state.items[note.item].label
+            words = joined(words, text("noted_at", label=label, time=time_vi(note.at)))
+        content, name = (own or sections)[-1].content, self.state.name(note.person)
+        if name in content and note.kind not in ("task", "conclusion", "reserved"):
+            content[len(content) - 1 - content[::-1].index(name)] = paragraph(words)
+        else:
+            content.append(paragraph(words))
+
+    def _procedure(self, step: Step) -> Iterator[Block | str]:
+        record, time = self.record, time_vi(step.at)
+        match step.event:
+            case events.RollCallFinished():
+                yield from map(paragraph, roll_sentences(record))
+            case events.AgendaApproved():
+                yield paragraph(text("agenda", count=len(self.state.convened.items)))
+            case events.RecessBegun():
+                for recess in (pause for pause in record.recesses if pause.start == step.at):
+                    yield circumstance(text("recess", when=period_text(record, recess)))
+            case events.StepBegun(_, kind):
+                yield paragraph(say(f"course.minutes.step.{kind}", time=time))
+            case events.HandLowered():
+                noted = (each for each in self.state.corrected_steps if each.event is step.event)
+                yield from (paragraph(correction_sentence(self.state, each)) for each in noted)
+            case events.FloorGiven(person):
+                yield self.state.name(person)
+            case events.VoteOpened(motion=motion) if motion in self.votes:
+                yield from vote_blocks(record, *self.votes[motion])
+            case events.AmendmentProposed(id=key, item=item) if item in self.drafts:
+                pairs = zip(
+                    self.state.drafts[item].amendments, self.drafts[item].amendments, strict=True
+                )
+                yield from (drafts.amendment_paragraph(told) for a, told in pairs if a.id == key)
+            case events.DraftRevised(item=item, version=version) if item in self.drafts:
+                requests = self.drafts[item].requests
+                yield from (drafts.request_paragraph(r) for r in requests if r.version == version)
+            case _:
+                pass
+
+    def _work(self, step: Step) -> Iterator[Block]:
+        who = text("by_chair" if step.actor == step.chair else "by_secretary")
+        match step.event:
+            case events.TaskGiven(key):
+                for task in self.course.tasks:
+                    if task.id == key and not task.text.voted:
+                        words, due = in_quotes(task.text.raw), day_text(task.due)
+                        yield paragraph(text("task", who=who, name=task.name, text=words, due=due))
+            case events.TaskReviewed(key) if self.state.work.reviews[key] is step.event:
+                for old in (old for old in self.course.reviewed if old.id == key):
+                    about = {"text": quoted(old.text), "name": old.name, "due": day_text(old.due)}
+                    yield paragraph(
+                        joined(text("review", **about, who=who), work.review_outcome(old))
+                    )
+            case events.PetitionMade(key):
+                petitions = (petition for petition in self.course.petitions if petition.id == key)
+                yield from map(paragraph, map(work.petition_sentence, petitions))
+            case _:
+                pass
+
+    def _heading(self, item: Item, when: str = "") -> Heading:
+        return Heading(f"{item.label}. {item_title(self.record, item.line.id)}", when)
+
+    def _introduction(self, item: Item) -> Iterator[Block]:
+        if item.line not in self.state.convened.items:
+            yield paragraph(text("added"))
+        if draft := self.drafts.get(item.line.id):
+            yield from drafts.origin_paragraphs(draft)
+
+    def _outcome(self, item: Item) -> Iterator[Block]:
+        if draft := self.drafts.get(item.line.id):
+            fate = "withdrawn" if draft.withdrawn else "unadopted"
+            attached = text("text_attached", version=draft.version)
+            yield paragraph(attached if draft.motion else drafts.text(fate, version=draft.version))
+        if item.conclusion:
+            yield paragraph(conclusion_sentence(item.conclusion))
+        if unfinished := unfinished_sentence(self.record, item):
+            yield paragraph(unfinished)
+
+
+def conclusion_sentence(words: str) -> str:
+    return text("conclusion", text=sentence(said_by_chair(words)).unlabelled(Origin.SAID_BY_CHAIR))
+
+
+def unfinished_sentence(record: SessionRecord, item: Item) -> str:
+    if item.stage is ItemStage.POSTPONED:
+        voted = any(motion.result for motion in record.state.motions_on(item.line.id))
+        key = "rest_postponed" if voted else "postponed"
+        return text(key, label=item.label, reason=in_quotes(item.postponed_why))
+    if item.stage is ItemStage.DONE or (item.stage is ItemStage.CURRENT and record.running):
+        return ""
+    return text("unfinished" if item.started_at else "not_reached", label=item.label)
+
+
+def _with_speakers(content: list[Block | str]) -> Iterator[Block]:
+    for are_names, run in groupby(content, lambda part: isinstance(part, str)):
+        if are_names:
+            names = comrades(dict.fromkeys(map(str, run)))
+            yield circumstance(say("reports.minutes.spoke", names=names))
+        else:
+            yield from (part for part in run if not isinstance(part, str))

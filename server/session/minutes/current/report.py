@@ -1,0 +1,170 @@
+"""Builds the report (báo cáo) to the upper committee; it has no official form."""
+
+from collections.abc import Iterable, Iterator
+
+from server.base.texts import say
+from server.session.log import events
+from server.session.log.stages import Stage
+from server.session.minutes.corrections import correction_sentence
+from server.session.minutes.current import annex, attendance, summons, votes, work
+from server.session.minutes.current.proceedings import conclusion_sentence, unfinished_sentence
+from server.session.minutes.current.sentences import item_title, joined, text
+from server.session.minutes.document import (
+    Block,
+    Document,
+    Heading,
+    Signature,
+    paragraph,
+    place_date,
+    superior_of,
+)
+from server.session.minutes.facts import SessionFacts
+from server.session.minutes.numbers import cited_number, format_document_number
+from server.session.minutes.phrases import footer, manner_of, on_behalf, within_sentence
+from server.session.minutes.telephone import call_sentences
+from server.session.record.periods import whole_minutes
+from server.session.record.record import SessionRecord
+
+
+def report_document(facts: SessionFacts) -> Document:
+    signs = (on_behalf(facts.course.kind), facts.chair_title.upper())
+    return Document(
+        kind="report",
+        superior=superior_of(facts.committee),
+        issuer=facts.cell_name.upper(),
+        number=format_document_number("report", facts.numbers),
+        place_date=place_date(facts.committee, facts.ended_at),
+        title=say("reports.report.title"),
+        subject=say("reports.report.subject", title=within_sentence(facts.title)),
+        addressee=say("reports.report.to", committee=facts.committee),
+        blocks=tuple(_blocks(facts)),
+        left=None,
+        recipients=(
+            say("reports.report.recipients"),
+            text("as_above"),
+            say("reports.report.recipient_keep"),
+        ),
+        right=Signature(tuple(filter(None, signs)), facts.chair),
+        footer=footer(facts.record.state),
+    )
+
+
+def _blocks(facts: SessionFacts) -> Iterator[Block]:
+    record, state, score = facts.record, facts.record.state, facts.course.score
+    titles = "; ".join(f"({i.label}) {item_title(record, key)}" for key, i in state.items.items())
+    count = sum(vote.motion.result is not None for vote in record.votes.values())
+    results = text("votes", count=count) if count else text("no_votes")
+    points = [paragraph(f"- {point}") for point in _points(facts)]
+    # Each part has the sentences that follow its title, and further blocks.
+    parts: dict[str, tuple[str, Iterable[Block]]] = {
+        "session": (_session(record), map(paragraph, summons.kind_sentences(state))),
+        "agenda": (titles and f"{titles}.", ()),
+        "results": (
+            joined(work.score_sentence(score) if score else "", results),
+            votes.result_blocks(facts),
+        ),
+        "points": ("" if points else text("nothing"), points),
+        "recording": (annex.recorded_sentence(facts), ()),
+        "petitions": ("", map(paragraph, map(work.petition_sentence, facts.course.petitions))),
+        "opinions": ("", map(paragraph, _opinions(record))),
+        "tasks": ("", _tasks(facts)),
+        "score": ("", work.score_blocks(facts)),
+        "grounds": (joined(*summons.summons_sentences(record), *_quorum(record)), ()),
+    }
+    number = 0
+    for key, (words, more) in parts.items():
+        if (blocks := list(more)) or words:
+            number += 1
+            title = f"{number}. {text(f'report.{key}')}"
+            yield from (paragraph(words, f"{title}.") if words else Heading(title), *blocks)
+    numbers = {kind: cited_number(kind, facts.numbers) for kind in ("minutes", "resolution")}
+    yield paragraph(text("sent_with_resolution" if facts.resolved else "sent", **numbers))
+
+
+def introduction(facts: SessionFacts) -> Iterator[Block]:
+    record = facts.record
+    yield paragraph(_session(record))
+    yield from map(paragraph, summons.kind_sentences(record.state))
+    if record.state.stage is not Stage.CLOSED:
+        yield paragraph(joined(*summons.ending_sentences(record)))
+
+
+def session_blocks(facts: SessionFacts) -> Iterator[Block]:
+    yield from introduction(facts)
+    yield from map(paragraph, attendance.uncounted_sentences(facts.record))
+    yield from map(paragraph, attendance.standing_sentences(facts.record.state))
+
+
+def _session(record: SessionRecord) -> str:
+    state, recess = record.state, whole_minutes(record.recesses)
+    held = text(
+        "held",
+        cell=state.convened.cell_name,
+        manner=manner_of(state.convened.mode, state.place),
+        begin=summons.time_and_day(record.opened_at),
+        end=summons.time_in(record, record.ended_at),
+        minutes=record.minutes,
+        recess=text("recess_minutes", n=recess) if recess else "",
+    )
+    partly = len(record.partly_present)
+    came = text(
+        "came",
+        count=len(record.attendees),
+        expected=len(record.expected),
+        partly=f", {text('partly', count=partly)}" if partly else "",
+        excused=sum(person.excused for person in record.expected),
+        unexcused=sum(person.unexcused for person in record.expected),
+    )
+    offices, guests = attendance.office_sentences(record), attendance.guest_sentences(state)
+    return joined(held, *offices, came if state.roll_seq else "", *guests)
+
+
+def _points(facts: SessionFacts) -> Iterator[str]:
+    """Yields what an officer should know, the most serious first."""
+    record, state = facts.record, facts.record.state
+    if state.stage is not Stage.CLOSED or state.ended_at != record.ended_at:
+        yield joined(*summons.ending_sentences(record))
+    if record.approval is None:
+        yield summons.approval_sentence(record)
+    yield from attendance.interruption_sentences(record)
+    for vote, counted in votes.held_votes(record):
+        yield from votes.remarks_on(record, vote, counted)
+    yield from annex.recording_faults(facts)
+    yield from attendance.absence_sentences(record, lambda _: True)
+    yield from attendance.uncounted_sentences(record)
+    yield from attendance.standing_sentences(state)
+    yield from (words for words, in_vote in attendance.struck_sentences(record) if in_vote)
+    lowered = (s for s in state.corrected_steps if isinstance(s.event, events.HandLowered))
+    yield from (correction_sentence(state, step) for step in lowered)
+    yield from call_sentences(state)
+    if unfinished := joined(*(unfinished_sentence(record, item) for item in state.items.values())):
+        yield unfinished
+
+
+def _opinions(record: SessionRecord) -> Iterator[str]:
+    state = record.state
+    yield from (work.note_sentence(state, note) for note in state.notes if note.kind == "reserved")
+    for _, counted in votes.held_votes(record):
+        yield from votes.objections_to(counted)
+
+
+def _tasks(facts: SessionFacts) -> Iterator[Block]:
+    state = facts.record.state
+    for item in (item for item in state.items.values() if item.conclusion):
+        yield paragraph(
+            joined(text("at_item", label=item.label), conclusion_sentence(item.conclusion))
+        )
+    for note in (note for note in state.notes if note.kind == "conclusion"):
+        yield paragraph(work.note_sentence(state, note))
+    if state.conclusion:
+        yield paragraph(conclusion_sentence(state.conclusion))
+    if adopted := sum(task.text.voted for task in facts.course.tasks):
+        yield paragraph(text("adopted_tasks", count=adopted))
+    yield from work.review_table(facts)
+    yield from work.task_blocks(facts, with_adopted=False)
+
+
+def _quorum(record: SessionRecord) -> Iterator[str]:
+    yield from attendance.roll_sentences(record)
+    if record.approval:
+        yield summons.approval_sentence(record)

@@ -1,0 +1,101 @@
+"""Small parts of sentences that minutes and report share."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from server.base.texts import say
+from server.session.minutes.document import Paragraph, Run, time_vi
+from server.session.minutes.origins import Origin, TypedText, cite
+from server.session.minutes.phrases import quoted
+from server.session.record.periods import Period
+from server.session.record.record import SessionRecord
+
+
+@dataclass(frozen=True, slots=True)
+class Circumstance(Paragraph):
+    """A paragraph such as a lost connection. A change of it is appended, and not read again."""
+
+
+def circumstance(words: str) -> Circumstance:
+    return Circumstance((Run(words),))
+
+
+def text(key: str, /, **params: object) -> str:
+    return cite(f"reports.record.{key}", **params)
+
+
+def joined(*sentences: str) -> str:
+    return " ".join(filter(None, sentences))
+
+
+def capital(words: str) -> str:
+    return words[:1].upper() + words[1:]
+
+
+def comrades(names: Iterable[str]) -> str:
+    match list(names):
+        case []:
+            return say("reports.none")
+        case [name]:
+            return say("reports.comrade", name=name)
+        case several:
+            return text("comrades", names=", ".join(several))
+
+
+def in_quotes(words: str) -> TypedText:
+    """Returns typed words for a sentence that itself says where they come from."""
+    return quoted(TypedText(words, Origin.PROPOSED))
+
+
+def day_text(iso: str) -> str:
+    return f"{date.fromisoformat(iso):%d/%m/%Y}"
+
+
+def length_text(length: timedelta) -> str:
+    minutes, seconds = divmod(int(length.total_seconds()), 60)
+    return joined(
+        text("minutes", n=minutes) if minutes else "",
+        text("seconds", n=seconds) if seconds or not minutes else "",
+    )
+
+
+def period_text(record: SessionRecord, period: Period) -> str:
+    if record.running and period.end == record.ended_at:
+        return text("since", begin=time_vi(period.start))
+    return closed_period_text(period)
+
+
+def closed_period_text(period: Period) -> str:
+    begin, length = time_vi(period.start), period.end - period.start
+    if length < timedelta(minutes=1):
+        return text("moment", begin=begin, length=length_text(length))
+    return text("period", begin=begin, end=time_vi(period.end))
+
+
+def vote_names(record: SessionRecord, motions: Iterable[str]) -> str:
+    """Names votes by their item, and by their turn if the item had several."""
+
+    def name(motion: str) -> str:
+        item = record.state.motions[motion].item
+        held = [key for key, vote in record.votes.items() if vote.motion.item == item]
+        label = record.state.items[item].label
+        return text("turn", label=label, n=held.index(motion) + 1) if held[1:] else str(label)
+
+    return ", ".join(map(name, motions))
+
+
+def during_votes(record: SessionRecord, *periods: Period) -> str:
+    """Returns the sentence on the votes that fell into these periods, or ""."""
+    motions = [vote.motion.id for vote in record.votes_during(*periods)]
+    return text("during_votes", votes=vote_names(record, motions)) if motions else ""
+
+
+def item_title(record: SessionRecord, item: str) -> str:
+    title = record.state.items[item].line.title
+    summoned = any(line.id == item for line in record.state.convened.items)
+    return quoted(title) if summoned else text("added_title", title=in_quotes(title))
+
+
+def head(*columns: str) -> tuple[str, ...]:
+    return tuple(text(f"column.{column}") for column in columns)

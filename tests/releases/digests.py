@@ -1,0 +1,20 @@
+"""The SHA-256 of every document of a log, to show that a released wording keeps its bytes."""
+
+import hashlib
+
+from server.base.texts import in_wording
+from server.documents.issuing.drafting import draft_document
+from server.documents.issuing.kinds import IN_SEALED_REPORT, fold_history, issuable_names
+from server.documents.issuing.log_check import parse_log_entries
+from server.documents.render.html import render_html
+from server.documents.reports.bundle import report_contents
+from tests.server.documents.issuing.voted import version_of
+
+
+def digests_of(log: bytes) -> dict[str, str]:
+    entries = parse_log_entries(log)
+    course, (_, files) = fold_history(entries), report_contents("s1", entries)
+    with in_wording(course.state.convened.wording):
+        for name in sorted(set(issuable_names(course)) - set(IN_SEALED_REPORT)):
+            files[name] = render_html(draft_document(course, version_of(course, {}, name)))
+    return {name: hashlib.sha256(data).hexdigest() for name, data in files.items()}

@@ -1,0 +1,252 @@
+"""Minutes and report say what happened in untidy sessions."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from server.base.times import to_text
+from server.session.law.case import ROOM, Needs, TrackFact
+from server.session.law.commands import LAWS
+from server.session.law.leaderless import leaderless_timeout_events
+from server.session.log import events
+from server.session.record.record import SessionRecord
+from tests.server.session.kinds import reported
+from tests.server.session.law.scripted import after, clock, outcome
+from tests.support.meeting import START, Meeting, convened, meeting
+from tests.support.sealed import sealed_texts
+
+FIVE = {f"p0{n}": "approve" for n in range(1, 6)}
+SOUND = TrackFact("p01", "microphone", False, True)
+
+
+def nine(*present: str, **more) -> Meeting:
+    """Nine voters, whose session opens at 19:30."""
+    m = meeting(official=9, probationary=0, **{"mode": "online"} | more)
+    return m.wait(600).gather(*present).open().roll_call().to_items()
+
+
+def voted(m: Meeting) -> Meeting:
+    return m.wait(90 * 60).to_vote().voted(**FIVE)
+
+
+def texts(m: Meeting) -> tuple[str, str]:
+    reported(m)  # the replay and the verifier accept the log
+    return sealed_texts(m)
+
+
+def in_both(m: Meeting, *passages: str) -> None:
+    for text in texts(m):
+        for passage in passages:
+            assert passage in text
+
+
+def timed_out(m: Meeting) -> Meeting:
+    m.alive().wait(86_400)
+    m.append(leaderless_timeout_events(m.state, START, m.now), events.SYSTEM)
+    return m
+
+
+def test_members_who_close_the_page_are_named_with_the_vote_that_they_missed():
+    m = voted(nine().wait(120).alive(*FIVE)).to_close()
+    in_both(
+        m,
+        "Đảng viên 06, Đảng viên 07, Đảng viên 08, Đảng viên 09 mất kết nối từ 19 giờ 32, "
+        "không trở lại; không dự biểu quyết mục 2.",
+        "khi có mặt 5/9",
+    )
+    minutes, report = sealed_texts(m)
+    assert "\n5 · Đảng viên 05 · 92\n6 · Đảng viên 06 · 2 · Mất kết nối" in minutes
+    assert "5/9 (55,55%) · 0 · 0 · 0 · 4" in minutes
+    assert "9/9 đảng viên, trong đó 4 đồng chí không dự trọn buổi" in report
+
+
+def test_departure_that_is_noted_later_keeps_its_real_time():
+    m = voted(nine().wait(120).drop("p09"))
+    m.give("p03", "mark-absent", person="p09", with_reason=False)
+    in_both(m.to_close(), "Đảng viên 09 rời họp từ 19 giờ 32, không trở lại")
+
+
+def test_absence_is_stated_after_the_return_and_can_be_explained():
+    m = nine().wait(120).give("p09", "leave")
+    body = {"person": "p09", "since": m.now, "reason": "Có ca cấp cứu"}
+    voted(m).check_in("p09")
+    for wrong in ({"cause": "disconnected"}, {"cause": "permitted", "since": START}):
+        assert m.refused("p01", "explain-absence", **body | wrong).code == "absence_unknown"
+    m.give("p01", "explain-absence", **body, cause="permitted").to_close()
+    in_both(m, "từ 19 giờ 32 đến 21 giờ 02; được ghi nhận là đã xin phép", "“Có ca cấp cứu”")
+
+
+@pytest.mark.parametrize(
+    ("steps", "causes"),
+    [
+        ("items, drop p04, later 119, connect p04", []),
+        ("items, drop p04, later 120, connect p04", ["disconnected"]),
+        ("items, recess, drop p04, later 600, connect p04, resume", []),
+        ("items, drop p02 p04, later 9, connect p02 p04", ["disconnected"]),
+        (
+            "vote, drop p04, later 9, close-vote m1 despite_disconnected=yes, "
+            "connect p04, announce m1",
+            ["disconnected"],
+        ),
+        ("items, drop p04, later 600, remove p04", ["disconnected", "removed"]),
+        ("items, remove p04, later 60, readmit p04, later 5, connect p04", ["removed"]),
+        ("items, suspend p04", ["barred"]),
+    ],
+)
+def test_short_reconnect_is_mentioned_only_if_it_cost_a_ballot_or_the_quorum(steps, causes):
+    absences = SessionRecord(after(steps).state).people["p04"].absences
+    assert [absence.cause for absence in absences] == causes
+
+
+def test_callers_absences_tell_a_hold_from_a_lost_line():
+    m = after("items, later 1, join p05, later 60, hold-telephones, later 60")
+    m.play("hold-telephones held=no, later 60, hang_up p05, later 300, recess")
+    absences = SessionRecord(m.state).people["p05"].absences
+    assert [absence.cause for absence in absences] == ["late", "on_hold", "disconnected"]
+
+
+def test_hall_without_a_link_is_stated():
+    camera = TrackFact(ROOM, "camera", False, True)
+    m = nine(*FIVE, mode="hybrid").confirm(camera).give("p03", "mark-in-room", person="p09")
+    m.wait(600).confirm(SOUND).wait(300).confirm(camera)
+    in_both(voted(m).to_close(), "Phòng họp mất kết nối từ 19 giờ 40 đến 19 giờ 45")
+
+
+def test_every_act_in_the_cells_name_needs_the_quorum():
+    assert {name for name, law in LAWS.items() if law.needs is not Needs.NOBODY} == {
+        *("finish-roll-call", "approve-agenda", "add-item", "agree-score", "agree-minutes"),
+        *("open-vote", "repeat-vote", "put-amendment", "put-point", "put-draft"),
+    }
+    assert outcome("minutes, drop p04, agree-minutes") == "minutes-agreed"
+    assert outcome("minutes, drop p02 p04, agree-minutes") == "too_few_present"
+    assert outcome("minutes, drop p02 p04, agree-score total=90") == "too_few_present"
+    assert outcome("law2: minutes, drop p02 p04, agree-minutes") == "minutes-agreed"
+
+
+def test_cell_without_its_quorum_ends_with_unapproved_minutes():
+    m = after("minutes, at 21:00, drop p02 p04, at 21:10, abandon")
+    in_both(m, "không đủ số lượng có mặt từ 21 giờ 00 đến 21 giờ 10", "nhưng chưa được thông qua")
+
+
+LEFT_OPEN = {
+    "everybody goes home": timed_out,
+    "in a recess": lambda m: timed_out(m.give("p01", "recess")),
+    "closed next morning": lambda m: m.wait(36_000).give("p01", "close"),
+    "closed by the minute-taker": lambda m: (
+        m.alive("p03").wait(3600).give("p03", "end-leaderless", reason="Đã xong")
+    ),
+}
+
+
+@pytest.mark.parametrize("ending", LEFT_OPEN)
+def test_session_left_open_after_the_approval_is_closed_with_its_real_length(ending):
+    m = LEFT_OPEN[ending](voted(nine()).to_agreement())
+    assert (m.state.stage, SessionRecord(m.state).minutes) == ("closed", 90)
+    in_both(m, "được thông qua lúc 21 giờ 00", "kết thúc lúc 21 giờ 00")
+    assert "mất kết nối" not in "".join(sealed_texts(m))
+
+
+def test_deserted_session_ends_when_its_chair_went():
+    m = timed_out(voted(nine()))
+    assert (m.state.stage, SessionRecord(m.state).minutes) == ("abandoned", 90)
+    in_both(m, "dừng lúc 21 giờ 00", "Biên bản chưa được thông qua", "21 giờ 00 ngày 04/12/2026")
+
+
+# What happens after the approval: the words that it adds, and whether they must be read.
+AFTERWARDS = {
+    "mark-absent p05 with_reason=yes reason=Ốm": ("Đảng viên 05 (“Ốm”)", True),
+    "connect p05, attend p05": ("Dự họp: 5/6", True),
+    "p04 reserve-opinion": ("Đảng viên 04 bảo lưu ý kiến", True),
+    "note p04": ("Đảng viên 04 phát biểu", True),
+    "give-task p04 due=2026-12-20": ("hạn ngày 20/12/2026", True),
+    "petition": ("Kiến nghị với cấp trên", True),
+    "suspend p06": ("bị đình chỉ sinh hoạt", True),
+    "p04 ask-floor, lower-hand p04": ("hạ tay", True),
+    "hand-chair p02": ("01, Bí thư; từ 21 giờ 01 là đồng chí Đảng viên 02", False),
+    "name-secretary p04": ("03; từ 21 giờ 01 là đồng chí Đảng viên 04", False),
+    "give-floor p04": ("Phát biểu: đồng chí Đảng viên 04", False),
+    "remove p04": ("04 được chủ trì mời rời phòng họp", False),
+    "p04 check-in-by-code": ("từ 21 giờ 01 dự tại phòng họp", False),
+    "recess, at 21:05, resume": ("giải lao từ 21 giờ 01 đến 21 giờ 05", False),
+    "drop p02 p04, petition": ("Kiến nghị với cấp trên", False),  # too few to approve it
+}
+
+
+@pytest.mark.parametrize("steps", AFTERWARDS)
+@pytest.mark.parametrize("ending", ["close", "abandon", "adjourn until=2026-12-10T12:00:00Z", ""])
+def test_change_after_the_approval_is_read_again_or_appended(steps, ending):
+    words, must_be_read = AFTERWARDS[steps]
+    m = after(f"concluded, at 21:00, read-minutes, agree-minutes, at 21:01, {steps}")
+    if must_be_read and ending == "close":
+        assert m.outcome("close") == "minutes_changed"
+        assert words in m.play("read-minutes, agree-minutes, close").state.minutes_text
+        return
+    if ending:
+        m.play(f"{m.state.chair} {ending}")
+    else:
+        m.alive().later("86400")
+        timed_out(m)
+    read, appended = sealed_texts(m)[0].partition("PHỤ LỤC")[0].split("SAU KHI ĐỌC BIÊN BẢN")
+    assert (words in read, words in appended) == (False, True)
+    assert "được thông qua lúc 21 giờ 00" in appended
+
+
+def test_member_who_was_read_out_as_disconnected_is_stated_to_be_back():
+    m = after("concluded, at 21:00, drop p04, read-minutes, later 20, connect p04, agree-minutes")
+    read, appended = sealed_texts(m.play("close"))[0].split("SAU KHI ĐỌC BIÊN BẢN")
+    assert "mất kết nối từ 21 giờ 00, không trở lại" in read
+    assert "Đảng viên 04 mất kết nối trong 20 giây" in appended
+
+
+def test_move_is_stated_with_its_time_and_reason():
+    m = meeting()
+    later = to_text(START + timedelta(days=1))
+    m.append([events.Rescheduled(later, m.state.place, "Bí thư bận", m.state.authorisation)], "p01")
+    in_both(
+        m.wait(87_000).gather().open().give("p01", "abandon", reason="Mất điện"),
+        "hẹn họp 19 giờ 30 ngày 03/12/2026. Lúc 19 giờ 20 ngày 03/12/2026, buổi họp được chuyển "
+        "sang 19 giờ 30 ngày 04/12/2026; người triệu tập nêu lý do “Bí thư bận”.",
+    )
+
+
+def test_votes_stand_in_the_order_of_voting():
+    m = after("motion, propose-motion i2 text='Sửa cầu', open-vote m2, close-vote m2, announce m2")
+    for text in sealed_texts(m.play("open-vote m1, close-vote m1, announce m1")):
+        assert text.index("Sửa cầu") < text.index("Thông qua Nghị quyết")
+
+
+def test_namesakes_are_told_apart():
+    m = nine(*FIVE, names=dict.fromkeys((4, 5, 9), "Lò Văn An")).to_vote()
+    m.give("p01", "give-floor", person="p04").give("p01", "give-floor", person="p05")
+    minutes, _ = sealed_texts(m)
+    assert "Phát biểu: các đồng chí Lò Văn An (số 4), Lò Văn An (số 5)." in minutes
+    assert minutes.count("Lò Văn An") == minutes.count("Lò Văn An (số ")
+
+
+def test_recorded_time_is_what_the_recorder_confirmed_outside_recesses():
+    m = after("items").confirm(SOUND).play("later 20, recess, later 300, resume, later 15")
+    m.confirm(replace(SOUND, muted=True)).play("at 19:51, abandon")
+    assert SessionRecord(m.state).ended_at == clock("19:51")
+    in_both(m, "Trong 16 phút làm việc, máy ghi xác nhận ghi được tiếng khoảng 35 giây")
+
+
+def test_adopted_item_is_never_called_unsettled():
+    m = voted(nine())
+    minutes, _ = sealed_texts(m.copy().give("p01", "postpone-item", item="i2", reason="Hết giờ"))
+    assert "Kết quả biểu quyết ở mục 2 giữ nguyên" in minutes
+    m.give("p01", "finish-item", item="i2").give("p01", "reopen-item", item="i2")
+    assert m.refused("p01", "postpone-item", item="i2", reason="Hết giờ").code == "item_adopted"
+
+
+def test_inserted_items_get_a_letter():
+    m = after("report, add-item before=i2, add-item before=i2, add-item")
+    assert [str(item.label) for item in m.state.items.values()] == ["1", "1a", "1b", "2", "3", "4"]
+
+
+def test_added_item_declares_its_contents_as_at_the_convening():
+    item = {"title": "Xem xét kỷ luật", "agreed": True, "contents": ["discipline"]}
+    assert after("items").refused("p01", "add-item", **item).code == "barred_online"
+    m = Meeting(convened(mode="in_room")).gather().open().roll_call().to_items()
+    assert m.give("p01", "add-item", **item).state.items["added-4"].line.contents == ("discipline",)
+    reported(m.give("p01", "abandon", reason="Mất điện"))
