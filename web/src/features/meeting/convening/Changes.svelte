@@ -157,17 +157,21 @@
     onact={reschedule}
     onclose={() => (asking = null)}
   >
-    <DateField
-      label={t('draft.starts')}
-      hint={inWords(edit.form.starts)}
-      hour
-      bind:value={edit.form.starts}
-      required
-    />
+    <div class="when">
+      <DateField
+        label={t('draft.starts')}
+        hint={inWords(edit.form.starts)}
+        hour
+        bind:value={edit.form.starts}
+        required
+      />
+      {#if !keepsTime}
+        <MonthSelect starts={edit.form.starts} bind:value={() => edit.form.month, countFor} />
+      {/if}
+    </div>
     <Field label={t('draft.place')} bind:value={edit.form.place} maxlength={200} required />
     <CharacterNotice text={edit.form.place} />
     {#if !keepsTime}
-      <MonthSelect starts={edit.form.starts} bind:value={() => edit.form.month, countFor} />
       <Field label={t('draft.name')} bind:value={edit.form.title} maxlength={200} required />
       <CharacterNotice text={edit.form.title} />
     {/if}
@@ -198,6 +202,12 @@
     display: flex;
     flex-direction: column;
     gap: 8px;
+  }
+  .when {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(14rem, 100%), 1fr));
+    align-items: end;
+    gap: 12px;
   }
   .acts {
     display: flex;
