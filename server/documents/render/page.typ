@@ -159,5 +159,7 @@
   pagebreak()
   set text(size: 12pt)
   flow(doc.annex)
-  shown(doc.annex.last())
+  // Leaves room for a signature that a program puts at the foot of the last page.
+  let codes = doc.annex.last()
+  if codes.rows.len() > 12 { shown(codes) } else { block(breakable: false, inset: (bottom: 35mm), shown(codes)) }
 }

@@ -4,7 +4,7 @@ pyHanko checks what follows a signature. Changes that come with the first signat
 covered by it, so pyHanko accepts them even if they are another page.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from io import BytesIO
 from typing import Any
 
@@ -19,9 +19,9 @@ ACTIVE = {"/A", "/AA", "/XFA"}
 
 
 def require_only_signatures(
-    reader: PdfFileReader, unsigned: bytes, on_page: int, top: float
+    reader: PdfFileReader, unsigned: bytes, tops: Mapping[int, float]
 ) -> None:
-    """Raises SignatureFault unless only signatures were added, below `top` on that page."""
+    """Raises SignatureFault unless only signatures were added, each below its page's top."""
     issued = PdfFileReader(BytesIO(unsigned))
     first, total = issued.xrefs.total_revisions, reader.xrefs.total_revisions
     begins = [file.xrefs.get_startxref_for_revision(0) for file in (issued, reader)]
@@ -33,7 +33,6 @@ def require_only_signatures(
     for holder, key in ((issued.trailer_view, "/Info"), (issued.root, "/Metadata")):
         if key in holder:
             issued_ids.discard(holder.get_value_as_reference(key).idnum)
-    signed_page = issued.find_page_for_modification(on_page)[0].idnum
     for revision in range(first, total):
         resolver = reader.get_historical_resolver(revision)
         freed = {ref.idnum for ref in reader.xrefs.refs_freed_in_revision(revision)}
@@ -50,7 +49,7 @@ def require_only_signatures(
     for number in range(int(issued.root["/Pages"]["/Count"])):
         page = reader.find_page_for_modification(number)[0]
         for annot in _part(page.get_object(), "/Annots"):
-            _require_signature(annot.get_object(), top if page.idnum == signed_page else None)
+            _require_signature(annot.get_object(), tops.get(number))
 
 
 def _part(holder: Any, key: str) -> Any:

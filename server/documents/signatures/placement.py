@@ -12,6 +12,7 @@ from server.documents.signatures.messages import SignatureFault, Signer
 Box = tuple[float, float, float, float]  # left, bottom, right, top; points from the lower left
 WIDTH, HEIGHT, GAP = 190, 46, 8
 MIDDLE = 319  # between the two columns of signatures in reports/page.typ
+MARGIN = 50  # points; only the footer stands lower
 _MARK = f"""
 #import "fit.typ": faces, fit
 #set page(width: {WIDTH}pt, height: {HEIGHT}pt, margin: 1pt, fill: none)
@@ -35,13 +36,22 @@ def signature_page(unsigned: bytes) -> int:
     return len(pages) - 1
 
 
-def signature_box(unsigned: bytes, page: int, signer: Signer) -> Box:
+def end_of_text(unsigned: bytes) -> tuple[int, float]:
+    """Returns the last page's index, and the height below which it has only its footer."""
+    with pypdfium2.PdfDocument(unsigned) as document:
+        last = len(document) - 1
+        words = document[last].get_textpage()
+        bottoms = (words.get_rect(n)[1] for n in range(words.count_rects()))
+        return last, min((y for y in bottoms if y > MARGIN), default=MARGIN) - GAP
+
+
+def signature_box(unsigned: bytes, signer: Signer) -> Box:
     """Returns the rectangle for a visible signature, under the signer's title.
 
     Searching the page also works for minutes of earlier releases. Raises SignatureFault.
     """
     with pypdfium2.PdfDocument(unsigned) as document:
-        words = document[page].get_textpage()
+        words = document[signature_page(unsigned)].get_textpage()
         search, positions = words.search(signer.line, match_case=True), []
         while match := search.get_next():
             left, bottom, _, _ = words.get_charbox(match[0])

@@ -73,7 +73,7 @@ async def add_signature(
     person, field = expected.signers[turn], f"Signature{turn + 1}-{secrets.token_hex(4)}"
     unsigned = pdf[: expected.unsigned_size]
     page = signature_page(unsigned)
-    left, bottom, right, top = map(round, signature_box(unsigned, page, person))
+    left, bottom, right, top = map(round, signature_box(unsigned, person))
     metadata = signers.PdfSignatureMetadata(
         field, "sha256", name=person.name, subfilter=fields.SigSeedSubFilter.PADES
     )

@@ -32,7 +32,7 @@ from server.documents.signatures.messages import (
     ValidSignature,
 )
 from server.documents.signatures.modifications import require_only_signatures
-from server.documents.signatures.placement import signature_box, signature_page
+from server.documents.signatures.placement import end_of_text, signature_box, signature_page
 from server.documents.signatures.revocation_data import embedded_revocation_data
 from server.documents.signatures.trust import (
     WEAK_DIGESTS,
@@ -104,9 +104,10 @@ async def check_integrity(
     Also adds its embedded certificates and revocation data to `trust`.
     """
     reader, unsigned = PdfFileReader(BytesIO(pdf)), pdf[: expected.unsigned_size]
-    page = signature_page(unsigned)
-    top = max(signature_box(unsigned, page, signer)[3] for signer in expected.signers) + LEEWAY
-    require_only_signatures(reader, unsigned, page, top)
+    top = max(signature_box(unsigned, signer)[3] for signer in expected.signers) + LEEWAY
+    # Signing programs are often set to the last page, so the space below an annex is allowed too.
+    tops = dict([end_of_text(unsigned), (signature_page(unsigned), top)])
+    require_only_signatures(reader, unsigned, tops)
     signatures = reader.embedded_regular_signatures
     if not signatures:
         raise SignatureFault("unsigned")

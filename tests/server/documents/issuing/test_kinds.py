@@ -10,7 +10,7 @@ from server.documents.issuing.text_check import first_difference
 from server.documents.render.docx import render_docx
 from server.documents.render.html import render_html
 from server.documents.render.pdf import render_pdf
-from server.documents.signatures.placement import signature_box
+from server.documents.signatures.placement import signature_box, signature_page
 from server.documents.signatures.visible_text import extract_visible_text
 from tests.server.documents.issuing.samples import LONG, documents, empty, large
 from tests.support.hall import classified, hall, people
@@ -34,7 +34,7 @@ def test_each_document_kind_contains_its_expected_text(many):
         ("decision", "Số 05-QĐ/CB", "Điều 1. </strong>Tu sửa tuyến đường số 2 ", "T/M CHI BỘ"),
         ("conclusion", "Số 05-KL/CB", "Làm ngay.", "Tập trung thực hiện."),
         ("notice", "số 2 trước mùa mưa"),
-        ("attendance", f"<td>60</td><td>{LONG} 60</td><td>Dự bị</td>", "NGƯỜI GHI BIÊN BẢN"),
+        ("attendance", f"<td>60</td><td>{LONG} 60</td><td>0</td><td>Dự bị", "NGƯỜI GHI BIÊN BẢN"),
         ("tally", "số 40 trước mùa mưa", "Không thông qua"),
     ):
         assert [words for words in wanted if words not in pages[kind]] == []
@@ -50,7 +50,9 @@ def test_pdf_and_docx_have_same_text_and_space_for_signatures(many):
         body = opened(io.BytesIO(render_docx(document, START))).element.body
         printed = "".join("".join(page.get_text_bounded(*WITHIN) for page in pages).split())
         typed = "".join("".join(body.xpath(".//w:t/text()")).split())
-        for head in {"".join(getattr(block, "head", ())) for block in document.blocks}:
+        for head in {
+            "".join(getattr(block, "head", ())) for block in document.blocks + document.annex
+        }:
             again = "".join(head.split())  # on each page of a table
             printed, typed = printed.replace(again, ""), typed.replace(again, "")
         printed = printed.replace("\x02", "-")  # as pdfium gives a hyphen at the end of a line
@@ -58,12 +60,11 @@ def test_pdf_and_docx_have_same_text_and_space_for_signatures(many):
         for paragraph in body.xpath("./w:p"):
             assert "".join(paragraph.text.split()) in printed
         assert not body.xpath(".//w:sz | .//w:rFonts")  # all of it by styles
+        page = pages[signature_page(pdf)]
         for signer in signers:
             left, bottom, right, top = signature_box(pdf, signer)
-            assert not pages[-1].get_text_bounded(left, bottom, right, top).strip()
-            assert signer.name[:9] in pages[-1].get_text_bounded(
-                left - 40, bottom - 45, right, bottom
-            )
+            assert not page.get_text_bounded(left, bottom, right, top).strip()
+            assert signer.name[:9] in page.get_text_bounded(left - 40, bottom - 45, right, bottom)
 
 
 def test_documents_show_paper_ballot_counts_but_notice_omits_member_ratings():

@@ -111,6 +111,7 @@ def a_script(writer) -> None:
         ("scribe", {"edit": another_page}, "changed"),
         ("scribe", {"edit": a_script}, "changed"),
         ("scribe", {"box": (80, 60, 560, 800)}, "covers"),
+        ("scribe", {"box": (100, 600, 250, 620)}, "covers"),  # on the annex
         ("scribe", {"certify": True, "docmdp_permissions": MDPPerm.NO_CHANGES}, "locked"),
     ],
 )
