@@ -69,7 +69,8 @@ def history_after(before: State, after: State, logged: LoggedEvent) -> History:
 def _hall_is_cut_off(state: State, history: History) -> bool:
     """Whether members sit in the hall, and neither its own device nor one of theirs is online."""
     inside = [m for m in state.members.values() if m.present and m.place is Place.IN_ROOM]
-    known = history.media_now is not None and state.recorder.stage is RecorderStage.RECORDING
-    if not inside or not known or "hall" in (history.media_now or ()):
+    if not inside or history.media_now is None or any(member.connected for member in inside):
         return False
-    return not any(member.connected for member in inside)
+    if state.recorder.stage is not RecorderStage.RECORDING:  # nothing new is known
+        return bool(len(history.hall_link) % 2)
+    return "hall" not in history.media_now

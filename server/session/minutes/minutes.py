@@ -75,13 +75,16 @@ def minutes_to_read_out(state: State) -> str:
 
 
 def must_read_again(state: State) -> bool:
-    """Whether the minutes changed after the reading in a way that the cell must approve."""
+    """Whether the minutes were read to too few, or changed in a way that the cell must approve."""
     with in_wording(state.convened.wording):
         if wording_before(4):
             return state.minutes_stale
         if state.at_reading is None or not state.minutes_text:
             return False
-        if state.minutes_agreed and not headcount(state, state.time).quorate:
+        heard, quorate = (headcount(at, at.time).quorate for at in (state.at_reading, state))
+        if quorate and not heard:
+            return True
+        if state.minutes_agreed and not quorate:
             return False  # nobody could approve the change, so it is appended
         return minutes.substance(state.at_reading) != minutes.substance(state)
 

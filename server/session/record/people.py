@@ -3,18 +3,20 @@
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from itertools import zip_longest
 from typing import Literal
 
 from server.base.texts import say
-from server.session.log.state import Attendance, Member, State, Status
+from server.session.log.state import Attendance, Member, Place, State, Status
 from server.session.record.periods import Period
 
 # `permitted` and `unpermitted` are leaving with and without permission, as the chair states it.
 Cause = Literal[
     "late", "disconnected", "on_hold", "left", "permitted", "unpermitted", "removed", "barred"
 ]
+_EXCLUDED = ("removed", "barred")
+LONG = timedelta(minutes=10)
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +28,7 @@ class Absence:
     reason: str = ""
     lasting: bool = False  # to the end of the session, or until now
     explained: bool = False  # the chair or the minute-taker has stated its cause
+    readmitted_at: datetime | None = None  # after a removal or a suspension
     missed: tuple[str, ...] = ()  # motions on which the member had a vote and cast none
 
 
@@ -34,6 +37,7 @@ class Person:
     member: Member
     minutes: int  # of working time in which they were present
     absences: tuple[Absence, ...]  # without the short reconnects that cost nothing
+    reconnects: tuple[Period, ...]  # those, if they add up to much
 
     @property
     def id(self) -> str:
@@ -80,6 +84,10 @@ def all_absences(state: State, member: Member, end: datetime) -> Iterator[Absenc
     """Yields every absence of an attendee up to `end`, however short."""
     if state.opened_at and state.came_late(member):
         yield Absence(Period(state.opened_at, member.intervals[0].start), "late")
+    elif state.opened_at and member.came_at and member.arrivals:
+        first, late = member.arrivals[0], Period(state.opened_at, member.came_at)
+        if first.place is Place.REMOTE and late.start + LONG < late.end <= first.at:
+            yield Absence(late, "late")  # the roll call waited for them
     for stay, following in zip_longest(member.intervals, member.intervals[1:]):
         if stay.end is None or stay.end > end or (member.present and following is None):
             continue
@@ -96,6 +104,9 @@ def _by_cause(member: Member, away: Period) -> list[Absence]:
             continue
         if parts and (parts[-1].cause, cause) == ("disconnected", "left"):  # noted afterwards
             parts[-1] = replace(parts[-1], cause=cause, reason=status.reason, explained=True)
+            continue
+        if parts and parts[-1].cause in _EXCLUDED and cause not in _EXCLUDED:
+            parts[-1] = replace(parts[-1], readmitted_at=parts[-1].readmitted_at or status.at)
             continue
         if parts:
             parts[-1] = replace(parts[-1], period=Period(parts[-1].period.start, status.at))

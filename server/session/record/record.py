@@ -10,8 +10,8 @@ from pydantic_core import core_schema
 from server.base.times import VIETNAM, from_text, to_text
 from server.session.log import events
 from server.session.log.history import Headcount, Step
-from server.session.log.state import Member, Motion, State
-from server.session.record.people import Absence, Person, all_absences, with_distinct_names
+from server.session.log.state import Member, Motion, Place, State
+from server.session.record.people import LONG, Absence, Person, all_absences, with_distinct_names
 from server.session.record.periods import (
     Period,
     duration,
@@ -28,20 +28,17 @@ _ENDING = (events.FloorEnded, events.VoteVoided, events.Abandoned, events.Closed
 
 @dataclass(frozen=True, slots=True)
 class Vote:
-    """A vote that was opened. `away` are the voters who were present at no time of it."""
+    """A vote that was opened. `away` are the voters without a ballot who were gone at its close."""
 
     motion: Motion
     period: Period
+    present: int  # voters, when it opened
     away: tuple[str, ...]
     not_cast: tuple[str, ...]  # they, and those who were present and did not vote
 
     @property
     def base(self) -> int:
         return self.motion.base.size if self.motion.base else 0
-
-    @property
-    def present(self) -> int:
-        return self.base - len(self.away)
 
 
 class SessionRecord:
@@ -110,13 +107,25 @@ class SessionRecord:
     # Quorum and votes
 
     def corrected(self, count: Headcount, at: datetime) -> Headcount:
-        """Returns a headcount without those who turned out to have been entered by mistake."""
+        """Returns a headcount with the mistakes corrected that were noticed later."""
         wrong = {p for p, period in self.state.struck if period.start <= at < (period.end or at)}
-        return replace(count, voters=count.voters - wrong)
+        overlooked = {p for p, until in self._overlooked.items() if at < until}
+        return replace(count, voters=(count.voters - wrong) | overlooked)
+
+    @cached_property
+    def _voters(self) -> frozenset[str]:
+        return frozenset().union(*(count.voters for count in self.state.history.counts))
+
+    @cached_property
+    def _overlooked(self) -> dict[str, datetime]:
+        """The voters in the base whom the roll call wrongly marked absent, and until when."""
+        voters = (self.state.members[person] for person in self._voters)
+        until = self.state.absence_corrected_at
+        return {m.line.id: at for m in voters if not m.line.exempt and (at := until(m))}
 
     def count_at(self, step: Step) -> Headcount:
-        assert step.count is not None
-        return self.corrected(step.count, step.at)
+        """Returns the headcount after a step; nobody is counted before the roll call ends."""
+        return self.corrected(step.count or Headcount(step.at, frozenset(), 0, 1), step.at)
 
     @cached_property
     def without_quorum(self) -> list[Period]:
@@ -130,30 +139,18 @@ class SessionRecord:
     def votes(self) -> dict[str, Vote]:
         """The votes by motion, in the order in which they were opened."""
         motions = sorted(self.state.motions.values(), key=lambda motion: motion.opened_seq)
-        return {m.id: self._vote(m, m.opened_at) for m in motions if m.opened_at}
+        steps = self.steps(events.VoteOpened, events.VoteClosed, events.VoteVoided)
+        return {m.id: self._vote(m, steps) for m in motions if m.opened_at}
 
-    def _vote(self, motion: Motion, start: datetime) -> Vote:
-        voided = (step.at for step in self.steps(events.VoteVoided) if step.seq > motion.opened_seq)
-        end = motion.closed_at or next(voided, self.state.time)
-        not_cast = tuple(
-            person
-            for person in (motion.base.members if motion.base else ())
-            if not (
-                person in motion.counting.voters if motion.on_paper else motion.has_voted(person)
-            )
-        )
-        opening = next(s for s in self.steps(events.VoteOpened) if s.seq == motion.opened_seq)
-        there = self.count_at(opening).voters if opening.count else frozenset()
-        away = tuple(
-            person
-            for person in not_cast
-            if person not in there
-            and not any(
-                stay.start <= end and (stay.end is None or stay.end > start)
-                for stay in self.state.members[person].intervals
-            )
-        )
-        return Vote(motion, Period(start, end), away, not_cast)
+    def _vote(self, motion: Motion, steps: list[Step]) -> Vote:
+        opening, *later = (step for step in steps if step.seq >= motion.opened_seq)
+        first, last = (self.count_at(step).voters for step in (opening, (*later, opening)[0]))
+        base = motion.base.members if motion.base else ()
+        cast = motion.counting.voters if motion.on_paper else set(filter(motion.has_voted, base))
+        not_cast = tuple(person for person in base if person not in cast)
+        away = tuple(person for person in not_cast if person not in last)
+        period = Period(opening.at, later[0].at if later else self.state.time)
+        return Vote(motion, period, len(first.intersection(base)), away, not_cast)
 
     def votes_during(self, *periods: Period) -> list[Vote]:
         return [vote for vote in self.votes.values() if any(map(vote.period.overlaps, periods))]
@@ -176,9 +173,17 @@ class SessionRecord:
 
     @property
     def partly_present(self) -> list[Person]:
-        """The attendees who missed some of the work before the minutes were approved."""
-        end = self.approval.at if self.approval else self.ended_at
-        return [p for p in self.attendees if any(a.period.start <= end for a in p.absences)]
+        """The attendees who missed a vote, or more than a moment of work before the approval."""
+
+        def missed_much(person: Person) -> bool:
+            absences = list(filter(self.before_approval, person.absences))
+            lost = duration(within((absence.period for absence in absences), self.working))
+            return lost >= BRIEF or any(absence.missed for absence in absences)
+
+        return [person for person in self.attendees if person.reconnects or missed_much(person)]
+
+    def before_approval(self, absence: Absence) -> bool:
+        return self.approval is None or absence.period.start <= self.approval.at
 
     @cached_property
     def speakers(self) -> set[str]:
@@ -188,23 +193,35 @@ class SessionRecord:
         return {p for p, member in self.state.members.items() if member.attended and p in spoke}
 
     def _person(self, member: Member) -> Person:
-        absences = tuple(self._absences(member))
-        present = without(self.working, [absence.period for absence in absences])
-        return Person(member, whole_minutes(present) if member.attended else 0, absences)
+        if member.attended and member.intervals[0].start > self.ended_at:  # the room was left open
+            last = [member.statuses[0], *(s for s in member.statuses if s.at <= self.ended_at)][-1]
+            member = replace(member, attendance=last.attendance, reason=last.reason)
+            return Person(replace(member, intervals=()), 0, (), ())
+        every = list(self._absences(member))
+        absences = tuple(absence for absence in every if self._matters(member.line.id, absence))
+        short = tuple(a.period for a in every if a not in absences and self.before_approval(a))
+        reconnects = short if duration(within(short, self.working)) >= LONG else ()
+        present = without(without(self.working, [a.period for a in absences]), reconnects)
+        return Person(member, whole_minutes(present) * member.attended, absences, reconnects)
 
     def _absences(self, member: Member) -> Iterator[Absence]:
-        person = member.line.id
+        def lost(vote: Vote) -> bool:
+            gets_no_paper = vote.motion.on_paper and member.place is not Place.IN_ROOM
+            return member.line.id in (vote.away if gets_no_paper else vote.not_cast)
+
         for absence in all_absences(self.state, member, self.ended_at):
             decided = (vote for vote in self.votes_during(absence.period) if vote.motion.result)
-            missed = tuple(vote.motion.id for vote in decided if person in vote.not_cast)
-            stated = replace(absence, missed=missed)
-            if why := member.explanations.get(to_text(absence.period.start)):
-                stated = replace(stated, cause=why.cause, reason=why.reason, explained=True)
-            if stated.cause != "disconnected" or stated.explained or self._matters(person, stated):
-                yield stated
+            stated = replace(absence, missed=tuple(v.motion.id for v in decided if lost(v)))
+            why = member.explanations.get(to_text(absence.period.start))
+            if why and (why.cause, absence.cause) != ("disconnected", "left"):  # noted since
+                reason = why.reason or absence.reason
+                stated = replace(stated, cause=why.cause, reason=reason, explained=True)
+            yield stated
 
     def _matters(self, person: str, lost: Absence) -> bool:
-        """Whether to mention a lost connection. One that was read out stays mentioned."""
+        """Whether to mention an absence. One that was read out stays mentioned."""
+        if lost.cause != "disconnected" or lost.explained:
+            return True
         period, read = lost.period, self.steps(events.MinutesRead)[-1:]
         moments = [*read, self.approval] if self.approval else read
         if lost.missed or any(period.start <= step.at <= period.end for step in moments):
@@ -213,8 +230,7 @@ class SessionRecord:
             return False
         if (lost.lasting and self.running) or duration(within([period], self.working)) >= BRIEF:
             return True
-        is_voter = any(person in count.voters for count in self.state.history.counts)
-        return is_voter and any(map(period.overlaps, self.without_quorum))
+        return person in self._voters and any(map(period.overlaps, self.without_quorum))
 
     @cached_property
     def hall_outages(self) -> list[Period]:

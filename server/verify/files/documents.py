@@ -20,7 +20,7 @@ KINDS = {"minutes": "Biên bản", "report": "Báo cáo"}
 READ = "minutes-read.txt"
 CONCLUSION = "kết luận"
 OPINION = "ý kiến"
-TASK, ADOPTED = "việc giao", "nội dung nghị quyết đã thông qua"
+TASK = "việc giao"
 MAX_QUOTED = 120  # characters
 _MARKUP = re.compile(r"<[^<>]*>")
 
@@ -88,8 +88,6 @@ def quoted(words: str) -> str:
 def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
     """Yields (seq, kind, text) of logged values that the documents' JSON must contain."""
     yield from logged_remarks(log)
-    for adopted in adoptions(log) if _wording(log) >= 4 else ():
-        yield from ((adopted.seq, ADOPTED, row["text"]) for row in adopted.version.text["parts"])
     summons = last_summons(log)
     for entry in log:
         if entry.data and entry is summons:
@@ -101,15 +99,13 @@ def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
 
 def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str, str]]:
     """Yields (seq, kind, text) of logged passages that the document's HTML must contain."""
-    attached = set[str]()  # from wording 4 on, the minutes name an adopted text by its hash
+    attached = set[str]()  # from wording 4 on, the report does not repeat an adopted text
     for adopted in adoptions(log):
-        text, digest = adopted.version.text, adopted.version.hash
-        if _wording(log) < 4:
-            yield from ((adopted.seq, ADOPTED, r["text"]) for r in (*text["parts"], *text["tasks"]))
-            continue
-        attached |= {row["text"] for row in text["tasks"]}
-        if kind == "minutes":
-            yield adopted.seq, f"mã của {ADOPTED}", " ".join(re.findall(r"....", digest))
+        for row in (*adopted.version.text["parts"], *adopted.version.text["tasks"]):
+            if kind == "report" and _wording(log) >= 4:
+                attached.add(row["text"])
+            else:
+                yield adopted.seq, "nội dung nghị quyết đã thông qua", row["text"]
     for seq, what, words in logged_remarks(log):
         if (what != OPINION or kind == "minutes") and not (what == TASK and words in attached):
             yield seq, what, words

@@ -65,6 +65,6 @@ async def test_signed_documents_show_numbers_recorded_in_log(pair: Pair, tmp_pat
     report = (await cell_side.services.blobs.get(prefix + "report.html")).decode()
     assert "Số 02-BB/CB" in minutes
     assert "Số 02-BC/CB" in report
-    assert "Nghị quyết được thông qua mang số 02-NQ/CB." in minutes
+    assert "Nghị quyết số 02-NQ/CB" in minutes
     facts = json.loads(await cell_side.services.blobs.get(prefix + "minutes.json"))
     assert dict(facts["numbers"]) == dict.fromkeys(KINDS, 2)

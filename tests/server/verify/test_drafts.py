@@ -113,8 +113,5 @@ def test_report_misquoting_adopted_text_is_detected() -> None:
             return wording_faults(ZipSource(package), log, m.state.minutes_hash)
 
     assert faults_with({}) == []
-    [fault] = faults_with({"report.json": files["report.json"].replace(b"400 m", b"40 m")})
+    [fault] = faults_with({"minutes.html": files["minutes.html"].replace(b"400 m", b"40 m")})
     assert "“Lắp xong 400 m ống nước cho khu Nà Lúa.”" in fault
-    digits = m.state.drafts["i2"].current.hash.upper()
-    other = files["minutes.html"].replace(f"{digits[:4]} {digits[4:8]}".encode(), b"0000 0000")
-    assert "mã của nội dung nghị quyết" in faults_with({"minutes.html": other})[0]

@@ -7,7 +7,11 @@ from server.session.log import events
 from server.session.log.state import Attendance
 from server.session.minutes import drafts
 from server.session.minutes.corrections import correction_sentence
-from server.session.minutes.current.attendance import absence_clause, struck_sentences
+from server.session.minutes.current.attendance import (
+    absence_clause,
+    reconnects_clause,
+    struck_sentences,
+)
 from server.session.minutes.current.sentences import (
     capital,
     closed_period_text,
@@ -26,7 +30,6 @@ from server.session.minutes.phrases import group_hex_digits
 from server.session.record.people import Person
 from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
-from voting.decision import DecisionKind
 
 _NOT_ATTENDED = {
     Attendance.ABSENT: "absent",
@@ -79,13 +82,12 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
     if member.reason and not person.attended:
         yield text("noted_reason", reason=in_quotes(member.reason))
     yield from (absence_clause(record, absence) for absence in person.absences)
+    if person.reconnects:
+        yield reconnects_clause(person)
 
 
 def correction_sentences(record: SessionRecord) -> Iterator[str]:
     state = record.state
-    for member in state.members.values():
-        if at := state.absence_corrected_at(member):
-            yield say("reports.minutes.misnoted", name=member.line.name, time=time_vi(at))
     yield from (words for words, _ in struck_sentences(record))
     for step in state.corrected_steps:
         if not isinstance(step.event, events.ItemAdded | events.HandLowered):
@@ -102,8 +104,9 @@ def recorded_sentence(facts: SessionFacts) -> str:
     sound, picture = record.recorded("sound"), record.recorded("picture")
     lengths = {"sound": sound, "picture": picture, "working": record.working}
     figures = {key: length_text(duration(periods)) for key, periods in lengths.items()}
+    media = [medium for medium in ("sound", "picture") if lengths[medium]]
     paused = any(vote.box and vote.box.paused for vote in facts.votes)
-    recorded = text("recorded" if sound or picture else "nothing_recorded", **figures)
+    recorded = text(f"recorded.{'_and_'.join(media) or 'nothing'}", **figures)
     return joined(recorded, say("ballots.minutes.box.evidence_paused") if paused else "")
 
 
@@ -122,11 +125,9 @@ def recording_faults(facts: SessionFacts) -> Iterator[str]:
 
 
 def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:
-    """Yields the adopted drafts that are not issued as the resolution."""
-    motions = facts.record.state.motions
+    """Yields the adopted drafts, which the committee must see before a resolution is signed."""
     for draft in facts.drafts:
-        if draft.motion and motions[draft.motion].kind is not DecisionKind.RESOLUTION:
-            yield from drafts.outcome_paragraphs(draft)
+        yield from drafts.outcome_paragraphs(draft) if draft.motion else ()
 
 
 def _codes(facts: SessionFacts) -> Iterator[tuple[str, str]]:

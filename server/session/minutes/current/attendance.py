@@ -9,6 +9,7 @@ from server.base.texts import say
 from server.session.log import events
 from server.session.log.state import Attendance, Place, State
 from server.session.minutes.amendments import amendment_sentence
+from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current.sentences import (
     capital,
     circumstance,
@@ -27,20 +28,21 @@ from server.session.minutes.origins import cite, noted
 from server.session.minutes.phrases import comrade, quoted
 from server.session.minutes.telephone import call_sentences
 from server.session.record.people import Absence, Person
-from server.session.record.periods import Period, duration
+from server.session.record.periods import Period, duration, whole_minutes
 from server.session.record.record import SessionRecord
 
 SLIP = timedelta(minutes=5)  # a removal that was undone sooner stands only in the annex
 
 
 def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
-    state = record.state
+    state, so_far = record.state, record.running or record.approval is not None
     yield from (circumstance(f"- {line}") for line in office_sentences(record))
     for line in (*guest_sentences(state), _totals(record), *_roll(record)):
         yield paragraph(f"- {line}")
     yield from map(paragraph, standing_sentences(state))
     for line in (
-        *absence_sentences(record, lambda absence: not _is_slip(record, absence)),
+        *absence_sentences(record, lambda absence: not _is_slip(record, absence), so_far),
+        *guest_departures(record),
         *_places(record),
         *call_sentences(state),
         *interruption_sentences(record),
@@ -51,7 +53,11 @@ def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
 
 def _is_slip(record: SessionRecord, absence: Absence) -> bool:
     undone = absence.cause == "removed" and not absence.lasting
-    return undone and duration([absence.period]) < SLIP and not record.votes_during(absence.period)
+    return undone and _is_harmless(record, absence.period)
+
+
+def _is_harmless(record: SessionRecord, removal: Period) -> bool:
+    return duration([removal]) < SLIP and not record.votes_during(removal)
 
 
 def office_sentences(record: SessionRecord) -> Iterator[str]:
@@ -74,6 +80,19 @@ def guest_sentences(state: State) -> Iterator[str]:
         if guest.came_at:
             time = time_vi(guest.came_at)
             yield say("desk.sat_in", name=guest.name, committee=guest.committee, time=time)
+
+
+def guest_departures(record: SessionRecord) -> Iterator[str]:
+    inside, seen = set[str](), set[str]()
+    for step in record.steps(events.GuestAnswered, events.GuestLeft):
+        assert isinstance(step.event, events.GuestAnswered | events.GuestLeft)
+        guest = step.event.guest
+        enters = isinstance(step.event, events.GuestAnswered) and step.event.admitted
+        if guest in seen and enters != (guest in inside) and step.at <= record.ended_at:
+            name = record.state.guests[guest].name
+            yield text("guest_back" if enters else "guest_left", name=name, time=time_vi(step.at))
+        inside = inside | {guest} if enters else inside - {guest}
+        seen |= inside
 
 
 def _standings(people: list[Person]) -> dict[str, int]:
@@ -121,6 +140,15 @@ def uncounted_sentences(record: SessionRecord) -> Iterator[str]:
         if member.attendance is Attendance.REMOVED and member.since:
             params = {"name": member.line.name, "time": time_vi(member.since)}
             yield text("turned_away", **params, reason=in_quotes(member.reason))
+    for step in record.state.corrected_steps:
+        if isinstance(step.event, events.Readmitted) and step.removed_at:
+            stays = record.state.members[step.event.person].intervals
+            period, uncounted = (
+                Period(step.removed_at, step.at),
+                not stays or stays[0].start > step.removed_at,
+            )
+            if uncounted and not _is_harmless(record, period):
+                yield joined(correction_sentence(record.state, step), during_votes(record, period))
     if visitors := [person for person in people if person.member.line.temporary == "here"]:
         came = comrades(person.name for person in visitors if person.attended)
         yield text("visitors", count=len(visitors), who=came)
@@ -137,27 +165,39 @@ def _with_reasons(people: list[Person]) -> str:
     )
 
 
-def absence_clause(record: SessionRecord, absence: Absence) -> str:
+def absence_clause(record: SessionRecord, absence: Absence, so_far: bool = False) -> str:
     period = absence.period
-    lasting = text("lasting", begin=time_vi(period.start))
+    lasting = text("so_far" if so_far else "lasting", begin=time_vi(period.start))
     when = lasting if absence.lasting else closed_period_text(period)
     clauses = [text(f"away.{absence.cause}", when=when, end=time_vi(period.end))]
     if absence.reason:
         key = "chairs_reason" if absence.cause == "removed" else "noted_reason"
         clauses.append(text(key, reason=in_quotes(absence.reason)))
+    if absence.readmitted_at:
+        clauses.append(text("readmitted", time=time_vi(absence.readmitted_at)))
     if absence.missed:
         clauses.append(text("missed", votes=vote_names(record, absence.missed)))
     return "; ".join(clauses)
 
 
-def absence_sentences(record: SessionRecord, wanted: Callable[[Absence], bool]) -> Iterator[str]:
+def absence_sentences(
+    record: SessionRecord, wanted: Callable[[Absence], bool], so_far: bool = False
+) -> Iterator[str]:
     """Yields the absences in time order. Those who were away together share a sentence."""
     absences = ((a, p.name) for p in record.people.values() for a in p.absences if wanted(a))
     names = defaultdict(list)
     for absence, name in sorted(absences, key=lambda pair: pair[0].period.start):
-        names[absence_clause(record, absence)].append(name)
+        names[absence_clause(record, absence, so_far)].append(name)
     for clause, group in names.items():
         yield capital(f"{comrades(dict.fromkeys(group))} {clause}.")
+    for person in (person for person in record.people.values() if person.reconnects):
+        yield capital(f"{comrade(person.name)} {reconnects_clause(person)}.")
+
+
+def reconnects_clause(person: Person) -> str:
+    return text(
+        "reconnects", count=len(person.reconnects), minutes=whole_minutes(person.reconnects)
+    )
 
 
 def interruption_sentences(record: SessionRecord) -> Iterator[str]:
@@ -193,10 +233,15 @@ def standing_sentences(state: State) -> Iterator[str]:
 
 
 def struck_sentences(record: SessionRecord) -> Iterator[tuple[str, bool]]:
-    """Yields a sentence for each mistaken check-in, and whether a vote fell into its time."""
+    """Yields a sentence for each mistake in the roll, and whether a vote fell into its time."""
     for person, wrong in record.state.struck:
         period = Period(wrong.start, wrong.end or record.ended_at)
         times = {"since": time_vi(period.start), "until": time_vi(period.end)}
         struck = say("reports.minutes.struck", name=record.state.name(person), **times)
         votes = during_votes(record, period)
         yield joined(struck, votes), bool(votes)
+    for member in record.state.members.values():
+        if at := record.state.absence_corrected_at(member):
+            misnoted = say("reports.minutes.misnoted", name=member.line.name, time=time_vi(at))
+            votes = during_votes(record, Period(record.opened_at, at))
+            yield joined(misnoted, votes), bool(votes)

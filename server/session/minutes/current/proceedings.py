@@ -22,6 +22,7 @@ from server.session.minutes.current.sentences import (
     joined,
     period_text,
     text,
+    time_in,
 )
 from server.session.minutes.current.votes import held_votes, vote_blocks
 from server.session.minutes.document import Block, Heading, paragraph, sentence, time_vi
@@ -59,11 +60,15 @@ class Proceedings:
                 yield from content
                 continue
             again, item = key in held[:n], self.state.items[key]
-            when = text("resumed_at" if again else "begun_at", time=time_vi(section.first.at))
+            when = text(
+                "resumed_at" if again else "begun_at", time=time_in(self.record, section.first.at)
+            )
             yield self._heading(item, when)
             content[:0] = () if again else self._introduction(item)
             content += () if key in held[n + 1 :] else self._outcome(item)
             yield from content or [circumstance(text("no_notes"))]
+        if self.state.agenda_approved_at is None:
+            yield paragraph(say("reports.minutes.agenda_open"))
         for key, item in self.state.items.items():
             if key not in held:
                 yield from (self._heading(item), *self._introduction(item), *self._outcome(item))
@@ -121,6 +126,11 @@ class Proceedings:
                     self.state.drafts[item].amendments, self.drafts[item].amendments, strict=True
                 )
                 yield from (drafts.amendment_paragraph(told) for a, told in pairs if a.id == key)
+            case events.DraftWithdrawn(item) if step.at >= record.opened_at:
+                versions = self.state.drafts[item].versions
+                if versions[-1].at > step.at:
+                    title = [old for old in versions if old.at <= step.at][-1].text.title
+                    yield paragraph(text("draft_replaced", time=time, title=in_quotes(title)))
             case events.DraftRevised(item=item, version=version) if item in self.drafts:
                 requests = self.drafts[item].requests
                 yield from (drafts.request_paragraph(r) for r in requests if r.version == version)

@@ -8,7 +8,7 @@ from server.session.log.stages import Stage
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current import annex, attendance, summons, votes, work
 from server.session.minutes.current.proceedings import conclusion_sentence, unfinished_sentence
-from server.session.minutes.current.sentences import item_title, joined, text
+from server.session.minutes.current.sentences import item_title, joined, text, time_and_day, time_in
 from server.session.minutes.document import (
     Block,
     Document,
@@ -22,7 +22,7 @@ from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number, format_document_number
 from server.session.minutes.phrases import footer, manner_of, on_behalf, within_sentence
 from server.session.minutes.telephone import call_sentences
-from server.session.record.periods import whole_minutes
+from server.session.record.periods import duration, whole_minutes
 from server.session.record.record import SessionRecord
 
 
@@ -86,7 +86,7 @@ def introduction(facts: SessionFacts) -> Iterator[Block]:
     yield paragraph(_session(record))
     yield from map(paragraph, summons.kind_sentences(record.state))
     if record.state.stage is not Stage.CLOSED:
-        yield paragraph(joined(*summons.ending_sentences(record)))
+        yield paragraph(text("broken_off"))
 
 
 def session_blocks(facts: SessionFacts) -> Iterator[Block]:
@@ -101,8 +101,8 @@ def _session(record: SessionRecord) -> str:
         "held",
         cell=state.convened.cell_name,
         manner=manner_of(state.convened.mode, state.place),
-        begin=summons.time_and_day(record.opened_at),
-        end=summons.time_in(record, record.ended_at),
+        begin=time_and_day(record.opened_at),
+        end=time_in(record, record.ended_at),
         minutes=record.minutes,
         recess=text("recess_minutes", n=recess) if recess else "",
     )
@@ -115,8 +115,18 @@ def _session(record: SessionRecord) -> str:
         excused=sum(person.excused for person in record.expected),
         unexcused=sum(person.unexcused for person in record.expected),
     )
+    own = sum(member.line.temporary != "here" for member in state.members.values())
+    others = own - len(record.expected)
+    not_counted = text("not_counted", count=others) if others and state.roll_seq else ""
     offices, guests = attendance.office_sentences(record), attendance.guest_sentences(state)
-    return joined(held, *offices, came if state.roll_seq else "", *guests)
+    return joined(
+        held,
+        *offices,
+        came if state.roll_seq else "",
+        not_counted,
+        *guests,
+        *attendance.guest_departures(record),
+    )
 
 
 def _points(facts: SessionFacts) -> Iterator[str]:
@@ -129,8 +139,11 @@ def _points(facts: SessionFacts) -> Iterator[str]:
     yield from attendance.interruption_sentences(record)
     for vote, counted in votes.held_votes(record):
         yield from votes.remarks_on(record, vote, counted)
+    heard = duration(record.recorded("sound"))
+    if 2 * heard < duration(record.working) and not state.convened.one_room:
+        yield text("little_sound")
     yield from annex.recording_faults(facts)
-    yield from attendance.absence_sentences(record, lambda _: True)
+    yield from attendance.absence_sentences(record, record.before_approval)
     yield from attendance.uncounted_sentences(record)
     yield from attendance.standing_sentences(state)
     yield from (words for words, in_vote in attendance.struck_sentences(record) if in_vote)
@@ -158,7 +171,7 @@ def _tasks(facts: SessionFacts) -> Iterator[Block]:
         yield paragraph(work.note_sentence(state, note))
     if state.conclusion:
         yield paragraph(conclusion_sentence(state.conclusion))
-    if adopted := sum(task.text.voted for task in facts.course.tasks):
+    if adopted := sum(len(draft.tasks) for draft in facts.drafts):
         yield paragraph(text("adopted_tasks", count=adopted))
     yield from work.review_table(facts)
     yield from work.task_blocks(facts, with_adopted=False)

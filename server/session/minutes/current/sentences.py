@@ -2,9 +2,10 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
 from server.base.texts import say
+from server.base.times import date_vi
 from server.session.minutes.document import Paragraph, Run, time_vi
 from server.session.minutes.origins import Origin, TypedText, cite
 from server.session.minutes.phrases import quoted
@@ -52,6 +53,15 @@ def day_text(iso: str) -> str:
     return f"{date.fromisoformat(iso):%d/%m/%Y}"
 
 
+def time_and_day(at: datetime) -> str:
+    return text("time_and_day", time=time_vi(at), day=date_vi(at))
+
+
+def time_in(record: SessionRecord, at: datetime) -> str:
+    """Formats a time, with its day if the session opened on another."""
+    return time_vi(at) if date_vi(at) == date_vi(record.opened_at) else time_and_day(at)
+
+
 def length_text(length: timedelta) -> str:
     minutes, seconds = divmod(int(length.total_seconds()), 60)
     return joined(
@@ -70,7 +80,8 @@ def closed_period_text(period: Period) -> str:
     begin, length = time_vi(period.start), period.end - period.start
     if length < timedelta(minutes=1):
         return text("moment", begin=begin, length=length_text(length))
-    return text("period", begin=begin, end=time_vi(period.end))
+    end = time_and_day(period.end) if length >= timedelta(hours=12) else time_vi(period.end)
+    return text("period", begin=begin, end=end)
 
 
 def vote_names(record: SessionRecord, motions: Iterable[str]) -> str:

@@ -1,27 +1,23 @@
 """Sentences on how a session was convened, and how it ended."""
 
 from collections.abc import Iterator
-from datetime import datetime
 
 from server.base.texts import say
-from server.base.times import date_vi, from_text
+from server.base.times import from_text
 from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.session.minutes.course_facts import course_facts
-from server.session.minutes.current.sentences import day_text, in_quotes, joined, text
-from server.session.minutes.document import time_vi
+from server.session.minutes.current.sentences import (
+    day_text,
+    in_quotes,
+    joined,
+    text,
+    time_and_day,
+    time_in,
+)
 from server.session.minutes.origins import noted
 from server.session.minutes.phrases import quoted
 from server.session.record.record import SessionRecord
-
-
-def time_and_day(at: datetime) -> str:
-    return text("time_and_day", time=time_vi(at), day=date_vi(at))
-
-
-def time_in(record: SessionRecord, at: datetime) -> str:
-    """Formats a time, with its day if the session opened on another."""
-    return time_vi(at) if date_vi(at) == date_vi(record.opened_at) else time_and_day(at)
 
 
 def summons_sentences(record: SessionRecord) -> Iterator[str]:

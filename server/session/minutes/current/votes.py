@@ -125,7 +125,11 @@ def result_blocks(facts: SessionFacts) -> Iterator[Block]:
     if rows := tuple(_row(record, vote, counted) for vote, counted in decided):
         columns = head("item", "motion", "present", "approve", "needed", "result")
         yield Table((4, 16, 4, 7, 3, 6), columns, rows)
-    for _, counted in decided:
+    for vote, counted in decided:
+        silent = len(vote.not_cast) - len(vote.away)
+        others = {"against": counted.disapprove, "abstain": counted.abstain, "silent": silent}
+        if any(others.values()) and not counted.paper:
+            yield paragraph(text("split", name=vote_names(record, [counted.motion]), **others))
         if counted.paper:
             how = text("how.box" if counted.box else "how.paper")
             yield paragraph(text("secret", name=vote_names(record, [counted.motion]), how=how))

@@ -44,7 +44,7 @@ VOTED = f"""NGHỊ QUYẾT tháng 12 ----- I. ĐÁNH GIÁ THÁNG 11
     1. Lắp xong 400 m ống nước cho khu Nà Lúa. 2. {LABOUR} 3. {CANAL}
     Phân công thực hiện TT Nhiệm vụ Người thực hiện Thời hạn 1 Mua ống nước Đảng viên 04 20/12/2026
     2 Chi đoàn dọn vệ sinh hằng tuần
-    Hội nghị biểu quyết thông qua toàn văn trên (dự thảo bản số 2) với 3/5 đồng chí tán thành"""
+    Nghị quyết được thông qua ngày 03/12/2026 với 3/5 đồng chí tán thành"""
 THIRD_POINT = "decided.m2.part.canal"
 
 
@@ -101,7 +101,7 @@ def test_additional_resolution_is_printed_with_own_vote_result():
     course = fold_history(decide(m.open_vote("m2"), passes=True).to_close().entries)
     printed = word_text(draft_document(course, version_of(course, {})))
     assert "Nghị quyết tháng 12 I. ĐÁNH GIÁ" in printed
-    assert "đạt 60%. Trồng cây. Hội nghị biểu quyết thông qua với 3/5" in printed
+    assert "-BB/CB). Trồng cây. Hội nghị biểu quyết thông qua với 3/5" in printed
 
 
 def test_unvoted_tasks_are_printed_apart_from_adopted_tasks():
@@ -117,13 +117,14 @@ def test_unvoted_tasks_are_printed_apart_from_adopted_tasks():
     for document in (notice, sealed_document("report", course)):
         tables = (block for block in document.blocks if isinstance(block, Table))
         tasks = {table.head[0]: [row[0] for row in table.rows] for table in tables}
-        assert tasks["Việc trong nghị quyết đã thông qua"] == ["Mua ống nước"]
-        assert tasks["Việc giao kỳ này"] == [
-            f"“{task}” (chủ trì ghi, không qua biểu quyết)" for task in (LEVY, "Thu tiền")
+        adopted = tasks.get("Việc trong nghị quyết đã thông qua")
+        assert adopted == (["Mua ống nước"] if document is notice else None)
+        assert tasks["Việc giao kỳ này, không qua biểu quyết"] == [
+            f"“{task}” (chủ trì ghi)" for task in (LEVY, "Thu tiền")
         ]
     minutes = word_text(sealed_document("minutes", course))
-    assert "Mua ống nước. Hạn: 20/12/2026. Theo biểu quyết ở mục 2." in minutes
-    assert "“Thu tiền”. Hạn: 20/12/2026. Giao thêm sau biểu quyết ở mục 2." in minutes
+    assert "Giao đồng chí Đảng viên 04: Mua ống nước. Hạn: 20/12/2026." in minutes
+    assert "không qua biểu quyết: “Thu tiền”, hạn ngày 20/12/2026." in minutes
 
 
 def test_verification_finding_quotes_text_typed_in_recipients_field(held, course):
@@ -243,7 +244,7 @@ def swapped(document, before: str, after: str):
         ("resolution", "THÁNG 12", "NĂM 2027", "ở tên phần II."),
         ("resolution", "20/12/2026", "02/12/2026", "ở nhiệm vụ 1."),
         ("resolution", "vệ sinh", "kho", "ở nhiệm vụ 2."),
-        ("resolution", "đạt 60%.", f"đạt 60%. {LEVY}", "không ghi rõ, ở “Hội nghị biểu quyết"),
+        ("resolution", "CB).", f"CB). {LEVY}", "không ghi rõ, ở “Nghị quyết được"),
         ("conclusion", "Đã thông qua", "Đã bác bỏ", "ở kết luận mục 2."),
     ],
 )

@@ -51,8 +51,8 @@ def test_members_who_close_the_page_are_named_with_the_vote_that_they_missed():
     m = voted(nine().wait(120).alive(*FIVE)).to_close()
     in_both(
         m,
-        "Đảng viên 06, Đảng viên 07, Đảng viên 08, Đảng viên 09 mất kết nối từ 19 giờ 32, "
-        "không trở lại; không dự biểu quyết mục 2.",
+        "Đảng viên 06, Đảng viên 07, Đảng viên 08, Đảng viên 09 mất kết nối từ 19 giờ 32",
+        "từ 19 giờ 32 đến hết buổi họp; không dự biểu quyết mục 2",
         "khi có mặt 5/9",
     )
     minutes, report = sealed_texts(m)
@@ -64,7 +64,7 @@ def test_members_who_close_the_page_are_named_with_the_vote_that_they_missed():
 def test_departure_that_is_noted_later_keeps_its_real_time():
     m = voted(nine().wait(120).drop("p09"))
     m.give("p03", "mark-absent", person="p09", with_reason=False)
-    in_both(m.to_close(), "Đảng viên 09 rời họp từ 19 giờ 32, không trở lại")
+    in_both(m.to_close(), "Đảng viên 09 rời họp từ 19 giờ 32")
 
 
 def test_absence_is_stated_after_the_return_and_can_be_explained():
@@ -91,6 +91,8 @@ def test_absence_is_stated_after_the_return_and_can_be_explained():
         ),
         ("items, drop p04, later 600, remove p04", ["disconnected", "removed"]),
         ("items, remove p04, later 60, readmit p04, later 5, connect p04", ["removed"]),
+        ("items, remove p04, later 60, readmit p04, later 600, connect p04", ["removed"]),
+        ("items, suspend p04, later 9, note-standing p04 standing=as_convened", ["barred"]),
         ("items, suspend p04", ["barred"]),
     ],
 )
@@ -156,7 +158,7 @@ def test_deserted_session_ends_when_its_chair_went():
 # What happens after the approval: the words that it adds, and whether they must be read.
 AFTERWARDS = {
     "mark-absent p05 with_reason=yes reason=Ốm": ("Đảng viên 05 (“Ốm”)", True),
-    "connect p05, attend p05": ("Dự họp: 5/6", True),
+    "connect p05, attend p05, give-floor p05": ("Dự họp: 5/6", True),
     "p04 reserve-opinion": ("Đảng viên 04 bảo lưu ý kiến", True),
     "note p04": ("Đảng viên 04 phát biểu", True),
     "give-task p04 due=2026-12-20": ("hạn ngày 20/12/2026", True),
@@ -195,7 +197,7 @@ def test_change_after_the_approval_is_read_again_or_appended(steps, ending):
 def test_member_who_was_read_out_as_disconnected_is_stated_to_be_back():
     m = after("concluded, at 21:00, drop p04, read-minutes, later 20, connect p04, agree-minutes")
     read, appended = sealed_texts(m.play("close"))[0].split("SAU KHI ĐỌC BIÊN BẢN")
-    assert "mất kết nối từ 21 giờ 00, không trở lại" in read
+    assert "mất kết nối từ 21 giờ 00, chưa vào lại" in read
     assert "Đảng viên 04 mất kết nối trong 20 giây" in appended
 
 
@@ -250,3 +252,45 @@ def test_added_item_declares_its_contents_as_at_the_convening():
     m = Meeting(convened(mode="in_room")).gather().open().roll_call().to_items()
     assert m.give("p01", "add-item", **item).state.items["added-4"].line.contents == ("discipline",)
     reported(m.give("p01", "abandon", reason="Mất điện"))
+
+
+VOTE = "open-vote m1, later 30, close-vote m1 despite_disconnected=yes, announce m1, later 30"
+
+
+@pytest.mark.parametrize(
+    ("steps", "words"),
+    [
+        (
+            f"motion, connect p05, remove p05, later 60, {VOTE}, readmit p05",
+            "“Có việc”. Trong thời gian đó có biểu quyết mục 2.",
+        ),
+        (f"motion, later 9, {VOTE}, mark-in-room p05 all_along=yes", "có mặt 5/5 đảng viên"),
+        ("items" + ", later 10, drop p04, later 110, connect p04" * 6, "6 lần, tổng cộng 11 phút"),
+        (
+            "roll, attend p01 p02 p03 p04, at 20:10, connect p05, attend p05, finish-roll-call",
+            "Đảng viên 05 vào họp lúc 20 giờ 10",
+        ),
+        ("items, knock g1, answer-guest g1, at 19:31, depart g1", "cấp trên rời họp lúc 19 giờ 31"),
+        ("agreed, at 19:50, drop p02 p03 p04, connect p05, attend p05, close", " 4/6 đ"),
+    ],
+)
+def test_rare_event_is_stated_in_the_body_of_both_documents(steps, words):
+    for text in sealed_texts(after(steps)):
+        assert words in text.partition("PHỤ LỤC")[0]
+
+
+def test_voter_who_is_cut_off_during_a_vote_is_absent_from_it():
+    m = after("vote, later 1, drop p04, later 9, close-vote m1 despite_disconnected=yes")
+    minutes, _ = sealed_texts(m.play("announce m1"))
+    assert "với 4/5 đảng viên" in minutes
+    assert "0/5 (0%) · 0 · 0 · 3 · 2" in minutes
+
+
+def test_minutes_that_were_read_to_too_few_are_read_again():
+    steps = "concluded, drop p02 p04, read-minutes, connect p02 p04, agree-minutes"
+    assert outcome(steps) == "minutes_changed"
+
+
+def test_restart_of_the_server_makes_nobody_a_partial_attendee():
+    m = after("items, later 60, alive, later 8, connect p01 p02 p03 p04")
+    assert SessionRecord(m.state).partly_present == []
