@@ -9,7 +9,7 @@ from typing import Literal
 
 from server.base.model import Model
 from server.base.texts import say
-from server.recordings.timeline import gap_reason
+from server.recordings.timeline import gap_reason, section_title, sections
 from server.session.log import events
 from server.session.log.attendance import tally_of
 from server.session.log.events import LoggedEvent
@@ -51,10 +51,9 @@ def chapters_of(session: str, log: Sequence[LoggedEvent]) -> list[Chapter]:
 
 
 def _items(state: State, end: datetime) -> Iterator[Chapter]:
-    for item in state.items.values():
-        title = short_title(f"{item.label}. {item.line.title}")
-        for span in item.spans:
-            yield Chapter(kind="item", at=span.start, until=span.end or end, title=title)
+    for span, item in sections(state):
+        title = short_title(section_title(item))
+        yield Chapter(kind="item", at=span.start, until=span.end or end, title=title)
 
 
 def _event_chapter(state: State, entry: LoggedEvent) -> Chapter | None:

@@ -75,10 +75,31 @@ class RecordingClock:
         return min(max(ms, 0), self.length)
 
 
-def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
+def sections(state: State) -> list[tuple[Interval, Item | None]]:
+    """Returns the periods of items and recesses (None) in order. A recess interrupts its item."""
+    parts: list[tuple[Interval, Item | None]] = [(pause, None) for pause in state.recesses]
     for item in state.items.values():
         for span in item.spans:
-            yield _item_mark(item, span, clock)
+            end = span.end or datetime.max.replace(tzinfo=UTC)
+            pauses = [pause for pause in state.recesses if span.start <= pause.start < end]
+            starts = [span.start, *(pause.end for pause in pauses)]
+            ends = [*(pause.start for pause in pauses), span.end]
+            parts += [
+                (Interval(start, until), item)
+                for start, until in zip(starts, ends, strict=True)
+                if start and (start == span.start or start != state.ended_at)
+            ]
+    return sorted(parts, key=lambda part: part[0].start)
+
+
+def section_title(item: Item | None) -> str:
+    return f"{item.label}. {item.line.title}" if item else say("recordings.recess")
+
+
+def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
+    for span, item in sections(state):
+        yield _section_mark(item, span, clock)
+        if item:
             yield from _attachment_marks(state, item, span, clock)
     for motion in state.motions.values():
         if motion.opened_at is not None:
@@ -162,13 +183,13 @@ def gap_reason(reason: str) -> str:
     return reason_text(reason) if reason else say("recordings.gap.unknown")
 
 
-def _item_mark(item: Item, span: Interval, clock: RecordingClock) -> TimelineMark:
+def _section_mark(item: Item | None, span: Interval, clock: RecordingClock) -> TimelineMark:
     return TimelineMark(
         at_ms=clock.at(span.start),
         end_ms=clock.until(span.end),
         kind="item",
-        label=f"{item.label}. {item.line.title}",
-        detail=item.conclusion or item.postponed_why,
+        label=section_title(item),
+        detail=(item.conclusion or item.postponed_why) if item else "",
         person=None,
     )
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from server.oversight.desk.figures import compute_figures
 from server.recordings.chapters import Chapter, chapters_of
+from tests.server.session.law.scripted import after, clock
 from tests.server.verify.answering import ALL, answers, cast, split
 from tests.support.hall import hall
 from tests.support.meeting import Meeting, convened
@@ -35,6 +36,15 @@ def test_removal_and_voided_vote_are_incidents_before_the_repeated_vote() -> Non
     assert (voided.figures, voided.note) == ("Lúc hủy 3/7", "“Lỗi đường truyền”")
     assert (vote.outcome, vote.figures) == ("passed", "5/7, cần 4")
     assert (vote.at, vote.until) == (meeting.state.motions["m2"].opened_at, meeting.state.time)
+
+
+def test_recess_is_a_chapter_that_interrupts_its_item() -> None:
+    steps = "report, at 19:40, recess, at 19:50, resume, at 20:00, recess, at 20:05, abandon"
+    parts = chapters(after(steps))[1:]
+    assert [part.title.split(".")[0] for part in parts] == ["1", "Nghỉ giải lao"] * 2
+    times = [clock(time) for time in ("19:30", "19:40", "19:50", "20:00", "20:05")]
+    assert [part.at for part in parts] == times[:-1]
+    assert [part.until for part in parts] == times[1:]
 
 
 def test_election_chapter_names_the_winner() -> None:
