@@ -123,6 +123,7 @@ BODIES: dict[str, tuple[str, ...]] = {
 NOT_BY_CHANCE = {
     *DRAFT_LAWS,  # drafts have random debates of their own
     "answer-guest",
+    "explain-absence",
     "admit-call",
     "end-call",
     "revoke-device",
@@ -186,6 +187,13 @@ class Sessions(RuleBasedStateMachine):
         may = sorted(set(self.m.view(actor).may) & set(PLAIN))
         if may:
             self.given(data, data.draw(st.sampled_from(may)), actor)
+
+    @rule(person=PEOPLE, cause=st.sampled_from(["disconnected", "permitted", "unpermitted"]))
+    def explain_absence(self, person: str, cause: str) -> None:
+        state = self.m.state
+        member = state.member(person)
+        since = (member and member.since) or self.m.now
+        self.attempt(state.chair, "explain-absence", person=person, since=since, cause=cause)
 
     def given(self, data: st.DataObject, command: str, actor: str) -> None:
         body: dict[str, Any] = {name: data.draw(FURTHER[name]) for name in BODIES.get(command, ())}

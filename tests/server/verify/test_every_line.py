@@ -113,6 +113,8 @@ def reported() -> Meeting:
 def corrected() -> Meeting:
     m = at_vote().give("p01", "remove", person="p04", reason="Nhầm")
     m.give("p01", "readmit", person="p04").give("p01", "reopen-item", item="i1")
+    since = m.drop("p05").state.time
+    m.give("p03", "explain-absence", person="p05", since=since, cause="permitted")
     return m.give("p01", "add-item", title="Sửa cầu treo", agreed=True)
 
 
