@@ -48,6 +48,17 @@ async def red(chair: Screen, label: str, *in_dialog: str) -> None:
         await chair.page.get_by_role("dialog").get_by_role("button", name=name).click()
 
 
+async def score(chair: Screen) -> None:
+    """Gives each judged criterion one point. This typing is not counted as presses."""
+    await red(chair, "Chấm điểm")
+    fields = chair.page.get_by_role("dialog").get_by_role("spinbutton")
+    await fields.first.wait_for()
+    for field in await fields.all():
+        await expect(field).to_have_value("")
+        await field.fill("1")
+    await chair.press("Ghi vào biên bản")
+
+
 async def vote(
     chair: Screen, members: list[HeadlessMember], start: str = "Bắt đầu biểu quyết"
 ) -> None:

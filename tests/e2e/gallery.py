@@ -62,6 +62,7 @@ SCREENS = {
     "thu-ky-ket-thuc": ("/phien/khong-ai-chu-tri/thu-ky", "Kết thúc buổi họp"),
     "bi-dinh-chi": ("/phien/thao-luan/chu-tri", "Việc khác", "Ghi đồng chí bị đình chỉ"),
     "viec-va-diem": ("/phien/cham-diem/chu-tri",),
+    "ly-do-vang": ("/phien/cham-diem/chu-tri", "Ghi lý do"),
     "cham-diem": ("/phien/cham-diem/chu-tri", "Chấm lại"),
     "xem-viec": ("/phien/dang-vien-cham-diem/phong", "Thêm", "Việc giao"),
     "lich": ("/buoi-hop/lich",),

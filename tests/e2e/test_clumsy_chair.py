@@ -9,7 +9,7 @@ import pytest
 from playwright.async_api import expect
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.chairing import COUNT, MEMBERS, answer_comments, joined, red, vote
+from tests.e2e.chairing import COUNT, MEMBERS, answer_comments, joined, red, score, vote
 from tests.e2e.meeting import (
     CALM,
     CHAIR,
@@ -112,10 +112,13 @@ async def discussion_mistakes(chair: Screen, sen: Screen, members: list[Headless
     await deputy.until(lambda view: not view["queue"], PATIENCE)
 
     await other_act(chair, "Nghỉ giải lao")  # 7: a recess
+    await chair.sees("Chờ ghi")
+    await chair.press_control("Tiếng")
+    await chair.sees("đang bật vẫn được ghi")
     async with three_presses(chair):
         await red(chair, "Họp tiếp")
 
-    await red(chair, "Sang mục 8")  # 8: an item left too early
+    await red(chair, "Sang mục 1a")  # 8: an item left too early
     await expect(chair.page.get_by_role("heading", level=1)).to_contain_text("Sửa cầu treo")
     async with three_presses(chair):
         await chair.press("Quay lại mục trước")
@@ -123,9 +126,10 @@ async def discussion_mistakes(chair: Screen, sen: Screen, members: list[Headless
 
 
 async def later_mistakes(chair: Screen, members: list[HeadlessMember]) -> None:
-    for number in (8, 2, 3, 4):
+    for number in ("1a", 2, 3, 4):
         await red(chair, f"Sang mục {number}")
     await answer_comments(members[0])
+    await chair.sees("Bản ghi đang không có hình.")
     await red(chair, "Bắt đầu biểu quyết")  # 9: a vote before the discussion
     await chair.sees("Mời đồng chí biểu quyết")
     async with three_presses(chair):
@@ -136,7 +140,8 @@ async def later_mistakes(chair: Screen, members: list[HeadlessMember]) -> None:
     await red(chair, "Sang mục 5")
     await vote(chair, members)
     await red(chair, "Sang mục 6")
-    await red(chair, "Chấm điểm", "Điền điểm tối đa", "Ghi vào biên bản")
+    await fill_gaps(chair, members[-1])
+    await score(chair)
     await red(chair, r"Thông qua \d+ điểm")
     await conclude(chair, "Làm cầu trong tháng 3.")  # 10: a wrong conclusion, read out
     async with three_presses(chair):
@@ -146,6 +151,23 @@ async def later_mistakes(chair: Screen, members: list[HeadlessMember]) -> None:
     await red(chair, "Chi bộ thông qua biên bản")
     await expect(chair.step_bar()).to_contain_text("không rút lại được")
     await red(chair, "Bế mạc", "Bế mạc")
+
+
+async def fill_gaps(chair: Screen, member: HeadlessMember) -> None:
+    """Explains an absence and adds a missing note, in the check before the minutes."""
+    check = chair.page.get_by_role("region", name="Rà soát trước khi đọc biên bản")
+    await member.command("leave")
+    await expect(check).to_contain_text("Rời họp.")
+    await chair.picture("clumsy-check")
+    await check.get_by_role("button", name=f"{SEN} vắng từ").click()
+    await chair.page.get_by_label("Đã xin phép rời họp").check()
+    await in_dialog(chair, "Ghi vào biên bản")
+    await expect(check).to_contain_text("Đã xin phép rời họp")
+    await member.check_in()
+    await chair.press("Ghi thêm")
+    await chair.page.get_by_label("Lời đưa vào biên bản").fill("Đã nghe thông tin thời sự.")
+    await in_dialog(chair, "Ghi vào biên bản")
+    await expect(check).to_contain_text("Mục 1a, 2, 3 chưa có ghi chép")
 
 
 async def conclude(chair: Screen, words: str) -> None:
@@ -182,7 +204,7 @@ async def test_corrected_session_has_true_minutes_and_a_neutral_verdict(
         assert chair.troubles + sen.troubles == []
 
     corrections = [
-        "bổ sung mục 8",
+        "bổ sung mục",
         f"mời đồng chí {SEN} vào họp lại",
         f"hạ tay xin phát biểu của đồng chí {DEPUTY}",
         "quay lại mục 1",

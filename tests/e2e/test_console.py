@@ -9,7 +9,7 @@ import pytest
 from playwright.async_api import expect
 
 from server.demo.headless import HeadlessMember
-from tests.e2e.chairing import COUNT, answer_comments, joined, red, vote
+from tests.e2e.chairing import COUNT, answer_comments, joined, red, score, vote
 from tests.e2e.meeting import CALM, CHAIR, SECRETARY, SEN
 from tests.e2e.papers import attach_report, follows_browses_and_returns, paper, reads_alone
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
@@ -82,11 +82,11 @@ async def test_chair_runs_session_in_32_clicks_while_others_read_and_take_notes(
             await red(chair, f"Sang mục {number}")
             await vote(chair, members)
         await red(chair, "Sang mục 6")
-        await red(chair, "Chấm điểm", "Điền điểm tối đa", "Ghi vào biên bản")
+        await score(chair)
         await chair.picture("console-score")
         await red(chair, r"Thông qua \d+ điểm")
         await red(chair, "Sang mục 7", "Ghi kết luận")
-        await expect(chair.page.get_by_role("article")).to_contain_text("Tự chấm điểm")
+        await expect(chair.page.get_by_role("article")).to_contain_text("Hội nghị tự chấm")
         await expect(chair.page.get_by_role("heading", level=1)).to_contain_text("Đọc biên bản")
         await chair.picture("console-minutes")
         await red(chair, "Chi bộ thông qua biên bản")

@@ -33,6 +33,7 @@ SHEETS = {
     "muc-dich",
     "cho-xem",
     "cham-diem",
+    "ly-do-vang",
     "xem-viec",
     "thu-ky-ket-thuc",
     "phieu-theo-ten",

@@ -55,7 +55,13 @@ async def import_and_comment(chair: Screen, sen: Screen, account: Account, sessi
     async with chair.page.expect_file_chooser() as chooser:
         await chair.press("Tệp Word")
     await (await chooser.value).set_files(word_file())
-    await expect(chair.page.get_by_role("textbox", name="Điểm 2 phần I")).to_have_value(LEVY)
+    point = chair.page.get_by_role("textbox", name="Điểm 2 phần I")
+    await expect(point).to_have_value(LEVY)
+    await point.fill(f"Giao đồng chí {SEN} thu tiền.")
+    await chair.press("Đưa vào bảng phân công")
+    await expect(chair.page.get_by_label("Người thực hiện").locator(":checked")).to_have_text(SEN)
+    await chair.press("Xóa việc 1")
+    await point.fill(LEVY)
     await chair.press("Lưu dự thảo")
     await chair.sees("Đã lưu dự thảo")
     await account.post(f"/api/sessions/{session}/convene")
@@ -129,7 +135,7 @@ async def amend(chair: Screen, scribe: Screen, sen: Screen) -> None:
 
 
 async def answer_comments(chair: Screen, sen: Screen) -> None:
-    """Warned before the vote, the chair accepts one comment untouched and answers the other."""
+    """Warned before the vote, the chair makes one comment an amendment and answers the other."""
     await chair.press("Bắt đầu biểu quyết")
     await expect(chair.page.get_by_role("dialog")).to_contain_text("Còn 2 góp ý chưa trả lời")
     await chair.look("resolution-comments-warning")
@@ -140,8 +146,10 @@ async def answer_comments(chair: Screen, sen: Screen) -> None:
     await chair.look("resolution-comments")
     await comments.first.get_by_role("button", name="Chuyển thành đề nghị sửa").click()
     replace = chair.page.get_by_role("dialog").get_by_role("radio").first
-    await expect(replace).not_to_be_checked()
+    await expect(chair.page.get_by_role("radio", checked=True)).to_have_count(0)
     await replace.check()
+    await expect(chair.page.get_by_label("Sửa thành")).to_have_value(PIPE)
+    await chair.page.get_by_label("Sửa thành").fill(LONGER_PIPE)
     await chair.look("resolution-comment-proposed")
     await chair.press("Gửi đề nghị")
     proposal = draft(chair).get_by_role("group", name=f"Đồng chí {SEN} đề nghị sửa")

@@ -40,6 +40,23 @@ export function scoringView(): SessionView {
       first: null,
       others: [],
     },
+    check: {
+      absences: [
+        {
+          person: 'p04',
+          name: 'Sùng A Tủa',
+          since: view.now,
+          until: null,
+          cause: 'disconnected',
+          reason: '',
+          explained: false,
+          choices: ['disconnected', 'permitted', 'unpermitted'],
+          missed: ['4'],
+        },
+      ],
+      without_notes: ['m2'],
+      recorded: null,
+    },
     work: {
       ...view.work,
       reviewed: [

@@ -77,6 +77,7 @@ export function items(current: number): ItemState[] {
     item: {
       id: `m${index + 1}`,
       number: index + 1,
+      label: `${index + 1}`,
       kind,
       title,
       minutes,

@@ -72,6 +72,7 @@ export function baseView(): SessionView {
       reason: '',
       gaps: [],
       tracks: 14,
+      media: ['sound', 'picture'],
       disk_free: 40_000_000_000,
     },
     guests: [],
@@ -95,9 +96,11 @@ export function baseView(): SessionView {
     documents: [],
     room_code: '482 613',
     minutes_draft:
-      'BIÊN BẢN\nhọp chi bộ thường kỳ tháng 12 năm 2026\n\nHôm nay, ngày 03 tháng 12 năm 2026, từ 19 giờ 30 phút, Chi bộ bản Nà Lúa họp kết hợp trực tuyến và tại nhà văn hóa bản.\n\nChủ trì: đồng chí Lò Văn Chung, Bí thư. Thư ký: đồng chí Vi Thị Duyên.\n\nMục 3. Nước sạch cho khu Nà Lúa trên. Đồng chí Hà Thị Mến phát biểu. Đồng chí Bạc Cầm Minh phát biểu.',
+      'BIÊN BẢN\nhọp chi bộ thường kỳ tháng 12 năm 2026\n\nHôm nay, ngày 03 tháng 12 năm 2026, từ 19 giờ 30 phút, Chi bộ bản Nà Lúa họp kết hợp trực tuyến và tại nhà văn hóa bản.\n\nI. THÀNH PHẦN\n\nChủ trì: đồng chí Lò Văn Chung, Bí thư. Thư ký: đồng chí Vi Thị Duyên.\n\nHọ và tên\tVắng\tLý do\nSùng A Tủa\tTừ 20:44\tMất kết nối\n\nII. NỘI DUNG\n\n3. Nước sạch cho khu Nà Lúa trên\n\nĐồng chí Hà Thị Mến phát biểu. Đồng chí Bạc Cầm Minh phát biểu.',
     minutes_hash: 'a'.repeat(64),
     minutes_agreed: false,
+    wording: 4,
+    check: null,
     conclusion: '',
     next: {
       act: {

@@ -232,6 +232,21 @@ const ordered = (seq: number, spared = ['p01']) => ({
   my_mutes: {},
   me: 'p04',
   floor: null,
+  stage: 'items' as const,
+});
+
+test('a recess switches microphone and camera off once, and its end switches nothing on', async () => {
+  engine();
+  await enter({ ...listening, microphone: true, camera: true });
+  const recess = { ...ordered(0), stage: 'recess' as const };
+  room.publisher.obey(ordered(0));
+  expect(room.publisher.wanted).toMatchObject({ microphone: true, camera: true });
+  room.publisher.obey(recess);
+  await vi.waitFor(() => expect(room.publisher.sent).toEqual({ microphone: false, camera: false }));
+  await room.publisher.setMicrophone(true);
+  room.publisher.obey(recess);
+  room.publisher.obey(ordered(0));
+  expect(room.publisher.wanted).toMatchObject({ microphone: true, camera: false });
 });
 
 test('muting all also switches off a microphone that is still opening', async () => {

@@ -73,8 +73,8 @@ def give_task(case: CommandContext) -> Events:
             raise Unlawful("task_without_decision")
         if motion.draft is not None:
             raise Unlawful("task_not_in_draft")
-        if (line := state.items[motion.item].line).secret:
-            raise Unlawful("secret_words", number=line.number)
+        if (item := state.items[motion.item]).line.secret:
+            raise Unlawful("secret_words", number=item.label)
     if any((t.person, t.text, t.due) == (body.person, text, due) for t in work.tasks.values()):
         return []  # chair and secretary both entered it
     return [events.TaskGiven(f"t{work.tasks_given + 1}", body.person, text, due, body.motion)]

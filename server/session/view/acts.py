@@ -29,16 +29,18 @@ def checked_step(
     try:
         obstacle()
     except Unlawful as refused:
-        remedies = _switching_off(refused)
+        remedies = _switching_off(case.state, refused)
         return NextStep(act=shown, blocked=as_refusal(refused), others=[*remedies, *others])
     return NextStep(act=shown, blocked=None, others=others)
 
 
-def _switching_off(refused: Unlawful) -> list[Act]:
+def _switching_off(state: State, refused: Unlawful) -> list[Act]:
     """Offers to mute the camera or microphone whose missing recording blocks the next step."""
     if refused.code not in ("camera_not_recorded", "voice_not_recorded"):
         return []
     params = refused.params
+    if (params["person"], params["source"]) == (state.chair, "microphone"):
+        return []  # the session would go on without sound
     body = {"person": params["person"], "source": params["source"]}
     return [make_act(f"mute_{params['source']}", "mute", body, name=params["name"])]
 

@@ -31,6 +31,10 @@ class AgendaItem(Model):
     contents: list[Declared] = Field(default_factory=list)
 
 
+class LabelledItem(AgendaItem):
+    label: str  # the number that people see: an item inserted after the third is 3a
+
+
 class Document(Model):
     id: str
     item_id: str | None

@@ -8,7 +8,8 @@ from itertools import takewhile
 
 from server.base.texts import say
 from server.session.law.matters import next_to_put
-from server.session.log.events import AgendaLine
+from server.session.law.secrets import secret_item_of
+from server.session.log.events import AgendaLine, TaskLine
 from server.session.log.stages import Stage
 from server.session.log.state import ItemStage, State
 from voting.kinds import MONTHLY
@@ -40,10 +41,20 @@ def score_item(state: State) -> AgendaLine | None:
 
 def time_to_review(state: State) -> bool:
     """Whether earlier tasks are due: under their own item, and again before the score uses them."""
-    if state.work.score is not None:
+    if state.work.score is not None or secret_item_of(state, None):
         return False
     named = state.current is not None and _names(state.items[state.current].line, "review")
     return named or time_to_score(state)
+
+
+def tasks_to_review(state: State) -> list[TaskLine]:
+    waiting = [task for task in state.convened.tasks if task.id not in state.work.reviews]
+    return waiting if time_to_review(state) else []
+
+
+def closes_without_chair(state: State) -> bool:
+    """Whether ending the session for lack of a chair closes it, instead of breaking it off."""
+    return state.minutes_agreed and state.convened.under_law(4)
 
 
 def time_to_score(state: State) -> bool:

@@ -6,9 +6,10 @@ from typing import Any, Literal
 from pydantic import Field
 
 from server.base.model import Model
-from server.session.log.events import Choice, DraftQuestion, NoteKind, SessionMode
-from server.session.view.agenda_models import AgendaItem, Document, ShownPlace, Stage
+from server.session.log.events import Choice, DraftQuestion, Medium, NoteKind, SessionMode
+from server.session.view.agenda_models import Document, LabelledItem, ShownPlace, Stage
 from server.session.view.box_models import BoxVote
+from server.session.view.closing_check import ClosingCheck
 from server.session.view.draft_models import DraftShown
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
 from server.session.view.paper_models import PaperVote
@@ -91,7 +92,7 @@ class Quorum(Model):
 
 
 class ItemState(Model):
-    item: AgendaItem
+    item: LabelledItem
     state: Literal["waiting", "current", "done", "postponed"]
     started_at: datetime | None
     seconds: int  # spent so far, or until `current_since`
@@ -175,6 +176,7 @@ class RecorderState(Model):
     gaps: list[Gap]
     tracks: int
     disk_free: int  # bytes
+    media: tuple[Medium, ...] = ()  # what the recorder last confirmed
 
 
 class Message(Model):
@@ -305,8 +307,10 @@ class SessionView(Model):
     my_mutes: dict[str, int] = Field(default_factory=dict)
     room_code: str | None  # rotating check-in code, only to the room's screen, chair and secretary
     minutes_draft: str  # plain text shown and read out
+    wording: int = 0  # of that text
     minutes_hash: str
     minutes_agreed: bool
+    check: ClosingCheck | None = None  # for chair and secretary, from the last item on
     conclusion: str = ""  # the chair's, once given
     final: list[str] = Field(default_factory=list)  # commands that cannot be corrected
     next: NextStep

@@ -3,11 +3,11 @@
 Codes of acts (their titles are in the web's catalogue): open, name_secretary,
 start_roll_call, finish_roll_call, approve_agenda, start_item, open_vote, close_vote,
 announce, finish_item, conclude, read_minutes, agree_minutes, close, resume, check_in,
-cast_ballot, take_chair, end_leaderless.
+cast_ballot, take_chair, end_leaderless, close_leaderless.
 
 As secondary buttons also: propose_motion, extend_vote, void_vote, repeat_vote,
 postpone_item, end_floor, give_floor, recess, adjourn, change_ballot, mute_camera,
-mute_microphone.
+mute_microphone, abandon.
 
 From sequence.py: review_task, previous_item.
 
@@ -34,6 +34,7 @@ from server.session.law.case import CommandContext, check_preconditions
 from server.session.law.commands import LAWS
 from server.session.law.drafts import require_revisable
 from server.session.law.refusal import Unlawful
+from server.session.log.attendance import headcount
 from server.session.log.decided import (
     elected,
     item_decided,
@@ -46,6 +47,7 @@ from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
 from server.session.minutes.minutes import must_read_again
 from server.session.minutes.phrases import place_at
 from server.session.view.acts import checked_step, make_act, matter_act
+from server.session.view.closing_items import closes_without_chair
 from server.session.view.models import Act, NextStep, Refusal
 from server.session.view.vote_step import (
     opening_questions,
@@ -67,8 +69,17 @@ def next_step(case: CommandContext) -> NextStep:
     if case.actor == state.chair:
         step = _chair(case)
         successor = [make_act("name_secretary", "name-secretary")] if _nobody_writes(state) else []
-        return step.model_copy(update={"others": [*step.others, *successor]})
+        return step.model_copy(update={"others": [*step.others, *successor, *_ways_out(state)]})
     return _other(case)
+
+
+def _ways_out(state: State) -> list[Act]:
+    """Offers to end a session that lacks the quorum to approve its minutes."""
+    if state.stage not in (Stage.CONCLUDING, Stage.MINUTES) or headcount(state, state.time).quorate:
+        return []
+    if state.minutes_agreed and not must_read_again(state):
+        return []
+    return [make_act("adjourn", "adjourn"), make_act("abandon", "abandon")]
 
 
 def _nobody_writes(state: State) -> bool:
@@ -133,9 +144,7 @@ def _minutes_step(case: CommandContext) -> NextStep:
     if must_read_again(state):
         return _plain(case, "read_minutes", "read-minutes")
     if not state.minutes_agreed:
-        step = _plain(case, "agree_minutes", "agree-minutes", minutes_hash=state.minutes_hash)
-        ways_out = [make_act("adjourn", "adjourn")] if step.blocked else []
-        return step.model_copy(update={"others": ways_out})
+        return _plain(case, "agree_minutes", "agree-minutes", minutes_hash=state.minutes_hash)
     return _plain(case, "close", "close")
 
 
@@ -159,21 +168,20 @@ def _last_step(case: CommandContext, recess: Act) -> NextStep:
     later = [i for i in case.state.items.values() if i.stage is ItemStage.POSTPONED]
     step = _plain(case, "conclude", "conclude", *map(_start, later[:MAX_OFFERED]), recess)
     if step.act is not None and later:
-        step.act.params["postponed"] = ", ".join(str(i.line.number) for i in later)
+        step.act.params["postponed"] = ", ".join(str(i.label) for i in later)
     return step
 
 
 def _start(item: Item) -> Act:
-    line = item.line
-    return make_act("start_item", "start-item", {"item": line.id}, number=line.number)
+    return make_act("start_item", "start-item", {"item": item.line.id}, number=item.label)
 
 
 def _current_step(case: CommandContext, item: Item) -> NextStep:
     state, line = case.state, item.line
     due = line.kind == "vote" and not item_decided(state, line.id)
-    postpone = make_act("postpone_item", "postpone-item", {"item": line.id}, number=line.number)
+    postpone = make_act("postpone_item", "postpone-item", {"item": line.id}, number=item.label)
     others = [*_floor_acts(state), postpone]
-    finish = make_act("finish_item", "finish-item", {"item": line.id}, number=line.number)
+    finish = make_act("finish_item", "finish-item", {"item": line.id}, number=item.label)
     if offers := draft_offers(state):
         return _draft_step(case, offers, others if due else [*others, finish])
     others = [*editing_acts(state), *others]
@@ -196,7 +204,7 @@ def _current_step(case: CommandContext, item: Item) -> NextStep:
             "propose_motion",
             "propose-motion",
             {"item": line.id, "text": line.motion or line.title, "decision": line.decision},
-            number=line.number,
+            number=item.label,
         )
         return checked_step(
             case, shown, others, lambda: check_preconditions(LAWS["propose-motion"], case)
@@ -249,7 +257,7 @@ def _other(case: CommandContext) -> NextStep:
     member = state.members[case.actor]
     take = _if_lawful(case, make_act("take_chair", "take-chair", name=state.name(state.chair)))
     # The session secretary's, once nobody entitled to the chair has been here long enough.
-    end = _if_lawful(case, make_act("end_leaderless", "end-leaderless"))
+    end = _if_lawful(case, _end_leaderless(state))
     others = [*take, *end]
     may_check_in = state.roll_seq > 0 and (not member.checked_in or member.checked_in_by_telephone)
     if may_check_in and not member.is_excluded:
@@ -271,6 +279,14 @@ def _other(case: CommandContext) -> NextStep:
     if end:
         return NextStep(act=end[0], blocked=None, others=take)
     return NextStep(act=None, blocked=_what_for(state), others=others)
+
+
+def _end_leaderless(state: State) -> Act:
+    if not closes_without_chair(state):
+        return make_act("end_leaderless", "end-leaderless")
+    # A close logs no reason, so none is asked for.
+    body = {"reason": say("session.leaderless.reason")}
+    return make_act("close_leaderless", "end-leaderless", body)
 
 
 def _if_lawful(case: CommandContext, shown: Act) -> list[Act]:

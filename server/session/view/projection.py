@@ -3,7 +3,7 @@
 from server.base.model import Model
 from server.session.view.models import SessionView
 
-_PRIVATE_WORK = ("reviewed", "answers", "tasks", "petitions")
+_PRIVATE_WORK = ("reviewed", "under_review", "answers", "tasks", "petitions")
 
 
 class Projection(Model):

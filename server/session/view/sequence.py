@@ -9,9 +9,10 @@ from dataclasses import replace
 
 from server.session.law import applicable, secret_ballots
 from server.session.law.agenda import next_item
-from server.session.law.case import CommandContext
-from server.session.law.commands import allowed_commands
+from server.session.law.case import CommandContext, check_preconditions
+from server.session.law.commands import LAWS, allowed_commands
 from server.session.law.corrections import previous_item
+from server.session.law.refusal import Unlawful
 from server.session.law.scoring import score_outdated
 from server.session.law.secrets import secret_item_of
 from server.session.log.stages import COUNTED
@@ -20,7 +21,7 @@ from server.session.view.acts import make_act
 from server.session.view.closing_items import (
     is_only_minutes,
     minutes_item,
-    time_to_review,
+    tasks_to_review,
     time_to_score,
 )
 from server.session.view.models import Act, NextStep
@@ -54,7 +55,7 @@ def _way_back(case: CommandContext) -> list[Act]:
     if item is None or not allowed_commands(case, ["reopen-item"]):
         return []
     line = item.line
-    return [make_act("previous_item", "reopen-item", {"item": line.id}, number=line.number)]
+    return [make_act("previous_item", "reopen-item", {"item": line.id}, number=item.label)]
 
 
 def _joined(state: State, act: Act) -> Act:
@@ -79,11 +80,11 @@ def _onwards(state: State) -> list[Act]:
         # Nothing is typed while a secret item is at hand, so the conclusion waits for its end.
         return [] if put_off or secret_item_of(state, None) else ending
     line = item.line
-    start = make_act("start_item", "start-item", {"item": line.id}, number=line.number)
+    start = make_act("start_item", "start-item", {"item": line.id}, number=item.label)
     reads = line == minutes_item(state) and is_only_minutes(line)
     if not reads or put_off or _unscored(state) or secret_item_of(state, line.id):
         return [start]
-    finish = make_act("finish_item", "finish-item", {"item": line.id}, number=line.number)
+    finish = make_act("finish_item", "finish-item", {"item": line.id}, number=item.label)
     return [start, finish, *ending]
 
 
@@ -145,11 +146,8 @@ def _next_speaker(case: CommandContext, passed_over: tuple[str, ...] = ()) -> Ac
 
 def _task_review(case: CommandContext) -> Act | None:
     """Returns the review of the next task that an earlier session left open."""
-    state = case.state
-    waiting = [task for task in state.convened.tasks if task.id not in state.work.reviews]
-    if not waiting or not time_to_review(state) or secret_item_of(state, None):
-        return None
-    if not allowed_commands(case, ["review-task"]):
+    waiting = tasks_to_review(case.state)
+    if not waiting or not allowed_commands(case, ["review-task"]):
         return None
     task = waiting[0]
     return make_act(
@@ -163,4 +161,8 @@ def _scoring(case: CommandContext) -> Act | None:
         return None
     if score is None or score_outdated(case):
         return make_act("claim_score" if score is None else "claim_score_again", "claim-score")
+    try:
+        check_preconditions(LAWS["agree-score"], case)
+    except Unlawful:  # without the quorum, the session goes on with its score unapproved
+        return None
     return make_act("agree_score", "agree-score", {"total": score.total}, total=score.total)

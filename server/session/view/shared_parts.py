@@ -19,7 +19,9 @@ from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import Attendance, ItemStage, Member, Motion, State
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.view import models
-from server.session.view.agenda_models import AgendaItem, ShownPlace
+from server.session.view.agenda_models import LabelledItem, ShownPlace
+from server.session.view.closing_check import ClosingCheck, closing_check
+from server.session.view.closing_items import closes_without_chair
 from server.session.view.context import PersonConnection, ViewContext
 from server.session.view.drafts import drafts_view
 from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
@@ -65,7 +67,7 @@ class SharedViewParts:
             "secretary": state.secretary,
             "chair_away_since": chair_away_since(state) if state.stage not in ENDED else None,
             "chair_asked_until": answer_due(state) if state.stage not in ENDED else None,
-            "leaderless": leaderless_notice(state, context.serving_since, self.now),
+            "leaderless": _leaderless(state, context, self.now),
             "people": [_person(state, member, context) for member in state.members.values()],
             "quorum": _quorum(state),
             "items": _items(state),
@@ -84,6 +86,7 @@ class SharedViewParts:
             "telephones": telephones_view(state),
             "chat_allowed": state.chat_allowed,
             "chat": _chat(state),
+            "wording": convened.wording,
             "minutes_agreed": state.minutes_agreed,
             "conclusion": state.conclusion,
             "final": FINAL_COMMANDS,
@@ -101,6 +104,10 @@ class SharedViewParts:
         """The text of the minutes so far, shown to chair and secretary."""
         return minutes_to_read_out(self.state)
 
+    @cached_property
+    def check(self) -> ClosingCheck | None:
+        return closing_check(self.state)
+
     def motion(self, motion: Motion, sight: MotionVisibility) -> models.Motion:
         """Returns the motion's view at this visibility level, cached."""
         key = (motion.id, sight)
@@ -112,6 +119,12 @@ class SharedViewParts:
 def enum_value(value: StrEnum) -> Any:
     """The enum's value, for a Literal field that pydantic validates."""
     return value.value
+
+
+def _leaderless(state: State, context: ViewContext, now: datetime) -> str:
+    notice = leaderless_notice(state, context.serving_since, now)
+    closes = notice and closes_without_chair(state)
+    return f"{notice} {say('session.leaderless.closes')}" if closes else notice
 
 
 def _title(state: State, member: Member) -> str:
@@ -185,9 +198,10 @@ def _items(state: State) -> list[models.ItemState]:
         running = item.stage is ItemStage.CURRENT and state.ended_at is None
         if item.stage is not ItemStage.POSTPONED:
             expected = item.ended_at or at + timedelta(minutes=line.minutes)
-        agenda = AgendaItem(
+        agenda = LabelledItem(
             id=line.id,
             number=line.number,
+            label=str(item.label),
             kind=line.kind,
             title=line.title,
             minutes=line.minutes,
@@ -240,7 +254,9 @@ def _recorder(state: State, context: ViewContext, now: datetime) -> models.Recor
     reason = recorder_state.reason
     if unlogged := recording.unlogged_outage_reason(state, recorder_status, now):
         stage, reason = "stopped", unlogged
+    confirming = recorder_status if stage == "recording" else None
     return models.RecorderState(
+        media=recording.confirmed_media(confirming) if confirming else (),
         state=stage,
         since=recorder_state.since,
         reason=reason_text(reason),

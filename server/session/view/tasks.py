@@ -3,13 +3,21 @@
 from datetime import datetime
 from typing import Literal
 
+from pydantic import Field
+
 from server.base.model import Model
 from server.session.law.scoring import duration_counted_from, score_revision, score_sheet
 from server.session.law.tasks import review_revision
-from server.session.log.events import AnswerLine, Step, TaskOutcome
+from server.session.log.events import AnswerLine, Step, TaskOutcome, TaskReviewed
+from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.session.minutes import course_facts
-from server.session.view.closing_items import minutes_item, time_to_score
+from server.session.view.closing_items import (
+    minutes_item,
+    tasks_to_review,
+    time_to_review,
+    time_to_score,
+)
 from voting.kinds import least_minutes
 from voting.score import ScoreLine
 
@@ -39,10 +47,16 @@ class PetitionFacts(Model):
     text: str
 
 
+class TaskUnderReview(Model):
+    id: str
+    person: str | None  # None: no longer on the roster
+
+
 class WorkShown(Model):
     step: Step  # of the item at hand
     reviewed: list[ReviewFacts]
     review_revisions: dict[str, str]  # by task id
+    under_review: list[TaskUnderReview] = Field(default_factory=list)
     orphaned: list[str]  # ids of those whose member is no longer on the roster
     answers: list[AnswerLine]
     tasks: list[TaskFacts]
@@ -63,6 +77,7 @@ def work_view(state: State) -> WorkShown:
         step=state.work.step_of(state.current),
         reviewed=[ReviewFacts.from_row(row, result=row.result.raw) for row in facts.reviewed],
         review_revisions={task.id: review_revision(state, task.id) for task in facts.reviewed},
+        under_review=_under_review(state),
         orphaned=_orphaned(state),
         answers=list(facts.answers),
         tasks=[TaskFacts.from_row(row, text=row.text.raw) for row in facts.tasks],
@@ -75,6 +90,17 @@ def work_view(state: State) -> WorkShown:
         counted_from=duration_counted_from(state),
         secretary_unelected=facts.secretary_unelected,
     )
+
+
+def _under_review(state: State) -> list[TaskUnderReview]:
+    """Returns the next task to review, and then the last one reviewed under this item."""
+    if state.stage not in (Stage.ITEMS, Stage.CONCLUDING) or not time_to_review(state):
+        return []
+    here = (step.event for step in state.history.steps if step.item == state.current)
+    last = [event.task for event in here if isinstance(event, TaskReviewed)][-1:]
+    tasks = tasks_to_review(state)[:1] + [task for task in state.convened.tasks if task.id in last]
+    people = {member.line.member_id: person for person, member in state.members.items()}
+    return [TaskUnderReview(id=task.id, person=people.get(task.member_id)) for task in tasks]
 
 
 def _orphaned(state: State) -> list[str]:

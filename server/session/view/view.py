@@ -49,6 +49,7 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
         notes=[_note(state, n) for n in state.notes if presides or (me and n.person == me)],
         documents=_documents(context, state.members[me].line.member_id if me else None),
         room_code=context.room_code if presides else None,
+        check=parts.check if presides else None,
         minutes_draft=text,
         minutes_hash=text_hash(text) if text else "",
         next=step_in_sequence(case) if me else models.NextStep(act=None, blocked=None, others=[]),

@@ -6,6 +6,7 @@ type S = components['schemas'];
 
 export type Work = S['WorkShown'];
 export type Reviewed = S['ReviewFacts'];
+export type Absence = S['AbsenceShown'];
 export type CellCalendar = S['CellCalendar'];
 export type Calendars = S['Calendars'];
 export type ScoreLine = S['ScoreLine'];

@@ -75,6 +75,7 @@ export type Stage = SessionListed['stage'];
 export type Head = S['Head'];
 export type EventHeader = S['EventHeader'];
 export type Person = S['Person'];
+export type LabelledItem = ItemState['item'];
 export type ItemState = S['ItemState'];
 export type BallotShown = S['BallotShown'];
 export type Motion = S['Motion'];

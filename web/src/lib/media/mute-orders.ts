@@ -4,7 +4,7 @@
  */
 import type { SessionView } from '$lib/api/types';
 
-export type Orders = Pick<SessionView, 'all_muted' | 'my_mutes' | 'me' | 'floor'>;
+export type Orders = Pick<SessionView, 'all_muted' | 'my_mutes' | 'me' | 'floor' | 'stage'>;
 
 const SOURCES = ['camera', 'screen', 'microphone'] as const;
 
@@ -14,6 +14,14 @@ export class MuteOrders {
   /** The same for orders to mute this member, by source. */
   #own: Orders['my_mutes'] | undefined;
   #heldFloor = false;
+  #stage: Orders['stage'] | undefined;
+
+  /** Whether a recess has begun since the last call. */
+  recessBegan({ stage }: Orders): boolean {
+    const before = this.#stage ?? stage;
+    this.#stage = stage;
+    return stage === 'recess' && before !== stage;
+  }
 
   /** What to switch off since the last call. */
   take({ all_muted: order, my_mutes: mutes, me, floor }: Orders) {

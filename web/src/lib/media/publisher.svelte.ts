@@ -120,6 +120,10 @@ export class Publisher {
 
   /** Obeys the orders to mute that are new since the last call. */
   obey(view: Orders) {
+    if (this.#orders.recessBegan(view)) {
+      void this.setMicrophone(false);
+      void this.setCamera(false);
+    }
     for (const source of this.#orders.take(view)) {
       if (source === 'screen') void this.share(false);
       else this.#dispatch({ type: 'muted-by-chair', source });

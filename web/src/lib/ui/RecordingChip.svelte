@@ -4,31 +4,33 @@
   import { texts } from '$lib/i18n';
   import { inRehearsal } from '$lib/browser/router.svelte';
   import { ui } from '$texts/vi/ui';
-  import Digits from './Digits.svelte';
+  import type { SessionView } from '$lib/api/types';
 
   interface Props {
-    state: 'off' | 'waiting' | 'recording' | 'stopped';
+    recorder: Pick<SessionView['recorder'], 'state' | 'media'>;
+    /** The server is unreachable, so nothing is confirmed. */
+    lost?: boolean;
     /** On the stage strip: no chip around it, short words. */
     plain?: boolean;
-    /** Short words in the chip all the same. */
-    short?: boolean;
-    /** Time since recording began, already formatted. */
-    time?: string;
   }
-  let { state, plain = false, short = plain, time = '' }: Props = $props();
+  let { recorder, lost = false, plain = false }: Props = $props();
   const t = texts(ui);
+  const sound = $derived(recorder.media.includes('sound'));
+  const picture = $derived(recorder.media.includes('picture'));
 </script>
 
 {#if inRehearsal()}
   <span class="chip not"><CircleOff size={18} />{t('rehearsal')}</span>
-{:else if state === 'recording'}
+{:else if !lost && recorder.state === 'recording' && (sound || picture)}
   <span class={['chip', { plain }]} role="status">
-    <i></i>{short ? t('recordingShort') : t('recording')}
-    {#if time}<Digits text={time} />{/if}
+    <i></i>{t(
+      !picture ? 'onlySound' : !sound ? 'onlyPicture' : plain ? 'recordingShort' : 'recording',
+    )}
   </span>
 {:else}
+  {@const ready = recorder.state === 'waiting' || recorder.state === 'recording'}
   <span class={['chip', 'not', { plain }]} role="status">
-    <CircleOff size={18} />{state === 'waiting' ? t('recordingSoon') : t('recordingNot')}
+    <CircleOff size={18} />{t(lost ? 'recordingUnknown' : ready ? 'recordingSoon' : 'recordingNot')}
   </span>
 {/if}
 

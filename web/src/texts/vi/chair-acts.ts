@@ -313,12 +313,17 @@ export const acts: Record<string, { button: string; head: string; line: string }
   abandon: {
     button: 'Dừng hẳn buổi họp',
     head: 'Dừng buổi họp',
-    line: 'Buổi họp kết thúc khi chưa hết chương trình. Kết quả đã công bố giữ nguyên.',
+    line: 'Buổi họp kết thúc mà không bế mạc. Kết quả đã công bố giữ nguyên.',
   },
   end_leaderless: {
     button: 'Kết thúc buổi họp',
     head: 'Kết thúc buổi họp không có người chủ trì',
     line: 'Không ra nghị quyết. Kết quả đã công bố giữ nguyên.',
+  },
+  close_leaderless: {
+    button: 'Bế mạc',
+    head: 'Bế mạc khi không còn người chủ trì',
+    line: 'Biên bản đã thông qua và kết quả đã công bố giữ nguyên.',
   },
   mark_absent: {
     button: 'Ghi vắng có lý do',

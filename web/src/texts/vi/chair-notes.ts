@@ -3,6 +3,7 @@ export const chairNotes = {
   writing: 'Trang của thư ký',
   'writing.notes': 'Ghi chép',
   'writing.draft': 'Nghị quyết',
+  'writing.check': 'Rà soát',
   'writing.minutes': 'Xem biên bản',
   'notes.place': 'Ghi cho mục',
   'notes.outside': 'Ngoài các mục',

@@ -45,6 +45,7 @@ export const chairPeople = {
   'person.fingerprint': 'Mã của máy: {key}',
   'standing.wrong': 'Ghi nhầm, vẫn được dự họp',
   'standing.why': 'Vì sao',
+  'standing.why.missing': 'Mời đồng chí chọn theo văn bản.',
   'standing.suspended': 'Bị đình chỉ sinh hoạt',
   'standing.prosecuted': 'Bị khởi tố, truy tố hoặc tạm giam',
   'standing.since': 'Từ ngày',

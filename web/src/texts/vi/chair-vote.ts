@@ -61,6 +61,7 @@ export const chairVote = {
   'step.amendment.delete': 'bỏ',
   'step.unknown': 'Việc tiếp theo',
   'step.sound': 'Bật tiếng',
+  'step.sound_again': 'Bật lại tiếng',
 
   'ask.cancel': 'Thôi',
   'ask.reason': 'Lý do',

@@ -47,5 +47,7 @@ export const t = texts({
   nobody: 'Chưa chọn',
   due: 'Hạn',
   untracked: 'Thiếu người hoặc hạn: việc này có trong nghị quyết nhưng không được theo dõi.',
+  assigns: 'Việc giao này chưa được theo dõi.',
+  track: 'Đưa vào bảng phân công',
   order: 'Thứ tự',
 });

@@ -25,6 +25,7 @@ export const t = texts({
 
   proposeTitle: 'Đề nghị về {place}',
   how: 'Đồng chí đề nghị',
+  'how.missing': 'Mời đồng chí chọn sửa, thêm hay bỏ.',
   'how.change': 'Sửa',
   'how.add': 'Thêm điểm sau',
   'how.inside': 'Thêm ý nhỏ',
@@ -61,7 +62,7 @@ export const t = texts({
   'comment.declined': 'Không tiếp thu',
   'comment.amendment': 'Đã chuyển thành đề nghị sửa',
   'comment.propose': 'Chuyển thành đề nghị sửa',
-  'comment.replaces': 'Dự thảo đang ghi: “{now}”',
+  'comment.said': 'Góp ý: “{text}”',
   'comment.public': 'Cả chi bộ sẽ thấy đề nghị này, mang tên đồng chí {name}.',
 
   askedBy: 'Sửa theo đề nghị của',

@@ -4,7 +4,6 @@ import { texts } from '$lib/i18n';
 export const t = texts({
   title: 'Chấm điểm trước',
   lead: 'Đây là điểm dự kiến. Chi bộ vẫn xem và thông qua trong buổi họp.',
-  last_session: 'Đã điền theo buổi họp trước.',
   judged: 'Chi bộ tự đánh giá',
   measured: 'Máy tự điền trong buổi họp',
   most: 'tối đa {most}',

@@ -31,6 +31,7 @@ export const roomStage = {
   more: 'Thêm',
   close: 'Đóng',
   devices: 'Thiết bị, nền',
+  recessRecorded: 'Giờ nghỉ: tiếng, hình đang bật vẫn được ghi.',
   muteAll: 'Tắt tiếng tất cả',
   blurring: 'chờ làm mờ',
   fullScreen: 'Toàn màn hình',

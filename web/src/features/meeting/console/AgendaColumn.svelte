@@ -83,10 +83,10 @@
               aria-expanded={open}
               onclick={() => (unfolded = open ? '' : state.item.id)}
             >
-              {state.item.number}. {state.item.title}&nbsp;<ChevronDown size={18} />
+              {state.item.label}. {state.item.title}&nbsp;<ChevronDown size={18} />
             </button>
           {:else}
-            <p class="title">{state.item.number}. {state.item.title}</p>
+            <p class="title">{state.item.label}. {state.item.title}</p>
           {/if}
           <p class="state">
             {#if state.state === 'done'}
@@ -110,7 +110,7 @@
             <div
               class="acts"
               role="group"
-              aria-label={t('agenda.actions', { number: state.item.number })}
+              aria-label={t('agenda.actions', { number: state.item.label })}
             >
               {#each acts as act (act.command)}
                 <Button

@@ -30,7 +30,7 @@
   {#each controller.view.items as { item, state } (item.id)}
     {@const current = item.id === now}
     <li class={{ current }} title={item.title} {@attach current ? intoView : undefined}>
-      {item.number}
+      {item.label}
       {#if state === 'done' && !current}<Check size={18} class="done" />
       {:else if state === 'postponed'}<Undo size={18} class="later" />{/if}
     </li>

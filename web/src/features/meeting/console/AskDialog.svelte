@@ -146,7 +146,7 @@
       {t('step.not_voted.then')}
     </p>{/if}
   {#if command === 'conclude' || command === 'close'}
-    {#each unfinished(controller.view.work, controller.now) as line, at (at)}<p class="warn">
+    {#each unfinished(controller.view, controller.now) as line, at (at)}<p class="warn">
         {line}
       </p>{/each}
   {/if}

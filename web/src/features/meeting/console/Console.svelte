@@ -122,7 +122,7 @@
 {#snippet above()}
   <div class="above">
     {#if live.view && live.view.mode !== 'in_room'}
-      <RecordingChip state={live.view.recorder.state} plain />
+      <RecordingChip recorder={live.view.recorder} lost={live.link === 'lost'} plain />
     {/if}
     <span>{live.view?.cell_name ?? ''}</span>
   </div>

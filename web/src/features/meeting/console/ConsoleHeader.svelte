@@ -21,7 +21,7 @@
 <header>
   <span class="brand"><i></i>{texts(ui)('brand')}</span>
   <div class="what">
-    <h1>{item ? t('item.named', { number: item.number, title: item.title }) : view.title}</h1>
+    <h1>{item ? t('item.named', { number: item.label, title: item.title }) : view.title}</h1>
     <p>{view.cell_name}, {day(view.starts_at)}</p>
   </div>
   <div class="marks">
@@ -33,7 +33,7 @@
     {:else if view.mode === 'in_room'}
       <Chip>{course('room.chip')}</Chip>
     {:else}
-      <RecordingChip state={view.recorder.state} />
+      <RecordingChip recorder={view.recorder} lost={controller.lost} />
     {/if}
     <span class="clock">{clock(new Date(controller.now))}</span>
   </div>

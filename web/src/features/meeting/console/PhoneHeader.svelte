@@ -30,10 +30,11 @@
 
 <header class="on-stage">
   <h1 class="sr">
-    {item ? t('item.named', { number: item.number, title: item.title }) : view.title}
+    {item ? t('item.named', { number: item.label, title: item.title }) : view.title}
   </h1>
   {#if view.mode !== 'in_room' && !view.closed_at}<RecordingChip
-      state={view.recorder.state}
+      recorder={view.recorder}
+      lost={controller.lost}
       plain
     />{/if}
   <nav aria-label={t('rails')}>
@@ -42,7 +43,7 @@
       onclick={() => controller.toggle('agenda')}
     >
       <span class="sr">{t('agenda.title')}</span>
-      {t(item ? 'head.item' : 'head.items', { number: item?.number ?? 0, all: view.items.length })}
+      {t(item ? 'head.item' : 'head.items', { number: item?.label ?? 0, all: view.items.length })}
     </button>
     <button
       class={{ short, enough: short === 0 }}

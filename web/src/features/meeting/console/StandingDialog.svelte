@@ -28,7 +28,7 @@
   ];
 
   let person = $state('');
-  let standing = $state<'suspended' | 'prosecuted'>('suspended');
+  let standing = $state<'suspended' | 'prosecuted' | ''>('');
   let since = $state('');
   let document = $state('');
   let tried = $state(false);
@@ -37,7 +37,7 @@
 
   function submit() {
     tried = true;
-    if (unwritten || (!wrong && (!person || !since))) return;
+    if (unwritten || (!wrong && (!person || !standing || !since))) return;
     const details = wrong ? {} : { person, standing, since };
     void controller.send('note-standing', { ...body, ...details, document: document.trim() });
   }
@@ -53,7 +53,13 @@
       empty={t('ask.person')}
       error={tried && !person ? t('ask.person.missing') : ''}
     />
-    <Select label={t('standing.why')} bind:value={standing} options={standings} />
+    <Select
+      label={t('standing.why')}
+      bind:value={standing}
+      options={standings}
+      empty={t('standing.why')}
+      error={tried && !standing ? t('standing.why.missing') : ''}
+    />
     <DateField
       label={t('standing.since')}
       hint={dayInWords(since)}

@@ -42,8 +42,15 @@
     const silent = media && ['on', 'lost'].includes(media.state) && !media.publisher.microphone;
     if (controller.chairs && silent && /recorder|voice/.test(blocked?.code ?? ''))
       return [{ button: t('step.sound'), press: () => void media?.publisher.setMicrophone(true) }];
+    const speaks = (controller.view.floor?.person ?? controller.view.chair) === controller.view.me;
+    if (media && speaks && blocked?.code === 'voice_not_recorded')
+      return [{ button: t('step.sound_again'), press: () => void restartMicrophone() }];
     return [];
   });
+  async function restartMicrophone() {
+    await media?.publisher.setMicrophone(false);
+    await media?.publisher.setMicrophone(true);
+  }
   const alternatives = $derived.by((): (Choice | undefined)[] => {
     // While names wait to be recorded, ending the roll or the vote is no alternative.
     if (offer) return [undefined, offer.other];

@@ -14,6 +14,7 @@
   import { stageNotice } from '../room/media-notice';
   import { fromMedia } from '../room/notice';
   import { shortfall } from './quorum';
+  import { unrecorded } from './unrecorded';
 
   interface Props {
     controller: ConsoleController;
@@ -81,6 +82,7 @@
     );
   }
 
+  const missing = $derived(unrecorded(view));
   const device = $derived(media && stageNotice(media, view.media_down));
   const secret = $derived(
     isSecret(view) && !ended && notice('weak', course('secret.title'), course('secret.help')),
@@ -93,6 +95,7 @@
     aboutServer(),
     aboutQuorum(),
     device && fromMedia(device, view.media_down),
+    missing && notice('weak', t(`unrecorded.${missing}`), t('unrecorded.more')),
     secret,
   ]}
 />

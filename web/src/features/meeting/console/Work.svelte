@@ -18,6 +18,7 @@
   import Scroll from './Scroll.svelte';
   import VotePanel from './VotePanel.svelte';
   import type { Work } from './work';
+  import ClosingCheck from '../followup/ClosingCheck.svelte';
 
   interface Props {
     controller: ConsoleController;
@@ -62,9 +63,13 @@
     {:else if work === 'motion' || work === 'vote'}
       {#if motion}<VotePanel {controller} {motion} />{/if}
     {:else if work === 'score'}
-      <ScorePanel {controller} />
+      {@const agreeing = controller.view.work.score?.agreed === false}
+      {#if agreeing}<ScorePanel {controller} />{/if}
+      <ClosingCheck {controller} />
       <InConsole {controller} />
+      {#if !agreeing}<ScorePanel {controller} />{/if}
     {:else if work === 'conclusion'}
+      <ClosingCheck {controller} />
       <Conclusion {controller} />
     {:else if work === 'minutes'}
       <Minutes {controller} />

@@ -57,6 +57,7 @@ function standsBeside(act: Act, main: Act | null, view: SessionView): boolean {
       return !main?.command.endsWith('-floor');
     case 'postpone-item':
     case 'adjourn':
+    case 'abandon':
       return !!view.next.blocked && !view.next.first;
     case 'void-vote':
       if (view.motion?.box && tooFewToOpen(view.motion.box)) return true;

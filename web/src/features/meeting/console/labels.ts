@@ -54,7 +54,7 @@ function parameters(controller: ConsoleController, act: Pick<Act, 'body'> & Part
   const person = controller.person(text(act.body.person));
   const present = view.people.filter((one) => one.attendance === 'present');
   const own: Record<string, string | number> = {
-    number: item?.number ?? '',
+    number: item?.label ?? '',
     title: item?.title ?? '',
     minutes: item?.minutes ?? '',
     speaker: givenName(controller.name(view.floor?.person)),
@@ -84,7 +84,7 @@ const tidy = (sentence: string) => {
 function timeLeft(controller: ConsoleController): string {
   const state = controller.item(controller.view.current_item);
   if (!state) return '';
-  const { number, minutes } = state.item;
+  const { label: number, minutes } = state.item;
   const left = Math.ceil(minutes - spent(state, controller.now) / 60);
   if (left === 0) return t('step.time_up', { number });
   return t(left > 0 ? 'step.time_left' : 'step.time_over', { number, n: Math.abs(left) });

@@ -1,5 +1,5 @@
 /** Chooses the console's own work for the stage. Without any, the stage shows what members see. */
-import type { AgendaItem, SessionView } from '$lib/api/types';
+import type { LabelledItem, SessionView } from '$lib/api/types';
 import { votersInRoom } from '$features/session/console/marks';
 import { paperAtHand } from '$features/secret_ballots/paper/paper';
 import { contentOf } from '../stage/content';
@@ -50,7 +50,8 @@ function inItem(view: SessionView): Work | null {
   if (motion?.state === 'open' || motion?.state === 'closed') return 'vote';
   const faces = view.mode !== 'in_room';
   if (faces && view.floor) return null;
-  const shared = contentOf(view);
+  const content = contentOf(view);
+  const shared = content?.key === 'review' ? null : content;
   if (view.work.score && unscored(view)) return 'score';
   if (shared?.front) return null;
   if (view.work.sheet.length) return 'score';
@@ -59,7 +60,7 @@ function inItem(view: SessionView): Work | null {
 }
 
 /** The log ends the last item before the minutes can be read; for people it lasts to the close. */
-export function itemAtHand(view: SessionView): AgendaItem | undefined {
+export function itemAtHand(view: SessionView): LabelledItem | undefined {
   const closing = view.stage === 'concluding' || view.stage === 'minutes';
   const id = closing ? view.work.minutes_item : view.current_item;
   return view.items.find(({ item }) => item.id === id)?.item;

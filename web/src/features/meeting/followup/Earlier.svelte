@@ -3,10 +3,7 @@
   lang="ts"
   generics="T extends Pick<Reviewed, 'id' | 'text' | 'name' | 'due'> & Partial<Reviewed>"
 >
-  import { get } from '$lib/api/client';
   import { day } from '$lib/i18n/format';
-  import { self } from '$lib/state/me.svelte';
-  import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import Rows from '$lib/ui/Rows.svelte';
@@ -14,6 +11,7 @@
   import { t as work } from '$texts/vi/work';
   import Progress from '$features/notebook/tasks/Progress.svelte';
   import type { Reviewed, Work } from '$features/session/types';
+  import { taskReports } from './reports.svelte';
 
   interface Props {
     session: string;
@@ -25,11 +23,7 @@
     onreview?: (task: T) => void;
   }
   let { session, tasks = [], answers = [], orphaned = [], onpass, onreview }: Props = $props();
-  // Reports are not in the session's log, and guests do not get them.
-  const url = $derived(
-    tasks.length && self.me?.member_id ? (`/api/sessions/${session}/task-reports` as const) : null,
-  );
-  const reported = resource(() => url && get(url)).poll(60_000);
+  const reported = taskReports(() => (tasks.length ? session : null));
 </script>
 
 {#if tasks.length}

@@ -1,6 +1,6 @@
 <!-- The dialog in which an outvoted member enters a reserved opinion. -->
 <script lang="ts">
-  import type { AgendaItem, SessionView } from '$lib/api/types';
+  import type { LabelledItem, SessionView } from '$lib/api/types';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import { keepUnsent } from '$lib/state/unsent.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
@@ -13,7 +13,7 @@
   interface Props {
     live: LiveSession;
     view: SessionView;
-    items: AgendaItem[];
+    items: LabelledItem[];
     onclose: (done: boolean) => void;
   }
   let { live, view, items, onclose }: Props = $props();
@@ -22,7 +22,7 @@
   let text = $state('');
   const secret = $derived(isSecret(view) || isSecret(view, item));
   const options = $derived(
-    items.map((one) => ({ value: one.id, label: `${one.number}. ${one.title}` })),
+    items.map((one) => ({ value: one.id, label: `${one.label}. ${one.title}` })),
   );
 
   async function reserve() {

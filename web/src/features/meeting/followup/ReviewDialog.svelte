@@ -4,7 +4,7 @@
   import { keepUnsentEdit } from '$lib/state/unsent.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import Select from '$lib/ui/Select.svelte';
+  import Radios from '$lib/ui/Radios.svelte';
   import DateField from '$lib/ui/DateField.svelte';
   import { t } from '$texts/vi/course';
   import { fieldValue } from '$texts/vi/edit';
@@ -25,7 +25,7 @@
   }
   const edit = new Edit(stored(), {
     formOf: ({ outcome, result, new_due }) => ({
-      outcome: outcome || 'done',
+      outcome,
       result,
       due: new_due ?? '',
     }),
@@ -44,14 +44,15 @@
     value,
     label: t(`outcome.${value}`),
   }));
-  const body = () => ({ task: task.id, ...said, due: said.due || null });
+  const body = () =>
+    said.outcome ? { task: task.id, ...said, due: said.due || null } : t('earlier.missing');
 
   keepUnsentEdit(() => `task-review/${task.id}`, edit);
 </script>
 
 <ActDialog {controller} title={t('earlier.review')} command="review-task" {body} {edit} {onclose}>
   <p><b>{task.text}</b></p>
-  <Select label={t('earlier.outcome')} {options} bind:value={said.outcome} />
+  <Radios label={t('earlier.outcome')} {options} bind:value={said.outcome} />
   <Field label={t('earlier.result')} bind:value={said.result} rows={2} maxlength={1000} />
   <CharacterNotice text={said.result} />
   {#if said.outcome === 'ongoing'}

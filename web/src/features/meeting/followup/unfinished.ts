@@ -1,13 +1,21 @@
 /** Warnings for the chair before the session ends. None of it forbids going on. */
 import { t } from '$texts/vi/course';
-import type { Work } from '$features/session/types';
+import type { SessionView } from '$lib/api/types';
+import type { Absence } from '$features/session/types';
 
-export function unfinished(work: Work, now: number): string[] {
+export const isUnexplained = (away: Absence) =>
+  !away.explained && !away.reason && away.choices.length > 0;
+
+export function unfinished({ work, check }: SessionView, now: number): string[] {
   const minutes = Math.max(0, Math.floor((now - Date.parse(work.counted_from)) / 60_000));
   const n = work.reviewed.filter((task) => !task.outcome).length;
+  const unexplained = check?.absences.filter(isUnexplained).length;
+  const unnoted = check?.without_notes.length;
   return [
     minutes < work.least_minutes ? t('short', { minutes, least: work.least_minutes }) : '',
     n ? t('unreviewed', { n }) : '',
+    unexplained ? t('unexplained', { n: unexplained }) : '',
+    unnoted ? t('unnoted', { n: unnoted }) : '',
     work.sheet.length && !work.score?.agreed ? t('unscored') : '',
     work.secretary_unelected ? t('unelected') : '',
   ].filter(Boolean);

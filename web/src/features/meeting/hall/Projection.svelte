@@ -36,7 +36,7 @@
 
 <div class="projection">
   <div class="line">
-    {#if item}<h2>{t('item', { number: item.number, title: item.title })}</h2>{/if}
+    {#if item}<h2>{t('item', { number: item.label, title: item.title })}</h2>{/if}
     {#if view.floor}<p>{t('speaking')} <b>{live.name(view.floor.person)}</b></p>{/if}
   </div>
   {#if motion}

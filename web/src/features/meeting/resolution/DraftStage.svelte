@@ -25,6 +25,8 @@
   import { focusOf, placesOf, type ShownPart } from '$features/session/draft/shown';
   import { beginEditing, unsavedOf } from './unsaved.svelte';
   import Versions from './Versions.svelte';
+  import TaskOffer from './TaskOffer.svelte';
+  import type { EditedTask } from '$features/session/draft/editing';
 
   let { live, passive = false }: ContentProps = $props();
   const unsaved = untrack(() => unsavedOf(live));
@@ -38,6 +40,7 @@
           view.drafts?.find((one) => one.state !== 'adopted') ??
           view.drafts?.at(-1)),
   );
+  const text = $derived(draft && textOf(draft));
   const places = $derived(draft ? placesOf(draft) : new Map<string, string>());
   const open = $derived(!passive && (draft?.state === 'open' || draft?.state === 'rejected'));
   const edits = $derived(open && live.may('edit-draft'));
@@ -79,9 +82,9 @@
     proposing = { part: id, place: places.get(id)!, comment };
   }
 
-  function edit(part: string | null, amendment?: Amendment) {
+  function edit(part: string | null, amendment?: Amendment, tasks?: EditedTask[]) {
     picked = part;
-    beginEditing(live, draft?.id ?? view.current_item!, amendment);
+    beginEditing(live, draft?.id ?? view.current_item!, amendment, tasks);
   }
 
   // Everybody is shown what has just happened: a result, or the part that was changed.
@@ -123,6 +126,12 @@
       passive={passive || !!editing}
       onreword={(amendment) => edit(amendment.part, amendment)}
     />
+    {#if id && text && edits && !editing}<TaskOffer
+        {text}
+        {id}
+        people={view.people}
+        onadd={(task) => edit(task.id, undefined, [task])}
+      />{/if}
     <Comments
       comments={id
         ? comments.filter((one) => one.part_id === id && places.has(id))

@@ -10,7 +10,13 @@
   import ToolButton from '$lib/ui/ToolButton.svelte';
   import { t } from '$texts/vi/draft-editor';
   import { MOST } from '$features/session/draft/editing';
-  import type { EditedPart, EditedText, PartKind, Rows } from '$features/session/draft/editing';
+  import type {
+    EditedPart,
+    EditedTask,
+    EditedText,
+    PartKind,
+    Rows,
+  } from '$features/session/draft/editing';
   import { branch, indents, isFootnote, namesOf } from '$features/session/draft/tree';
   import { isUnread } from '$features/session/draft/unread';
   import Warnings from '$features/session/draft/Warnings.svelte';
@@ -19,6 +25,7 @@
   import * as tree from './restructuring';
   import TableEditor from './TableEditor.svelte';
   import TaskEditor from './TaskEditor.svelte';
+  import TaskOffer from './TaskOffer.svelte';
 
   interface Props {
     value: EditedText;
@@ -59,6 +66,12 @@
     if (!(area instanceof HTMLTextAreaElement)) return;
     area.focus();
     area.setSelectionRange(cursor, cursor);
+  }
+
+  async function track(task: EditedTask) {
+    value = { ...value, tasks: [...value.tasks, task] };
+    await tick();
+    document.querySelector<HTMLElement>(`textarea[id$="-${task.id}"]`)?.focus();
   }
 
   const changeTable = (id: string, rows: Rows) =>
@@ -132,6 +145,7 @@
   <div class="notes">
     <Warnings sentences={citationNotes(id, begun, value)} />
     {#if unread.some((row) => row.id === id)}<Warnings sentences={[t('unread')]} />{/if}
+    <TaskOffer text={value} {id} {people} onadd={track} />
   </div>
   {@render beside?.(id)}
 {/snippet}

@@ -15,6 +15,8 @@
   import { branch, isFootnote } from '$features/session/draft/tree';
   import { MOST } from '$features/session/draft/editing';
   import type { DraftComment } from './before/drafts';
+  import { ApiError } from '$lib/api/client';
+  import Radios from '$lib/ui/Radios.svelte';
 
   interface Props {
     live: LiveSession;
@@ -26,14 +28,12 @@
   }
   let { live, draft, part, place, comment, onclose }: Props = $props();
   const ACTIONS = ['change', 'add', 'inside', 'delete'] as const;
-  const name = $props.id();
   const { stands, kept } = untrack(() => {
     const text = draft.parts.find((one) => one.id === part)?.text ?? '';
     const key = `amendment/${live.session}/${draft.id}/${comment?.id ?? part}`;
     const blank = {
-      // A comment is seldom a whole new wording, so it replaces the part only on request.
-      action: ACTIONS.at(comment ? 1 : 0)!,
-      change: comment?.text ?? null,
+      action: (comment ? '' : 'change') as (typeof ACTIONS)[number] | '',
+      change: null as string | null,
       add: comment?.text ?? '',
       cell: null as [number, number] | null,
     };
@@ -47,7 +47,7 @@
     touched[0]?.label && touched[0].kind !== 'section' && !isFootnote(touched[0]),
   );
   const action = $derived(kept.value.action === 'inside' ? 'add' : kept.value.action);
-  const text = $derived(action === 'delete' ? '' : (kept.value[action] ?? stands));
+  const text = $derived(!action || action === 'delete' ? '' : (kept.value[action] ?? stands));
   const present = $derived(
     live.view?.people.filter((one) => one.attendance === 'present' && one.id !== live.view?.me),
   );
@@ -55,6 +55,7 @@
   const sending = new Action();
 
   async function send() {
+    if (!action) throw new ApiError('incomplete', t('how.missing'));
     const { id: item, version } = draft;
     const body = {
       item,
@@ -81,19 +82,15 @@
   onact={send}
   {onclose}
 >
-  <div role="radiogroup" aria-label={t('how')}>
-    {#each ACTIONS.filter((one) => nests || one !== 'inside') as one (one)}
-      <label>
-        <input
-          type="radio"
-          {name}
-          checked={kept.value.action === one}
-          onchange={() => (kept.value = { ...kept.value, action: one })}
-        />
-        {t(`how.${one}`)}
-      </label>
-    {/each}
-  </div>
+  {#if comment}<p class="second">{t('comment.said', { text: comment.text })}</p>{/if}
+  <Radios
+    label={t('how')}
+    options={ACTIONS.filter((one) => nests || one !== 'inside').map((value) => ({
+      value,
+      label: t(`how.${value}`),
+    }))}
+    bind:value={() => kept.value.action, (action) => (kept.value = { ...kept.value, action })}
+  />
   {#if now !== stands}<p role="alert"><b>{t('changedMeanwhile')}</b> {now}</p>{/if}
   {#if action === 'delete'}
     {#each touched as one (one.id)}<p><del>{one.label} {one.text}</del></p>{/each}
@@ -110,8 +107,7 @@
         {/snippet}
       </DraftTable>
     </section>
-  {:else}
-    {#if comment && action === 'change'}<p class="second">{t('comment.replaces', { now })}</p>{/if}
+  {:else if action}
     <Field
       label={t(`words.${action}`)}
       rows={rows ? 2 : 5}
@@ -139,23 +135,6 @@
 </FormDialog>
 
 <style>
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 20px;
-  }
-  label {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    min-height: 48px;
-  }
-  input {
-    width: 22px;
-    height: 22px;
-    margin: 0;
-    accent-color: var(--ink);
-  }
   button {
     width: 100%;
     min-height: 48px;

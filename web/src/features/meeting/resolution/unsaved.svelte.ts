@@ -2,7 +2,7 @@
 import { Unsent } from '$lib/state/unsent.svelte';
 import { draftOf, textOf, type Amendment } from '$features/session/protocol/draft';
 import type { LiveSession } from '$features/session/protocol/live.svelte';
-import type { EditedText } from '$features/session/draft/editing';
+import type { EditedTask, EditedText } from '$features/session/draft/editing';
 
 export interface Read {
   /** 0 while the item has no draft. */
@@ -40,7 +40,12 @@ export function readOf(view: LiveSession['view'], item: string): Read {
 }
 
 /** Opens the editor on the stage, unless it is open. With an amendment, its words are filled in. */
-export function beginEditing(live: LiveSession, item: string, amendment?: Amendment) {
+export function beginEditing(
+  live: LiveSession,
+  item: string,
+  amendment?: Amendment,
+  newTasks: EditedTask[] = [],
+) {
   const read = readOf(live.view, item);
   const parts = read.text.parts.map((part) =>
     part.id === amendment?.part ? { ...part, text: amendment.text, rows: amendment.rows } : part,
@@ -48,7 +53,7 @@ export function beginEditing(live: LiveSession, item: string, amendment?: Amendm
   unsavedOf(live).value ??= {
     item,
     read,
-    typed: { ...read.text, parts },
+    typed: { ...read.text, parts, tasks: [...read.text.tasks, ...newTasks] },
     askedBy: amendment?.person ?? '',
     amendment: amendment?.id ?? null,
   };

@@ -21,7 +21,7 @@
       <li class={{ now: entry.state === 'current' }}>
         <span class="time">{clock(entry.started_at ?? entry.expected_at)}</span>
         <span>
-          {m('item', { number: entry.item.number, title: entry.item.title })}
+          {m('item', { number: entry.item.label, title: entry.item.title })}
           {#if entry.state === 'done'}
             <span class="state ok"><Check size={18} />{s('itemDone')}</span>
           {:else if entry.state === 'current'}

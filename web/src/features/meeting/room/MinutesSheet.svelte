@@ -4,23 +4,18 @@
   import Sheet from '$lib/ui/Sheet.svelte';
   import { texts } from '$lib/i18n';
   import { roomSheets } from '$texts/vi/room-sheets';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import type { SessionView } from '$lib/api/types';
 
   interface Props {
-    text: string;
+    view: SessionView;
     above: Snippet;
     onclose: () => void;
   }
-  let { text, above, onclose }: Props = $props();
+  let { view, above, onclose }: Props = $props();
   const s = texts(roomSheets);
 </script>
 
 <Sheet label={s('minutesTitle')} title {above} {onclose}>
-  <p>{text}</p>
+  <Lazy of={() => import('$features/session/MinutesText.svelte')} given={{ view }} />
 </Sheet>
-
-<style>
-  p {
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-</style>

@@ -187,7 +187,6 @@
     onleave: walkOut,
     ongive: give,
     motion: read ?? view?.motion,
-    text: view?.minutes_draft ?? '',
     first: reading,
     code: scanned,
     onfactor,

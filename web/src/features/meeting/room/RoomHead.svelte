@@ -31,12 +31,11 @@
 
 <div class="line on-stage">
   {#if lost}{t('notConnected')}
-  {:else if view.mode !== 'in_room'}<RecordingChip state={view.recorder.state} plain />{/if}
+  {:else if view.mode !== 'in_room'}<RecordingChip recorder={view.recorder} plain />{/if}
   <div class="item">
     {#if warning && !lost}<small>{warning}</small>
     {:else if current}
-      <span class="number"
-        >{t('item', { number: current.item.number, all: view.items.length })}</span
+      <span class="number">{t('item', { number: current.item.label, all: view.items.length })}</span
       >
     {/if}
     {#if !untitled}

@@ -19,7 +19,7 @@
   const section = $derived(sectionOf(view, item === NO_ITEM ? null : item));
   const waiting = $derived(notebook.waiting(item));
   const places = $derived([
-    ...view.items.map(({ item: { id, number, title } }) => ({
+    ...view.items.map(({ item: { id, label: number, title } }) => ({
       id,
       label: t('item.named', { number, title }),
     })),

@@ -10,6 +10,7 @@
   import { unsavedOf } from '../resolution/unsaved.svelte';
   import type { Notebook } from './notebook.svelte';
   import Notes from './Notes.svelte';
+  import ClosingCheck from '../followup/ClosingCheck.svelte';
 
   interface Props {
     controller: ConsoleController;
@@ -19,13 +20,20 @@
   let { controller, live, notebook }: Props = $props();
   // After a reload, unsaved words of the draft are in sight again.
   // svelte-ignore state_referenced_locally
-  let tab = $state<'notes' | 'draft' | 'minutes'>(unsavedOf(live).value ? 'draft' : 'notes');
-  const tabs = $derived(
-    (['notes', 'draft', 'minutes'] as const).map((value) => ({
-      value,
-      label: t(`writing.${value}`),
-    })),
+  let tab = $state<'notes' | 'draft' | 'minutes' | 'check'>(
+    unsavedOf(live).value ? 'draft' : 'notes',
   );
+  const tabs = $derived(
+    (['notes', 'draft', 'minutes', 'check'] as const)
+      .filter((value) => value !== 'check' || controller.view.check)
+      .map((value) => ({
+        value,
+        label: t(`writing.${value}`),
+      })),
+  );
+  $effect(() => {
+    if (tab === 'check' && !controller.view.check) tab = 'notes';
+  });
 </script>
 
 <div class="page-of-writing">
@@ -35,6 +43,8 @@
       <Notes {controller} {notebook} />
     {:else if tab === 'draft'}
       <Lazy of={() => import('../resolution/DraftStage.svelte')} given={{ live }} />
+    {:else if tab === 'check'}
+      <Scroll label={t('writing.check')}><ClosingCheck {controller} /></Scroll>
     {:else}
       <Scroll label={t('writing.minutes')}><Minutes {controller} /></Scroll>
     {/if}

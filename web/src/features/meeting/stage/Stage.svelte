@@ -33,6 +33,7 @@
   import { stripBeside } from './space';
   import Speaker from './Speaker.svelte';
   import Strip from './Strip.svelte';
+  import PostNotice from '$features/session/PostNotice.svelte';
 
   interface Props {
     live: LiveSession;
@@ -80,6 +81,9 @@
 
   const view = $derived(live.view!);
   const seats = $derived(media?.seats ?? []);
+  const sending = $derived(
+    media?.publisher.sent.microphone || media?.publisher.sent.camera || media?.publisher.sharing,
+  );
 
   let [width, height, screen] = $state([0, 0, 0]);
   const space = $derived.by(() => {
@@ -239,6 +243,10 @@
 {/snippet}
 
 <svelte:window bind:innerHeight={screen} />
+
+{#if view.stage === 'recess' && view.recorder.state !== 'off' && sending}
+  <PostNotice priority="session" title={t('recessRecorded')} />
+{/if}
 
 <section class={['stage', { roomy: space.width >= 48, compact }]} aria-label={t('title')}>
   {#if note && !noteOnPicture}{@render note()}{/if}

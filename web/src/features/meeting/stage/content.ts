@@ -74,8 +74,18 @@ function paper(view: SessionView): Content | null {
   };
 }
 
+/** The earlier task or the score that the cell is asked about. */
+function review(view: SessionView): Content | null {
+  const { score, under_review } = view.work;
+  const scoring = score && !score.agreed && /^(items|concluding|minutes)$/.test(view.stage);
+  if (!(scoring && view.work.sheet.length) && !under_review?.length) return null;
+  const answering = under_review?.some(({ person }) => person === view.floor?.person);
+  const load = () => import('../followup/UnderReview.svelte');
+  return { key: 'review', load, front: !!answering || !view.floor };
+}
+
 /** In order of precedence. */
-const SOURCES: ((view: SessionView) => Content | null)[] = [paper, turnout, draft, result];
+const SOURCES: ((view: SessionView) => Content | null)[] = [paper, turnout, draft, result, review];
 
 export function contentOf(view: SessionView): Content | null {
   const offered = SOURCES.flatMap((source) => source(view) ?? []);

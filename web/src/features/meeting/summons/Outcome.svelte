@@ -7,6 +7,7 @@
   import { roomSheets } from '$texts/vi/room-sheets';
   import { outcomeOf } from '../stage/outcome';
   import Verdict from '../stage/Verdict.svelte';
+  import MinutesText from '$features/session/MinutesText.svelte';
 
   let { view }: { view: SessionView } = $props();
   const s = texts(roomSheets);
@@ -31,7 +32,7 @@
 {#if view.minutes_draft}
   <details>
     <summary>{s('minutesRead')}</summary>
-    <p>{view.minutes_draft}</p>
+    <MinutesText {view} />
   </details>
 {/if}
 
@@ -42,9 +43,5 @@
   summary {
     padding: 12px 0;
     font-weight: 600;
-  }
-  details p {
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
 </style>

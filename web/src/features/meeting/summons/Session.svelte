@@ -24,7 +24,6 @@
   import DocumentRow from '$features/documents/papers/DocumentRow.svelte';
   import DraftRow from './DraftRow.svelte';
   import Reply from './Reply.svelte';
-  import Earlier from '../followup/Earlier.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
 
   const say = texts(stages);
@@ -188,7 +187,10 @@
           {/each}
         </ol>
       </Card>
-      <Earlier session={session.id} tasks={session.tasks} answers={session.answers} />
+      {#if session.tasks?.length || session.answers?.length}<Lazy
+          of={() => import('../followup/Earlier.svelte')}
+          given={{ session: session.id, tasks: session.tasks, answers: session.answers }}
+        />{/if}
     </section>
 
     {#if mine && !isOver(session) && session.stage !== 'draft'}

@@ -4,7 +4,6 @@
   import { get } from '$lib/api/client';
   import { Edit } from '$lib/state/edit.svelte';
   import { resource } from '$lib/state/resource.svelte';
-  import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/course';
   import { fieldValue } from '$texts/vi/edit';
   import { t as beforehand } from '$texts/vi/prepared-score';
@@ -44,12 +43,6 @@
         if (judged && given !== null) points[key] ??= given;
       });
   });
-  const complete = $derived(lines.every(({ key, whole }) => whole || points[key] != null));
-
-  /** The quick way: full marks where nothing is typed, then lower the exceptions. */
-  function fill() {
-    for (const { key, most, whole } of lines) if (!whole) points[key] ??= most;
-  }
 
   function body() {
     const judged = lines.filter((one) => !one.whole);
@@ -61,7 +54,6 @@
 
 <ActDialog {controller} title={t('score.claim')} command="claim-score" {body} {edit} {onclose}>
   <p class="second">{t('score.help')} {prepared.length ? beforehand('filled') : ''}</p>
-  {#if !(prepared.length && complete)}<Button small onclick={fill}>{t('score.fill')}</Button>{/if}
   <ScoreLines {lines}>
     {#snippet judged({ key, label, most })}
       <ScoreInput {label} {most} bind:value={points[key]} />

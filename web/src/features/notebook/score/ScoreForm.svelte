@@ -25,8 +25,11 @@
   const judged = first.lines.filter(({ how }) => how === 'judged');
   const measured = first.lines.filter(({ how }) => how !== 'judged');
   const edit = new Edit(first, {
-    formOf: ({ lines }): Record<string, number | null> =>
-      Object.fromEntries(lines.map(({ key, points }) => [key, points])),
+    // The last session's points are no judgement of this one.
+    formOf: ({ lines, source }): Record<string, number | null> =>
+      Object.fromEntries(
+        lines.map(({ key, points }) => [key, source === 'prepared' ? points : null]),
+      ),
     reload: () => get(url),
     describe: ({ path: [key], after }) =>
       fieldValue(open.find((one) => one.key === key)?.label ?? '', after),
@@ -35,10 +38,6 @@
   let prepared = $state(first.source === 'prepared');
   const sum = (numbers: number[]) => numbers.reduce((a, b) => a + b, 0);
   const total = $derived(sum(judged.map(({ key }) => edit.form[key] ?? 0)));
-
-  function fill() {
-    for (const { key, most } of judged) edit.form[key] ??= most;
-  }
 
   function save(event: SubmitEvent) {
     event.preventDefault();
@@ -81,16 +80,10 @@
 {/snippet}
 
 <Unsaved when={() => edit.dirty} />
-<p>
-  {t('lead')}
-  {#if first.source === 'last_session' && !prepared}<b>{t('last_session')}</b>{/if}
-</p>
+<p>{t('lead')}</p>
 <form onsubmit={save} novalidate>
   <section class="judged">
     <h2>{t('judged')}</h2>
-    {#if judged.some(({ key }) => edit.form[key] == null)}
-      <div><Button small onclick={fill}>{course('score.fill')}</Button></div>
-    {/if}
     {@render list(judged)}
   </section>
   <section>

@@ -83,7 +83,7 @@ export const plainBody = ({ command, body }: Asked): Record<string, unknown> =>
 /** An act that already names its person or reason goes straight through; texts are always shown. */
 export function promptFor(act: Asked): PromptKind {
   if (isPlain(act)) return 'nothing';
-  if (act.code === 'secret_draft') return 'confirm';
+  if (act.code === 'secret_draft' || act.code === 'close_leaderless') return 'confirm';
   const wanted = ASKS[act.command] ?? 'nothing';
   const field = FIELD[wanted];
   const always = wanted === 'conclusion' || wanted === 'seconds' || wanted === 'motion';

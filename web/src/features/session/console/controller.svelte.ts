@@ -9,6 +9,7 @@ import { plainBody, promptFor, type PromptKind } from './acts';
 /** The part of the live session that a console needs. */
 interface Source {
   readonly view: SessionView | null;
+  readonly link?: string;
   /** The server's clock in milliseconds. */
   now(): number;
   give(command: string, body: Record<string, unknown>): Promise<unknown>;
@@ -124,6 +125,10 @@ export class ConsoleController {
 
   may(command: string): boolean {
     return this.view.may.includes(command);
+  }
+
+  get lost(): boolean {
+    return this.#source.link === 'lost';
   }
 
   get chairs(): boolean {

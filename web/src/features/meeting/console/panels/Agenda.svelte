@@ -11,7 +11,7 @@
   <ol>
     {#each controller.view.items as { item } (item.id)}
       <li>
-        <b>{item.number}. {item.title}</b>
+        <b>{item.label}. {item.title}</b>
         <span class="meta">{t('agenda.planned', { minutes: item.minutes })}</span>
       </li>
     {/each}

@@ -13,7 +13,7 @@
 <Panel title={t('conclusion.title')}>
   <dl>
     {#each controller.view.items as { item, conclusion, state, postponed_why } (item.id)}
-      <dt>{item.number}. {item.title}</dt>
+      <dt>{item.label}. {item.title}</dt>
       <dd>
         {#each results.filter((motion) => motion.item_id === item.id) as motion (motion.id)}
           <p>{motion.text}</p>

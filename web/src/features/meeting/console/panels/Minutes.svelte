@@ -8,6 +8,7 @@
   import TextSize from '$lib/ui/TextSize.svelte';
   import { t } from '$texts/vi/chair';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
+  import MinutesText from '$features/session/MinutesText.svelte';
 
   let { controller }: { controller: ConsoleController } = $props();
   const view = $derived(controller.view);
@@ -25,7 +26,9 @@
     {/if}
     <TextSize />
   </header>
-  <p style:font-size={textSize.rem}>{view.minutes_draft || t('minutes.empty')}</p>
+  <div style:font-size={textSize.rem}>
+    {#if view.minutes_draft}<MinutesText {view} />{:else}{t('minutes.empty')}{/if}
+  </div>
   {#if reading && view.minutes_hash}
     <Technical>{t('minutes.hash', { hash: shortHash(view.minutes_hash) })}</Technical>
   {/if}
@@ -46,10 +49,5 @@
     flex: 1 1 8rem;
     font-size: 1rem;
     color: var(--ink-2);
-  }
-  p {
-    line-height: 1.5;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
 </style>

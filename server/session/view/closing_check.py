@@ -1,0 +1,108 @@
+"""What chair and minute-taker check before the minutes are read. None of it blocks a step."""
+
+from datetime import datetime
+
+from server.base.model import Model
+from server.session.log.events import Medium, StatedCause, TaskReviewed
+from server.session.log.stages import Stage
+from server.session.log.state import ItemStage, State
+from server.session.record.people import Absence, Cause, Person, all_absences
+from server.session.record.periods import duration
+from server.session.record.record import SessionRecord
+from server.session.view.closing_items import (
+    is_only_minutes,
+    score_item,
+    time_to_score,
+)
+
+_CHOICES: dict[Cause, tuple[StatedCause, ...]] = {
+    "disconnected": ("disconnected", "permitted", "unpermitted"),
+    "left": ("permitted", "unpermitted"),
+}
+
+
+class AbsenceShown(Model):
+    person: str
+    name: str
+    since: datetime
+    until: datetime | None  # None: still away
+    cause: Cause
+    reason: str
+    explained: bool
+    choices: tuple[StatedCause, ...]  # that `explain-absence` accepts
+    missed: list[str]  # labels of the items with a vote that the member missed
+
+
+class RecordedSeconds(Model):
+    working: int
+    sound: int
+    picture: int
+
+
+class ClosingCheck(Model):
+    absences: list[AbsenceShown]
+    without_notes: list[str]  # ids of items
+    recorded: RecordedSeconds | None  # None: not recorded, or not measured
+
+
+def closing_check(state: State) -> ClosingCheck | None:
+    if not _is_due(state):
+        return None
+    record = SessionRecord(state)
+    people = record.people.values()
+    return ClosingCheck(
+        absences=[_absence(record, person, away) for person in people for away in person.absences],
+        without_notes=_without_notes(state),
+        recorded=_recorded(record),
+    )
+
+
+def _is_due(state: State) -> bool:
+    if state.stage is not Stage.ITEMS:
+        return state.stage in (Stage.CONCLUDING, Stage.MINUTES) and not state.minutes_agreed
+    waiting = (item.line for item in state.items.values() if item.stage is ItemStage.WAITING)
+    return state.pending is None and (time_to_score(state) or all(map(is_only_minutes, waiting)))
+
+
+def _absence(record: SessionRecord, person: Person, away: Absence) -> AbsenceShown:
+    state = record.state
+    unexplained = all_absences(state, person.member, record.ended_at)
+    logged = next(one.cause for one in unexplained if one.period == away.period)
+    missed = dict.fromkeys(state.motions[motion].item for motion in away.missed)
+    return AbsenceShown(
+        person=person.id,
+        name=person.name,
+        since=away.period.start,
+        until=None if away.lasting else away.period.end,
+        cause=away.cause,
+        reason=away.reason,
+        explained=away.explained,
+        choices=_CHOICES.get(logged, ()) if state.convened.under_law(4) else (),
+        missed=[str(state.items[item].label) for item in missed],
+    )
+
+
+def _without_notes(state: State) -> list[str]:
+    """Returns the items held so far without a note, conclusion, vote, task review or score."""
+    filled = {note.item for note in state.notes}
+    filled |= {motion.item for motion in state.motions.values() if motion.result}
+    filled |= {step.item for step in state.history.steps if isinstance(step.event, TaskReviewed)}
+    return [
+        key
+        for key, item in state.items.items()
+        if item.stage in (ItemStage.CURRENT, ItemStage.DONE)
+        and not (key in filled or item.conclusion or item.line.secret)
+        and not (item.line == score_item(state) or is_only_minutes(item.line))
+    ]
+
+
+def _recorded(record: SessionRecord) -> RecordedSeconds | None:
+    convened = record.state.convened
+    if convened.one_room or convened.rehearsal or not convened.under_law(4):
+        return None
+
+    def seconds(medium: Medium) -> int:
+        return int(duration(record.recorded(medium)).total_seconds())
+
+    working = int(duration(record.working).total_seconds())
+    return RecordedSeconds(working=working, sound=seconds("sound"), picture=seconds("picture"))

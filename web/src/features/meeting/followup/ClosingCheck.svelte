@@ -1,0 +1,126 @@
+<!-- What is still open before the minutes are read. It blocks nothing. -->
+<script lang="ts">
+  import { clock } from '$lib/i18n/format';
+  import Button from '$lib/ui/Button.svelte';
+  import Panel from '$features/session/console/Panel.svelte';
+  import TaskDialog from '$features/session/console/TaskDialog.svelte';
+  import { textOf } from '$features/session/protocol/draft';
+  import { isSecret, type Absence } from '$features/session/types';
+  import type { ConsoleController } from '$features/session/console/controller.svelte';
+  import { t } from '$texts/vi/closing-check';
+  import { t as course } from '$texts/vi/course';
+  import { untrackedTask } from '../resolution/assignments';
+  import AbsenceDialog from './AbsenceDialog.svelte';
+  import CheckRow from './CheckRow.svelte';
+  import NoteDialog from './NoteDialog.svelte';
+  import ReviewDialog from './ReviewDialog.svelte';
+  import { isUnexplained } from './unfinished';
+
+  /** A recording that lacks more of the working time is marked. */
+  const TOLERATED_SHARE = 0.1;
+
+  let { controller }: { controller: ConsoleController } = $props();
+  const { check, work, conclusion, drafts, people, now } = $derived(controller.view);
+  const unreviewed = $derived(work.reviewed.filter((task) => !task.outcome));
+  const items = $derived(
+    check?.without_notes.flatMap((id) => controller.item(id)?.item ?? []) ?? [],
+  );
+  const scored = $derived(work.sheet.length > 0);
+  const untracked = $derived.by(() => {
+    const tasks = work.tasks.map((task) => ({
+      ...task,
+      person: people.find(({ name }) => name === task.name)?.id ?? null,
+    }));
+    return (drafts ?? [])
+      .flatMap((draft) => (draft.state === 'adopted' ? textOf(draft).parts : []))
+      .flatMap((part) => untrackedTask(part, tasks, people, Date.parse(now)) ?? []);
+  });
+
+  const length = (seconds: number) =>
+    seconds < 120 ? t('seconds', { n: seconds }) : t('minutes', { n: Math.floor(seconds / 60) });
+  const titleOf = ({ name, since, until }: Absence) =>
+    t(until ? 'between' : 'since', { name, since: clock(since), until: until ? clock(until) : '' });
+</script>
+
+{#snippet button(label: string, subject: string, form: ConsoleController['form'])}
+  {#if !isSecret(controller.view)}
+    <Button small kind="quiet" onclick={() => (controller.form = form)}>
+      {label}<span class="sr">: {subject}</span>
+    </Button>
+  {/if}
+{/snippet}
+
+{#if check}
+  <Panel title={t('title')} note={t('private')}>
+    {#if work.reviewed.length}
+      <CheckRow title={t('tasks')} open={unreviewed.length > 0}>
+        {#each unreviewed as task (task.id)}
+          <div>
+            <p><b>{task.text}</b><br />{task.name}</p>
+            {@render button(course('earlier.review'), task.text, {
+              Form: ReviewDialog,
+              given: { task },
+            })}
+          </div>
+        {:else}{t('tasks.done', { n: work.reviewed.length })}{/each}
+      </CheckRow>
+    {/if}
+    <CheckRow title={t('absences')} open={check.absences.some(isUnexplained)}>
+      {#each check.absences as away, at (at)}
+        {@const title = titleOf(away)}
+        <div>
+          <p>
+            <b>{title}</b><br />
+            {t(`cause.${away.cause}`)}{away.reason && `: “${away.reason}”`}.
+            {#if away.missed.length}{t('missed', { items: away.missed.join(', ') })}{/if}
+          </p>
+          {#if away.choices.length}
+            {@render button(isUnexplained(away) ? t('explain') : course('note.correct'), title, {
+              Form: AbsenceDialog,
+              given: { away, title },
+            })}
+          {/if}
+        </div>
+      {:else}{t('absences.none')}{/each}
+    </CheckRow>
+    <CheckRow title={t('notes')} open={items.length > 0}>
+      {#if items.length}
+        <div>
+          <p>{t('notes.open', { items: items.map(({ label }) => label).join(', ') })}</p>
+          {@render button(t('notes.write'), t('notes'), { Form: NoteDialog, given: { items } })}
+        </div>
+      {:else}{t('notes.done')}{/if}
+    </CheckRow>
+    {#if untracked.length}
+      <CheckRow title={t('untracked')} open>
+        {#each untracked as { text, person, due }, at (at)}
+          {@const begun = { text, person: person ?? '', due: due ?? '' }}
+          <div>
+            <p>{text}</p>
+            {@render button(course('task.give'), text, { Form: TaskDialog, given: { begun } })}
+          </div>
+        {/each}
+      </CheckRow>
+    {/if}
+    <CheckRow
+      title={t(scored ? 'conclusion.scored' : 'conclusion')}
+      open={!conclusion || (scored && !work.score?.agreed)}
+    >
+      {t(conclusion ? 'conclusion.done' : 'conclusion.open')}
+      {#if scored}{work.score?.agreed ? t('score.done') : course('unscored')}{/if}
+    </CheckRow>
+    {#if check.recorded}
+      {@const { working, sound, picture } = check.recorded}
+      <CheckRow
+        title={t('recording')}
+        open={working - Math.min(sound, picture) > working * TOLERATED_SHARE}
+      >
+        {t('recorded', {
+          working: length(working),
+          sound: length(sound),
+          picture: length(picture),
+        })}
+      </CheckRow>
+    {/if}
+  </Panel>
+{/if}

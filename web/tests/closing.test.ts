@@ -1,0 +1,72 @@
+// @vitest-environment happy-dom
+/** The minutes on screen, the recording's badge and warning, and assignments in a draft. */
+import { mount, unmount } from 'svelte';
+import { expect, test } from 'vitest';
+import { act, discussionView } from '../mock/sequence';
+import { baseView } from '../mock/session';
+import { rollCallView, votingView } from '../mock/stages';
+import { barOf } from '../src/features/meeting/console/bar';
+import { unrecorded } from '../src/features/meeting/console/unrecorded';
+import { untrackedTask } from '../src/features/meeting/resolution/assignments';
+import { blocksOf } from '../src/features/session/minutes-blocks';
+import RecordingChip from '../src/lib/ui/RecordingChip.svelte';
+
+test('minutes have headings and tables from wording 4 on', () => {
+  const text = 'II. NỘI DUNG\n\n3a. Cầu treo\n\n“1. Góp công”\n\nTên\tLý do\nAn\t\n';
+  expect(blocksOf(text, 4)).toEqual([
+    { kind: 'part', text: 'II. NỘI DUNG' },
+    { kind: 'item', text: '3a. Cầu treo' },
+    { kind: 'text', text: '“1. Góp công”' },
+    { kind: 'table', head: ['Tên', 'Lý do'], rows: [['An', '']] },
+  ]);
+  expect(blocksOf(text, 3)).toEqual([{ kind: 'text', text }]);
+});
+
+test.each([
+  [['sound', 'picture'], false, 'Đang ghi âm, ghi hình', undefined],
+  [['sound', 'picture'], true, 'Chưa rõ', undefined],
+  [['sound'], false, 'Ghi âm', 'picture'],
+  [['picture'], false, 'Ghi hình', 'sound'],
+  [['hall'], false, 'Chờ ghi', 'both'],
+] as const)('confirmed %j, server lost %s: %s', async (media, lost, badge, missing) => {
+  const recorder = { ...baseView().recorder, media: [...media] };
+  const chip = mount(RecordingChip, { target: document.body, props: { recorder, lost } });
+  expect(document.body.textContent.trim()).toBe(badge);
+  await unmount(chip);
+  const views = [rollCallView(), baseView(), votingView(), discussionView()];
+  expect(views.map((view) => unrecorded({ ...view, recorder }))).toEqual([
+    missing,
+    missing,
+    missing,
+    undefined,
+  ]);
+});
+
+test('both ways out stand beside a blocked approval', () => {
+  const view = baseView();
+  const next = {
+    ...view.next,
+    act: act('agree_minutes'),
+    others: [act('adjourn'), act('abandon')],
+  };
+  expect(barOf({ ...view, next }).places.map((one) => one?.code)).toEqual(['adjourn', 'abandon']);
+});
+
+const PEOPLE = [
+  { id: 'a', name: 'Hà Thị Mến' },
+  { id: 'b', name: 'Lò Văn An' },
+  { id: 'c', name: 'Lò Văn An' },
+];
+const NOW = Date.parse('2026-12-03T12:00:00Z');
+
+test.each([
+  ['Giao đồng chí Hà Thị Mến lập danh sách trước ngày 15/01/2027.', ['a', '2027-01-15']],
+  ['Phân công đồng chí Mến theo dõi.', ['a', null]],
+  ['Giao cho đồng chí Lò Văn An, hạn 20/12.', [null, '2026-12-20']],
+  ['Tháng trước đã giao đồng chí Mến lập danh sách.', undefined],
+  ['Sửa đường giao thông trước ngày 15/01/2027.', undefined],
+])('the task offered for “%s”', (text, expected) => {
+  const task = untrackedTask({ text }, [], PEOPLE, NOW);
+  expect(task && [task.person, task.due]).toEqual(expected);
+  expect(untrackedTask({ text }, task ? [task] : [], PEOPLE, NOW)).toBeUndefined();
+});
