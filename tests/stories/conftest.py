@@ -1,0 +1,3 @@
+from tests.support.peers import cell_side, committee, pair
+
+__all__ = ["cell_side", "committee", "pair"]
