@@ -24,4 +24,4 @@ def month_vi(month: str) -> str:
 def fitting_month(month: str | None, starts_at: datetime) -> str | None:
     """Returns `month` if a session at that time can be for it: its own or an adjacent one."""
     own = month_number(starts_at)
-    return month if month in map(month_of, (own - 1, own, own + 1)) else None
+    return month if month in [month_of(own + step) for step in (-1, 0, 1)] else None

@@ -16,6 +16,8 @@ export const history = (length = 5): History => ({
   attendance_percent: 85,
   sessions: Array.from({ length }, (_, n) => ({
     ...session,
+    opened_at: null,
+    month: null,
     session_id: `s${n}`,
     review: 'accepted',
     verdict: null,
@@ -26,6 +28,7 @@ export const history = (length = 5): History => ({
     starts_at: new Date(Date.UTC(2026, 12 - length + n, 3, 12)).toISOString(),
     figures: {
       expected: 20,
+      partly_present: n % 4 ? 0 : 4,
       attended: n ? 20 - (n % 3) : 15,
       minutes: 95 + ((n * 17) % 40),
       speakers: 5 + (n % 4),

@@ -73,6 +73,7 @@ function tiles(): CellTile[] {
       stage: running ? 'items' : null,
       recorder: running ? 'recording' : '',
       arithmetic: index === 7 ? 'Tán thành 12, cần 11' : '',
+      month: null,
       hours_late: state === 'late' ? [9, 6, 4, 2][index]! : 0,
       number: state === 'reported' || state === 'returned' ? 'Số 05-BC/CB' : '',
       results: [],

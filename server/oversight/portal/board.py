@@ -36,6 +36,7 @@ EMPTY_TILE: dict[str, Any] = {
     "session_id": None,
     "title": "",
     "starts_at": None,
+    "month": None,
     "present": None,
     "base": None,
     "needed": None,

@@ -5,6 +5,7 @@ import io
 import json
 import time
 import zipfile
+from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
@@ -25,6 +26,8 @@ from server.federation.committee.inbox import store_schedule
 from server.federation.protocol import statements
 from server.federation.protocol.formats import Formats
 from server.federation.protocol.models import ReportReceipt, ScheduleBody
+from server.oversight.desk.indexing import Indexer
+from server.session.law.leaderless import leaderless_timeout_events
 from server.session.log.events import SYSTEM, UPPER, ReportReviewed, ReportSealed
 from server.store.federation import outbox
 from server.store.federation import peers as store
@@ -39,7 +42,7 @@ from tests.support.installations import (
     review,
     signed_post,
 )
-from tests.support.meeting import START
+from tests.support.meeting import START, Meeting, convened
 from tests.support.waiting import until
 from voting.signing import PrivateKey, PublicKey, canonical_bytes, from_base64url, to_base64url
 
@@ -353,3 +356,23 @@ async def test_schedule_names_its_month_only_to_a_committee_that_accepts_it(
     row = await committee.database.read(store.followed_row, cell.keys.installation_id, SESSION)
     assert row is not None
     assert row.month == (month or "2026-01")
+
+
+async def test_session_left_open_reaches_the_officer_as_a_month_that_was_met(pair: Pair):
+    cell_side, committee = pair
+    own = meeting_of(cell_side).state.convened
+    keys = {name: getattr(own, name) for name in ("installation", "seal_key", "seal_spki")}
+    m = Meeting(replace(convened(), **keys, month="2026-11"))
+    m.gather().open().roll_call().to_items().wait(90 * 60).to_vote()
+    m.voted(p01="approve", p02="approve", p03="approve").to_agreement().alive().wait(7201)
+    m.append(leaderless_timeout_events(m.state, START, m.now), SYSTEM)
+    ok(await deliver(cell_side, committee, package_of(cell_side, m)))
+    await Indexer(committee.services).index()
+    peer_id = cell_side.services.keys.installation_id
+    row = await committee.services.database.read(store.followed_row, peer_id, SESSION)
+    assert row is not None
+    assert (row.stage, row.month) == ("closed", "2026-11")
+    officer = await committee.officer()
+    (session,) = ok(await officer.get("/api/officer/periods/2026-11/figures"))["sessions"]
+    assert (session["opened_at"][:10], session["figures"]["minutes"]) == ("2026-12-03", 90)
+    assert ok(await officer.get("/api/officer/periods/2026-12/figures"))["sessions"] == []

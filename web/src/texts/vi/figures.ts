@@ -15,6 +15,8 @@ export const figures = {
   sum: '{n} buổi họp, {odd} buổi có điểm cần lưu ý',
   more: 'Xem thêm',
   attendance: 'Có mặt',
+  partly: 'Dự một phần',
+  'partly.n': '{n} người dự một phần',
   minutes: 'Thời lượng',
   speakers: 'Người phát biểu',
   lead: 'Tài liệu gửi trước',

@@ -13,21 +13,23 @@
   }
   let { measures, sessions }: Props = $props();
   const t = texts(figures);
+  const metAt = (one: SessionSummary) => one.opened_at ?? one.starts_at;
 
   const lines = $derived(
     measures.map((measure) => ({
       ...measure,
       points: sessions.flatMap((one) => {
         const value = one.figures && measure.value(one.figures);
-        return value === null ? [] : [{ at: one.starts_at, value }];
+        return value === null ? [] : [{ at: metAt(one), value }];
       }),
     })),
   );
   const values = $derived(lines.flatMap((line) => line.points.map((point) => point.value)));
   const top = $derived(Math.max(measures[0].top, ...values));
   const bottom = $derived(Math.min(0, ...values));
-  const first = $derived(sessions[0]!.starts_at);
-  const last = $derived(sessions[sessions.length - 1]!.starts_at);
+  const times = $derived(sessions.map(metAt).sort());
+  const first = $derived(times[0]!);
+  const last = $derived(times[times.length - 1]!);
   const since = (at: string) => Date.parse(at) - Date.parse(first);
   const x = (at: string) => `${since(last) ? 2 + (96 * since(at)) / since(last) : 50}%`;
   const y = (value: number) => 12 + (96 * (top - value)) / (top - bottom);

@@ -38,11 +38,16 @@ const share = (
   describe: (of) => `${of[part]}/${of[whole]}`,
 });
 
+const partlyShare = share(t('partly'), 'partly_present', 'attended');
+const partly: Measure = {
+  ...partlyShare,
+  value: (of) => (of.partly_present == null ? null : partlyShare.value(of)),
+};
 const lead = plain(t('lead'), 'lead_hours', t('unit.hours'));
 
 /** One chart each; a second measure is drawn dashed. */
 export const CHARTS: readonly (readonly [Measure, ...Measure[]])[] = [
-  [share(t('attendance'), 'attended', 'expected')],
+  [share(t('attendance'), 'attended', 'expected'), partly],
   [plain(t('minutes'), 'minutes', t('unit.minutes'))],
   [plain(t('speakers'), 'speakers')],
   [{ ...lead, describe: (of) => ((of.lead_hours ?? 0) < 0 ? t('lead.after') : lead.describe(of)) }],

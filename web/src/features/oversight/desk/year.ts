@@ -4,7 +4,7 @@ import { day } from '$lib/i18n/format';
 import { shifted } from '../monthly_summaries/month';
 
 const monthOf = (session: SessionSummary) =>
-  day(session.starts_at).split('/').slice(1).reverse().join('-');
+  session.month ?? day(session.starts_at).split('/').slice(1).reverse().join('-');
 const sum = (values: number[]) => values.reduce((total, value) => total + value, 0);
 
 /** `missing`: the month is over and has no report, although the cell had reported before. */

@@ -68,12 +68,15 @@
     <ul>
       {#each rows.slice(0, most) as row (row.key)}
         {@const low = row.summary?.anomalies.some(({ kind }) => kind === 'attendance')}
+        {@const partly = row.summary?.figures?.partly_present}
         <li data-status={row.status}>
           <RowLink {row}>
             <span class="row">
               <span class="name">
                 <b>{ofCell ? titleOf(row) : shortName(row.name)}</b>
                 {#each remarks(row) as remark (remark)}<span class="remark">{remark}</span>{/each}
+                {#if partly}<span class="remark">{texts(figures)('partly.n', { n: partly })}</span
+                  >{/if}
               </span>
               {@render figure(t('day'), row.starts_at ? shortDay(row.starts_at) : '')}
               {@render figure(t('attendance'), attendanceOf(row), low)}

@@ -39,7 +39,9 @@
               >{/if}
             {#if named && session.body_name}<span class="second">{session.body_name}</span>{/if}
             <a href="/ho-so/{session.session_id}">
-              {day(session.starts_at)}: {session.readable === false ? t('ask') : session.title}
+              {day(session.opened_at ?? session.starts_at)}: {session.readable === false
+                ? t('ask')
+                : session.title}
             </a>
           </p>
           <Summary {session} />

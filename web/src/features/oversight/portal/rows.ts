@@ -79,11 +79,17 @@ export function sessionRows(board: CellBoard | null, sessions: SessionSummary[])
     rows.set(row.key, { ...rows.get(row.key), ...row });
   return [...rows.values()].map((row) => ({
     ...row,
+    starts_at: row.summary?.opened_at ?? row.starts_at,
     verdict: row.tile?.verdict ?? row.summary?.verdict,
   }));
 }
 
-const isIn = (row: Row, month: string) => !!row.starts_at && day(row.starts_at).endsWith(month);
+function isIn({ summary, tile, starts_at }: Row, month: string): boolean {
+  const named = summary?.month ?? tile?.month;
+  if (named) return named.split('-').reverse().join('/') === month;
+  return !!starts_at && day(starts_at).endsWith(month);
+}
+
 const isPending = (row: Row) => row.status === 'disputed' || row.status === 'received';
 const isUnsigned = (row: Row) => row.status === 'accepted' && !!row.tile?.signatures;
 export const hasDossier = (row: Row): boolean =>
