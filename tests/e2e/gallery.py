@@ -9,6 +9,7 @@ SCREENS = {
     MEMBERS_HOME: ("/",),
     "huong-dan": ("/huong-dan/dang-vien",),
     "ho-so-cua-toi": ("/ho-so-cua-toi",),
+    "so-van-ban": ("/van-ban/so",),
     "tong-ket": ("/tong-ket?nam=2026",),
     "cong-viec": ("/cong-viec",),
     "xin-vang": ("/phien/da-trieu-tap/xin-vang",),

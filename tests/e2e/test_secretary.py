@@ -17,6 +17,17 @@ async def test_secretary_reaches_notices_record_editing_and_yearly_summary() -> 
             await notices_are_on_the_first_screen(page)
             await a_record_is_corrected_where_it_is_read(page)
             await the_summary_replaces_the_one_attached_before(page)
+            await only_changed_document_numbers_are_sent(page)
+
+
+async def only_changed_document_numbers_are_sent(page: Page) -> None:
+    await page.goto("/van-ban")
+    await page.get_by_role("link", name="Số văn bản").click()
+    await page.get_by_label("Biên bản").fill("23")
+    await expect(page.get_by_text("Số 24-BB/CB")).to_be_visible()
+    async with page.expect_request(lambda request: request.method == "POST") as sent:
+        await page.get_by_role("button", name="Lưu").click()
+    assert (await sent.value).post_data_json == {"last": {"minutes": 23}}
 
 
 async def notices_are_on_the_first_screen(page: Page) -> None:

@@ -20,7 +20,7 @@ import * as told from './notices.ts';
 import { demo, installation, me, notices, signIns } from './me.ts';
 import { amendingView, draft, draftVoteView, preparedDrafts as draftsInSession } from './draft.ts';
 import { duesYear } from './dues.ts';
-import { issued, library, resolutions } from './issued.ts';
+import { issued, library, numbers, resolutions } from './issued.ts';
 import { archive, checks, films, keeping } from './archive.ts';
 import * as notebook from './member.ts';
 import * as desk from './desk.ts';
@@ -284,6 +284,7 @@ const byCell: Record<string, () => unknown> = {
   ...rosterAnswers,
   'members/effects': () => ({ sessions: [] }),
   'dues/now': duesYear,
+  numbers: () => numbers,
   calendar,
   month,
 };

@@ -78,3 +78,15 @@ export const library = () => ({
     signed('2025-12-03T12:30:00Z', '12', 'minutes', 'Biên bản', 'Số 12-BB/CB'),
   ],
 });
+
+export const numbers = {
+  since_year: 2025,
+  series: [
+    ['minutes', 'Biên bản', 'BB'],
+    ['resolution', 'Nghị quyết', 'NQ'],
+    ['report', 'Báo cáo', 'BC'],
+    ['conclusion', 'Kết luận', 'KL'],
+    ['decision', 'Quyết định', 'QĐ'],
+    ['notice', 'Thông báo', 'TB'],
+  ].map(([kind, name, symbol]) => ({ kind, name, last: 0, next: `Số 01-${symbol}/CB` })),
+};

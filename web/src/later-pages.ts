@@ -1,19 +1,23 @@
 /** The route table of all pages that a first visit does not need. */
 import type { Page } from '$lib/browser/router.svelte';
 import { SECTIONS } from '$features/meeting/sessions/sections';
+import type { officerPages } from '$features/oversight/pages';
 
+const officer = (name: keyof typeof officerPages) => async () =>
+  (await import('$features/oversight/pages')).officerPages[name]();
 const guide = () => import('$features/guide/Guide.svelte');
 const writeDraft = () => import('$features/meeting/resolution/before/WriteDraft.svelte');
 const session = () => import('$features/meeting/sessions/SessionPage.svelte');
 const sessions = () => import('$features/meeting/sessions/Sessions.svelte');
+const library = () => import('$features/documents/Library.svelte');
 const roster = () => import('$features/notebook/roster/Roster.svelte');
 const importing = () => import('$features/accounts/people/Import.svelte');
 const admin = () => import('$features/ops/Admin.svelte');
 const bodies = () => import('$features/accounts/bodies/Bodies.svelte');
 const moved = () => import('./frame/Moved.svelte');
-const movedRegister = () => import('$features/oversight/register/Moved.svelte');
+const movedRegister = officer('moved');
 const notices = () => import('$features/notebook/notices/Notices.svelte');
-const overview = () => import('$features/oversight/monthly_summaries/Overview.svelte');
+const overview = officer('overview');
 const summary = { place: 'summary', guide: 'can-bo#bao-cao-thang' } as const;
 
 export const laterPages: readonly Page[] = [
@@ -56,11 +60,8 @@ export const laterPages: readonly Page[] = [
     place: 'sessions',
     guide: 'bi-thu#chuan-bi-va-trieu-tap',
   },
-  {
-    path: '/van-ban',
-    load: () => import('$features/documents/Library.svelte'),
-    place: 'documents',
-  },
+  { path: '/van-ban', load: library, place: 'documents' },
+  { path: '/van-ban/:part', load: library, place: 'documents' },
   { path: '/dang-vien', load: roster, place: 'members', guide: 'bi-thu#danh-sach-dang-vien' },
   { path: '/dang-vien/nhap', load: importing, place: 'members' },
   {
@@ -135,25 +136,25 @@ export const laterPages: readonly Page[] = [
   { path: '/tim-kiem', load: () => import('$features/search/Search.svelte'), place: 'any' },
   {
     path: '/cap-tren/so-lieu',
-    load: () => import('$features/oversight/desk/Period.svelte'),
+    load: officer('period'),
     place: 'summary',
   },
   { path: '/cap-tren/so-dang-ky', load: movedRegister, place: 'cells' },
   { path: '/cap-tren/so-dang-ky/:peer/:cell', load: movedRegister, place: 'cells' },
   {
     path: '/cap-tren/chi-bo',
-    load: () => import('$features/oversight/register/Cells.svelte'),
+    load: officer('cells'),
     place: 'cells',
   },
   {
     path: '/cap-tren/chi-bo/:peer/:cell',
-    load: () => import('$features/oversight/desk/Cell.svelte'),
+    load: officer('cell'),
     place: 'cells',
     guide: 'can-bo#dang-ky-may-cua-dang-vien',
   },
   {
     path: '/cap-tren/hop-thu',
-    load: () => import('$features/oversight/inbox/Inbox.svelte'),
+    load: officer('inbox'),
     place: 'inbox',
   },
   {
@@ -165,12 +166,12 @@ export const laterPages: readonly Page[] = [
   { path: '/cap-tren/tong-hop/:body', load: overview, ...summary },
   {
     path: '/cap-tren/tong-hop/:body/:figure',
-    load: () => import('$features/oversight/monthly_summaries/Behind.svelte'),
+    load: officer('behind'),
     ...summary,
   },
   {
     path: '/cap-tren/bao-cao/:body',
-    load: () => import('$features/oversight/monthly_summaries/Draft.svelte'),
+    load: officer('draft'),
     ...summary,
   },
   {
@@ -233,7 +234,7 @@ export const laterPages: readonly Page[] = [
   { path: '/phong-hop', load: () => import('$features/meeting/hall/Hall.svelte'), open: true },
   {
     path: '/ho-so/:id',
-    load: () => import('$features/oversight/dossier/Dossier.svelte'),
+    load: officer('dossier'),
   },
   // Last: its parameter would match the other pages under /dang-vien.
   {

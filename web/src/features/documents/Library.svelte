@@ -6,6 +6,7 @@
   import { day } from '$lib/i18n/format';
   import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { cellPages } from '$texts/vi/cell-pages';
   import { named } from './issuing/issued';
@@ -13,6 +14,7 @@
   import LinkRows from '$lib/ui/LinkRows.svelte';
   import { byYear } from '$features/session/years';
 
+  let { part = '' }: { part?: string } = $props();
   const t = texts(cellPages);
   const signed = resource(() => get('/api/me/documents'));
   const documents = $derived(
@@ -20,26 +22,35 @@
   );
 </script>
 
-<CellPage title={t('documents')}>
-  {#snippet acts()}
-    {#if cell.leads}<Button small href="/tong-ket">{t('review')}</Button>{/if}
-  {/snippet}
-  <Loaded of={signed}>
-    {#snippet children()}
-      {#each byYear(documents, (one) => one.held_at) as [year, rows] (year)}
-        <LinkRows
-          title={t('documents.year', { year })}
-          {rows}
-          href={(one) => `/phien/${one.session_id}/van-ban/${one.name}`}
-        >
-          {#snippet children(one)}
-            <b>{named(one)}</b>
-            <span class="meta">{one.session_title}, {day(one.held_at)}</span>
-          {/snippet}
-        </LinkRows>
-      {:else}
-        <p class="second">{t('documents.none')}</p>
-      {/each}
+{#if part === 'so'}
+  <Lazy of={() => import('./Numbering.svelte')} given={{}} />
+{:else}
+  <CellPage title={t('documents')}>
+    {#snippet acts()}
+      {#if cell.leads}
+        <div style:display="flex" style:flex-wrap="wrap" style:gap="8px">
+          <Button small href="/van-ban/so">{t('numbering')}</Button>
+          <Button small href="/tong-ket">{t('review')}</Button>
+        </div>
+      {/if}
     {/snippet}
-  </Loaded>
-</CellPage>
+    <Loaded of={signed}>
+      {#snippet children()}
+        {#each byYear(documents, (one) => one.held_at) as [year, rows] (year)}
+          <LinkRows
+            title={t('documents.year', { year })}
+            {rows}
+            href={(one) => `/phien/${one.session_id}/van-ban/${one.name}`}
+          >
+            {#snippet children(one)}
+              <b>{named(one)}</b>
+              <span class="meta">{one.session_title}, {day(one.held_at)}</span>
+            {/snippet}
+          </LinkRows>
+        {:else}
+          <p class="second">{t('documents.none')}</p>
+        {/each}
+      {/snippet}
+    </Loaded>
+  </CellPage>
+{/if}

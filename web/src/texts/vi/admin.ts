@@ -193,6 +193,7 @@ export const admin = {
   'audit.do.cell.delete': 'Xóa chi bộ tạo nhầm',
   'audit.do.session.convene': 'Triệu tập buổi họp',
   'audit.do.session.reschedule': 'Dời giờ họp',
+  'audit.do.cell.numbers': 'Nhập số văn bản cuối cùng',
   'audit.do.session.relocate': 'Đổi địa điểm họp',
   'audit.do.session.amend': 'Sửa danh sách triệu tập',
   'audit.do.session.cancel': 'Hủy buổi họp',

@@ -23,5 +23,6 @@ export const cellPages = {
   documents: 'Văn bản',
   'documents.none': 'Chưa có văn bản nào. Nghị quyết và biên bản sẽ hiện ở đây sau khi được ký.',
   'documents.year': 'Năm {year}',
+  numbering: 'Số văn bản',
   review: 'Tổng kết năm',
 } as const;
