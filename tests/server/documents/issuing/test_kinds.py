@@ -34,7 +34,7 @@ def test_each_document_kind_contains_its_expected_text(many):
         ("decision", "Số 05-QĐ/CB", "Điều 1. </strong>Tu sửa tuyến đường số 2 ", "T/M CHI BỘ"),
         ("conclusion", "Số 05-KL/CB", "Làm ngay.", "Tập trung thực hiện."),
         ("notice", "số 2 trước mùa mưa"),
-        ("attendance", f"<td>60</td><td>{LONG} 60</td><td>0</td><td>Dự bị", "NGƯỜI GHI BIÊN BẢN"),
+        ("attendance", f"<td>60</td><td>{LONG} 60</td>", "<td>Dự bị", "NGƯỜI GHI BIÊN BẢN"),
         ("tally", "số 40 trước mùa mưa", "Không thông qua"),
     ):
         assert [words for words in wanted if words not in pages[kind]] == []

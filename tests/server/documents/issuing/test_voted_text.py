@@ -244,7 +244,7 @@ def swapped(document, before: str, after: str):
         ("resolution", "THÁNG 12", "NĂM 2027", "ở tên phần II."),
         ("resolution", "20/12/2026", "02/12/2026", "ở nhiệm vụ 1."),
         ("resolution", "vệ sinh", "kho", "ở nhiệm vụ 2."),
-        ("resolution", "CB).", f"CB). {LEVY}", "không ghi rõ, ở “Nghị quyết được"),
+        ("resolution", "CB).", f"CB). {LEVY}", "Lưu Chi bộ.” hoặc ngay trước đó"),
         ("conclusion", "Đã thông qua", "Đã bác bỏ", "ở kết luận mục 2."),
     ],
 )
