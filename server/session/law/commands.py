@@ -770,7 +770,7 @@ def decide_once(command: str, case: CommandContext) -> Events:
     if (case.actor, case.body.command_id) in case.state.commands:
         return []
     decided = decide(command, case)
-    for name, least in requests.minimum_lengths(type(case.body)).items():
+    for name, least in requests.minimum_lengths(LAWS[command].carries).items():
         if isinstance(text := getattr(case.body, name), str) and len(text.strip()) < least:
             raise Unlawful("text_too_short", least=least)  # the log drops the spaces
     return decided

@@ -33,6 +33,7 @@ class Vote:
     motion: Motion
     period: Period
     present: int  # voters, when it opened
+    joined: int  # further ones who voted, or were there at its close
     away: tuple[str, ...]
     not_cast: tuple[str, ...]  # they, and those who were present and did not vote
 
@@ -150,7 +151,8 @@ class SessionRecord:
         not_cast = tuple(person for person in base if person not in cast)
         away = tuple(person for person in not_cast if person not in last)
         period = Period(opening.at, later[0].at if later else self.state.time)
-        return Vote(motion, period, len(first.intersection(base)), away, not_cast)
+        joined = len(set(base) - first - set(away))
+        return Vote(motion, period, len(first.intersection(base)), joined, away, not_cast)
 
     def votes_during(self, *periods: Period) -> list[Vote]:
         return [vote for vote in self.votes.values() if any(map(vote.period.overlaps, periods))]

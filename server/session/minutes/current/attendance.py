@@ -57,7 +57,8 @@ def _is_slip(record: SessionRecord, absence: Absence) -> bool:
 
 
 def _is_harmless(record: SessionRecord, removal: Period) -> bool:
-    return duration([removal]) < SLIP and not record.votes_during(removal)
+    costly = record.votes_during(removal) or any(map(removal.overlaps, record.without_quorum))
+    return duration([removal]) < SLIP and not costly
 
 
 def office_sentences(record: SessionRecord) -> Iterator[str]:
@@ -203,7 +204,11 @@ def reconnects_clause(person: Person) -> str:
 def interruption_sentences(record: SessionRecord) -> Iterator[str]:
     for key, periods in (("no_quorum", record.without_quorum), ("hall_lost", record.hall_outages)):
         for period in periods:
-            yield joined(text(key, when=period_text(record, period)), during_votes(record, period))
+            begun = {vote.period.start < period.start for vote in record.votes_during(period)}
+            earlier = text("vote_begun") if begun == {True} else ""
+            yield joined(
+                text(key, when=period_text(record, period)), during_votes(record, period), earlier
+            )
 
 
 def _places(record: SessionRecord) -> Iterator[str]:

@@ -50,9 +50,7 @@ def minutes_document(facts: SessionFacts) -> Document:
     if record.approval and record.state.at_reading:
         read = _to_read(record.state.at_reading)
         blocks = [*read, *_appended(read, blocks)]
-    blocks.append(
-        paragraph(joined(summons.approval_sentence(record), *summons.ending_sentences(record)))
-    )
+    end = joined(summons.approval_sentence(record), *summons.ending_sentences(record))
     resolution = cited_number("resolution", facts.numbers)
     key = "attached_with_resolution" if facts.resolved else "attached"
     return Document(
@@ -64,7 +62,7 @@ def minutes_document(facts: SessionFacts) -> Document:
         title=say("reports.minutes.title"),
         subject=within_sentence(facts.title),
         addressee="",
-        blocks=(*blocks, paragraph(text(key, resolution=resolution))),
+        blocks=(*blocks, paragraph(joined(end, text(key, resolution=resolution)))),
         left=Signature((say("reports.minutes.scribe"),), facts.secretary),
         recipients=(),
         right=Signature((say("reports.minutes.presiding"),), facts.chair),
@@ -100,7 +98,7 @@ def _appended(read: Sequence[Block], final: Sequence[Block]) -> list[Block]:
     for gone in before - after:
         if isinstance(gone, Paragraph) and not isinstance(gone, Circumstance):
             changes.append(paragraph(plain(gone).removeprefix("- "), text("no_longer")))
-    return [Heading(text("part.appended")), *changes] if changes else []
+    return [Heading(text("part.appended"), text("not_read")), *changes] if changes else []
 
 
 def _body(record: SessionRecord) -> Iterator[Block]:

@@ -141,8 +141,10 @@ def _points(facts: SessionFacts) -> Iterator[str]:
         yield from votes.remarks_on(record, vote, counted)
     heard = duration(record.recorded("sound"))
     if 2 * heard < duration(record.working) and not state.convened.one_room:
-        yield text("little_sound")
+        yield text("little_sound" if heard else "no_sound")
     yield from annex.recording_faults(facts)
+    if unfinished := joined(*(unfinished_sentence(record, item) for item in state.items.values())):
+        yield unfinished
     yield from attendance.absence_sentences(record, record.before_approval)
     yield from attendance.uncounted_sentences(record)
     yield from attendance.standing_sentences(state)
@@ -150,8 +152,6 @@ def _points(facts: SessionFacts) -> Iterator[str]:
     lowered = (s for s in state.corrected_steps if isinstance(s.event, events.HandLowered))
     yield from (correction_sentence(state, step) for step in lowered)
     yield from call_sentences(state)
-    if unfinished := joined(*(unfinished_sentence(record, item) for item in state.items.values())):
-        yield unfinished
 
 
 def _opinions(record: SessionRecord) -> Iterator[str]:

@@ -50,9 +50,18 @@ def vote_blocks(record: SessionRecord, vote: Vote, counted: VoteFacts) -> Iterat
         )
         yield Paragraph((Run(f"{put} "), Run(sentence(counted.text).cited(), bold=True)))
         yield from _secret(counted, counted.paper) if counted.paper else _open(vote, counted)
+        yield from _comings_and_goings(record, vote)
         if vote.away:
             yield paragraph(text("away_at_vote", who=comrades(map(record.state.name, vote.away))))
     yield from map(paragraph, (*remarks_on(record, vote, counted), *objections_to(counted)))
+
+
+def _comings_and_goings(record: SessionRecord, vote: Vote) -> Iterator[Block]:
+    """Explains why the counts differ from the number present at the opening."""
+    gone = vote.present + vote.joined + len(vote.away) - vote.base
+    changes = (text(key, count=n) for key, n in (("joined", vote.joined), ("gone", gone)) if n)
+    if clauses := ", ".join(changes):
+        yield paragraph(text("meanwhile", name=vote_names(record, [vote.motion.id]), what=clauses))
 
 
 def _attempt(counted: VoteFacts) -> str:
@@ -71,7 +80,7 @@ def _open(vote: Vote, counted: VoteFacts) -> Iterator[Block]:
     columns = head("approve", "disapprove", "abstain", "not_voted", "away")
     yield Table((6, 7, 7, 7, 4), columns, ((_share(counted), *map(str, counts)),))
     named = (
-        say(f"reports.minutes.{key}", names=comrades(names))
+        text(key, names=comrades(names))
         for key in ("against", "abstaining", "by_hand", "by_hand_chair")
         if (names := getattr(counted, key))
     )
@@ -124,8 +133,9 @@ def result_blocks(facts: SessionFacts) -> Iterator[Block]:
     decided = [(vote, counted) for vote, counted in held_votes(record) if vote.motion.result]
     if rows := tuple(_row(record, vote, counted) for vote, counted in decided):
         columns = head("item", "motion", "present", "approve", "needed", "result")
-        yield Table((4, 16, 4, 7, 3, 6), columns, rows)
+        yield Table((5, 14, 4, 8, 3, 6), columns, rows)
     for vote, counted in decided:
+        yield from _comings_and_goings(record, vote)
         silent = len(vote.not_cast) - len(vote.away)
         others = {"against": counted.disapprove, "abstain": counted.abstain, "silent": silent}
         if any(others.values()) and not counted.paper:

@@ -283,6 +283,7 @@ def test_voter_who_is_cut_off_during_a_vote_is_absent_from_it():
     m = after("vote, later 1, drop p04, later 9, close-vote m1 despite_disconnected=yes")
     minutes, _ = sealed_texts(m.play("announce m1"))
     assert "với 4/5 đảng viên" in minutes
+    assert "có 1 đồng chí không còn có mặt khi chưa biểu quyết" in minutes
     assert "0/5 (0%) · 0 · 0 · 3 · 2" in minutes
 
 
