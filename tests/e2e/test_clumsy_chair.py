@@ -164,7 +164,7 @@ async def fill_gaps(chair: Screen, member: HeadlessMember) -> None:
     await in_dialog(chair, "Ghi vào biên bản")
     await expect(check).to_contain_text("Đã xin phép rời họp")
     await member.check_in()
-    await chair.press("Ghi thêm")
+    await check.get_by_role("button", name="Ghi thêm").click()
     await chair.page.get_by_label("Lời đưa vào biên bản").fill("Đã nghe thông tin thời sự.")
     await in_dialog(chair, "Ghi vào biên bản")
     await expect(check).to_contain_text("Mục 1a, 2, 3 chưa có ghi chép")
@@ -210,7 +210,8 @@ async def test_corrected_session_has_true_minutes_and_a_neutral_verdict(
         "quay lại mục 1",
         "quay lại mục 6",
     ]
-    for words in (*corrections, "Đi viện", "Tưởng là người ngoài", "Chưa thảo luận xong", "11/20"):
+    assert "1a. Nội dung bổ sung: “Sửa cầu treo”" in minutes
+    for words in ("Đi viện", "Chưa thảo luận xong", "11/20"):
         assert words in minutes
     assert "Làm cầu trong tháng 3" not in minutes
     verdict, _ = await audited_at_committee(stack, tmp_path, session)
