@@ -17,7 +17,7 @@ VIETNAMESE = re.compile(r"[À-ỹ]")
 # Exempt: the titles in cells' own lists, earlier wording, fictional speech and cited sources.
 OTHERS = (
     "server/accounts/people/lists/",
-    "server/session/minutes/wording_law0.py",
+    "server/session/minutes/earlier/law0.py",
     "server/demo/",
     "server/store/migrations/",
     "voting/rules_",

@@ -176,11 +176,12 @@ class SessionRecord:
     @property
     def partly_present(self) -> list[Person]:
         """The attendees who missed a vote, or more than a moment of work before the approval."""
+        end = self.approval.at if self.approval else self.ended_at
+        work = within(self.working, [Period(self.opened_at, end)])
 
         def missed_much(person: Person) -> bool:
-            absences = list(filter(self.before_approval, person.absences))
-            lost = duration(within((absence.period for absence in absences), self.working))
-            return lost >= BRIEF or any(absence.missed for absence in absences)
+            lost = duration(within((absence.period for absence in person.absences), work))
+            return lost >= BRIEF or any(absence.missed for absence in person.absences)
 
         return [person for person in self.attendees if person.reconnects or missed_much(person)]
 

@@ -292,6 +292,12 @@ def test_minutes_that_were_read_to_too_few_are_read_again():
     assert outcome(steps) == "minutes_changed"
 
 
-def test_restart_of_the_server_makes_nobody_a_partial_attendee():
-    m = after("items, later 60, alive, later 8, connect p01 p02 p03 p04")
-    assert SessionRecord(m.state).partly_present == []
+@pytest.mark.parametrize(
+    "steps",
+    [
+        "items, later 60, alive, later 8, connect p01 p02 p03 p04",
+        "minutes, p04 leave, later 12, agree-minutes, later 200, close",
+    ],
+)
+def test_missing_a_moment_of_the_work_is_no_partial_attendance(steps):
+    assert SessionRecord(after(steps).state).partly_present == []
