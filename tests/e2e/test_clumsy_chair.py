@@ -200,18 +200,25 @@ async def test_corrected_session_has_true_minutes_and_a_neutral_verdict(
         async with joined(stack, [SEN]) as second_device:
             await later_mistakes(chair, members + second_device)
         await watcher.until(lambda view: view["delivery"]["state"] == "acknowledged", PATIENCE)
-        minutes = watcher.view["minutes_draft"]
+        sealed = f"/api/sessions/{session}/reports/minutes.html"
+        minutes = await chair.page.evaluate("async url => (await fetch(url)).text()", sealed)
         assert chair.troubles + sen.troubles == []
 
     corrections = [
-        "bổ sung mục",
+        "bổ sung mục “Sửa cầu treo”",
         f"mời đồng chí {SEN} vào họp lại",
         f"hạ tay xin phát biểu của đồng chí {DEPUTY}",
         "quay lại mục 1",
         "quay lại mục 6",
     ]
     assert "1a. Nội dung bổ sung: “Sửa cầu treo”" in minutes
-    for words in ("Đi viện", "Chưa thảo luận xong", "11/20"):
+    for words in (
+        *corrections[1:],
+        "Đi viện",
+        "Tưởng là người ngoài",
+        "Chưa thảo luận xong",
+        "11/20",
+    ):
         assert words in minutes
     assert "Làm cầu trong tháng 3" not in minutes
     verdict, _ = await audited_at_committee(stack, tmp_path, session)

@@ -141,7 +141,7 @@ async def ended_without_a_resolution(chair: Screen, sen: Screen, thinh: Screen) 
     await sen.look("122-abandoned")
     await chair.press("Xem văn bản và biên nhận")
     await chair.sees("BN 0001")
-    await chair.sees(re.compile("không ra nghị quyết, lý do .+: “Không còn ai dự họp"))
+    await chair.sees(re.compile("Hội nghị dừng lúc .+, lý do .+: “Không còn ai dự họp"))
     await chair.look("123-after-abandoning")
 
 

@@ -161,7 +161,11 @@ def _adopted_text(
     """
 
     def passage(own_id: str, name: str, words: str, form: Form, label: str = "") -> Passage:
-        name = name if alone else text("name.in_item", name=name, item=adopted.item_number)
+        name = (
+            name
+            if alone
+            else text("name.in_item", name=name, item=_label(course.ended, adopted.item_number))
+        )
         return Passage(
             f"{adopted.motion}.{own_id}", name, TypedText(words, Origin.VOTED), form, label
         )
@@ -199,6 +203,10 @@ def _adopted_text(
         yield TaskTable(rows)
 
 
+def _label(facts: SessionFacts, number: int) -> int | str:
+    return next(i.label for i in facts.record.state.items.values() if i.line.number == number)
+
+
 def _after_kind(title: str) -> str:
     """Strips a leading "NGHỊ QUYẾT" (resolution) from the title; the heading prints it."""
     return re.sub(rf"^{re.escape(title_of('resolution'))}(?:\s+|$)", "", title, flags=re.I)
@@ -206,7 +214,9 @@ def _after_kind(title: str) -> str:
 
 def motion_passage(facts: SessionFacts, vote: VoteFacts) -> Passage:
     item = next(item for item in facts.items if vote in item.votes)
-    return Passage(vote.motion, text("name.motion", item=item.number), sentence(vote.text))
+    return Passage(
+        vote.motion, text("name.motion", item=_label(facts, item.number)), sentence(vote.text)
+    )
 
 
 def conclusions(facts: SessionFacts) -> Iterator[Passage]:
@@ -215,7 +225,10 @@ def conclusions(facts: SessionFacts) -> Iterator[Passage]:
         texts = [sentence(words) for words in (*noted, item.conclusion) if words]
         if texts and wording_before(3):
             texts = [said_by_chair(" ".join(words.raw for words in texts))]
-        name, title = text("name.item_conclusion", item=item.number), sentence(item.title).cited()
+        name, title = (
+            text("name.item_conclusion", item=_label(facts, item.number)),
+            sentence(item.title).cited(),
+        )
         for n, words in enumerate(texts):
             own_id = f"item{item.number}.{n}" if n else f"item{item.number}"
             yield Passage(own_id, name, words, "paragraph", "" if n else title)

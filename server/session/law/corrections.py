@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from pydantic import Field
 
-from server.base.user_text import OneLine
+from server.base.user_text import OneLine, without_number
 from server.session.law.agenda import end_turn
 from server.session.law.case import (
     CommandContext,
@@ -25,13 +25,14 @@ from server.session.log import events
 from server.session.log.state import Attendance, Item, ItemStage, State
 
 MAX_ADDED_ITEMS = 10
+SHORTEST_TITLE = 3
 _OVER = (ItemStage.DONE, ItemStage.POSTPONED)
 
 
 class AddItem(Command):
     """`before` is the waiting item that the new one precedes; without it, the new one is last."""
 
-    title: OneLine = Field(min_length=3, max_length=300)
+    title: OneLine = Field(min_length=SHORTEST_TITLE, max_length=300)
     agreed: bool  # the chair asked the cell, and it agreed
     minutes: int = Field(default=10, ge=1, le=240)
     before: str | None = None
@@ -82,6 +83,8 @@ def add_item(case: CommandContext) -> Events:
     items, title = case.state.items, body.title.strip()
     if not title:
         raise Unlawful("text_missing")
+    if case.state.convened.under_law(4) and len(bare := without_number(title)) >= SHORTEST_TITLE:
+        title = bare
     if not body.agreed:
         raise Unlawful("item_not_agreed")
     if len(items) - len(case.state.convened.items) >= MAX_ADDED_ITEMS:

@@ -15,6 +15,9 @@ def correction_grounds(history: History) -> Iterator[Ground]:
                 what = f"mời đồng chí {history.names([data['person']])} vào họp lại"
             case "hand-lowered":
                 what = f"hạ tay xin phát biểu của đồng chí {history.names([data['person']])}"
+            case "item-added" if history.terms.get("law", 0) >= 4:  # its number is not its label
+                numbers[data["item"]] = f"“{data['title']}”"
+                what = f"bổ sung mục “{data['title']}”, ghi là chi bộ nhất trí"
             case "item-added":
                 numbers[data["item"]] = data["number"]
                 what = f"bổ sung mục {data['number']} “{data['title']}”, ghi là chi bộ nhất trí"

@@ -176,7 +176,7 @@ def _draft(view: SessionView, turns: int) -> Screen | None:
 
 def _speaker(view: SessionView, names: dict[str, str]) -> Screen:
     items = [one.item for one in view.items if one.item.id == view.current_item]
-    lines = [say("room_screen.item", number=item.number, title=item.title) for item in items]
+    lines = [say("room_screen.item", number=item.label, title=item.title) for item in items]
     if view.floor:
         lines.append(say("room_screen.speaking", name=names.get(view.floor.person, "")))
     return Screen(shows="speaker", heading=view.cell_name, lines=lines or [view.title])
