@@ -21,6 +21,7 @@ from server.demo.headless import Account, ServerRefused
 from server.demo.people import BY_SLUG, OFFICER, PEOPLE, FictionalPerson
 from server.demo.year import PLACE, seed_replies, seed_year
 from server.federation.cell.dispatches import accept_dispatch
+from server.session.law.opening import A_LITTLE_LATE
 from server.store.accounts import accounts, people
 from server.store.database import Connection, Database
 from server.store.federation import dispatches, peers
@@ -227,7 +228,7 @@ async def session_of_today(
     """
     listed = (await secretary.get("/api/sessions"))["sessions"]
     now = datetime.now(UTC)
-    recent = (now - timedelta(hours=12)).isoformat()
+    recent = (now - A_LITTLE_LATE).isoformat()
     if any(row["stage"] not in OVER and row["starts_at"] > recent for row in listed):
         return None
     starts = now + LEAD

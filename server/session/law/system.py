@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 
 from server.session.law import box_entries, report
 from server.session.law.case import Events
-from server.session.law.opening import waiting_opens_at
+from server.session.law.opening import day_has_passed, waiting_opens_at
 from server.session.law.recording import recorder_timeout_events as silence
 from server.session.law.refusal import Unlawful
 from server.session.log import events as log_events
@@ -18,10 +18,12 @@ __all__ = ["Event", "presence_events", "silence", "system_events"]
 def presence_events(state: State, alive: frozenset[str], now: datetime) -> Events:
     """Returns the connect and disconnect events that bring the log in line with `alive`.
 
-    Before the waiting room opens, visitors only read: nothing is recorded or logged.
+    Before the waiting room opens, visitors only read: nothing is recorded or logged. The same
+    holds once its day has passed, so that the session can still be moved.
     """
-    early = state.stage is Stage.CONVENED and now < waiting_opens_at(state)
-    if state.stage in ENDED or early:
+    late = state.convened.under_law(4) and day_has_passed(state.starts_at, now)
+    shut = state.stage is Stage.CONVENED and (late or now < waiting_opens_at(state))
+    if state.stage in ENDED or shut:
         return []
     events: Events = []
     for person, member in state.members.items():
