@@ -1,5 +1,6 @@
 """Applies events about people: roster, connections, check-ins, device keys, removal, guests."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
 
@@ -29,12 +30,12 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
         case events.Connected(person):
             back = None if person == state.chair else state.chair_away_since
             return replace(
-                _with(state, person, _connected(state.members[person], now)), chair_away_since=back
+                _with(state, person, _link(state, person, _connected, now)), chair_away_since=back
             )
         case events.Disconnected(person):
             absent_since = now if person == state.chair else state.chair_away_since
             return replace(
-                _with(state, person, _disconnected(state.members[person], now)),
+                _with(state, person, _link(state, person, _disconnected, now)),
                 chair_away_since=absent_since,
             )
         case events.DeviceCertified(person, key_id, spki, label):
@@ -127,6 +128,16 @@ def _standing_noted(state: State, event: events.StandingNoted, now: datetime) ->
 
 def _with(state: State, person: str, member: Member) -> State:
     return replace(state, members={**state.members, person: member})
+
+
+def _link(
+    state: State, person: str, change: Callable[[Member, datetime], Member], now: datetime
+) -> Member:
+    """Changes a member's connection, also in what a struck check-in would restore."""
+    member = change(state.members[person], now)
+    if member.unmarked and state.convened.under_law(4):
+        return replace(member, unmarked=change(member.unmarked, now))
+    return member
 
 
 def _connected(member: Member, now: datetime) -> Member:

@@ -301,3 +301,19 @@ def test_minutes_that_were_read_to_too_few_are_read_again():
 )
 def test_missing_a_moment_of_the_work_is_no_partial_attendance(steps):
     assert SessionRecord(after(steps).state).partly_present == []
+
+
+def test_struck_check_in_does_not_hide_a_reconnection():
+    m = after("items, drop p04, at 19:35, mark-in-room p04, at 19:36, connect p04, at 19:46")
+    assert SessionRecord(m.play("strike-check-in p04").state).people["p04"].minutes == 10
+
+
+def test_added_item_loses_a_typed_number():
+    assert (
+        after("items, add-item title='Mục 2: Sửa cầu'").state.items["added-4"].line.title
+        == "Sửa cầu"
+    )
+
+
+def test_visitor_on_a_later_day_leaves_the_session_movable():
+    assert outcome("convened, later 86400, connect p04") == "nothing"
