@@ -92,7 +92,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
     if logged.seq != state.seq + 1:
         raise BrokenLog(f"event {logged.seq} after {state.seq}")
     changed = put_away_if_over(state, _changed(state, logged), logged.time)
-    changed = with_statuses(state, update_calls(changed, logged), logged.time)
+    changed = update_calls(changed, logged)
     commands = changed.commands
     if logged.command is not None:
         commands = {**commands, (logged.actor, logged.command): logged.seq}
@@ -106,6 +106,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
         time=logged.time,
         ledger=changed.ledger.with_head(logged.hash),
         commands=commands,
+        members=with_statuses(state, changed, logged.time),
         history=history_after(state, changed, logged),
         typists=_with_typist(state, logged),
         unwitnessed=not isinstance(logged.event, events.HeadWitnessed),

@@ -1,14 +1,16 @@
 """Extends a session's history by comparing the states before and after an event."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
 
 from server.session.log import events
 from server.session.log.attendance import headcount
 from server.session.log.events import LoggedEvent
-from server.session.log.history import History, Step
+from server.session.log.history import Headcount, History, Step
 from server.session.log.stages import CALLED, ENDED
 from server.session.log.state import Attendance, Member, Place, RecorderStage, State, Status
+from voting.electorate import Category, MemberStanding
 
 # Frequent entries that no document tells one by one.
 _NO_STEP = (
@@ -25,16 +27,16 @@ _NO_STEP = (
 )
 
 
-def with_statuses(before: State, after: State, now: datetime) -> State:
+def with_statuses(before: State, after: State, now: datetime) -> Mapping[str, Member]:
     """Notes each member's new attendance, so that every absence keeps its cause."""
     if after.members is before.members:
-        return after
+        return after.members
     changed = {
         person: replace(member, statuses=(*member.statuses, status))
         for person, member in after.members.items()
         if member is not before.members.get(person) and (status := _new_status(member, now))
     }
-    return replace(after, members={**after.members, **changed}) if changed else after
+    return {**after.members, **changed} if changed else after.members
 
 
 def _new_status(member: Member, now: datetime) -> Status | None:
@@ -53,7 +55,7 @@ def history_after(before: State, after: State, logged: LoggedEvent) -> History:
         history = replace(history, media=(*history.media, (now, media)))
     moved = after.members is not before.members or not history.counts
     if after.stage in CALLED and (moved or media is not None):
-        count = headcount(after, now)
+        count = _recount(after, logged)
         if not history.counts or replace(history.counts[-1], at=now) != count:
             history = replace(history, counts=(*history.counts, count))
         if _hall_is_cut_off(after, history) != bool(len(history.hall_link) % 2):
@@ -64,6 +66,17 @@ def history_after(before: State, after: State, logged: LoggedEvent) -> History:
     offices = after.chair, after.secretary
     step = Step(logged.seq, now, logged.actor, event, after.current, *offices, last)
     return replace(history, steps=(*history.steps, step))
+
+
+def _recount(state: State, logged: LoggedEvent) -> Headcount:
+    """Counts again. The commonest change, an ordinary voter's connection, cannot move the base."""
+    if isinstance(logged.event, events.Connected | events.Disconnected) and state.history.counts:
+        person, last = logged.event.person, state.history.counts[-1]
+        member = state.members[person]
+        if member.standing == MemberStanding(person, Category.OFFICIAL):
+            voters = last.voters | {person} if member.present else last.voters - {person}
+            return Headcount(logged.time, voters, last.base, last.needed)
+    return headcount(state, logged.time)
 
 
 def _hall_is_cut_off(state: State, history: History) -> bool:

@@ -2,7 +2,8 @@
 
 import hashlib
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from functools import lru_cache
 
 from server.base.texts import in_wording, wording_before
 from server.session.log.attendance import headcount
@@ -86,7 +87,19 @@ def must_read_again(state: State) -> bool:
             return True
         if state.minutes_agreed and not quorate:
             return False  # nobody could approve the change, so it is appended
-        return minutes.substance(state.at_reading) != minutes.substance(state)
+        read, now = (_substance(_Keyed(at.head, at)) for at in (state.at_reading, state))
+        return read != now
+
+
+@dataclass(frozen=True, slots=True)
+class _Keyed:
+    head: str  # the log's hash identifies its state
+    state: State = field(compare=False)
+
+
+@lru_cache(maxsize=32)  # each view of a console asks several times
+def _substance(key: _Keyed) -> list[Block]:
+    return minutes.substance(key.state)
 
 
 def minutes_document(facts: SessionFacts, read: SessionFacts | None = None) -> Document:

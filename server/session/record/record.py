@@ -49,6 +49,7 @@ class SessionRecord:
         assert state.opened_at is not None
         self.state, self.opened_at = with_distinct_names(state), state.opened_at
         self.logged = state  # with the names as the roster has them
+        self._steps: dict[tuple[type, ...], list[Step]] = {}
         self.running = state.ended_at is None
 
     @classmethod
@@ -56,7 +57,9 @@ class SessionRecord:
         return core_schema.is_instance_schema(cls)
 
     def steps(self, *kinds: type) -> list[Step]:
-        return [step for step in self.state.history.steps if isinstance(step.event, kinds)]
+        if kinds not in self._steps:
+            self._steps[kinds] = [s for s in self.state.history.steps if isinstance(s.event, kinds)]
+        return self._steps[kinds]
 
     # Time
 
@@ -109,6 +112,8 @@ class SessionRecord:
 
     def corrected(self, count: Headcount, at: datetime) -> Headcount:
         """Returns a headcount with the mistakes corrected that were noticed later."""
+        if not (self.state.struck or self._overlooked):
+            return count
         wrong = {p for p, period in self.state.struck if period.start <= at < (period.end or at)}
         overlooked = {p for p, until in self._overlooked.items() if at < until}
         return replace(count, voters=(count.voters - wrong) | overlooked)
