@@ -46,7 +46,8 @@ class OpenIdProvider:
         return int(self._control()["key_requests"])
 
     def _control(self, **body: Any) -> Any:
-        return httpx.post(f"{self.issuer}/test", json=body, trust_env=False, verify=False).json()
+        url = f"{self.issuer}/test"
+        return httpx.post(url, json=body, trust_env=False, verify=False, timeout=60).json()
 
     def authorise(self, url: str, login: str, *, otp: bool = False) -> dict[str, str]:
         """Signs in at the provider and returns the query parameters of its redirect back."""

@@ -47,12 +47,13 @@ NOT_EDITS = """
     NameSecretary NoteStanding Objection OpenVote PersonCommand PetitionCommand PhotographSheet
     PostponeItem ProposeMatter ProposeMotion Reason RemovePerson ReserveOpinion RevokeDevice Say
     TaskCommand VoidVote AmendmentCommand EnterHands MarkAllInRoom ShowPaper RequestBox AddItem
-    CallCommand HoldTelephones Vouch
+    CallCommand HoldTelephones Vouch ExplainAbsence
     NewRoomSystem TelephoneCodeFor
 """
 OTHERWISE_GUARDED = {
     "CommentBody",  # only its author writes a comment
     "VerifiedContactBody",  # typed in whole each time, so no form holds an older value
+    "LastNumbersBody",  # has only the typed fields, and no number that was issued is given again
     "DuesBody",  # each change gives the state that was read, `before`
     "EffectiveDayBody",  # likewise
     "SignAllBody",  # gives the hash of each document that was shown

@@ -89,7 +89,7 @@ class Cell:
 
 
 def _rows(conn: Connection) -> dict[str, Any]:
-    upkeep = ("sign_in", "upkeep")  # time of last use; the application's own heartbeat
+    upkeep = ("sign_in", "upkeep", "job_lease")  # time of last use; the application's heartbeats
     tables = (table for table in whole_schema().sorted_tables if table.name not in upkeep)
     return {table.name: conn.execute(select(table)).all() for table in tables}
 

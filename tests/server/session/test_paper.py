@@ -173,7 +173,7 @@ def test_paper_vote_appears_in_minutes_report_and_recount(tmp_path, capsys):
         page = package.files[name].decode()
         assert "Phát ra 8 phiếu, thu về 8 phiếu; 7 phiếu hợp lệ, 1 phiếu không hợp lệ." in page
         assert "1 không ở phòng họp nên không nhận phiếu, vẫn tính trong tổng số" in page
-    assert "Đảng viên 04: được bầu 2 phiếu. Kết quả: không trúng cử." in m.state.minutes_text
+    assert "Đảng viên 04\t2\tKhông trúng cử" in m.state.minutes_text
     votes = json.loads(package.files["report.json"])["items"][0]["votes"]
     assert [vote["matter"]["purpose"] for vote in votes] == ["board", "committee"]
     (path := tmp_path / "report.zip").write_bytes(pack_report(package, key.public.spki))

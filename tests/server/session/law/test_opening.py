@@ -44,6 +44,7 @@ def test_revoked_permit_stops_only_a_session_with_remote_members(script, expecte
 def test_session_in_one_room_opens_unrecorded_after_the_permit_expired():
     m = after("one-room: waiting")
     m.now += timedelta(days=60)
+    m.state = replace(m.state, starts_at=m.now)
     assert m.logged("open") == [events.Opened("", 0, "", summons().rule_version)]
 
 

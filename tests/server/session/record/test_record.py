@@ -310,7 +310,7 @@ def test_struck_check_in_does_not_hide_a_reconnection():
 
 def test_added_item_loses_a_typed_number():
     assert (
-        after("items, add-item title='Mục 2: Sửa cầu'").state.items["added-4"].line.title
+        after("items").play("add-item title='Mục 2: Sửa cầu'").state.items["added-4"].line.title
         == "Sửa cầu"
     )
 
