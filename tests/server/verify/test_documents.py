@@ -69,10 +69,10 @@ def test_resealed_report_with_altered_conclusion_is_detected(tmp_path: Path, end
 def test_minutes_differing_from_agreed_text_are_detected(tmp_path: Path) -> None:
     m = closed()
     package = build_signed_report("s1", m.entries, SEAL)
-    agreed = "Chương trình được thông qua lúc".encode()
+    agreed = "hội nghị nhất trí chương trình".encode()
     page = package.files["minutes.html"]
     assert agreed in page
-    other = page.replace(agreed, "Chương trình thông qua".encode())
+    other = page.replace(agreed, "hội nghị nghe chương trình".encode())
     files = package.files | {"minutes.html": other}
     path = tmp_path / "report.zip"
     path.write_bytes(pack_report(resealed(package, files, SEAL), SEAL.public.spki))
