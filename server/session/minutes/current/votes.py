@@ -50,9 +50,9 @@ def vote_blocks(record: SessionRecord, vote: Vote, counted: VoteFacts) -> Iterat
         )
         yield Paragraph((Run(f"{put} "), Run(sentence(counted.text).cited(), bold=True)))
         yield from _secret(counted, counted.paper) if counted.paper else _open(vote, counted)
-        yield from _comings_and_goings(record, vote)
         if vote.away:
             yield paragraph(text("away_at_vote", who=comrades(map(record.state.name, vote.away))))
+        yield from _comings_and_goings(record, vote)
     yield from map(paragraph, (*remarks_on(record, vote, counted), *objections_to(counted)))
 
 
