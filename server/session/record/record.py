@@ -230,7 +230,8 @@ class SessionRecord:
         """Whether to mention an absence. One that was read out stays mentioned."""
         if lost.cause != "disconnected" or lost.explained:
             return True
-        period, read = lost.period, self.steps(events.MinutesRead)[-1:]
+        # A new reading need not repeat what the one before it said.
+        period, read = lost.period, [] if self.running else self.steps(events.MinutesRead)[-1:]
         moments = [*read, self.approval] if self.approval else read
         if lost.missed or any(period.start <= step.at <= period.end for step in moments):
             return True

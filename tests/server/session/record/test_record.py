@@ -317,3 +317,8 @@ def test_added_item_loses_a_typed_number():
 
 def test_visitor_on_a_later_day_leaves_the_session_movable():
     assert outcome("convened, later 86400, connect p04") == "nothing"
+
+
+def test_second_reading_omits_a_short_reconnect_during_the_first():
+    m = after("concluded, drop p04, later 5, read-minutes, later 5, connect p04, later 5")
+    assert "mất kết nối" not in m.play("read-minutes").state.minutes_text
