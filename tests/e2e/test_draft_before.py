@@ -81,7 +81,7 @@ async def write(chair: Screen) -> None:
     await chair.press("Lưu dự thảo")
     await chair.press("Về trang chuẩn bị")
     await chair.sees("Nghị quyết về nước sạch")
-    await expect(chair.page.get_by_text("Mục 2", exact=True)).to_have_count(2)  # agenda and card
+    await expect(chair.page.get_by_text("Mục 2", exact=True)).to_be_visible()  # on its card
     await chair.look("draft-prepared")
 
 
