@@ -58,7 +58,7 @@ def history_after(before: State, after: State, logged: LoggedEvent) -> History:
         count = _recount(after, logged)
         if not history.counts or replace(history.counts[-1], at=now) != count:
             history = replace(history, counts=(*history.counts, count))
-        if _hall_is_cut_off(after, history) != bool(len(history.hall_link) % 2):
+        if _hall_is_cut_off(after, history) != history.hall_cut_off:
             history = replace(history, hall_link=(*history.hall_link, now))
     if isinstance(event, _NO_STEP):
         return history
@@ -85,5 +85,5 @@ def _hall_is_cut_off(state: State, history: History) -> bool:
     if not inside or history.media_now is None or any(member.connected for member in inside):
         return False
     if state.recorder.stage is not RecorderStage.RECORDING:  # nothing new is known
-        return bool(len(history.hall_link) % 2)
+        return history.hall_cut_off
     return "hall" not in history.media_now

@@ -46,5 +46,9 @@ class History:
     hall_link: tuple[datetime, ...] = ()  # when it was lost and restored, alternately
 
     @property
+    def hall_cut_off(self) -> bool:
+        return len(self.hall_link) % 2 == 1
+
+    @property
     def media_now(self) -> tuple[str, ...] | None:
         return self.media[-1][1] if self.media else None

@@ -133,6 +133,11 @@ class SessionRecord:
         """Returns the headcount after a step; nobody is counted before the roll call ends."""
         return self.corrected(step.count or Headcount(step.at, frozenset(), 0, 1), step.at)
 
+    @property
+    def lacks_quorum_now(self) -> bool:
+        counts = self.state.history.counts
+        return bool(counts) and not self.corrected(counts[-1], counts[-1].at).quorate
+
     @cached_property
     def without_quorum(self) -> list[Period]:
         """Working time without the quorum, from the roll call to the approval of the minutes."""

@@ -202,13 +202,15 @@ def reconnects_clause(person: Person) -> str:
 
 
 def interruption_sentences(record: SessionRecord) -> Iterator[str]:
-    for key, periods in (("no_quorum", record.without_quorum), ("hall_lost", record.hall_outages)):
+    for key, periods, holds_now in (
+        ("no_quorum", record.without_quorum, record.lacks_quorum_now),
+        ("hall_lost", record.hall_outages, record.state.history.hall_cut_off),
+    ):
         for period in periods:
             begun = {vote.period.start < period.start for vote in record.votes_during(period)}
             earlier = text("vote_begun") if begun == {True} else ""
-            yield joined(
-                text(key, when=period_text(record, period)), during_votes(record, period), earlier
-            )
+            when = period_text(record, period, holds_now=holds_now)
+            yield joined(text(key, when=when), during_votes(record, period), earlier)
 
 
 def _places(record: SessionRecord) -> Iterator[str]:

@@ -111,7 +111,8 @@ class Proceedings:
                 yield paragraph(text("agenda", count=len(self.state.convened.items)))
             case events.RecessBegun():
                 for recess in (pause for pause in record.recesses if pause.start == step.at):
-                    yield circumstance(text("recess", when=period_text(record, recess)))
+                    when = period_text(record, recess, holds_now=not self.state.recesses[-1].end)
+                    yield circumstance(text("recess", when=when))
             case events.StepBegun(_, kind):
                 yield paragraph(say(f"course.minutes.step.{kind}", time=time))
             case events.HandLowered():

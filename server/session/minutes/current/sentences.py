@@ -70,8 +70,9 @@ def length_text(length: timedelta) -> str:
     )
 
 
-def period_text(record: SessionRecord, period: Period) -> str:
-    if record.running and period.end == record.ended_at:
+def period_text(record: SessionRecord, period: Period, *, holds_now: bool) -> str:
+    """Words a period in which a condition held. The last one has no end while it still holds."""
+    if holds_now and record.running and period.end == record.ended_at:
         return text("since", begin=time_vi(period.start))
     return closed_period_text(period)
 

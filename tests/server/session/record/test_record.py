@@ -322,3 +322,15 @@ def test_visitor_on_a_later_day_leaves_the_session_movable():
 def test_second_reading_omits_a_short_reconnect_during_the_first():
     m = after("concluded, drop p04, later 5, read-minutes, later 5, connect p04, later 5")
     assert "mất kết nối" not in m.play("read-minutes").state.minutes_text
+
+
+@pytest.mark.parametrize(
+    ("steps", "words"),
+    [
+        ("recess, at 21:05, resume", "giải lao từ 21 giờ 00 đến 21 giờ 05."),
+        ("drop p02 p04, at 21:05, connect p02 p04", "có mặt từ 21 giờ 00 đến 21 giờ 05."),
+        ("drop p02 p04, at 21:05, note p01", "có mặt từ 21 giờ 00."),
+    ],
+)
+def test_reading_gives_an_interruption_an_end_only_if_it_is_over(steps, words):
+    assert words in after(f"concluded, at 21:00, {steps}, read-minutes").state.minutes_text
