@@ -92,7 +92,7 @@ def compute_figures(state: State) -> StoredFigures:
 
 
 def _departures(record: SessionRecord) -> list[datetime]:
-    end = record.approval.at if record.approval else record.ended_at
+    end = record.business_ended_at
     return sorted(
         absence.period.start
         for person in record.partly_present

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
-from server.base.times import VIETNAM
+from server.base.months import month_of
 from server.session.log.ballot_ledger import LogLedger
 from server.session.log.box_state import Box, PaperCountProgress
 from server.session.log.call_state import CallStep, TelephoneCall
@@ -536,8 +536,7 @@ class State:
     @property
     def month(self) -> str:
         """The month that the session is for; without one in the summons, the month it meets in."""
-        day = (self.opened_at or self.starts_at).astimezone(VIETNAM)
-        return self.convened.month or f"{day:%Y-%m}"
+        return self.convened.month or month_of(self.opened_at or self.starts_at)
 
     @property
     def documents(self) -> tuple[DocumentLine, ...]:

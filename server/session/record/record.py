@@ -7,7 +7,7 @@ from functools import cached_property
 
 from pydantic_core import core_schema
 
-from server.base.times import VIETNAM, from_text, to_text
+from server.base.times import from_text, to_text, vietnam_day
 from server.session.log import events
 from server.session.log.history import Headcount, Step
 from server.session.log.state import Member, Motion, Place, State
@@ -66,7 +66,7 @@ class SessionRecord:
     @property
     def day(self) -> date:
         """The day on which the cell really met."""
-        return self.opened_at.astimezone(VIETNAM).date()
+        return vietnam_day(self.opened_at)
 
     @cached_property
     def approval(self) -> Step | None:
@@ -93,6 +93,11 @@ class SessionRecord:
             if end < at <= end + CLOSING_WORDS:
                 end = at
         return end
+
+    @property
+    def business_ended_at(self) -> datetime:
+        """When the minutes were approved; without an approval, the end."""
+        return self.approval.at if self.approval else self.ended_at
 
     @cached_property
     def recesses(self) -> list[Period]:
@@ -143,8 +148,7 @@ class SessionRecord:
         """Working time without the quorum, from the roll call to the approval of the minutes."""
         counts = self.state.history.counts
         changes = ((count.at, not self.corrected(count, count.at).quorate) for count in counts)
-        end = self.approval.at if self.approval else self.ended_at
-        return within(while_true(changes, end), self.working)
+        return within(while_true(changes, self.business_ended_at), self.working)
 
     @cached_property
     def votes(self) -> dict[str, Vote]:
@@ -164,8 +168,8 @@ class SessionRecord:
         joined = len(set(base) - first - set(away))
         return Vote(motion, period, len(first.intersection(base)), joined, away, not_cast)
 
-    def votes_during(self, *periods: Period) -> list[Vote]:
-        return [vote for vote in self.votes.values() if any(map(vote.period.overlaps, periods))]
+    def votes_during(self, period: Period) -> list[Vote]:
+        return [vote for vote in self.votes.values() if vote.period.overlaps(period)]
 
     # People
 
@@ -186,8 +190,7 @@ class SessionRecord:
     @property
     def partly_present(self) -> list[Person]:
         """The attendees who missed a vote, or more than a moment of work before the approval."""
-        end = self.approval.at if self.approval else self.ended_at
-        work = within(self.working, [Period(self.opened_at, end)])
+        work = within(self.working, [Period(self.opened_at, self.business_ended_at)])
 
         def missed_much(person: Person) -> bool:
             lost = duration(within((absence.period for absence in person.absences), work))

@@ -10,7 +10,7 @@ from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current.attendance import (
     absence_clause,
     reconnects_clause,
-    struck_sentences,
+    roll_mistakes,
 )
 from server.session.minutes.current.sentences import (
     capital,
@@ -88,7 +88,7 @@ def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
 
 def correction_sentences(record: SessionRecord) -> Iterator[str]:
     state = record.state
-    yield from (words for words, _ in struck_sentences(record))
+    yield from (words for words, _ in roll_mistakes(record))
     for step in state.corrected_steps:
         if not isinstance(step.event, events.ItemAdded | events.HandLowered):
             yield correction_sentence(state, step)

@@ -48,7 +48,7 @@ def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
         *interruption_sentences(record),
     ):
         yield circumstance(line)
-    yield from (paragraph(line) for line, in_vote in struck_sentences(record) if in_vote)
+    yield from (paragraph(line) for line, in_vote in roll_mistakes(record) if in_vote)
 
 
 def _is_slip(record: SessionRecord, absence: Absence) -> bool:
@@ -144,10 +144,8 @@ def uncounted_sentences(record: SessionRecord) -> Iterator[str]:
     for step in record.state.corrected_steps:
         if isinstance(step.event, events.Readmitted) and step.removed_at:
             stays = record.state.members[step.event.person].intervals
-            period, uncounted = (
-                Period(step.removed_at, step.at),
-                not stays or stays[0].start > step.removed_at,
-            )
+            period = Period(step.removed_at, step.at)
+            uncounted = not stays or stays[0].start > step.removed_at
             if uncounted and not _is_harmless(record, period):
                 yield joined(correction_sentence(record.state, step), during_votes(record, period))
     if visitors := [person for person in people if person.member.line.temporary == "here"]:
@@ -239,7 +237,7 @@ def standing_sentences(state: State) -> Iterator[str]:
         )
 
 
-def struck_sentences(record: SessionRecord) -> Iterator[tuple[str, bool]]:
+def roll_mistakes(record: SessionRecord) -> Iterator[tuple[str, bool]]:
     """Yields a sentence for each mistake in the roll, and whether a vote fell into its time."""
     for person, wrong in record.state.struck:
         period = Period(wrong.start, wrong.end or record.ended_at)

@@ -97,9 +97,9 @@ def vote_names(record: SessionRecord, motions: Iterable[str]) -> str:
     return ", ".join(map(name, motions))
 
 
-def during_votes(record: SessionRecord, *periods: Period) -> str:
-    """Returns the sentence on the votes that fell into these periods, or ""."""
-    motions = [vote.motion.id for vote in record.votes_during(*periods)]
+def during_votes(record: SessionRecord, period: Period) -> str:
+    """Returns the sentence on the votes that fell into this period, or ""."""
+    motions = [vote.motion.id for vote in record.votes_during(period)]
     return text("during_votes", votes=vote_names(record, motions)) if motions else ""
 
 

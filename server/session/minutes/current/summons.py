@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from server.base.months import month_of
 from server.base.texts import say
 from server.base.times import from_text
 from server.session.log.stages import Stage
@@ -29,7 +30,7 @@ def summons_sentences(record: SessionRecord) -> Iterator[str]:
         to = (time_and_day(hour) if move.time_changed else "", place if move.place_changed else "")
         params = {"at": time_and_day(move.at), "to": ", ".join(filter(None, to))}
         yield text("moved", **params, reason=in_quotes(move.reason))
-    if state.month != f"{record.day:%Y-%m}":
+    if state.month != month_of(record.day):
         yield text("for_month", month=int(state.month[5:]), year=state.month[:4])
     permit, count = state.authorisation, state.eligibility
     if state.convened.one_room:
