@@ -11,7 +11,6 @@ from server.base.texts import say, wording_before
 from server.base.times import date_vi
 from server.documents.issuing.kinds import SessionHistory, passed_votes, title_of
 from server.documents.issuing.passages import approval_share, text
-from server.documents.issuing.table_layout import document_table
 from server.session.log.decided import AdoptedText, adopted_texts
 from server.session.log.resolution import Rows, labels
 from server.session.minutes.document import (
@@ -27,6 +26,7 @@ from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number
 from server.session.minutes.origins import Origin, TypedText, said_by_chair
 from server.session.minutes.phrases import places
+from server.session.minutes.table_layout import document_table
 from server.session.minutes.vote_facts import VoteFacts
 from voting.decision import DecisionKind
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import date
 from functools import partial
 from typing import Annotated, get_args
 
@@ -86,20 +85,6 @@ class DraftFacts:
     comments: Annotated[tuple[CommentFate, ...], _OMITTED_IF_EMPTY]
 
 
-def around_votes(draft: DraftFacts | None, votes: Iterable[Paragraph]) -> Iterable[Paragraph]:
-    """Yields the minutes' paragraphs on a draft's amendments, then `votes`, then its outcome."""
-    yield from _debate(draft) if draft else ()
-    yield from votes
-    yield from outcome_paragraphs(draft) if draft else ()
-
-
-def _debate(draft: DraftFacts) -> Iterable[Paragraph]:
-    """Yields paragraphs on the draft's origin, and on each amendment and its outcome."""
-    yield from origin_paragraphs(draft)
-    yield from map(amendment_paragraph, draft.amendments)
-    yield from map(request_paragraph, draft.requests)
-
-
 def origin_paragraphs(draft: DraftFacts) -> Iterable[Paragraph]:
     origin = "circulated" if draft.circulated else "begun"
     yield paragraph(text(origin, title=without_stop(draft.title), version=draft.circulated))
@@ -133,28 +118,6 @@ def _amendment(change: AmendmentFacts) -> Iterable[str]:
     yield text(f"fate.{'undone_' if undone else ''}{change.fate}", version=change.taken_in)
     if change.changed_again:
         yield text("changed_again")
-
-
-def outcome_paragraphs(draft: DraftFacts) -> Iterable[Paragraph]:
-    """Yields the adopted resolution word for word, or a sentence that none was adopted."""
-    if draft.motion is None:
-        yield paragraph(
-            text("withdrawn" if draft.withdrawn else "unadopted", version=draft.version)
-        )
-        return
-    yield paragraph("", text("adopted", title=without_stop(draft.title), version=draft.version))
-    for part in draft.parts:
-        for line in filter(None, f"{part.label} {part.text.cited()}".strip().split("\n")):
-            yield paragraph("", line) if part.kind == "section" else paragraph(line)
-    for task in draft.tasks:
-        yield paragraph(_task(task))
-    yield paragraph(text("end", version=draft.version))
-
-
-def _task(task: DraftTaskFacts) -> str:
-    words = text("task" if task.name else "task_of_nobody", name=task.name, text=task.text)
-    due = text("due", due=f"{date.fromisoformat(task.due):%d/%m/%Y}") if task.due else ""
-    return f"{words} {due}".strip()
 
 
 def draft_facts(state: State) -> tuple[DraftFacts, ...]:

@@ -4,6 +4,8 @@ from collections.abc import Iterator
 
 from server.base.texts import say
 from server.session.log import events
+from server.session.log.decided import adopted_texts
+from server.session.log.resolution import labels
 from server.session.log.state import Attendance
 from server.session.minutes import drafts
 from server.session.minutes.corrections import correction_sentence
@@ -15,6 +17,7 @@ from server.session.minutes.current.attendance import (
 from server.session.minutes.current.sentences import (
     capital,
     closed_period_text,
+    day_text,
     during_votes,
     head,
     in_quotes,
@@ -27,6 +30,7 @@ from server.session.minutes.document import Block, Heading, Table, paragraph, ti
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number
 from server.session.minutes.phrases import group_hex_digits
+from server.session.minutes.table_layout import document_table
 from server.session.record.people import Person
 from server.session.record.periods import Period, duration, within
 from server.session.record.record import SessionRecord
@@ -126,8 +130,23 @@ def recording_faults(facts: SessionFacts) -> Iterator[str]:
 
 def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:
     """Yields the adopted drafts, which the committee must see before a resolution is signed."""
-    for draft in facts.drafts:
-        yield from drafts.outcome_paragraphs(draft) if draft.motion else ()
+    state = facts.record.state
+    for adopted in adopted_texts(state):
+        voted, numbers = adopted.text, labels(adopted.text.parts)
+        title = voted.title.rstrip(".")
+        yield paragraph("", drafts.text("adopted", title=title, version=adopted.version))
+        for part in voted.parts:
+            if part.rows:
+                yield document_table(part.rows)
+                continue
+            for line in filter(None, f"{numbers[part.id]} {part.text}".strip().split("\n")):
+                yield paragraph("", line) if part.kind == "section" else paragraph(line)
+        tasks = (
+            (t.text, state.name(t.person), day_text(t.due) if t.due else "") for t in voted.tasks
+        )
+        if rows := tuple(tasks):
+            yield Table((11, 5, 3), head("adopted_task", "who", "due"), rows)
+        yield paragraph(drafts.text("end", version=adopted.version))
 
 
 def _codes(facts: SessionFacts) -> Iterator[tuple[str, str]]:

@@ -11,7 +11,6 @@ from server.base.texts import UnknownText, say, wording_before
 from server.base.times import from_text
 from server.session.log.attendance import AttendanceFigures
 from server.session.log.state import State
-from server.session.minutes import drafts
 from server.session.minutes.amendments import amendment_sentence
 from server.session.minutes.document import (
     Document,
@@ -26,7 +25,7 @@ from server.session.minutes.document import (
 )
 from server.session.minutes.document import sentence as sentence
 from server.session.minutes.drafts import DraftFacts
-from server.session.minutes.earlier import course
+from server.session.minutes.earlier import course, drafts
 from server.session.minutes.earlier.votes import vote_paragraphs
 from server.session.minutes.facts import (
     Absence,

@@ -4,7 +4,6 @@ from collections.abc import Iterable
 
 from server.base.texts import say, wording_before
 from server.base.times import from_text
-from server.session.minutes import drafts
 from server.session.minutes.document import (
     Block,
     Document,
@@ -18,7 +17,7 @@ from server.session.minutes.document import (
     superior_of,
     time_vi,
 )
-from server.session.minutes.earlier import course
+from server.session.minutes.earlier import course, drafts
 from server.session.minutes.earlier.minutes import (
     guests_text,
     leaderless_text,

@@ -28,6 +28,7 @@ from server.session.law.drafts import circulate
 from server.session.log import events
 from server.session.log.resolution import Part, text_hash, with_part
 from server.session.minutes.document import Aside, Table
+from server.session.minutes.minutes import minutes_document
 from tests.server.documents.issuing.voted import CANAL, SECTIONED, adopted, issued, version_of
 from tests.support.drafting import LABOUR, LEVY, adopt, current, decide
 from tests.support.evidence import faults, forged, lines
@@ -277,6 +278,8 @@ def test_sub_items_and_merged_cells_are_printed_and_checked():
     page = render_html(document).decode()
     assert "<p>b) Thả rông trâu[2].</p>" in page
     assert '<td colspan="2" rowspan="1">Năm 2026</td>' in page
+    annex = render_html(minutes_document(course.ended)).decode()
+    assert '<td colspan="2" rowspan="1">Năm 2026</td>' in annex
     years = opened(io.BytesIO(render_docx(document, START))).tables[1].rows[1].cells
     assert [cell.text for cell in years] == ["Chỉ tiêu", "Kế hoạch", "Kết quả", "Năm 2027"]
     assert compare_with_log(*issued(course, issue), lines(m.entries)).level == "ok"
