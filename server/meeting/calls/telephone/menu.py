@@ -114,6 +114,7 @@ def _announcements(old: Situation | None, new: Situation) -> Prompts:
         "vote_closed": old.motion not in ("", new.motion),
         "vote_open": new.motion not in ("", old.motion),
         "recess": new.recess and not old.recess,
+        "recording": new.recess and not new.muted and (old.muted or not old.recess),
         "recess_over": old.recess and not new.recess,
     }
     return prompts + [prompt for prompt, is_due in due.items() if is_due]

@@ -235,6 +235,8 @@ async def test_caller_is_told_of_a_recess_a_wait_and_missing_vouches(
     monkeypatch.setattr("server.meeting.calls.telephone.prompter.REMIND_SECONDS", 0)
     await cell.chair.give("recess")
     await phone.hears("recess")
+    await phone.press("6")
+    await phone.hears("recording")
     await cell.chair.give("resume")
     await phone.hears("recess_over")
     await phone.send("hang-up")

@@ -36,7 +36,10 @@
 
 <div class="projection">
   <div class="line">
-    {#if item}<h2>{t('item', { number: item.label, title: item.title })}</h2>{/if}
+    {#if view.stage === 'recess'}
+      <h2>{t('recess')}</h2>
+      {#if view.recorder.state !== 'off'}<p role="status"><b>{t('recessRecorded')}</b></p>{/if}
+    {:else if item}<h2>{t('item', { number: item.label, title: item.title })}</h2>{/if}
     {#if view.floor}<p>{t('speaking')} <b>{live.name(view.floor.person)}</b></p>{/if}
   </div>
   {#if motion}
