@@ -3,6 +3,7 @@
 import asyncio
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from types import SimpleNamespace
 from typing import Any
 
@@ -32,6 +33,7 @@ async def test_view_update_delay_grows_with_rendering_cost_of_all_sessions() -> 
 
 async def test_ballot_burst_precedes_view_updates_without_starving_other_reads(tmp_path) -> None:
     database, done, gate = Database(f"sqlite:///{tmp_path}/db"), [], threading.Event()
+    database._readers = ThreadPoolExecutor(1)  # reads then end in the order of their queue
     version = 0
 
     def read(_conn: Any, names: list[str]) -> list[str]:
