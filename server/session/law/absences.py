@@ -8,7 +8,13 @@ from server.session.law.case import CommandContext, Events, member_of
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import PersonCommand
 from server.session.log.events import AbsenceExplained, StatedCause
-from server.session.record.people import all_absences
+from server.session.record.people import Cause, all_absences
+
+# By the logged cause. Somebody who pressed "leave" did not lose the connection.
+STATED_CAUSES: dict[Cause, tuple[StatedCause, ...]] = {
+    "disconnected": ("disconnected", "permitted", "unpermitted"),
+    "left": ("permitted", "unpermitted"),
+}
 
 
 class ExplainAbsence(PersonCommand):
@@ -26,10 +32,9 @@ def may_explain(case: CommandContext) -> bool:
 def explain_absence(case: CommandContext) -> Events:
     body: ExplainAbsence = case.body
     member = member_of(case.state, body.person)
-    # Somebody who pressed "leave" did not lose the connection.
-    causes = {"disconnected"} if body.cause == "disconnected" else {"disconnected", "left"}
     absences = all_absences(case.state, member, case.now) if may_explain(case) else ()
-    if not any(away.period.start == body.since and away.cause in causes for away in absences):
+    logged = (away.cause for away in absences if away.period.start == body.since)
+    if not any(body.cause in STATED_CAUSES.get(cause, ()) for cause in logged):
         raise Unlawful("absence_unknown", name=member.line.name)
     event = AbsenceExplained(body.person, to_text(body.since), body.cause, body.reason.strip())
     return [] if member.explanations.get(event.since) == event else [event]

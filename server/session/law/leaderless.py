@@ -113,8 +113,13 @@ def leaderless_timeout_events(state: State, reachable_since: datetime, now: date
     return _end(state, say("session.leaderless.reason"), lapse.since)
 
 
+def closes_without_chair(state: State) -> bool:
+    """Whether ending the session for lack of a chair closes it, instead of breaking it off."""
+    return state.minutes_agreed and state.convened.under_law(4)
+
+
 def _end(state: State, reason: str, since: datetime) -> Events:
-    if state.minutes_agreed and state.convened.under_law(4):
+    if closes_without_chair(state):
         return closing_events(state, to_text(since))
     return [
         *void_pending_vote(state, reason),

@@ -3,6 +3,7 @@
 from datetime import datetime
 
 from server.base.model import Model
+from server.session.law.absences import STATED_CAUSES
 from server.session.log.events import Medium, StatedCause, TaskReviewed
 from server.session.log.stages import Stage
 from server.session.log.state import ItemStage, State
@@ -14,11 +15,6 @@ from server.session.view.closing_items import (
     score_item,
     time_to_score,
 )
-
-_CHOICES: dict[Cause, tuple[StatedCause, ...]] = {
-    "disconnected": ("disconnected", "permitted", "unpermitted"),
-    "left": ("permitted", "unpermitted"),
-}
 
 
 class AbsenceShown(Model):
@@ -77,7 +73,7 @@ def _absence(record: SessionRecord, person: Person, away: Absence) -> AbsenceSho
         cause=away.cause,
         reason=away.reason,
         explained=away.explained,
-        choices=_CHOICES.get(logged, ()) if state.convened.under_law(4) else (),
+        choices=STATED_CAUSES.get(logged, ()) if state.convened.under_law(4) else (),
         missed=[str(state.items[item].label) for item in missed],
     )
 

@@ -52,11 +52,6 @@ def tasks_to_review(state: State) -> list[TaskLine]:
     return waiting if time_to_review(state) else []
 
 
-def closes_without_chair(state: State) -> bool:
-    """Whether ending the session for lack of a chair closes it, instead of breaking it off."""
-    return state.minutes_agreed and state.convened.under_law(4)
-
-
 def time_to_score(state: State) -> bool:
     """Whether a monthly session has reached its scoring item or its conclusion."""
     if state.convened.kind not in MONTHLY:

@@ -33,6 +33,7 @@ from server.session.law.agenda import next_item
 from server.session.law.case import CommandContext, check_preconditions
 from server.session.law.commands import LAWS
 from server.session.law.drafts import require_revisable
+from server.session.law.leaderless import closes_without_chair
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import headcount
 from server.session.log.decided import (
@@ -47,7 +48,6 @@ from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
 from server.session.minutes.minutes import must_read_again
 from server.session.minutes.phrases import place_at
 from server.session.view.acts import checked_step, make_act, matter_act
-from server.session.view.closing_items import closes_without_chair
 from server.session.view.models import Act, NextStep, Refusal
 from server.session.view.vote_step import (
     opening_questions,

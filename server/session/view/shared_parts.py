@@ -10,7 +10,7 @@ from server.base.times import from_text
 from server.session.law import recording
 from server.session.law.chair import answer_due, chair_away_since
 from server.session.law.commands import FINAL_COMMANDS
-from server.session.law.leaderless import leaderless_notice
+from server.session.law.leaderless import closes_without_chair, leaderless_notice
 from server.session.law.report import open_return
 from server.session.log.attendance import needed_now, quorum_now
 from server.session.log.events import to_data
@@ -21,7 +21,6 @@ from server.session.minutes.minutes import minutes_to_read_out
 from server.session.view import models
 from server.session.view.agenda_models import LabelledItem, ShownPlace
 from server.session.view.closing_check import ClosingCheck, closing_check
-from server.session.view.closing_items import closes_without_chair
 from server.session.view.context import PersonConnection, ViewContext
 from server.session.view.drafts import drafts_view
 from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
