@@ -16,6 +16,7 @@ from typing import Any
 
 from pydantic import ValidationError
 
+from server.base.months import fitting_month
 from server.base.texts import in_wording, say
 from server.base.times import VIETNAM, from_text
 from server.session.law import box_entries, sheets, telephone
@@ -122,8 +123,15 @@ def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
             if why := unlawful_circulation(state, line):
                 yield Breach(line.seq, line.event.TYPE, why)
             state = apply(state, line)
-            if isinstance(line.event, log_events.Rescheduled) and (why := _miscounted(state)):
+            if isinstance(line.event, log_events.Rescheduled) and (
+                why := _miscounted(state) or _unfit_month(state)
+            ):
                 yield Breach(line.seq, line.event.TYPE, why)
+
+
+def _unfit_month(state: State) -> str:
+    month = state.convened.month
+    return "" if month == fitting_month(month, state.starts_at) else Unlawful("month_unfit").reason
 
 
 def _unlawful(convened: log_events.Convened, now: datetime) -> str:
