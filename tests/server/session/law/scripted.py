@@ -21,6 +21,7 @@ from server.base.times import VIETNAM
 from server.session.law import guests
 from server.session.law.case import CommandContext
 from server.session.law.commands import LAWS, allowed_commands
+from server.session.law.leaderless import leaderless_timeout_events
 from server.session.law.refusal import Unlawful
 from server.session.log.events import SYSTEM, Convened, Event, GuestAsked
 from tests.support import callers
@@ -191,3 +192,10 @@ def outcome(script: str) -> str:
     """Returns the result of the last step. The earlier ones must succeed."""
     earlier, _, last = script.rpartition(", ")
     return after(earlier).outcome(last)
+
+
+def timed_out(m: Meeting) -> Meeting:
+    """Everybody goes home, and the application ends the session a day later."""
+    m.alive().now += timedelta(days=1)
+    m.append(leaderless_timeout_events(m.state, START, m.now), SYSTEM)
+    return m

@@ -1,0 +1,133 @@
+"""What each command does to approved minutes, with each ending of the session."""
+
+import re
+from dataclasses import replace
+from functools import cache
+
+import pytest
+
+from server.session.law.commands import LAWS
+from server.session.law.scoring import score_sheet
+from tests.server.session.law.scripted import Scripted, summons, timed_out
+from tests.support.sealed import sealed_texts
+from tests.support.working import BROUGHT
+
+APPENDIX = "SAU KHI ĐỌC BIÊN BẢN"
+# Steps after the approval, and the words that they add. Those before a `|` precede the reading.
+READ_AGAIN = {
+    "mark-absent p05 with_reason=yes reason=Ốm": "Đảng viên 05 (“Ốm”)",
+    "connect p05, attend p05, give-floor p05": "Dự họp: 5/6",
+    "mark-in-room p05, give-floor p05": "Dự họp: 5/6",
+    "mark_all_in_room p05 p06, give-floor p05": "Dự họp: 6/6",
+    "mark-in-room p05 | strike-check-in p05": "Dự họp: 4/6",
+    "connect p05, vouch p05, p03 vouch p05": "Dự họp: 5/6",
+    "join p05": "Dự họp: 5/6",
+    "p04 reserve-opinion": "Đảng viên 04 bảo lưu ý kiến",
+    "note p04": "Đảng viên 04 phát biểu",
+    "note p04 | correct-note note=n1 text='Sửa cầu'": "Sửa cầu",
+    "give-task p04 due=2026-12-20": "hạn ngày 20/12/2026",
+    "review-task task=s0:t1 outcome=done": "Chủ trì ghi nhận: Đã hoàn thành",
+    "petition": "Kiến nghị với cấp trên",
+    "claim_score": "Số điểm đề nghị",
+    "claim_score | agree_score": "Hội nghị tự chấm",
+    "suspend p06": "bị đình chỉ sinh hoạt",
+    "p04 ask-floor, lower-hand p04": "hạ tay",
+}
+APPENDED = {
+    "hand-chair p02": "01, Bí thư; từ 21 giờ 01 là đồng chí Đảng viên 02",
+    "drop p01, at 21:12, p02 take-chair": "từ 21 giờ 12 là đồng chí Đảng viên 02",
+    "name-secretary p04": "03; từ 21 giờ 01 là đồng chí Đảng viên 04",
+    "give-floor p04": "Phát biểu: đồng chí Đảng viên 04",
+    "remove p04": "04 được chủ trì mời rời phòng họp",
+    "remove p04 | readmit p04": "được vào lại từ 21 giờ 01",
+    "p04 leave, give-floor p02": "04 rời họp từ 21 giờ 01",
+    "drop p04 | explain-absence p04 since=2026-12-03T14:00:00Z cause=permitted": "đã xin phép",
+    "p04 check-in-by-code, give-floor p02": "từ 21 giờ 01 dự tại phòng họp",
+    "join p05 | hold-telephones": "05 được tạm ngắt cuộc gọi",
+    "join p05 | end-call p05": "21 giờ 01",
+    "recess, at 21:05, resume": "giải lao từ 21 giờ 01 đến 21 giờ 05",
+    "drop p02 p04, petition": "Kiến nghị với cấp trên",  # too few to approve it
+}
+WITHDRAWN = (
+    "give-task p04 due=2026-12-20 text='Sửa cầu' | withdraw-task task=t1",
+    "petition text='Sửa cầu' | withdraw-petition petition=k1",
+)
+UNCHANGED = (
+    "p04 ask-floor, p04 withdraw-floor",
+    "give-floor p04 | give-floor p04, end-floor, give-floor p04, p04 leave-floor",
+    "mute p04, mute-all, put-paper-away, allow-chat, p04 say",
+    "at 21:14, p02 ask-chair, answer",
+    "revoke_device p04",
+    "knock g1 | answer-guest g1 admitted=no",
+)
+
+
+class Session(Scripted):
+    def mark_all_in_room(self, *people):
+        self.give("p01", "mark-all-in-room", people=people)
+
+    def claim_score(self):
+        lines = score_sheet(self.state, self.now, {})
+        self.give("p01", "claim-score", points={line.key: 0 for line in lines if not line.whole})
+
+    def agree_score(self):
+        self.give("p01", "agree-score", total=self.state.work.score.total)
+
+    def revoke_device(self, person):
+        self.give(person, "revoke-device", key_id=self.state.members[person].certificates[0].key_id)
+
+
+@cache
+def concluded():
+    return Session(replace(summons(), tasks=BROUGHT)).play("concluded, at 21:00")
+
+
+def approved(script):
+    before, _, steps = script.rpartition(" | ")
+    approval = "read-minutes, agree-minutes, at 21:01"
+    return concluded().copy().play(", ".join(filter(None, (before, approval, steps))))
+
+
+def sealed_parts(m, *more_endings):
+    """Yields, for each ending, the minutes as they were read and what is appended."""
+    for ending in ("", "abandon", "adjourn until=2026-12-10T12:00:00Z", *more_endings):
+        ended = m.copy().play(f"{m.state.chair} {ending}") if ending else timed_out(m.copy())
+        body = sealed_texts(ended)[0].partition("PHỤ LỤC")[0]
+        assert "được thông qua lúc 21 giờ 00" in body
+        yield body.partition(APPENDIX)[::2]
+
+
+def test_every_command_that_can_follow_the_approval_is_tried():
+    scripts = " ".join((*READ_AGAIN, *APPENDED, *WITHDRAWN, *UNCHANGED)).replace("_", "-")
+    possible = {name for name, law in LAWS.items() if "minutes" in law.stages}
+    assert possible - set(re.findall(r"[\w-]+", scripts)) == {
+        *("check-in", "admit-call", "note-standing"),  # inside attend, join and suspend
+        *("cast-ballot", "show-slip", "hide-slip", "enter-hand", "enter-hands", "object"),  # votes
+        *("reopen-item", "read-minutes", "agree-minutes"),  # replace the approval
+        *("close", "abandon", "adjourn", "end-leaderless"),
+    }
+
+
+@pytest.mark.parametrize(("script", "words"), (READ_AGAIN | APPENDED).items())
+def test_change_is_read_again_or_appended(script, words):
+    m = approved(script)
+    for read, appended in sealed_parts(m, *(["close"] if script in APPENDED else [])):
+        assert (words in read, words in appended) == (False, True)
+    if script in READ_AGAIN:
+        assert m.outcome("close") == "minutes_changed"
+        assert words in m.play("read-minutes, agree-minutes, close").state.minutes_text
+
+
+@pytest.mark.parametrize("script", WITHDRAWN)
+def test_withdrawal_is_read_again_or_appended(script):
+    m = approved(script)
+    for read, appended in sealed_parts(m):
+        assert "Sửa cầu" in read
+        assert re.search("Đoạn đã được sửa hoặc bỏ: .*Sửa cầu", appended)
+    assert m.outcome("close") == "minutes_changed"
+    assert "Sửa cầu" not in m.play("read-minutes").state.minutes_text
+
+
+@pytest.mark.parametrize("script", UNCHANGED)
+def test_other_commands_append_nothing(script):
+    assert [appended for _, appended in sealed_parts(approved(script), "close")] == [""] * 4
