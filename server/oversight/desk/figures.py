@@ -7,11 +7,10 @@ from pydantic import Field
 
 from server.base.model import Model
 from server.base.months import fitting_month, month_of
-from server.base.times import from_text
 from server.meeting.followup.session_summary import Roll, roll_of
 from server.meeting.followup.task_counting import CountedTask, fingerprint
 from server.oversight.desk.models import SessionFigures
-from server.session.law.scoring import measured_tasks, score_sheet
+from server.session.law.scoring import measured_tasks, papers_sent_at, score_sheet
 from server.session.log.state import State
 from server.session.record.record import SessionRecord
 from voting.errors import RuleMissing
@@ -55,9 +54,7 @@ def compute_figures(state: State) -> StoredFigures:
     """Computes the statistics of a session that was opened and has ended."""
     record = SessionRecord(state)
     opened, ended = record.opened_at, record.ended_at
-    last_upload = max((from_text(paper.uploaded_at) for paper in state.documents), default=None)
-    if last_upload and state.convened.under_law(4):  # members get no paper before the summons
-        last_upload = max(last_upload, state.convened_at)
+    last_upload = max(papers_sent_at(state), default=None)
     figures = SessionFigures(
         expected=len(record.expected),
         attended=len(record.attendees),

@@ -14,7 +14,8 @@ from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
 from server.session.log.events import ScoreAgreed, ScoreClaimed
 from server.session.log.stages import Stage
-from server.session.log.state import Attendance, ItemStage, State
+from server.session.log.state import ItemStage, State
+from server.session.record.record import SessionRecord
 from voting.electorate import not_expected
 from voting.kinds import MONTHLY, least_minutes
 from voting.score import Measure, ScoreLine, grade, score_lines
@@ -37,25 +38,39 @@ def duration_counted_from(state: State) -> datetime:
 
 
 def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
-    expected = [m for m in state.members.values() if not not_expected(m.standing)]
-    unexcused = any(m.attendance is Attendance.ABSENT and not m.attended for m in expected)
-    came = {person for person, m in state.members.items() if m.attended}
-    # In a meeting room people speak without asking for the floor; the secretary writes it down.
-    noted = {note.person for note in state.notes if note.kind not in ("task", "conclusion")}
-    sent = [from_text(attachment.uploaded_at) for attachment in state.documents]
-    if state.convened.under_law(4):  # members get no paper before the summons
-        sent = [max(at, state.convened_at) for at in sent]
-    late = [needs_late_reason(state.rules, state.starts_at, at) for at in sent]
+    late = [needs_late_reason(state.rules, state.starts_at, at) for at in papers_sent_at(state)]
     minutes = (now - duration_counted_from(state)) // timedelta(minutes=1)
     tasks = measured_tasks(state)
     measures = {
         "length": Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules)),
-        "present": Measure(sum(m.attended for m in expected), len(expected), unexcused),
+        **_participation(state),
         "papers": Measure(late.count(False), len(late)),
-        "speakers": Measure(len(came & (noted | {turn.person for turn in state.turns})), len(came)),
         "tasks": Measure(sum(tasks.values()), len(tasks)),
     }
     return tuple(score_lines(state.rules, measures, claimed))
+
+
+def papers_sent_at(state: State) -> list[datetime]:
+    sent = [from_text(attachment.uploaded_at) for attachment in state.documents]
+    if state.convened.under_law(4):  # members get no paper before the summons
+        return [max(at, state.convened_at) for at in sent]
+    return sent
+
+
+def _participation(state: State) -> dict[str, Measure]:
+    """Measures who attended and who spoke. From law 4 on, it counts whom the minutes count."""
+    if state.opened_at is None:
+        return dict.fromkeys(("present", "speakers"), Measure(0, 0))
+    record = SessionRecord(state)
+    expected, came = record.expected, record.attendees
+    if not state.convened.under_law(4):
+        expected = [p for p in record.people.values() if not not_expected(p.member.standing)]
+        came = [p for p in record.people.values() if p.attended]
+    unexcused = any(person.unexcused for person in expected)
+    return {
+        "present": Measure(sum(person.attended for person in expected), len(expected), unexcused),
+        "speakers": Measure(sum(person.id in record.speakers for person in came), len(came)),
+    }
 
 
 def measured_tasks(state: State) -> dict[str, bool]:

@@ -9,8 +9,10 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings
 from server.verify.log.amendments import names_of
 from server.verify.log.telephone import CallChecker
-from voting.electorate import Category, MemberStanding
+from voting.attendance import Attendee
+from voting.electorate import Category, MemberStanding, barred_from_attending
 from voting.errors import VotingError
+from voting.ruleset import RuleSet
 from voting.signing import PublicKey
 
 LONGEST_ISSUER = 200  # characters shown; the cell wrote it
@@ -43,6 +45,10 @@ class Person:
     revoked: dict[str, int] = field(default_factory=dict)  # seq of the revocation, by key
     check_ins: dict[str, int] = field(default_factory=dict)  # last counter by key
     unmarked: "Person | None" = None  # before the secretary entered them in the meeting room
+
+    def as_attendee(self, rules: RuleSet) -> Attendee:
+        barred = self.barred or barred_from_attending(self.standing, rules) is not None
+        return Attendee(self.standing, self.attended, barred)
 
     @property
     def needs_call(self) -> bool:

@@ -27,7 +27,7 @@ class WorkChecker:
 
     def __init__(self, first: Data, roll: AttendanceChecker, vacancy: ChairVacancyChecker) -> None:
         self.roll, self.vacancy = roll, vacancy
-        self.kind = first.get("kind", "monthly")
+        self.kind, self.law = first.get("kind", "monthly"), first.get("law", 0)
         self.brought = {row["id"]: row["due"] for row in first.get("tasks", ())}
         self.papers = {row["id"]: row["uploaded_at"] for row in first["documents"]}
         self.outcomes: dict[str, str] = {}
@@ -80,7 +80,9 @@ class WorkChecker:
 
     def _measures(self, line: VerifiedEntry) -> dict[str, Measure]:
         rules, starts_at, people = self.vacancy.rules, self.vacancy.starts_at, self.roll.people
-        expected = [person for person in people.values() if not not_expected(person.standing)]
+        if self.law >= 4:
+            people = {name: p for name, p in people.items() if p.as_attendee(rules).expected}
+        expected = [p for p in people.values() if self.law >= 4 or not not_expected(p.standing)]
         absentees = [person for person in expected if not person.attended]
         unexcused = any(not (person.excused or person.removed) for person in absentees)
         came = {name for name, person in people.items() if person.attended}
@@ -102,7 +104,7 @@ class WorkChecker:
 
     def follow(self, line: VerifiedEntry, data: Data) -> None:
         match line.type:
-            case "convened" if data.get("law", 0) >= 4:
+            case "convened" if self.law >= 4:
                 self.summoned_at = line.time
             case "opened" | "resumed":
                 self.since = line.time

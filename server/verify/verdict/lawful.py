@@ -8,8 +8,8 @@ from server.verify.chain import VerifiedEntry
 from server.verify.log.session import VIETNAM
 from server.verify.log.vote_history import History, read_history
 from server.verify.verdict.telephone import telephone_grounds
-from voting.attendance import Attendee, attendance_figure
-from voting.electorate import barred_from_attending, voting_base
+from voting.attendance import attendance_figure
+from voting.electorate import voting_base
 from voting.eligibility import Circumstance, MemberCircumstance, eligibility
 from voting.kinds import ONE_ROOM, held_under, least_minutes
 from voting.rules import RuleSet, rules_of_log
@@ -17,6 +17,10 @@ from voting.rules import RuleSet, rules_of_log
 FAR_TOO_EARLY = timedelta(hours=1)  # before the time in the summons
 A_LITTLE_LATE = timedelta(hours=3)  # an opening this late may fall on the next day
 CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
+_NO_WORK = (
+    *("connected", "disconnected", "device-certified", "checked-in", "left"),
+    *("message-said", "paper-shown", "floor-ended", "chair-asked"),
+)
 
 
 def session_grounds(history: History) -> Iterator[Ground]:
@@ -36,14 +40,7 @@ def session_grounds(history: History) -> Iterator[Ground]:
 def attendance(history: History) -> tuple[int, int]:
     """Returns how many members attended, and how many were expected."""
     rules = rules_of_log(history.terms["rules"])
-    return attendance_figure(
-        Attendee(
-            person.standing,
-            person.attended,
-            person.barred or barred_from_attending(person.standing, rules) is not None,
-        )
-        for person in history.roll.people.values()
-    )
+    return attendance_figure(person.as_attendee(rules) for person in history.roll.people.values())
 
 
 def _most_voters(history: History) -> tuple[int, int] | None:
@@ -193,9 +190,13 @@ def _ending(history: History, rules: RuleSet) -> Iterator[Ground]:
 
 def _working_time(history: History, opened: VerifiedEntry, end: VerifiedEntry) -> timedelta:
     """Returns a closed session's length without recesses and the time it was left open."""
-    approval = _approval(history) or end
-    if (end.data or {}).get("leaderless_since") or end.time - approval.time > CLOSING_WORDS:
-        end = approval
+    leaderless, approval = (end.data or {}).get("leaderless_since"), _approval(history) or end
+    afterwards, end = history.log[approval.seq : end.seq], approval
+    for entry in afterwards:
+        acted = entry.actor in history.roll.people and entry.type not in _NO_WORK
+        works = not leaderless if entry.type == "closed" else acted
+        if works and entry.time - end.time <= CLOSING_WORDS:
+            end = entry
     course = history.log[: end.seq]
     pauses = [entry.time for entry in course if entry.type in ("recess-begun", "resumed")]
     times = [opened.time, *pauses, end.time]

@@ -70,6 +70,13 @@ def test_session_left_open_ends_at_the_approval(minutes: int, short: str | None)
     assert (found.get("unfinished"), found.get("short")) == (None, short)
 
 
+def test_verdict_and_figures_both_count_closing_words_after_the_approval() -> None:
+    m = voted(begun(), 40).to_agreement().wait(600).give("p01", "give-floor", person="p02")
+    m.wait(300).drop("p09").wait(36_000).give("p01", "close")
+    assert compute_figures(m.state).figures.minutes == 50
+    assert grounds(m)["short"].startswith("Họp 50 phút")
+
+
 def test_verdict_doubts_minutes_of_an_older_law_approved_without_quorum() -> None:
     found = grounds(voted(begun(law=3)).alive("p01", "p03").wait(600).to_close())
     assert "quorum" not in found

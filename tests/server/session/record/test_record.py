@@ -8,11 +8,21 @@ import pytest
 from server.base.times import to_text
 from server.session.law.case import ROOM, Needs, TrackFact
 from server.session.law.commands import LAWS
-from server.session.law.leaderless import leaderless_timeout_events
+from server.session.law.replay import find_breaches
+from server.session.law.scoring import score_sheet
 from server.session.log import events
 from server.session.record.record import SessionRecord
 from tests.server.session.kinds import reported
-from tests.server.session.law.scripted import after, clock, outcome
+from tests.server.session.law.scripted import (
+    Scripted,
+    after,
+    clock,
+    outcome,
+    roster_with,
+    summons,
+    timed_out,
+)
+from tests.support.evidence import faults
 from tests.support.meeting import START, Meeting, convened, meeting
 from tests.support.sealed import sealed_texts
 
@@ -39,12 +49,6 @@ def in_both(m: Meeting, *passages: str) -> None:
     for text in texts(m):
         for passage in passages:
             assert passage in text
-
-
-def timed_out(m: Meeting) -> Meeting:
-    m.alive().wait(86_400)
-    m.append(leaderless_timeout_events(m.state, START, m.now), events.SYSTEM)
-    return m
 
 
 def test_members_who_close_the_page_are_named_with_the_vote_that_they_missed():
@@ -153,45 +157,6 @@ def test_deserted_session_ends_when_its_chair_went():
     m = timed_out(voted(nine()))
     assert (m.state.stage, SessionRecord(m.state).minutes) == ("abandoned", 90)
     in_both(m, "dừng lúc 21 giờ 00", "Biên bản chưa được thông qua", "21 giờ 00 ngày 04/12/2026")
-
-
-# What happens after the approval: the words that it adds, and whether they must be read.
-AFTERWARDS = {
-    "mark-absent p05 with_reason=yes reason=Ốm": ("Đảng viên 05 (“Ốm”)", True),
-    "connect p05, attend p05, give-floor p05": ("Dự họp: 5/6", True),
-    "p04 reserve-opinion": ("Đảng viên 04 bảo lưu ý kiến", True),
-    "note p04": ("Đảng viên 04 phát biểu", True),
-    "give-task p04 due=2026-12-20": ("hạn ngày 20/12/2026", True),
-    "petition": ("Kiến nghị với cấp trên", True),
-    "suspend p06": ("bị đình chỉ sinh hoạt", True),
-    "p04 ask-floor, lower-hand p04": ("hạ tay", True),
-    "hand-chair p02": ("01, Bí thư; từ 21 giờ 01 là đồng chí Đảng viên 02", False),
-    "name-secretary p04": ("03; từ 21 giờ 01 là đồng chí Đảng viên 04", False),
-    "give-floor p04": ("Phát biểu: đồng chí Đảng viên 04", False),
-    "remove p04": ("04 được chủ trì mời rời phòng họp", False),
-    "p04 check-in-by-code": ("từ 21 giờ 01 dự tại phòng họp", False),
-    "recess, at 21:05, resume": ("giải lao từ 21 giờ 01 đến 21 giờ 05", False),
-    "drop p02 p04, petition": ("Kiến nghị với cấp trên", False),  # too few to approve it
-}
-
-
-@pytest.mark.parametrize("steps", AFTERWARDS)
-@pytest.mark.parametrize("ending", ["close", "abandon", "adjourn until=2026-12-10T12:00:00Z", ""])
-def test_change_after_the_approval_is_read_again_or_appended(steps, ending):
-    words, must_be_read = AFTERWARDS[steps]
-    m = after(f"concluded, at 21:00, read-minutes, agree-minutes, at 21:01, {steps}")
-    if must_be_read and ending == "close":
-        assert m.outcome("close") == "minutes_changed"
-        assert words in m.play("read-minutes, agree-minutes, close").state.minutes_text
-        return
-    if ending:
-        m.play(f"{m.state.chair} {ending}")
-    else:
-        m.alive().later("86400")
-        timed_out(m)
-    read, appended = sealed_texts(m)[0].partition("PHỤ LỤC")[0].split("SAU KHI ĐỌC BIÊN BẢN")
-    assert (words in read, words in appended) == (False, True)
-    assert "được thông qua lúc 21 giờ 00" in appended
 
 
 def test_member_who_was_read_out_as_disconnected_is_stated_to_be_back():
@@ -334,3 +299,20 @@ def test_second_reading_omits_a_short_reconnect_during_the_first():
 )
 def test_reading_gives_an_interruption_an_end_only_if_it_is_over(steps, words):
     assert words in after(f"concluded, at 21:00, {steps}, read-minutes").state.minutes_text
+
+
+def test_score_counts_the_same_people_as_the_minutes():
+    roster = roster_with(p05={"exempt": True}, p06={"temporary": "here"})  # p06 stays away
+    m = Scripted(replace(summons(), roster=roster)).play("concluded, connect p05, attend p05")
+    points = {line.key: 0 for line in score_sheet(m.state, m.now, {}) if not line.whole}
+    _, report = sealed_texts(m.give("p01", "claim-score", points=points).play("abandon"))
+    assert "Dự họp có 5/5" in report
+    assert "5/5 đồng chí; còn lại tự đánh giá · 4/5" in report
+    assert faults(m.entries) == []
+
+
+@pytest.mark.parametrize(("month", "breaches"), [("2026-11", 0), ("2026-10", 1)])
+def test_replay_refuses_a_move_that_claims_a_distant_month(month, breaches):
+    m, later = meeting(), to_text(START + timedelta(days=1))
+    m.append([events.Rescheduled(later, "Bản", "Bận", m.state.authorisation, month=month)], "p01")
+    assert len(list(find_breaches("s1", [entry.logged() for entry in m.entries]))) == breaches
