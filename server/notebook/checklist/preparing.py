@@ -1,5 +1,6 @@
 """HTTP handler that creates a month's draft session by copying the last session."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -55,6 +56,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
             item
             for item in (agenda if unfinished else recurring_items(agenda, model.kind))
             if not item_bars(item.decision, item.contents, model.mode, rules)
+            and not is_formality(item)
         ]
         body = SessionBody(
             title=model.title
@@ -122,6 +124,13 @@ def recurring_items(agenda: Sequence[AgendaItemRow], kind: str) -> list[AgendaIt
         and (item.kind != "vote" or item.decision == "resolution")
         and not (theme and theme in item.title.lower())
     ]
+
+
+def is_formality(item: AgendaItemRow) -> bool:
+    """Whether the item names nothing but steps of the opening or the closing."""
+    rest, steps = re.subn(say("month.formalities"), "", item.title.lower())
+    rest = re.sub(say("month.formality_fillers"), "", rest)
+    return item.kind != "vote" and steps > 0 and not any(map(str.isalnum, rest))
 
 
 def _next_item(item: AgendaItemRow, written_for: int, month: int) -> AgendaItemBody:

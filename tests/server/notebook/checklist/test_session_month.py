@@ -107,3 +107,10 @@ async def test_years_attendance_leaves_out_members_who_need_not_come(cell: Cell)
     await cell.desk("POST", f"{CELL}/members", member, cell_id=cell.id)
     assert len((await hold(cell, 2)).members) == 8
     assert "có mặt 12/14 lượt, đạt 85,71%" in await year_summary(cell, "2027")
+
+
+async def test_copied_agenda_omits_items_that_only_open_or_close(cell: Cell) -> None:
+    kept = ["Khai mạc, thông tin thời sự", "Chuẩn bị lễ khai mạc", "Giao việc, bế mạc"]
+    titles = ["Khai mạc, điểm danh", "KHAI MẠC hội nghị.", *kept, "Đọc biên bản và bế mạc"]
+    await convened(cell, starts_at=DECEMBER_30, items=[TALK | {"title": t} for t in titles])
+    assert [item.title for item in (await prepare(cell, JANUARY_2)).items] == kept
