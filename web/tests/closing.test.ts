@@ -70,3 +70,19 @@ test.each([
   expect(task && [task.person, task.due]).toEqual(expected);
   expect(untrackedTask({ text }, task ? [task] : [], PEOPLE, NOW)).toBeUndefined();
 });
+
+test.each([
+  ['Giao đồng chí Mến lập danh sách hộ nghèo.', false],
+  ['Giao đồng chí Mến lập xong danh sách các hộ trước ngày 15/01/2027.', false],
+  ['Giao đồng chí Hà Thị Mến thu đảng phí.', true],
+  ['Giao đồng chí Hà Thị Mến lập danh sách thanh niên.', true],
+  ['Giao đồng chí Hà Thị Mến thu đảng phí trước ngày 15/01/2027.', true],
+])('beside a task of the same person, “%s” is offered: %s', (text, offered) => {
+  for (const given of [
+    'Lập danh sách hộ nghèo',
+    'Giao đồng chí Hà Thị Mến lập danh sách hộ nghèo trước ngày 15/01/2027.',
+  ]) {
+    const tasks = [{ text: given, person: 'a', due: '2027-01-15' }];
+    expect(!!untrackedTask({ text }, tasks, PEOPLE, NOW)).toBe(offered);
+  }
+});
