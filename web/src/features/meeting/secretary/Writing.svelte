@@ -4,6 +4,7 @@
   import Lazy from '$lib/ui/Lazy.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
   import { t } from '$texts/vi/chair';
+  import { t as check } from '$texts/vi/closing-check';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import Minutes from '../console/panels/Minutes.svelte';
   import Scroll from '../console/Scroll.svelte';
@@ -31,6 +32,9 @@
         label: t(`writing.${value}`),
       })),
   );
+  const unnoted = $derived(
+    controller.view.check?.without_notes.map((id) => controller.item(id)?.item.label).join(', '),
+  );
   $effect(() => {
     if (tab === 'check' && !controller.view.check) tab = 'notes';
   });
@@ -38,6 +42,9 @@
 
 <div class="page-of-writing">
   <Tabs label={t('writing')} panel="writing" {tabs} bind:value={tab} />
+  {#if unnoted && tab !== 'check'}<p role="status">
+      {check('notes.open', { items: unnoted })}
+    </p>{/if}
   <div role="tabpanel" id="writing-{tab}" aria-labelledby="writing-tab-{tab}">
     {#if tab === 'notes'}
       <Notes {controller} {notebook} />
@@ -58,6 +65,10 @@
     display: flex;
     flex-direction: column;
     background: var(--surface);
+  }
+  p {
+    padding: 4px 12px;
+    background: var(--warn-tint);
   }
   .page-of-writing {
     container: writing / inline-size;
