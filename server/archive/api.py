@@ -66,6 +66,7 @@ class Damaged(Model):
     session_id: str
     cell_name: str
     starts_at: datetime
+    meets_at: datetime
     faults: list[str]
 
 

@@ -26,6 +26,7 @@ class HeldSession(Model):
     id: str
     title: str
     starts_at: datetime
+    meets_at: datetime
 
 
 class ToConfirm(HeldSession):

@@ -35,7 +35,7 @@ export function archive(): Archived {
 }
 
 export function checks(): StoreChecked {
-  const lost = { session_id: 's1', cell_name: 'Chi bộ bản Nà Lúa', starts_at: AT };
+  const lost = { session_id: 's1', cell_name: 'Chi bộ bản Nà Lúa', starts_at: AT, meets_at: AT };
   const damaged = [{ ...lost, faults: ['Mất: report/s1.zip.'] }];
   return {
     every_days: 30,

@@ -55,6 +55,7 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
     committee: 'Đảng ủy xã Mường Tha',
     title: 'Sinh hoạt thường kỳ tháng 12',
     starts_at: at('19:30:00'),
+    meets_at: at('19:30:00'),
     month: null,
     place: 'Nhà văn hóa bản Nà Lúa',
     mode: 'hybrid',
@@ -146,6 +147,7 @@ export function listed(): Sessions {
         id: 'dang-bieu-quyet',
         title: 'Sinh hoạt thường kỳ tháng 12/2026',
         starts_at: at('19:30:00'),
+        meets_at: at('19:30:00'),
         stage: 'items',
       },
       {
@@ -153,6 +155,7 @@ export function listed(): Sessions {
         id: 'soan-thao',
         title: 'Sinh hoạt chuyên đề về chuyển đổi số trong nông nghiệp',
         starts_at: new Date('2026-12-20T19:30:00+07:00').toISOString(),
+        meets_at: new Date('2026-12-20T19:30:00+07:00').toISOString(),
         stage: 'draft',
       },
       {
@@ -160,6 +163,7 @@ export function listed(): Sessions {
         id: 'da-be-mac',
         title: 'Sinh hoạt thường kỳ tháng 11/2026',
         starts_at: new Date('2026-11-03T19:30:00+07:00').toISOString(),
+        meets_at: new Date('2026-11-03T19:30:00+07:00').toISOString(),
         stage: 'closed',
         report_received_at: new Date('2026-11-03T21:20:00+07:00').toISOString(),
         report_returned: false,

@@ -89,7 +89,7 @@ export const answers = {
   '/api/officer/cells/peer1/c1/dispatches': threads,
   '/api/officer/cells': () => ({ cells: [{ peer_id: 'peer1', cell_id: 'c1', name }] }),
   '/api/officer/tasks': (): DeskTasks => ({
-    tasks: [{ ...session, kind: 'answered', starts_at: at, count: 1 }],
+    tasks: [{ ...session, kind: 'answered', starts_at: at, meets_at: at, count: 1 }],
   }),
   '/api/officer/exchange': () => ({ root: 'root', referrals: [], received: [], undelivered: [] }),
   '/api/admin/searches': () => ({ lines: [], intact: true }),

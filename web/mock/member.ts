@@ -36,7 +36,14 @@ const home = (): MemberHome => ({
   tasks: [own],
   signatures: [],
   confirmations: [],
-  resolutions: [{ id: 'da-be-mac', title: title(11), starts_at: evening('2026-11-03') }],
+  resolutions: [
+    {
+      id: 'da-be-mac',
+      title: title(11),
+      starts_at: evening('2026-11-03'),
+      meets_at: evening('2026-11-03'),
+    },
+  ],
 });
 
 const standing: Partial<MemberRecord['standing']> = {
@@ -65,6 +72,7 @@ const record = (): MemberRecord => ({
   attendance: [12, 11, 10].map((month) => ({
     title: title(month),
     starts_at: evening(`2026-${month}-03`),
+    meets_at: evening(`2026-${month}-03`),
     mark: month === 11 ? 'excused' : 'present',
   })),
   dues: ['12', '11', '10'].map((month) => ({ month: `2026-${month}`, mark: 'paid' })),

@@ -22,6 +22,7 @@ export const month = (): MonthView => ({
     title: 'Sinh hoạt chi bộ thường kỳ tháng 12 năm 2026',
     kind: 'monthly',
     starts_at: at('19:30:00'),
+    meets_at: at('19:30:00'),
     place: 'Nhà văn hóa bản',
     mode: 'hybrid',
     stage: 'convened',

@@ -9,7 +9,13 @@ const review = (year: number): YearReview => ({
   due_on: `${year}-12-20`,
   barred: true,
   people: NAMES.map((name, n) => ({ member_id: `m${n}`, name, on_paper: n < 3, handed_at: null })),
-  session: { id: 'soan-thao', starts_at: `${year}-12-26T12:30:00Z`, stage: 'draft', closed: false },
+  session: {
+    id: 'soan-thao',
+    starts_at: `${year}-12-26T12:30:00Z`,
+    meets_at: `${year}-12-26T12:30:00Z`,
+    stage: 'draft',
+    closed: false,
+  },
   revision: '1',
 });
 

@@ -17,6 +17,7 @@ const MONTH = '12/2026';
 const tile = (changes: Partial<CellTile>): CellTile => ({
   ...board().tiles[1]!,
   starts_at: '2026-12-20T12:00:00Z',
+  meets_at: '2026-12-20T12:00:00Z',
   ...changes,
 });
 const boardOf = (tiles: CellTile[], waiting: CellTile[] = []) => ({
@@ -55,8 +56,13 @@ test("a cell's row opens this month's dossier although its next session is conve
 });
 
 test('an earlier dossier awaits review without hiding that the cell has not met', () => {
-  const idle = tile({ state: 'idle', session_id: null, starts_at: null });
-  const earlier = tile({ state: 'reported', to_review: true, starts_at: '2026-11-30T16:59:00Z' });
+  const idle = tile({ state: 'idle', session_id: null, starts_at: null, meets_at: null });
+  const earlier = tile({
+    state: 'reported',
+    to_review: true,
+    starts_at: '2026-11-30T16:59:00Z',
+    meets_at: '2026-11-30T16:59:00Z',
+  });
   const month = monthRows(boardOf([idle], [earlier]), [], MONTH);
   expect(month).toMatchObject({ reported: 0, cells: [{ status: 'idle', othersPending: 1 }] });
   expect(month.sessions.filter(FILTERS.pending).map(rowPage)).toEqual(['/ho-so/s1']);

@@ -14,6 +14,7 @@ const session = (more: Partial<SessionListed> = {}) =>
     id: 'next',
     stage: 'convened',
     starts_at: inDays(8),
+    meets_at: inDays(8),
     reply: 'coming',
     documents: 2,
     documents_read: 2,
@@ -27,7 +28,7 @@ const reported = (state: 'ongoing' | 'done', days: number) => ({
   text: '',
   reported_at: inDays(days),
 });
-const held = { id: 'last', title: '', starts_at: inDays(-6) };
+const held = { id: 'last', title: '', starts_at: inDays(-6), meets_at: inDays(-6) };
 const empty: MemberHome = { tasks: [], signatures: [], confirmations: [], resolutions: [] };
 const full: MemberHome = {
   tasks: [task(3)],
@@ -83,7 +84,7 @@ describe('the current action', () => {
   });
 
   it('does not offer an old resolution as news', () => {
-    const resolutions = [{ ...held, starts_at: inDays(-31) }];
+    const resolutions = [{ ...held, starts_at: inDays(-31), meets_at: inDays(-31) }];
     expect(asked({ home: { ...empty, resolutions } })).toBeUndefined();
   });
 

@@ -139,8 +139,8 @@ test('ticks stand after their pip, and votes keep their order', () => {
 });
 
 test('a running session comes first, the past last and latest first', () => {
-  const one = (id: string, stage: SessionListed['stage'], starts_at: string) =>
-    ({ id, stage, starts_at }) as SessionListed;
+  const one = (id: string, stage: SessionListed['stage'], meets_at: string) =>
+    ({ id, stage, meets_at }) as SessionListed;
   const sorted = order([
     one('old', 'closed', '2026-10-01T12:00:00Z'),
     one('last', 'closed', '2026-11-01T12:00:00Z'),

@@ -301,6 +301,7 @@ class DossierListed(Model):
     session_id: str
     title: str
     starts_at: datetime
+    meets_at: datetime
     received_at: datetime
     number: str
     state: Literal["received", "accepted", "returned"]
@@ -324,6 +325,7 @@ class DisputeTask(Model):
     session_id: str
     cell_name: str
     starts_at: datetime
+    meets_at: datetime
     count: int
     peer_id: str = ""
     cell_id: str = ""
@@ -337,6 +339,7 @@ class CellTile(Model):
     session_id: str | None
     title: str
     starts_at: datetime | None
+    meets_at: datetime | None = None  # when its report says it was opened, or else `starts_at`
     month: str | None = None  # that the session is for
     present: int | None
     base: int | None

@@ -127,6 +127,7 @@ class SessionListed(Model):
     cell_name: str
     title: str
     starts_at: datetime
+    meets_at: datetime  # when it was opened; until then, `starts_at`
     month: str | None = None  # that it is for
     place: str
     mode: SessionMode
@@ -167,6 +168,7 @@ class SessionDetail(Model):
     committee: str
     title: str
     starts_at: datetime
+    meets_at: datetime  # when it was opened; until then, `starts_at`
     month: str | None = None  # that it is for, such as 2026-12
     place: str
     mode: SessionMode

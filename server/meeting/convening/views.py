@@ -83,6 +83,7 @@ def _detail(
         {
             **{name: getattr(session, name) for name in (*own, "stage", "kind", "participants")},
             "month": session.month,
+            "meets_at": session.meets_at,
             "items": agenda_items(agenda),
             "revision": session_revision(session, agenda),
             "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),

@@ -58,6 +58,7 @@ class MonthSession(Model):
     title: str
     kind: SessionKind
     starts_at: datetime
+    meets_at: datetime
     place: str
     mode: SessionMode
     stage: str

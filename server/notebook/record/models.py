@@ -53,6 +53,7 @@ class RecordStanding(Model):
 class RecordAttendance(Model):
     title: str  # empty for a former member
     starts_at: dt.datetime
+    meets_at: dt.datetime
     mark: Literal["present", "excused", "absent"]
 
 

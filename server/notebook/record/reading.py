@@ -125,7 +125,7 @@ def attendance_history(conn: Connection, member: MemberRow) -> list[RecordAttend
         elif absent := roll.absent.get(member.id):
             mark = "excused" if absent.excused else "absent"
             marks.append(RecordAttendance.from_row(row, mark=mark))
-    return sorted(marks, key=lambda entry: entry.starts_at, reverse=True)
+    return sorted(marks, key=lambda entry: entry.meets_at, reverse=True)
 
 
 def session_decisions(conn: Connection, member: MemberRow) -> list[RecordDecision]:

@@ -72,6 +72,7 @@ class Assessed(Model):
 class ReviewSession(Model):
     id: str
     starts_at: datetime
+    meets_at: datetime
     stage: str
     closed: bool  # for self-assessments and attachments
 

@@ -22,6 +22,7 @@ from server.oversight.confirmations.tables import confirmation_link as link
 from server.oversight.confirmations.tables import confirmation_round as round_
 from server.store.accounts.scopes import work_filter
 from server.store.rows import Values, fetch_all, fetch_first
+from server.store.tables.meeting import meets_at
 from server.store.tables.messages import message
 from server.store.tables.oversight import followed, inbox
 
@@ -191,12 +192,14 @@ class OpenDisputes:
     cell_id: str
     cell_name: str
     starts_at: datetime
+    meets_at: datetime
     count: int
 
 
 def open_disputes(conn: Connection, scope: AccessScope) -> Sequence[OpenDisputes]:
     """Counts the unresolved disputes per session, even of accepted dossiers, oldest first."""
-    keys = followed.c["session_id", "peer_id", "cell_id", "cell_name", "starts_at"]
+    named = followed.c["session_id", "peer_id", "cell_id", "cell_name", "starts_at"]
+    keys = *named, meets_at(followed)
     query = (
         select(*keys, func.count(confirmation.c.id.distinct()).label("count"))
         .join_from(answer, confirmation)

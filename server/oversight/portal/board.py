@@ -157,7 +157,7 @@ def _rank(tile: CellTile, now: datetime) -> tuple[int, float, tuple[object, ...]
 
     It ignores the verdict, because officers without access see the order too.
     """
-    starts = tile.starts_at.timestamp() if tile.starts_at else 0.0
+    starts = tile.meets_at.timestamp() if tile.meets_at else 0.0
     within = starts if tile.state in ("late", "due", "in_session") else -starts
     return ORDER.index(tile.state), within, title_order(tile.name)
 
@@ -187,7 +187,7 @@ def _with_dossiers(
 ) -> CellTile:
     listed = by_cell.get((tile.peer_id, tile.cell_id), ())
     others = [dossier for dossier in listed if dossier.session_id != tile.session_id]
-    newest = sorted(others, key=lambda dossier: dossier.starts_at, reverse=True)
+    newest = sorted(others, key=lambda dossier: dossier.meets_at, reverse=True)
     return tile.model_copy(update={"dossiers": newest[:MAX_DOSSIERS]})
 
 
@@ -226,6 +226,7 @@ def _tile(
         session_id=row.session_id,
         title=row.title,
         starts_at=row.starts_at,
+        meets_at=row.meets_at,
         month=row.month,
         present=status.get("present") if live else None,
         base=status.get("base") if live else None,

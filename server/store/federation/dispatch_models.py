@@ -179,6 +179,7 @@ class DeskTask(Model):
     session_id: str
     cell_name: str
     starts_at: datetime
+    meets_at: datetime
     count: int
 
 

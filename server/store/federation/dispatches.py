@@ -15,7 +15,7 @@ from server.store.federation.dispatch_envelopes import REPLIES, parse_dispatch
 from server.store.federation.dispatch_models import Envelope
 from server.store.rows import fetch_all, insert_if_absent, one_of
 from server.store.tables.federation import dispatch, referral, told_cell
-from server.store.tables.oversight import petition, summary
+from server.store.tables.oversight import followed, petition, summary
 
 
 def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bool:
@@ -93,6 +93,7 @@ class Unanswered:
     session_id: str
     cell_name: str
     starts_at: datetime
+    meets_at: datetime
     kind: Literal["answered", "petition"]
     count: int
 
@@ -117,10 +118,16 @@ def awaiting_answer(conn: Connection, scope: AccessScope) -> Sequence[Unanswered
     )
 
     def counted(kind: str, table: Any, *open_: Any) -> Sequence[Unanswered]:
-        keys = summary.c["session_id", "cell_name", "starts_at"]
+        met = func.coalesce(followed.c.opened_at, summary.c.starts_at).label("meets_at")
+        keys = *summary.c["session_id", "cell_name", "starts_at"], met
         query = (
             select(*keys, literal(kind).label("kind"), func.count().label("count"))
             .join_from(table, summary, summary.c.session_id == table.c.session_id)
+            .outerjoin(
+                followed,
+                (followed.c.peer_id == summary.c.peer_id)
+                & (followed.c.session_id == summary.c.session_id),
+            )
             .where(*open_, summary.c.peer_id != "", work_filter(scope, summary))
         )
         return fetch_all(conn, Unanswered, query.group_by(*keys).order_by(summary.c.starts_at))

@@ -19,6 +19,7 @@ from server.store.tables.meeting import (
     agenda_item,
     document,
     draft_comment,
+    meets_at,
     prepared_score,
     read_mark,
     resolution_draft,
@@ -170,7 +171,7 @@ def sessions_for(
             ),
             session.c.stage != REHEARSAL,
         )
-        .order_by(session.c.starts_at.desc(), session.c.id)
+        .order_by(meets_at(session).desc(), session.c.id)
     )
     return fetch_all(conn, ListedSession, query)
 

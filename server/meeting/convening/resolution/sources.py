@@ -123,7 +123,7 @@ def left_by(row: SessionRow, state: State, roster: dict[str, str]) -> Iterator[m
         yield models.DraftSource(
             id=f"{row.id}:{item_id}",
             kind="adopted" if item_id in adopted else "unfinished",
-            held_at=row.starts_at,
+            held_at=row.meets_at,
             text=_without_deadlines(text) if item_id in adopted else text,
             notes=[say("draft_import.from_adopted")] if item_id in adopted else [],
         )

@@ -114,3 +114,19 @@ async def test_copied_agenda_omits_items_that_only_open_or_close(cell: Cell) -> 
     titles = ["Khai mạc, điểm danh", "KHAI MẠC hội nghị.", *kept, "Đọc biên bản và bế mạc"]
     await convened(cell, starts_at=DECEMBER_30, items=[TALK | {"title": t} for t in titles])
     assert [item.title for item in (await prepare(cell, JANUARY_2)).items] == kept
+
+
+async def test_lists_have_the_day_of_the_opening(cell: Cell) -> None:
+    summoned, opened = map(
+        datetime.fromisoformat, ("2026-12-30T23:30+07:00", "2026-12-31T00:10+07:00")
+    )
+    state = await convened(cell, starts_at=summoned.isoformat())
+    assert (await cell.desk("GET", SESSION, session_id=state.session)).meets_at == summoned
+    cell.desk.now = opened
+    await run_to_close(cell, state)
+    detail = await cell.desk("GET", SESSION, session_id=state.session)
+    [listed] = (await cell.desk("GET", "/api/sessions")).sessions
+    await Indexer(cell.desk.services).index()
+    record = await cell.desk("GET", "/api/members/{member_id}/record", member_id=cell.members[0].id)
+    for shown in (detail, listed, record.attendance[0]):
+        assert (shown.starts_at, shown.meets_at) == (summoned, opened)

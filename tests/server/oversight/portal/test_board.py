@@ -195,3 +195,14 @@ def test_same_named_cells_are_labelled_with_their_installation():
     first, second, third = (t.installation for t in build_board("", peers, rows, 2, NOW).tiles)
     assert (first[:7], second[:7], third) == ("Máy 1, ", "Máy 2, ", "")
     assert first[7:] != second[7:]
+
+
+def test_tile_and_dossiers_have_the_day_of_the_opening():
+    accepted = {"review": "accepted", "received_at": NOW}
+    rows = [
+        row(1, "closed", -3 * DAY, opened_at=NOW - DAY, **accepted),
+        row(1, "closed", -40 * DAY, opened_at=NOW - 38 * DAY, session_id="old", **accepted),
+    ]
+    [tile] = build_board("Đảng ủy", PEERS[:1], rows, 2, NOW).tiles
+    assert (tile.starts_at, tile.meets_at) == (NOW - 3 * DAY, NOW - DAY)
+    assert [dossier.meets_at for dossier in tile.dossiers] == [NOW - 38 * DAY]

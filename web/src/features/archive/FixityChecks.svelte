@@ -39,7 +39,7 @@
     </p>
     {#each found.faults as fault, i (i)}<p class="fault">{fault}</p>{/each}
     {#each found.damaged as one (one.session_id)}
-      <b>{one.cell_name}, {day(one.starts_at)}</b>
+      <b>{one.cell_name}, {day(one.meets_at)}</b>
       {#each one.faults as fault, i (i)}<p class="fault">{fault}</p>{/each}
     {/each}
     <ErrorText text={action.error} />

@@ -42,7 +42,7 @@
       <Progress task={action.task} />
     {:else}
       <p class="meta">{action.session.title}</p>
-      <h2>{t(action.kind, { day: day(action.session.starts_at) })}</h2>
+      <h2>{t(action.kind, { day: day(action.session.meets_at) })}</h2>
     {/if}
   {/snippet}
   {#if action.kind === 'sign'}

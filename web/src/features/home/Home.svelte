@@ -106,7 +106,7 @@
               {#if one.id === home?.resolutions[0]?.id}
                 <span class="meta">{t('latestResolution')}</span>
               {/if}
-              <b>{t('resolutionOf', { day: day(one.starts_at) })}</b>
+              <b>{t('resolutionOf', { day: day(one.meets_at) })}</b>
               <span class="meta">{one.title}</span>
             </span>
             <ChevronRight size={20} />

@@ -43,7 +43,7 @@
       <p class="meta">{t('summons')}</p>
     {/if}
     <h2>{session.title}</h2>
-    <p><b>{date(session.starts_at)}</b></p>
+    <p><b>{date(session.meets_at)}</b></p>
     <p class="second">{session.place || t(`mode.${session.mode}`)}</p>
   {/snippet}
   {#if session.removed}

@@ -72,7 +72,7 @@ export function otherAction({ home, followed, now }: Situation): OtherAction | u
   const [signed] = home.resolutions;
   if (
     signed &&
-    now - Date.parse(signed.starts_at) < NEWS_MS &&
+    now - Date.parse(signed.meets_at) < NEWS_MS &&
     !followed.includes(markOf('resolution', signed.id))
   )
     return { kind: 'resolution', session: signed };

@@ -11,7 +11,7 @@ export const isRunning = (one: Pick<SessionListed, 'stage'>): boolean =>
 
 /** Running first, then by nearness in time: coming ones soonest first, past ones latest first. */
 export function order(sessions: readonly SessionListed[]): SessionListed[] {
-  const time = (one: SessionListed) => new Date(one.starts_at).getTime();
+  const time = (one: SessionListed) => new Date(one.meets_at).getTime();
   const rank = (one: SessionListed) => (isRunning(one) ? 0 : isOver(one) ? 2 : 1);
   return sessions.toSorted((a, b) => {
     const by = rank(a) - rank(b);

@@ -22,7 +22,7 @@
   <span class="brand"><i></i>{texts(ui)('brand')}</span>
   <div class="what">
     <h1>{item ? t('item.named', { number: item.label, title: item.title }) : view.title}</h1>
-    <p>{view.cell_name}, {day(view.starts_at)}</p>
+    <p>{view.cell_name}, {day(view.opened_at ?? view.starts_at)}</p>
   </div>
   <div class="marks">
     {#if view.closed_at}

@@ -26,7 +26,7 @@
   <LinkRows {title} {rows} href={(one) => `/phien/${one.id}`}>
     {#snippet children(one)}
       <b>{one.title}</b>
-      <span class="meta">{date(one.starts_at)}</span>
+      <span class="meta">{date(one.meets_at)}</span>
       {#if one.report_returned}
         <span class="meta returned">{t('returned')}</span>
       {:else if one.report_received_at}
@@ -45,7 +45,7 @@
     {:else}
       <p class="second">{t('coming.none')}</p>
     {/if}
-    {#each byYear(sessions.filter(isOver), (one) => one.starts_at) as [year, rows] (year)}
+    {#each byYear(sessions.filter(isOver), (one) => one.meets_at) as [year, rows] (year)}
       {@render list(t('past', { year }), rows)}
     {/each}
   {/snippet}

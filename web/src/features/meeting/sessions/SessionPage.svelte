@@ -74,7 +74,7 @@
 <WorkHeader
   title={session?.title ?? t('title')}
   detail={session && !reading
-    ? `${date(session.starts_at)}. ${texts(stages)(session.cancelled ? 'cancelled' : session.stage)}`
+    ? `${date(session.meets_at)}. ${texts(stages)(session.cancelled ? 'cancelled' : session.stage)}`
     : ''}
   narrow={!session?.i_lead && !name && (!shown || shown === 'own' || shown === 'documents')}
 >

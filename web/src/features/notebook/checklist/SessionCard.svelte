@@ -10,7 +10,7 @@
 
   let { session, onchange }: { session: MonthSession; onchange: () => unknown } = $props();
   const t = texts(month);
-  const at = $derived(session.starts_at);
+  const at = $derived(session.meets_at);
 </script>
 
 <Card label={session.title}>

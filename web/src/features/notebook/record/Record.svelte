@@ -62,9 +62,9 @@
     <p class="second">{all ? t('attendanceSum', { present, all }) : t('attendanceNone')}</p>
     {#if all}
       <Rows>
-        {#each record.attendance.slice(0, shown) as { title, starts_at, mark }, n (n)}
+        {#each record.attendance.slice(0, shown) as { title, meets_at, mark }, n (n)}
           <li>
-            <div><b>{day(starts_at)}</b><span class="meta">{title}</span></div>
+            <div><b>{day(meets_at)}</b><span class="meta">{title}</span></div>
             <Chip kind={CHIPS[mark]}>{t(`mark.${mark}`)}</Chip>
           </li>
         {/each}

@@ -43,7 +43,7 @@ class Inbox {
     return [
       ...(this.#replies.value?.tasks ?? []).map((task) => ({
         title: shortName(task.cell_name),
-        detail: texts(dispatches)(`task.${task.kind}`, { day: day(task.starts_at), n: task.count }),
+        detail: texts(dispatches)(`task.${task.kind}`, { day: day(task.meets_at), n: task.count }),
         href: `/ho-so/${task.session_id}?phan=nhan-xet`,
         about: task.session_id,
       })),

@@ -22,9 +22,9 @@
       {say('grant.ask')}<span class="sr">{tile.name}</span>
     </Button>
   {/if}
-  {#each tile.dossiers ?? [] as { session_id, starts_at } (session_id)}
+  {#each tile.dossiers ?? [] as { session_id, meets_at } (session_id)}
     <Button small kind="quiet" href="/ho-so/{session_id}"
-      >{t('line.accepted', { day: day(starts_at) })}</Button
+      >{t('line.accepted', { day: day(meets_at) })}</Button
     >
   {/each}
 </div>

@@ -78,7 +78,7 @@
                 {#if partly}<span class="remark">{texts(figures)('partly.n', { n: partly })}</span
                   >{/if}
               </span>
-              {@render figure(t('day'), row.starts_at ? shortDay(row.starts_at) : '')}
+              {@render figure(t('day'), row.meets_at ? shortDay(row.meets_at) : '')}
               {@render figure(t('attendance'), attendanceOf(row), low)}
               {#if ofCell}{@render figure(
                   t('score'),

@@ -8,17 +8,17 @@ import type { Row } from './rows';
 
 const say = texts(desk);
 
-export function statusText({ status, tile, starts_at }: Row): string {
+export function statusText({ status, tile, meets_at }: Row): string {
   const hours = tile?.hours_late ?? 0;
   if (hours >= 48) return t('late.days', { n: Math.floor(hours / 24) });
   if (hours) return t('late.hours', { n: hours });
-  return t(`status.${status}`) + (status === 'due' && starts_at ? `, ${clock(starts_at)}` : '');
+  return t(`status.${status}`) + (status === 'due' && meets_at ? `, ${clock(meets_at)}` : '');
 }
 
 /** One line on why the row is urgent. */
-export function reasonText({ status, starts_at, disputes = 0, tile }: Row): string {
-  if (!starts_at) return '';
-  const values = { day: shortDay(starts_at), time: clock(starts_at), n: disputes };
+export function reasonText({ status, meets_at, disputes = 0, tile }: Row): string {
+  if (!meets_at) return '';
+  const values = { day: shortDay(meets_at), time: clock(meets_at), n: disputes };
   switch (status) {
     case 'in_session':
       return tile?.item || t('line.in_session', values);

@@ -27,7 +27,7 @@ export interface Row {
   cell_id: string;
   name: string;
   session_id: string | null;
-  starts_at: string | null;
+  meets_at: string | null;
   status: Status;
   verdict?: CellTile['verdict'];
   tile?: CellTile;
@@ -37,16 +37,16 @@ export interface Row {
   othersPending?: number;
 }
 
-type Source = Pick<Row, 'peer_id' | 'cell_id' | 'session_id' | 'starts_at'>;
+type Source = Pick<Row, 'peer_id' | 'cell_id' | 'session_id' | 'meets_at'>;
 
 function rowOf(source: Source, name: string, status: Status): Row {
-  const { peer_id, cell_id, session_id, starts_at } = source;
+  const { peer_id, cell_id, session_id, meets_at } = source;
   return {
     key: `${cellPath(source)}/${session_id}`,
     peer_id,
     cell_id,
     session_id,
-    starts_at,
+    meets_at,
     name,
     status,
   };
@@ -63,7 +63,11 @@ function tileRow(tile: CellTile): Row {
 }
 
 const summaryRow = (summary: SessionSummary): Row => ({
-  ...rowOf(summary, summary.cell_name, summary.review ?? 'reported'),
+  ...rowOf(
+    { ...summary, meets_at: summary.starts_at },
+    summary.cell_name,
+    summary.review ?? 'reported',
+  ),
   summary,
 });
 
@@ -79,15 +83,15 @@ export function sessionRows(board: CellBoard | null, sessions: SessionSummary[])
     rows.set(row.key, { ...rows.get(row.key), ...row });
   return [...rows.values()].map((row) => ({
     ...row,
-    starts_at: row.summary?.opened_at ?? row.starts_at,
+    meets_at: row.summary?.opened_at ?? row.meets_at,
     verdict: row.tile?.verdict ?? row.summary?.verdict,
   }));
 }
 
-function isIn({ summary, tile, starts_at }: Row, month: string): boolean {
+function isIn({ summary, tile, meets_at }: Row, month: string): boolean {
   const named = summary?.month ?? tile?.month;
   if (named) return named.split('-').reverse().join('/') === month;
-  return !!starts_at && day(starts_at).endsWith(month);
+  return !!meets_at && day(meets_at).endsWith(month);
 }
 
 const isPending = (row: Row) => row.status === 'disputed' || row.status === 'received';
@@ -114,7 +118,7 @@ function concern({ verdict, tile }: Row): number {
 }
 
 export const newestFirst = (a: Row, b: Row): number =>
-  Date.parse(b.starts_at ?? '') - Date.parse(a.starts_at ?? '') || 0;
+  Date.parse(b.meets_at ?? '') - Date.parse(a.meets_at ?? '') || 0;
 
 export const byUrgency = (a: Row, b: Row): number =>
   +isRestricted(a.tile) - +isRestricted(b.tile) ||
@@ -133,9 +137,7 @@ export function monthRows(board: CellBoard, summaries: SessionSummary[], month: 
     const listed = new Set(sessions.map(cellPath));
     const silent = board.tiles
       .filter((tile) => tile.followed && !listed.has(cellPath(tile)))
-      .map((tile) =>
-        rowOf({ ...tile, session_id: null, starts_at: null }, tile.name, 'unreported'),
-      );
+      .map((tile) => rowOf({ ...tile, session_id: null, meets_at: null }, tile.name, 'unreported'));
     sessions = [...sessions, ...silent].sort(byUrgency);
   }
   const cells = new Map<string, Row>();
