@@ -491,7 +491,7 @@ async def the_chair_is_gone(meeting: Meeting) -> None:
     await while_waiting(meeting)
     await meeting.until(lambda view: view["recorder"]["state"] == "recording")
     await meeting.until(lambda view: bool(view["recorder"]["gaps"]))
-    await secretary.sees("Phó bí thư được nhận chủ trì")
+    await secretary.sees("Bí thư hoặc phó bí thư được nhận chủ trì")
     await deputy.button("Nhận chủ trì").wait_for(timeout=90_000)
     assert time.monotonic() - gone >= 59
     await deputy.look("99-take-the-chair")

@@ -393,7 +393,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   ask_chair: {
     button: 'Hỏi chủ trì',
     head: 'Hỏi chủ trì còn điều hành không',
-    line: 'Dùng khi chủ trì rời máy. Nếu không trả lời, phó bí thư được nhận chủ trì.',
+    line: 'Dùng khi chủ trì rời máy. Nếu không trả lời, bí thư hoặc phó bí thư được nhận chủ trì.',
   },
   take_chair: {
     button: 'Nhận chủ trì',

@@ -5,9 +5,10 @@ export const chairConsole = {
   'console.leaderless': 'Không có ai chủ trì.',
   'console.leaderless.since': 'Không có ai chủ trì từ {time}.',
   'console.away': 'Chủ trì mất kết nối từ {time}.',
-  'console.away.more': 'Phó bí thư được nhận chủ trì nếu chủ trì chưa vào lại.',
+  'console.away.more': 'Bí thư hoặc phó bí thư được nhận chủ trì nếu chủ trì chưa vào lại.',
   'console.asked': 'Đã hỏi chủ trì còn điều hành không.',
-  'console.asked.more': 'Nếu đến {time} chủ trì chưa trả lời, phó bí thư được nhận chủ trì.',
+  'console.asked.more':
+    'Nếu đến {time} chủ trì chưa trả lời, bí thư hoặc phó bí thư được nhận chủ trì.',
   'console.not_yet': 'Đang tải diễn biến buổi họp. Mời đồng chí chờ vài giây rồi bấm lại.',
 
   rails: 'Các phần của buổi họp',
