@@ -343,6 +343,14 @@ async def test_secretary_drafts_convenes_reschedules_and_cancels_session(
     await chung.page.get_by_role("button", name="Lên").last.click()
     fourth = chung.page.get_by_role("group", name="Mục 4").get_by_label("Nội dung")
     await expect(fourth).to_have_value("Nước sạch cho bản")
+    second = chung.page.get_by_role("group", name="Mục 2")
+    await chung.page.locator(".grip").nth(3).drag_to(second)
+    await expect(second.get_by_label("Nội dung")).to_have_value("Nước sạch cho bản")
+    await second.get_by_label("Người trình bày").select_option(label=DEPUTY)
+    await chung.page.get_by_label("Thư ký dự kiến").select_option(label=SEN)
+    await expect(chung.page.get_by_label("Chủ trì").locator("option")).to_have_text(
+        [SECRETARY, DEPUTY]
+    )
     await chung.sees("Tổng 110 phút, cần 90")
     await chung.press("Lưu bản nháp")
     await chung.press("Thêm tài liệu")
@@ -361,6 +369,8 @@ async def test_secretary_drafts_convenes_reschedules_and_cancels_session(
     await chung.step().click()
     await chung.page.get_by_role("dialog").get_by_role("button", name="Triệu tập").click()
     await chung.sees("Thông báo triệu tập")
+    await chung.sees(f"Chủ trì: {SECRETARY}. Thư ký dự kiến: {SEN}.")
+    await chung.sees(f"{DEPUTY} trình bày, 15 phút")
     await unconfirmed_messages_are_resent(stack, chung)
     await a_member_replies_and_reads(stack, browser, chung)
 

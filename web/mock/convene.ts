@@ -61,6 +61,11 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
     mode: 'hybrid',
     kind: 'monthly',
     stage,
+    chair_id: null,
+    chair_name: 'Lò Văn Chung',
+    minute_taker_id: null,
+    minute_taker_name: '',
+    i_chair: true,
     items: items(-1).map((state) => state.item),
     documents: [
       {

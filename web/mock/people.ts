@@ -83,6 +83,8 @@ export function items(current: number): ItemState[] {
       minutes,
       motion: kind === 'vote' ? title : null,
       decision,
+      presenter_id: null,
+      presenter_name: '',
     },
     state: index < current ? 'done' : index === current ? 'current' : 'waiting',
     started_at: index <= current ? at(`${time}:00`) : null,

@@ -38,6 +38,7 @@ export function baseView(): SessionView {
     my_roles: ['chair', 'official'],
     chair: 'p01',
     secretary: 'p07',
+    planned_secretary: null,
     chair_away_since: null,
     chair_asked_until: null,
     leaderless: '',

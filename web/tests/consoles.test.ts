@@ -249,6 +249,8 @@ describe('the agenda of a draft', () => {
       mode: 'hybrid' as const,
       kind: 'monthly' as const,
       participants: [],
+      chair: '',
+      minuteTaker: '',
       lines: usualAgenda(),
     };
     expect(missing(draft)).toBeNull();
@@ -268,6 +270,8 @@ describe('the agenda of a draft', () => {
       mode: 'online',
       kind: 'monthly',
       participants: [],
+      chair: '',
+      minuteTaker: '',
       lines,
     });
     expect(body.items[0]).toMatchObject({ motion: null, decision: 'ordinary' });

@@ -2,15 +2,20 @@
 /** What the console shows to and about the minute-taker. */
 import { mount, unmount, type Component } from 'svelte';
 import { expect, onTestFinished, test } from 'vitest';
-import { discussionView } from '../mock/sequence';
+import { act, discussionView } from '../mock/sequence';
+import PersonDialog from '../src/features/meeting/console/PersonDialog.svelte';
 import Writing from '../src/features/meeting/secretary/Writing.svelte';
 import { Notebook } from '../src/features/meeting/secretary/notebook.svelte';
 import { ConsoleController } from '../src/features/session/console/controller.svelte';
+import type { Outbox } from '../src/features/session/protocol/outbox.svelte';
 import type { SessionView } from '../src/lib/api/types';
 
-function show(component: Component<any>, view: SessionView, props: object) {
+function show(component: unknown, view: SessionView, props: object) {
   const controller = new ConsoleController({ view, now: () => 0, give: async () => {} });
-  const shown = mount(component, { target: document.body, props: { controller, ...props } });
+  const shown = mount(component as Component, {
+    target: document.body,
+    props: { controller, ...props },
+  });
   onTestFinished(() => unmount(shown));
 }
 
@@ -19,11 +24,24 @@ test.each([
   [[], undefined],
 ])('the writing page names the items without notes: %j', (without_notes, expected) => {
   const check = { absences: [], recorded: null, without_notes };
-  const outbox: any = { account: 'a', session: 's' };
+  const outbox = { account: 'a', session: 's' } as Outbox;
   show(
     Writing,
     { ...discussionView(), check },
     { live: { outbox }, notebook: new Notebook(outbox) },
   );
   expect(document.body.textContent.match(/Mục [\d, ]*chưa có ghi chép\./)?.[0]).toBe(expected);
+});
+
+test.each([
+  ['name-secretary', true],
+  ['hand-chair', false],
+])('%s offers the planned minute-taker first: %s', (command, first) => {
+  const view = discussionView();
+  const { id, name } = view.people.findLast((one) => one.connected && one.official)!;
+  const asking = { act: { ...act('name_secretary'), command } };
+  show(PersonDialog, { ...view, planned_secretary: id }, { asking });
+  const offered = [...document.querySelectorAll('button')].map((one) => one.textContent.trim());
+  const top = offered.find((text) => view.people.some((one) => text.startsWith(one.name)));
+  expect(top === `${name} (dự kiến)`).toBe(first);
 });

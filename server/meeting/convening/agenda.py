@@ -9,6 +9,7 @@ from server.base.months import fitting_month, month_of, month_vi
 from server.base.texts import say
 from server.base.user_text import one_line, paragraphs, without_number
 from server.meeting.convening.models import SessionBody
+from server.store.tables.meeting import AgendaItemRow
 from voting.decision import Content, DecisionKind, OnlineBar, bars_in
 from voting.errors import RuleMissing
 from voting.kinds import may_decide
@@ -45,19 +46,21 @@ def validate_session(body: SessionBody) -> dict[str, Any]:
         "place": place,
         "mode": body.mode,
         "kind": body.kind,
+        **body.model_dump(include={"chair_id", "minute_taker_id"}, exclude_unset=True),
     }
 
 
 def validate_items(
-    draft: SessionBody, known: Iterable[str], rules: RuleSet, new_id: Callable[[], str]
+    draft: SessionBody, known: Iterable[AgendaItemRow], rules: RuleSet, new_id: Callable[[], str]
 ) -> list[dict[str, Any]]:
-    """Validates an agenda and returns its rows; `known` are the draft's existing item ids.
+    """Validates an agenda and returns its rows; `known` are the draft's existing items.
 
     Raises BadInput for an incomplete item, Conflict for one that the rules bar.
     """
     if len(draft.items) > MAX_ITEMS:
         raise BadInput("too_many_items", most=MAX_ITEMS)
-    left = set(known)
+    presenters = {row.id: row.presenter_id for row in known}
+    left = set(presenters)
     items = []
     for number, body in enumerate(draft.items, 1):
         title = without_number(one_line(body.title))
@@ -77,6 +80,7 @@ def validate_items(
         left.discard(body.id or "")
         decision = body.decision if body.kind == "vote" else "ordinary"
         contents = sorted(set(body.contents))
+        chosen = "presenter_id" in body.model_fields_set
         item = {
             "id": body.id or new_id(),
             "number": number,
@@ -86,6 +90,7 @@ def validate_items(
             "motion": motion if body.kind == "vote" else None,
             "decision": decision,
             "contents": contents,
+            "presenter_id": body.presenter_id if chosen else presenters.get(body.id or ""),
         }
         if bars := item_bars(decision, contents, draft.mode, rules):
             raise Conflict("item_barred", number=number, why=bars[0])

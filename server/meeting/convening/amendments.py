@@ -8,6 +8,7 @@ from server.accounts.messages.queue import enqueue_summons
 from server.base.errors import Conflict, NotFound
 from server.base.texts import say
 from server.http.services import Sessions
+from server.meeting.convening.planned_roles import drop_lapsed_chair
 from server.meeting.convening.preparation import (
     Preparation,
     Roster,
@@ -72,6 +73,7 @@ async def amend(
 
     def beside(conn: Connection, state: State) -> None:
         _update_summonses(conn, actor, state)
+        drop_lapsed_chair(conn, state)
         actor.audit(conn, "session.amend", state.convened.title)
 
     return await sessions.change_convened(session_id, by, actor.now, decided, beside, author)

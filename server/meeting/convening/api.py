@@ -17,6 +17,7 @@ from server.meeting.convening import attachments, models
 from server.meeting.convening.agenda import validate_items, validate_session
 from server.meeting.convening.kinds import validate_participants
 from server.meeting.convening.notifications import queue_schedule
+from server.meeting.convening.planned_roles import drop_lapsed_chair, require_fit_choices
 from server.meeting.convening.preparation import (
     Preparation,
     convened_event,
@@ -82,6 +83,7 @@ async def create_session(call: Call[models.SessionBody]) -> models.SessionDetail
         values["participants"] = validate_participants(conn, values["cell_id"], body)
         store.create_session(conn, {**values, "created_at": call.now})
         store.put_agenda(conn, session_id, items)
+        require_fit_choices(conn, session_id)
         call.actor.audit(conn, "session.create", values["title"])
 
     await call.services.database.write(create)
@@ -95,13 +97,14 @@ async def change_session(call: Call[models.SessionBody]) -> models.SessionDetail
     def change(conn: Connection) -> None:
         attachments.require_draft(store.lock_session(conn, session_id))
         require_session_revision(conn, session_id, body.revision)
-        known = [row.id for row in store.agenda(conn, session_id)]
+        before, known = store.session_by_id(conn, session_id), store.agenda(conn, session_id)
         rules = rules_of_session(conn, session_id, day)
         items = validate_items(body, known, rules, call.services.new_id)
         attachments.require_none_secret(conn, session_id, items)
         values["participants"] = validate_participants(conn, call.principal.cell_id or "", body)
         store.change_session(conn, session_id, values)
         store.put_agenda(conn, session_id, items)
+        require_fit_choices(conn, session_id, before, known)
         follow_agenda(conn, session_id)
         call.actor.audit(conn, "session.change", values["title"])
 
@@ -181,11 +184,12 @@ async def convene(call: Call) -> models.SessionDetail:
         first = convened_event(prepared, services.keys, services.web_bundle)
         actor = prepared.pseudonyms.get(call.principal.member_id or "", CONVENER)
 
-        def beside(conn: Connection, _state: State) -> None:
+        def beside(conn: Connection, state: State) -> None:
             reserve_capacity(
                 conn, prepared, call.now, services.config.sessions_at_once, "cannot_convene"
             )
             drop_circulated_rows(conn, prepared)
+            drop_lapsed_chair(conn, state)
 
         try:
             then = partial(first_versions, prepared, actor)

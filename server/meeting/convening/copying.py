@@ -90,6 +90,8 @@ def _as_body(old: SessionRow, agenda: list[AgendaItemRow], body: CopyBody) -> Se
         place=old.place,
         mode=old.mode,
         kind=old.kind,
+        chair_id=old.chair_id,
+        minute_taker_id=old.minute_taker_id,
         items=[AgendaItemBody.from_row(row, id=None) for row in agenda],
     )
 

@@ -1,7 +1,7 @@
 """Request and response models for preparing a session: agenda, attachments, summons."""
 
 from datetime import datetime
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
@@ -11,6 +11,7 @@ from server.session.log.events import AnswerLine, Declared, SessionMode, TaskLin
 from server.session.view.agenda_models import AgendaItem, Document, ItemKind, Stage
 from voting.kinds import SessionKind
 
+MemberId = Annotated[str, Field(max_length=40)]
 AbsenceAnswer = Literal["none", "accepted", "refused"]  # a leader's, to an absence request
 
 
@@ -22,6 +23,8 @@ class AgendaItemBody(Model):
     decision: str = "ordinary"  # decision kind of the rule set
     id: str | None = None
     contents: list[Declared] = Field(default_factory=list, max_length=4)
+    presenter_id: MemberId | None = None  # a member id; if omitted, it stays
+    presenter_name: str = ""  # ignored, so that a client can send back an item that it read
 
 
 class SessionBody(Edit):
@@ -36,6 +39,9 @@ class SessionBody(Edit):
     # Member ids of a committee or a group; the first of a group presides.
     participants: list[str] = Field(default_factory=list, max_length=1000)
     month: str | None = None  # that it is for, such as 2026-12; None: that of `starts_at`
+    # Member ids. An omitted one stays as it is.
+    chair_id: MemberId | None = None  # None: by office
+    minute_taker_id: MemberId | None = None
 
 
 class DocumentOptions(Model):
@@ -174,6 +180,12 @@ class SessionDetail(Model):
     mode: SessionMode
     kind: SessionKind = "monthly"
     participants: list[str] = Field(default_factory=list)
+    # The planned roles, without anybody who can no longer fill one. Empty once it has ended.
+    chair_id: str | None = None  # None: by office
+    chair_name: str = ""
+    minute_taker_id: str | None = None
+    minute_taker_name: str = ""
+    i_chair: bool = False
     revision: str
     stage: Stage
     items: list[AgendaItem]

@@ -120,7 +120,7 @@ class Preparation:
         """The members who may preside: the chair first, then the substitutes."""
         leaders = [*self.leaders("secretary"), *self.leaders("deputy")]
         if self.session.kind != "group":
-            return leaders
+            return sorted(leaders, key=lambda row: row.id != self.session.chair_id)
         first = self.session.participants[:1]
         chair = [row for row in self.summoned if row.id in first and row.kind == "official"]
         return chair and [*chair, *(row for row in leaders if row not in chair)]
@@ -129,6 +129,19 @@ class Preparation:
     def summoned(self) -> list[MemberRow]:
         """The roster without those who are suspended or prosecuted."""
         return [row for row in self.members if self.barred(row) is None]
+
+    def if_summoned(self, member_id: str | None) -> str | None:
+        summoned = any(row.id == member_id and not self.barred(row) for row in self.members)
+        return member_id if summoned else None
+
+    @property
+    def chair_id(self) -> str | None:
+        return next((row.id for row in self.presiding), None)
+
+    @property
+    def minute_taker_id(self) -> str | None:
+        planned = self.if_summoned(self.session.minute_taker_id)
+        return None if planned == self.chair_id else planned
 
     def barred(self, row: MemberRow) -> Exclusion | None:
         return barred_from_attending(standing_of(row), self.rules)
@@ -311,7 +324,7 @@ def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> eve
         chair=chair,
         deputy=others[0] if others else None,
         roster=tuple(roster_line(prepared, row, names[row.id]) for row in prepared.members),
-        items=tuple(_agenda_line(row) for row in prepared.items),
+        items=tuple(_agenda_line(prepared, row) for row in prepared.items),
         documents=tuple(document_line(row) for row in prepared.documents),
         authorisation=authorisation_line(prepared.authorisation),
         eligibility=eligibility_sum(prepared),
@@ -324,6 +337,7 @@ def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> eve
         answers=prepared.answers,
         kind=session.kind,
         month=session.month,
+        minute_taker_id=prepared.minute_taker_id,
         cell_members=prepared.cell_members,
     )
 
@@ -379,7 +393,7 @@ def roster_line(prepared: Preparation, row: MemberRow, person: str) -> events.Ro
     )
 
 
-def _agenda_line(row: AgendaItemRow) -> events.AgendaLine:
+def _agenda_line(prepared: Preparation, row: AgendaItemRow) -> events.AgendaLine:
     return events.AgendaLine(
         id=row.id,
         number=row.number,
@@ -388,6 +402,7 @@ def _agenda_line(row: AgendaItemRow) -> events.AgendaLine:
         minutes=row.minutes,
         motion=row.motion,
         decision=row.decision,
+        presenter_id=prepared.if_summoned(row.presenter_id),
         contents=tuple(row.contents),
     )
 

@@ -20,6 +20,7 @@ from server.meeting.convening import models
 from server.meeting.convening.amendments import PendingAmendment, pending_amendment, preparation_of
 from server.meeting.convening.models import SessionListed
 from server.meeting.convening.named_months import month_changes
+from server.meeting.convening.planned_roles import lapsed_choices, role_fields
 from server.meeting.convening.preparation import (
     Preparation,
     convening_obstacles,
@@ -31,7 +32,7 @@ from server.meeting.convening.queries import drafts
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
 from server.session.minutes.amendments import amendment_sentence
-from server.session.view.agenda_models import AgendaItem, Document
+from server.session.view.agenda_models import Document
 from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import convening as store
@@ -84,7 +85,7 @@ def _detail(
             **{name: getattr(session, name) for name in (*own, "stage", "kind", "participants")},
             "month": session.month,
             "meets_at": session.meets_at,
-            "items": agenda_items(agenda),
+            **role_fields(session, agenda, prepared or state, viewer.member_id),
             "revision": session_revision(session, agenda),
             "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
             "summons": [_summons(row, news, now) for row in summonses],
@@ -167,12 +168,12 @@ def _readiness(
         "eligible": prepared.eligible,
         "authorised": prepared.authorised,
         "obstacles": convening_obstacles(conn, prepared, now, at_once),
-        "warnings": [*_schedule_warnings(conn, prepared, now), *size_warnings(prepared)],
+        "warnings": [
+            *_schedule_warnings(conn, prepared, now),
+            *size_warnings(prepared),
+            *lapsed_choices(prepared).values(),
+        ],
     }
-
-
-def agenda_items(rows: Sequence[AgendaItemRow]) -> list[AgendaItem]:
-    return [AgendaItem.from_row(row) for row in rows]
 
 
 def attachment_views(rows: Sequence[ReadDocument]) -> list[Document]:
@@ -187,10 +188,12 @@ def session_list_item(
     `known` holds the upper committee's receipt for the session's report and its review, as JSON.
     """
     receipt, answer = known
+    by_office = ("secretary", row.cell_id) in viewer.roles
+    chairs = row.chair_account_id == viewer.account_id if row.chair_id else by_office
     return models.SessionListed.from_row(
         row,
         cancelled=_cancelled(row),
-        i_chair=("secretary", row.cell_id) in viewer.roles and row.kind != "group",
+        i_chair=chairs and row.kind != "group",
         report_received_at=json.loads(receipt)["received_at"] if receipt else None,
         report_returned=json.loads(answer)["state"] == "returned" if answer else False,
     )
@@ -264,7 +267,8 @@ def session_revision(session: SessionRow, agenda: Sequence[AgendaItemRow]) -> st
     """Returns a hash of the session's editable fields, to detect concurrent edits."""
     heading = (session.title, session.starts_at.timestamp(), session.place, session.mode)
     items = list(map(astuple, agenda))
-    return revision_of(heading, session.kind, session.participants, session.month, items)
+    people = session.participants, session.chair_id, session.minute_taker_id
+    return revision_of(heading, session.kind, people, session.month, items)
 
 
 def require_session_revision(conn: Connection, session_id: str, read: str | None) -> None:

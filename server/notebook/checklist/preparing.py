@@ -67,6 +67,8 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
             place=model.place,
             mode=model.mode,
             kind=model.kind if unfinished else "monthly",
+            chair_id=model.chair_id if unfinished else None,
+            minute_taker_id=model.minute_taker_id,
             items=[_next_item(item, written_for, month) for item in kept],
         )
         session_id, items = services.new_id(), validate_items(body, (), rules, services.new_id)

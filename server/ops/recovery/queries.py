@@ -18,6 +18,7 @@ from server.base.times import vietnam_day
 from server.documents.issuing.tables import issued_draft
 from server.federation.queries import register
 from server.meeting.calls.room_systems import queries as room_systems
+from server.meeting.convening.preparation import TITLES
 from server.oversight.enrolment.queries import devices
 from server.oversight.enrolment.tables import member_device, verified_contact
 from server.session.log.chain import Entry
@@ -190,6 +191,10 @@ def put_session(conn: Connection, state: State, now: datetime) -> None:
         conn.execute(insert(cell).values(**cell_row, created_at=now))
     values = {name: getattr(first, name) for name in ("cell_id", "title", "mode", "kind")}
     values |= {"starts_at": state.starts_at, "place": state.place, "for_month": first.month}
+    chair = state.members[first.chair].line
+    chosen = chair.title == TITLES["deputy"] and first.kind != "group"
+    values["chair_id"] = chair.member_id if chosen else None
+    values["minute_taker_id"] = first.minute_taker_id
     if convening.lock_session(conn, session_id) is None:
         convening.create_session(
             conn, values | {"id": session_id, "stage": "draft", "created_at": now}

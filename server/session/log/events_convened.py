@@ -43,6 +43,7 @@ class AgendaLine:
     motion: str | None = None  # the text to vote on
     decision: str = "ordinary"
     contents: tuple[Declared, ...] = ()
+    presenter_id: Annotated[str | None, OMITTED_IF_NONE] = None  # a member id; only a plan
 
     @property
     def secret(self) -> bool:
@@ -116,6 +117,7 @@ class Convened:
     tasks: tuple[TaskLine, ...] = ()
     answers: tuple[AnswerLine, ...] = ()
     month: Annotated[str | None, OMITTED_IF_NONE] = None  # that it is for, such as 2026-12
+    minute_taker_id: Annotated[str | None, OMITTED_IF_NONE] = None  # a member id; only a plan
 
     def under_law(self, version: int) -> bool:
         """Whether the session uses this version of the rules of procedure, or a later one."""

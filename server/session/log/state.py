@@ -122,7 +122,7 @@ class Certificate:
 class Member:
     line: RosterLine
     connected: bool = False
-    came_at: datetime | None = None  # when the first connection was opened
+    came_at: datetime | None = None  # when they first connected and stayed
     cut_off_at: datetime | None = None  # when the last connection was lost
     attendance: Attendance = Attendance.EXPECTED
     place: Place | None = None
@@ -581,6 +581,16 @@ class State:
     def person_of(self, member_id: str) -> str | None:
         """The pseudonym of a member on the roster."""
         return next((p for p, m in self.members.items() if m.line.member_id == member_id), None)
+
+    def planned(self, member_id: str | None) -> str | None:
+        """The pseudonym of a member planned for a role, while the plan can still be followed."""
+        person = self.person_of(member_id) if member_id and not self.ended_at else None
+        return person if person and not self.members[person].is_excluded else None
+
+    @property
+    def planned_secretary(self) -> str | None:
+        person = self.planned(self.convened.minute_taker_id)
+        return None if person == self.chair else person
 
     def name(self, person: str | None) -> str:
         member = self.members.get(person or "") or self.former.get(person or "")

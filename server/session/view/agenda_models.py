@@ -29,6 +29,8 @@ class AgendaItem(Model):
     motion: str | None
     decision: str
     contents: list[Declared] = Field(default_factory=list)
+    presenter_id: str | None = None  # the member planned to present it
+    presenter_name: str = ""
 
 
 class LabelledItem(AgendaItem):

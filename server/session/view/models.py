@@ -278,6 +278,7 @@ class SessionView(Model):
     my_roles: list[ViewerRole]
     chair: str | None
     secretary: str | None
+    planned_secretary: str | None = None
     chair_away_since: datetime | None
     chair_asked_until: datetime | None = None  # asked whether still here, and has not answered
     leaderless: str = ""  # nobody entitled to the chair is here: how and when the session ends

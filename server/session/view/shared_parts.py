@@ -64,6 +64,7 @@ class SharedViewParts:
             "now": self.now,
             "chair": state.chair,
             "secretary": state.secretary,
+            "planned_secretary": state.planned_secretary,
             "chair_away_since": chair_away_since(state) if state.stage not in ENDED else None,
             "chair_asked_until": answer_due(state) if state.stage not in ENDED else None,
             "leaderless": _leaderless(state, context, self.now),
@@ -197,6 +198,7 @@ def _items(state: State) -> list[models.ItemState]:
         running = item.stage is ItemStage.CURRENT and state.ended_at is None
         if item.stage is not ItemStage.POSTPONED:
             expected = item.ended_at or at + timedelta(minutes=line.minutes)
+        presenter = state.planned(line.presenter_id)
         agenda = LabelledItem(
             id=line.id,
             number=line.number,
@@ -207,6 +209,8 @@ def _items(state: State) -> list[models.ItemState]:
             motion=line.motion,
             decision=line.decision,
             contents=list(line.contents),
+            presenter_id=presenter and line.presenter_id,
+            presenter_name=state.name(presenter),
         )
         shown.append(
             models.ItemState(

@@ -123,6 +123,7 @@ class ListedSession(CellSession):
 
     documents: int
     documents_read: int
+    chair_account_id: str | None
 
 
 def sessions_for(
@@ -157,9 +158,11 @@ def sessions_for(
         .group_by(document.c.session_id)
         .subquery()
     )
+    chair = select(member.c.account_id).where(member.c.id == session.c.chair_id)
     query = (
         _sessions()
         .add_columns(
+            chair.scalar_subquery().label("chair_account_id"),
             func.coalesce(counts.c.documents, 0).label("documents"),
             func.coalesce(counts.c.documents_read, 0).label("documents_read"),
         )

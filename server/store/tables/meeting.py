@@ -35,6 +35,8 @@ class SessionRow:
     # The peer that it reports to; empty until one has heard of it.
     committee_id: Annotated[str, Sql(40, default="")]
     for_month: Annotated[str | None, Sql(7)]  # null: the month in which it meets
+    chair_id: Id | None  # the member chosen to preside; null: by office
+    minute_taker_id: Id | None  # as planned
 
     @property
     def meets_at(self) -> dt.datetime:
@@ -70,6 +72,7 @@ class AgendaItemRow:
     motion: str | None
     decision: Annotated[str, Sql(40, default="ordinary")]
     contents: Annotated[list[Declared], Sql(default="[]")]
+    presenter_id: Id | None  # as planned
 
 
 agenda_item = table("agenda_item", AgendaItemRow)

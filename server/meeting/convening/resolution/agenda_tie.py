@@ -64,7 +64,9 @@ def add_item(conn: Connection, prepared: Preparation, new_id: Callable[[], str])
     while at > 1 and items[at - 1].kind == "other":
         at -= 1
     title, motion = say("draft_item.title"), say("draft_item.motion")
-    item = AgendaItemRow(new_id(), session.id, 0, "vote", title, MINUTES, motion, "resolution", [])
+    item = AgendaItemRow(
+        new_id(), session.id, 0, "vote", title, MINUTES, motion, "resolution", [], None
+    )
     items.insert(at, item)
     rows = [asdict(replace(row, number=number)) for number, row in enumerate(items, 1)]
     convening.put_agenda(conn, session.id, rows)

@@ -14,6 +14,8 @@ export interface DraftItem {
   motion: string;
   decision: string;
   content: NonNullable<AgendaItemBody['contents']>[number] | '';
+  /** A member's id, or empty. */
+  presenter: string;
 }
 
 let made = 0;
@@ -27,6 +29,7 @@ export const newItem = (from: Partial<DraftItem> = {}): DraftItem => ({
   motion: '',
   decision: 'ordinary',
   content: '',
+  presenter: '',
   ...from,
 });
 
@@ -112,6 +115,7 @@ export const itemsOf = (session: SessionDetail): DraftItem[] =>
       minutes: String(item.minutes),
       motion: item.motion ?? '',
       decision: item.decision,
+      presenter: item.presenter_id ?? '',
       content: item.contents?.find((one) => one === 'state_secret') ?? item.contents?.[0] ?? '',
     }),
   );
@@ -140,6 +144,9 @@ export interface Draft {
   kind: (typeof KINDS)[number];
   /** Of a committee or a group; the first of a group presides. */
   participants: string[];
+  /** Members' ids. Without a chair, the office decides. */
+  chair: string;
+  minuteTaker: string;
   lines: DraftItem[];
 }
 
@@ -154,6 +161,8 @@ export const draftOf = (session: SessionDetail): Draft => ({
   mode: session.mode,
   kind: session.kind,
   participants: session.participants ?? [],
+  chair: session.chair_id ?? '',
+  minuteTaker: session.minute_taker_id ?? '',
   lines: itemsOf(session),
 });
 
@@ -182,6 +191,8 @@ export const bodyOf = (draft: Draft, stored: SessionDetail | null = null): Sessi
   mode: draft.mode,
   kind: draft.kind,
   participants: draft.participants,
+  chair_id: (draft.kind !== 'group' && draft.chair) || null,
+  minute_taker_id: draft.minuteTaker || null,
   items: draft.lines.map(withheld).map((line) => ({
     id: stored?.items.some((item) => item.id === line.id) ? line.id : null,
     kind: line.kind,
@@ -189,6 +200,7 @@ export const bodyOf = (draft: Draft, stored: SessionDetail | null = null): Sessi
     minutes: Number.parseInt(line.minutes, 10),
     motion: line.kind === 'vote' ? line.motion : null,
     decision: line.kind === 'vote' ? line.decision : 'ordinary',
+    presenter_id: line.presenter || null,
     contents: line.content ? [line.content] : [],
   })),
 });

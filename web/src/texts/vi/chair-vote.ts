@@ -69,6 +69,7 @@ export const chairVote = {
   'ask.reason.missing': 'Mời đồng chí ghi lý do, ít nhất ba chữ cái.',
   'ask.person': 'Chọn đồng chí',
   'ask.person.missing': 'Mời đồng chí chọn một người.',
+  'ask.person.planned': '{name} (dự kiến)',
   'ask.person.none': 'Chưa có đồng chí nào khác vào họp.',
   'ask.conclusion': 'Kết luận (có thể để trống)',
   'ask.motion': 'Nội dung biểu quyết',

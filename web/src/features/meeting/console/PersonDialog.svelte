@@ -8,16 +8,21 @@
 
   let { controller, asking }: { controller: ConsoleController; asking: Asking } = $props();
   const words = $derived(labelsOf(controller, asking.act));
+  const planned = $derived(
+    asking.act.command === 'name-secretary' && controller.view.planned_secretary,
+  );
   const candidates = $derived(
-    controller.view.people.filter((one) => {
-      const { chair, mode, stage } = controller.view;
-      if (one.id === chair || one.barred) return false;
-      if (asking.act.command === 'readmit') return one.attendance === 'removed';
-      if (asking.act.command === 'hand-chair') return one.official && one.connected;
-      // In one room nobody needs a device, and before the roll call nobody is known to be here.
-      const unknown = mode === 'in_room' && one.attendance === 'expected' && stage === 'open';
-      return one.connected || one.attendance === 'present' || unknown;
-    }),
+    controller.view.people
+      .filter((one) => {
+        const { chair, mode, stage } = controller.view;
+        if (one.id === chair || one.barred) return false;
+        if (asking.act.command === 'readmit') return one.attendance === 'removed';
+        if (asking.act.command === 'hand-chair') return one.official && one.connected;
+        // In one room nobody needs a device, and before the roll call nobody is known to be here.
+        const unknown = mode === 'in_room' && one.attendance === 'expected' && stage === 'open';
+        return one.connected || one.attendance === 'present' || unknown;
+      })
+      .sort((a, b) => +(b.id === planned) - +(a.id === planned)),
   );
   const close = () => (controller.asking = null);
 </script>
@@ -29,11 +34,11 @@
     {#each candidates as { id, name, title } (id)}
       <Button
         small
-        kind="quiet"
+        kind={id === planned ? 'second' : 'quiet'}
         busy={!!controller.sending}
         onclick={() => controller.answer({ ...asking.act.body, person: id })}
       >
-        {title ? `${name}, ${title}` : name}
+        {id === planned ? t('ask.person.planned', { name }) : title ? `${name}, ${title}` : name}
       </Button>
     {/each}
   </div>

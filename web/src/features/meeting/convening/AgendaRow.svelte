@@ -1,8 +1,10 @@
 <!-- One item of a draft's agenda. Its motion, declaration and place in the order unfold below. -->
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
+  import Grip from '@lucide/svelte/icons/grip-vertical';
   import type { Snippet } from 'svelte';
-  import type { SessionDetail } from '$lib/api/types';
+  import type { HTMLLiAttributes } from 'svelte/elements';
+  import type { Member, SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -12,6 +14,7 @@
   import DecisionSelect from '../console/DecisionSelect.svelte';
   import Declare from './Declare.svelte';
   import MarkedField from './MarkedField.svelte';
+  import PersonSelect from './PersonSelect.svelte';
   import { markedPieces } from './month-marks';
 
   interface Props {
@@ -19,11 +22,22 @@
     number: number;
     mode: Draft['mode'];
     stored: SessionDetail | null;
+    people: Member[];
+    dragging: HTMLLiAttributes;
     onattach?: (item: string) => void;
     /** The buttons that move and remove the item. */
     children: Snippet;
   }
-  let { line = $bindable(), number, mode, stored, onattach, children }: Props = $props();
+  let {
+    line = $bindable(),
+    number,
+    mode,
+    stored,
+    people,
+    dragging,
+    onattach,
+    children,
+  }: Props = $props();
   const t = texts(convene);
   const kinds = (['report', 'discussion', 'vote', 'other'] as const).map((value) => ({
     value,
@@ -41,9 +55,9 @@
   );
 </script>
 
-<li id={line.key}>
+<li id={line.key} {...dragging}>
   <div class="row" role="group" aria-label={t('draft.item', { number })}>
-    <b>{number}</b>
+    <b class="grip" draggable="true"><Grip size={16} />{number}</b>
     <div class="title">
       {#if secret}{k('secret.item')}{:else}
         <MarkedField
@@ -58,6 +72,9 @@
     </div>
     <div class="kind">
       <Select label={t('draft.item.kind')} bind:value={line.kind} options={kinds} />
+    </div>
+    <div class="presenter">
+      <PersonSelect label={t('draft.item.presenter')} bind:value={line.presenter} {people} />
     </div>
     <div class="minutes">
       <Field
@@ -132,11 +149,25 @@
     align-items: center;
     gap: 4px 10px;
   }
-  .title {
-    flex: 1 1 calc(100% - 2.5rem);
+  .above {
+    box-shadow: inset 0 3px var(--ink);
   }
-  .kind {
-    flex: 1 1 9rem;
+  .below {
+    box-shadow: inset 0 -3px var(--ink);
+  }
+  .grip {
+    display: flex;
+    align-items: center;
+    width: 2.25rem;
+    min-height: 44px;
+    cursor: grab;
+  }
+  .title {
+    flex: 1 1 calc(100% - 3rem);
+  }
+  .kind,
+  .presenter {
+    flex: 1 1 12rem;
   }
   .minutes {
     width: 5rem;

@@ -5,7 +5,8 @@
   import Plus from '@lucide/svelte/icons/plus';
   import Trash from '@lucide/svelte/icons/trash-2';
   import { tick } from 'svelte';
-  import type { SessionDetail } from '$lib/api/types';
+  import type { HTMLLiAttributes } from 'svelte/elements';
+  import type { Member, SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import { convene } from '$texts/vi/convene';
@@ -17,9 +18,10 @@
   interface Props {
     draft: Draft;
     stored: SessionDetail | null;
+    people: Member[];
     onattach?: (item: string) => void;
   }
-  let { draft = $bindable(), stored, onattach }: Props = $props();
+  let { draft = $bindable(), stored, people, onattach }: Props = $props();
   const t = texts(convene);
   thresholds.load();
   let announcement = $state('');
@@ -53,6 +55,31 @@
     )?.focus();
   }
 
+  /** The row in hand, and the one whose place it would take. */
+  let drag = $state<{ from: number; to: number }>();
+
+  const dragging = (at: number): HTMLLiAttributes => ({
+    class: drag?.to === at ? { above: at < drag.from, below: at > drag.from } : '',
+    ondragstart({ target, currentTarget, dataTransfer }) {
+      if (!(target instanceof Element && target.matches('.grip'))) return;
+      // Not as text, which a field would take in.
+      dataTransfer?.setData('application/x-agenda-item', String(at));
+      dataTransfer?.setDragImage(currentTarget, 24, 24);
+      drag = { from: at, to: at };
+    },
+    ondragover(event) {
+      if (!drag) return;
+      event.preventDefault();
+      drag.to = at;
+    },
+    ondrop(event) {
+      if (!drag) return;
+      event.preventDefault();
+      void move(drag.from, at - drag.from);
+    },
+    ondragend: () => (drag = undefined),
+  });
+
   function remove(at: number) {
     announcement = t('draft.item.removed', { title: draft.lines[at]?.title ?? '' });
     draft.lines = draft.lines.filter((_, i) => i !== at);
@@ -68,7 +95,7 @@
 
 <section aria-label={t('draft.agenda')}>
   <div class="titles" aria-hidden="true">
-    {#each ['number', 'title', 'kind', 'minutes', 'attached'] as const as column (column)}
+    {#each ['number', 'title', 'kind', 'presenter', 'minutes', 'attached'] as const as column (column)}
       <b>{t(`draft.item.${column}`)}</b>
     {/each}
   </div>
@@ -80,7 +107,9 @@
         number={i + 1}
         mode={draft.mode}
         {stored}
+        {people}
         {onattach}
+        dragging={dragging(i)}
       >
         <Button
           small
@@ -132,7 +161,7 @@
 
 <style>
   section {
-    --columns: 2.25rem minmax(0, 1fr) 10rem 5rem 15.5rem 44px;
+    --columns: 2.25rem minmax(0, 1fr) 9rem minmax(9rem, 15%) 5rem minmax(8rem, 19%) 44px;
     border: 1px solid var(--line);
     border-radius: var(--r-card);
     background: var(--surface);

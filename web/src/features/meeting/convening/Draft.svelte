@@ -28,6 +28,7 @@
   import SaveBar from './SaveBar.svelte';
   import SummonsList from './SummonsList.svelte';
   import Earlier from '../followup/Earlier.svelte';
+  import { itemPlan, plannedRoles } from '$features/session/planned';
   import { entryPath, isOver, memberStep } from '$features/session/sessions';
 
   interface Props {
@@ -128,12 +129,13 @@
           <Documents bind:this={documents} {session} onchange={detail.reload} />
         {:else}
           <h2>{t('draft.agenda')}</h2>
+          {#if session.chair_name}<p class="second">{plannedRoles(session)}</p>{/if}
           <Card rows>
             <ol>
               {#each session.items as item (item.id)}
                 <li>
                   <span>{item.number}. {item.title}</span>
-                  <span class="meta">{t('draft.minutes', { minutes: item.minutes })}</span>
+                  <span class="meta">{itemPlan(item)}</span>
                 </li>
               {/each}
             </ol>
@@ -290,13 +292,11 @@
   }
   ol li {
     display: flex;
+    flex-wrap: wrap;
     justify-content: space-between;
-    gap: 16px;
+    gap: 0 16px;
     padding: 10px 18px;
     border-bottom: 1px solid var(--line);
-  }
-  ol .meta {
-    flex: none;
   }
   ol li:last-child {
     border-bottom: 0;

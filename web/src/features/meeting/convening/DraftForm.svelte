@@ -5,6 +5,7 @@
   import { get, post, put, ApiError } from '$lib/api/client';
   import type { SessionBody, SessionDetail } from '$lib/api/types';
   import { Edit } from '$lib/state/edit.svelte';
+  import { resource } from '$lib/state/resource.svelte';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -31,6 +32,8 @@
   import { monthsNear } from './months';
   import { describeChange } from './draft-changes';
   import Kind from './Kind.svelte';
+  import PersonSelect from './PersonSelect.svelte';
+  import { candidates } from './candidates';
 
   interface Props {
     cell: string;
@@ -56,6 +59,9 @@
     },
   );
   const draft = $derived(edit.form);
+  const roster = resource(() => get(`/api/cells/${cell}/members`));
+  const members = $derived(roster.value?.members.filter((one) => !one.left_at) ?? []);
+  const { leaders, summoned, writers } = $derived(candidates(members, draft));
   let wrong = $state<Missing | null>(null);
   const action = new Action();
   let form = $state<HTMLFormElement>();
@@ -154,7 +160,7 @@
   }}
 >
   <div class="facts">
-    <Kind {cell} bind:draft={edit.form} />
+    <Kind {cell} {members} bind:draft={edit.form} />
     <MonthSelect starts={draft.starts} bind:value={() => month, countFor} />
     <div class="when">
       <DateField
@@ -166,7 +172,16 @@
       />
     </div>
     <Select label={t('draft.mode')} bind:value={draft.mode} options={modes} />
-    <div class="wide">
+    {#if draft.kind !== 'group'}
+      <PersonSelect
+        label={t('draft.presides')}
+        bind:value={draft.chair}
+        people={leaders}
+        usual={leaders[0]}
+      />
+    {/if}
+    <PersonSelect label={t('draft.minute_taker')} bind:value={draft.minuteTaker} people={writers} />
+    <div class={{ wide: draft.kind === 'group' }}>
       <Field
         label={t('draft.name')}
         bind:value={draft.title}
@@ -175,7 +190,7 @@
       />
       <CharacterNotice text={draft.title} />
     </div>
-    <div class="wide">
+    <div>
       <Field
         label={t('draft.place')}
         placeholder={t('draft.place.hint')}
@@ -186,12 +201,17 @@
       <CharacterNotice text={draft.place} />
     </div>
   </div>
-  <AgendaTable bind:draft={edit.form} stored={'id' in from ? from : null} {onattach} />
+  <AgendaTable
+    bind:draft={edit.form}
+    stored={'id' in from ? from : null}
+    people={summoned}
+    {onattach}
+  />
   {#if wrong === 'items' || wrong === 'motion'}
     <p class="warn" role="alert">{t(`draft.missing.${wrong}`)}</p>
   {/if}
   <OthersChanges {edit} />
-  <ErrorText text={action.error} />
+  <ErrorText text={action.error || roster.error} />
   {#if action.error && barredAt >= 0}
     <div>
       <Button busy={action.busy} onclick={() => submit(setApart)}
@@ -233,6 +253,9 @@
     padding-block: 4px;
     padding-left: 12px;
     font-size: 1rem;
+  }
+  form :global(.field select) {
+    padding-right: 36px;
   }
   form :global(.field input) {
     padding-right: 6px;

@@ -1,20 +1,21 @@
 <!-- The kind of a session; for the cell's committee or a party group, who is of it. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
+  import type { Member } from '$lib/api/types';
   import { resource } from '$lib/state/resource.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
-  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/kinds';
   import { t as years } from '$texts/vi/roster';
   import { named } from '$features/notebook/roster/roster';
   import { isUsual, KINDS, usualAgenda, type Draft } from '$features/session/agenda';
 
-  let { cell, draft = $bindable() }: { cell: string; draft: Draft } = $props();
+  let {
+    cell,
+    members,
+    draft = $bindable(),
+  }: { cell: string; members: Member[]; draft: Draft } = $props();
 
-  const partial = $derived(draft.kind === 'committee' || draft.kind === 'group');
-  const roster = resource(() => (partial ? get(`/api/cells/${cell}/members`) : null));
-  const members = $derived(roster.value?.members.filter((one) => !one.left_at) ?? []);
   const official = $derived(members.filter((one) => one.kind === 'official'));
   const chair = $derived(draft.participants[0] ?? '');
 
@@ -79,7 +80,6 @@
         />
       {/if}
     {/if}
-    <ErrorText text={roster.error} />
   </div>{/if}
 
 <style>

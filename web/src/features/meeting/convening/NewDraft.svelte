@@ -30,6 +30,8 @@
       mode: 'hybrid',
       kind: 'monthly',
       participants: [],
+      chair: '',
+      minuteTaker: '',
       lines: usualAgenda(),
     };
   }

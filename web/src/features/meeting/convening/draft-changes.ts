@@ -28,6 +28,8 @@ function describeItem({ path: [, key, field], before, after }: Change, theirs: D
       return fieldValue(`${item}, ${t(`draft.item.${field}`)}`, after);
     case 'kind':
       return fieldValue(`${item}, ${t('draft.item.kind')}`, t(`draft.item.kind.${line.kind}`));
+    case 'presenter':
+      return changed(`${item}, ${t('draft.item.presenter')}`);
     case 'content':
       return fieldValue(
         `${item}, ${kinds('declare.item')}`,
@@ -47,6 +49,8 @@ export function describeChange(change: Change, theirs: Draft): string {
     mode: () => fieldValue(t('draft.mode'), t(`draft.mode.${theirs.mode}`)),
     kind: () => fieldValue(kinds('kind'), kinds(theirs.kind)),
     participants: () => changed(t('draft.participants')),
+    chair: () => changed(t('draft.presides')),
+    minuteTaker: () => changed(t('draft.minute_taker')),
     lines: () => describeItem(change, theirs),
   };
   return fields[change.path[0] as keyof Draft]();

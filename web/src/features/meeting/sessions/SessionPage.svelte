@@ -5,7 +5,6 @@
   import type { SessionDetail } from '$lib/api/types';
   import { cell } from '$lib/state/cell.svelte';
   import { texts } from '$lib/i18n';
-  import { self } from '$lib/state/me.svelte';
   import { resource } from '$lib/state/resource.svelte';
   import { go, router } from '$lib/browser/router.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -26,9 +25,7 @@
   const detail = resource(() => get(`/api/sessions/${id}`));
   const session = $derived(detail.value);
   const offered: Section[] = $derived(session ? sectionsOf(session) : []);
-  const chairs = $derived(
-    !!self.me?.roles.some((held) => held.role === 'secretary' && held.cell_id === session?.cell_id),
-  );
+  const chairs = $derived(!!session?.i_chair);
   /** The bar below the summons leads the chair in, unless it asks to amend the list first. */
   const barLeadsIn = $derived(chairs && !session?.to_amend?.length);
 

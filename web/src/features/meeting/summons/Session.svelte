@@ -19,6 +19,7 @@
   import { vote } from '$texts/vi/vote';
   import TranscriptionNotice from '$features/recordings/transcription/TranscriptionNotice.svelte';
   import Withdrawn from '$features/documents/papers/Withdrawn.svelte';
+  import { itemPlan, plannedRoles } from '$features/session/planned';
   import { entryPath, isOver, memberStep } from '$features/session/sessions';
   import DeviceKeys from './DeviceKeys.svelte';
   import DocumentRow from '$features/documents/papers/DocumentRow.svelte';
@@ -63,9 +64,7 @@
   });
 
   const mine = $derived(session?.summons.find((one) => one.member_id === self.me?.member_id));
-  const chairs = $derived(
-    self.me?.roles.some((held) => held.role === 'secretary' && held.cell_id === session?.cell_id),
-  );
+  const chairs = $derived(session?.i_lead && session.i_chair);
   const step = $derived(session && memberStep(session, mine?.reply, false, reactiveNow()));
   const asked = $derived(step === 'reply');
   const joining = $derived(step === 'join');
@@ -177,12 +176,13 @@
 
     <section>
       <h2>{t('agenda')}</h2>
+      {#if session.chair_name}<p class="second">{plannedRoles(session)}</p>{/if}
       <Card rows>
         <ol class="agenda">
           {#each session.items as item (item.id)}
             <li>
               <span>{t('item', { number: item.number, title: item.title })}</span>
-              <span class="meta">{t('minutes', { minutes: item.minutes })}</span>
+              <span class="meta">{itemPlan(item)}</span>
             </li>
           {/each}
         </ol>

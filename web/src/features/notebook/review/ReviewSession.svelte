@@ -42,6 +42,8 @@
       title,
       kind: 'review',
       participants: [],
+      chair: '',
+      minuteTaker: '',
       lines,
     });
     await post(`/api/cells/${cell.id}/sessions`, body);

@@ -12,7 +12,11 @@
     {#each controller.view.items as { item } (item.id)}
       <li>
         <b>{item.label}. {item.title}</b>
-        <span class="meta">{t('agenda.planned', { minutes: item.minutes })}</span>
+        <span class="meta"
+          >{item.presenter_name && `${item.presenter_name}, `}{t('agenda.planned', {
+            minutes: item.minutes,
+          })}</span
+        >
       </li>
     {/each}
   </ol>
