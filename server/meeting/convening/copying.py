@@ -1,9 +1,10 @@
 """HTTP handler that copies a session that was called off into a new draft.
 
-The draft has the same agenda, attachments and draft resolutions, for another day.
+The draft has its undecided agenda items, attachments and draft resolutions, for another day.
 """
 
-from dataclasses import replace
+from collections.abc import Sequence
+from dataclasses import asdict, replace
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.months import fitting_month
@@ -17,6 +18,8 @@ from server.meeting.convening.resolution.agenda_tie import copy_drafts
 from server.meeting.convening.resolution.circulation import logged_texts
 from server.meeting.convening.views import session_detail
 from server.session.law.convened import needs_late_reason
+from server.session.log.events import AgendaLine
+from server.session.log.state import Item, ItemStage, State
 from server.store.accounts.rulings import rules_of_cell
 from server.store.database import Connection
 from server.store.meeting import convening as store
@@ -28,7 +31,11 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     """Copies a cancelled or adjourned session into a new draft, without its summonses."""
     services, old_id, body = call.services, call.path["session_id"], call.body
     old, agenda, documents = await services.database.read(_load_called_off, old_id)
-    texts = logged_texts(await services.session.state(old_id))
+    state = await services.session.state(old_id)
+    agenda = remaining_agenda(state, agenda)
+    kept = {row.id for row in agenda}
+    texts = {item: text for item, text in logged_texts(state).items() if item in kept}
+    documents = [row for row in documents if row.item_id is None or row.item_id in kept]
     draft = _as_body(old, agenda, body)
     values = validate_session(draft) | {"participants": old.participants}
     values["for_month"] = fitting_month(old.month, body.starts_at)
@@ -68,6 +75,31 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
             await attachments.delete_blobs(services, copied.id)
         raise
     return await session_detail(call, new_id, None)
+
+
+def remaining_agenda(state: State, summoned: Sequence[AgendaItemRow]) -> list[AgendaItemRow]:
+    """Returns the items for another sitting: with the added ones, without the decided ones."""
+    rows = {row.id: row for row in summoned}
+    return [
+        rows.get(key) or _added_row(state.session, item.line)
+        for key, item in state.items.items()
+        if not _is_decided(state, item)
+    ]
+
+
+def _added_row(session_id: str, line: AgendaLine) -> AgendaItemRow:
+    return AgendaItemRow(session_id=session_id, **asdict(line) | {"contents": list(line.contents)})
+
+
+def _is_decided(state: State, item: Item) -> bool:
+    """Whether a finished item had a vote, or an unfinished one passed all that it was to pass."""
+    motions = [motion for motion in state.motions_on(item.line.id) if not motion.repeated_by]
+    if item.stage is ItemStage.DONE:
+        return any(motion.result for motion in motions)
+    if draft := state.draft_of(item.line.id):
+        return draft.adopted_by is not None
+    passed = [bool(m.result and m.result.passed and m.matter is None) for m in motions]
+    return item.line.kind == "vote" and bool(passed) and all(passed)
 
 
 def _load_called_off(

@@ -11,6 +11,7 @@ from server.base.texts import say
 from server.base.times import VIETNAM, from_text
 from server.http.call import Call
 from server.meeting.convening.agenda import YEARS, item_bars, validate_items, validate_session
+from server.meeting.convening.copying import remaining_agenda
 from server.meeting.convening.models import AgendaItemBody, SessionBody, SessionDetail
 from server.meeting.convening.named_months import shift_months
 from server.meeting.convening.preparation import vietnamese_day
@@ -40,7 +41,7 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     model = unfinished or schedule.last_regular(sessions)
     if model is None:
         raise Conflict("month_no_model")
-    texts = await last_texts(call, model)
+    texts, state = await last_texts(call, model), await services.session.state(model.id)
     written_for = month_number(model.month)
 
     def create(conn: Connection) -> str:
@@ -52,9 +53,10 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         rules = rules_of_cell(conn, cell_id, vietnamese_day(starts_at))
         local = starts_at.astimezone(VIETNAM)
         agenda = store.agenda(conn, model.id)
+        due = remaining_agenda(state, agenda) if unfinished else recurring_items(agenda, model.kind)
         kept = [
             item
-            for item in (agenda if unfinished else recurring_items(agenda, model.kind))
+            for item in due
             if not item_bars(item.decision, item.contents, model.mode, rules)
             and not is_formality(item)
         ]
