@@ -36,7 +36,6 @@ class HeldSession:
     attended: int
     excused: int
     score: log_events.ScoreClaimed | None  # if the cell agreed to it
-    resolutions: int  # that passed
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +43,7 @@ class YearFigures:
     year: int
     today: date
     sessions: Sequence[HeldSession]
+    resolutions: int  # that passed, also in a session that was then broken off
     tasks: Counter[str]  # given that year, by their outcome at its end
     petitions: int
     answered: int
@@ -61,10 +61,13 @@ def load_figures(conn: Connection, cell_id: str, year: int, today: date) -> Year
     marks = dues_queries.marks_of_cell(conn, cell_id, f"{year}-01", f"{year}-12")
     listed = (petition for _, petition in list_petitions(conn, cell_id))
     petitions = [row for row in listed if date.fromisoformat(row.made_on).year == year]
+    ended = _ended_sessions(conn, cell_id, year)
+    closed = ((row, log) for row, log in ended if row.stage == "closed")
     return YearFigures(
         year=year,
         today=today,
-        sessions=_sessions(conn, cell_id, year),
+        sessions=[_session(row, _stored_figures(conn, row), log) for row, log in closed],
+        resolutions=sum(_resolutions(log) for _, log in ended),
         tasks=_tasks(given_tasks(conn, cell_id, until=date(year, 12, 31)), year),
         petitions=len(petitions),
         answered=sum(bool(petition.answer) for petition in petitions),
@@ -73,15 +76,17 @@ def load_figures(conn: Connection, cell_id: str, year: int, today: date) -> Year
     )
 
 
-def _sessions(conn: Connection, cell_id: str, year: int) -> list[HeldSession]:
+def _ended_sessions(
+    conn: Connection, cell_id: str, year: int
+) -> list[tuple[CalendarEntry, list[EndedSessionEntry]]]:
     logs: dict[str, list[EndedSessionEntry]] = defaultdict(list)
     for entry in followup_queries.log_entries(conn, cell_id, _SESSION_ENTRIES):
         logs[entry.session_id].append(entry)
     rows = followup_queries.own_sessions(conn, cell_id, datetime(year - 1, 1, 1, tzinfo=VIETNAM))
     return [
-        _session(row, _stored_figures(conn, row), logs[row.session_id])
+        (row, logs[row.session_id])
         for row in sorted(rows, key=lambda row: row.meets_at)
-        if row.stage == "closed" and row.session_id in logs and row.month // 12 == year
+        if row.session_id in logs and row.month // 12 == year
     ]
 
 
@@ -99,22 +104,27 @@ def _session(
     row: CalendarEntry, stored: StoredFigures, log: Sequence[EndedSessionEntry]
 ) -> HeldSession:
     claim = score = None
+    for event in map(event_of, log):
+        if isinstance(event, log_events.ScoreClaimed):
+            claim, score = event, None
+        elif isinstance(event, log_events.ScoreAgreed):
+            score = claim
+    when = vietnam_day(row.meets_at), row.month % 12 + 1
+    attendance = stored.figures.expected, stored.figures.attended, stored.excused or 0
+    return HeldSession(*when, row.kind, *attendance, score)
+
+
+def _resolutions(log: Sequence[EndedSessionEntry]) -> int:
     resolutions, passed = set[str](), set[str]()
     for event in map(event_of, log):
         match event:
-            case log_events.ScoreClaimed():
-                claim, score = event, None
-            case log_events.ScoreAgreed():
-                score = claim
             case log_events.MotionProposed() if _is_resolution(event):
                 resolutions.add(event.motion)
             case log_events.VoteAnnounced(passed=True) | log_events.CountAnnounced(passed=True):
                 passed.add(event.motion)
             case _:
                 pass
-    when = vietnam_day(row.meets_at), row.month % 12 + 1
-    attendance = stored.figures.expected, stored.figures.attended, stored.excused or 0
-    return HeldSession(*when, row.kind, *attendance, score, len(resolutions & passed))
+    return len(resolutions & passed)
 
 
 def _is_resolution(motion: log_events.MotionProposed) -> bool:

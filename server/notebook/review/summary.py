@@ -79,7 +79,7 @@ def _scores(figures: YearFigures) -> str:
 
 def _decisions(figures: YearFigures) -> Iterator[str]:
     tasks = figures.tasks
-    yield text("resolutions", count=sum(session.resolutions for session in figures.sessions))
+    yield text("resolutions", count=figures.resolutions)
     occurring = (outcome for outcome in ("done", "dropped", "ongoing") if tasks[outcome])
     outcomes = ", ".join(text(f"outcome.{outcome}", count=tasks[outcome]) for outcome in occurring)
     yield text("tasks", count=tasks.total(), outcomes=outcomes) if tasks else text("no_tasks")

@@ -130,3 +130,25 @@ async def test_lists_have_the_day_of_the_opening(cell: Cell) -> None:
     record = await cell.desk("GET", "/api/members/{member_id}/record", member_id=cell.members[0].id)
     for shown in (detail, listed, record.attendance[0]):
         assert (shown.starts_at, shown.meets_at) == (summoned, opened)
+
+
+async def test_adjourned_session_keeps_its_resolution_and_hands_on_the_rest(cell: Cell) -> None:
+    fund = {**TALK, "kind": "vote", "title": "Quỹ", "motion": "Góp quỹ", "decision": "resolution"}
+    state = await convened(cell, starts_at=DECEMBER_30, items=[fund, TALK])
+    cell.desk.now, present = datetime.fromisoformat(DECEMBER_30), list(state.members)[:6]
+    for command, body in (
+        *(("open", {}), ("name-secretary", {"person": "p02"}), ("start-roll-call", {})),
+        *(("mark-in-room", {"person": person}) for person in present),
+        *(("finish-roll-call", {}), ("approve-agenda", {})),
+        *(("start-item", {"item": next(iter(state.items))}), ("open-vote", {"motion": "m1"})),
+        *(("enter-hand", {"motion": "m1", "person": p, "choice": "approve"}) for p in present),
+        *(("close-vote", {"motion": "m1"}), ("announce", {"motion": "m1"})),
+        ("add-item", {"title": "Cứu trợ", "agreed": True}),
+        ("adjourn", {"reason": "Mất điện", "until": JANUARY_2}),
+    ):
+        await give(cell, state.session, command, **body)
+    prepared, body = await prepare(cell, JANUARY_2), {"starts_at": JANUARY_2}
+    copied = await cell.desk("POST", f"{SESSION}/copy", body, session_id=state.session)
+    for draft in (prepared, copied):
+        assert [item.title for item in draft.items] == [TALK["title"], "Cứu trợ"]
+    assert "thông qua 1 nghị quyết" in await year_summary(cell, "2026")
