@@ -18,12 +18,14 @@ _MONTHLY_BUSINESS = re.compile(
 _OTHER_BEFORE = re.compile(
     r"(?i)(?:\d |/ ?|\b(?:mỗi|hàng|hằng|một|từng|nửa|rằm|từ|đến|tới|trước|sau|hết|vào|hạn"
     r"|xong trong|hoàn thành trong|cách mạng|bão|lũ|lụt) (?:đầu |giữa |cuối )?"
-    r"|\b(?:kỷ niệm|kỉ niệm|ban hành)\b[^,;:.]*)$"
+    r"|\b(?:kỷ niệm|kỉ niệm|đại hội|vắng|(?<!và )ban hành)\b[^,;:.]*"
+    r"|tháng \d+(?:,| và) )$"
 )
 # The start of what follows an amount, the first of several months, or a month of another year.
 _OTHER_AFTER = re.compile(
-    r"(?i)(?: ?(?:[.,/–+-]|và|đến) ?| )\d| ?%| \(?(?:lần|lượt|buổi|ngày|giờ|kỳ|đợt|hộ|người|suất"
-    r"|đồng|nghìn|ngàn|triệu|tỷ|kg|tạ|tấn|âm|âl|đến|năm(?! nay)|h[àằ]ng năm)\b"
+    r"(?i)(?: ?(?:[.,/–+-]|và|đến) ?| |(?:,| và) tháng )\d| ?%"
+    r"| \(?(?:lần|lượt|buổi|ngày|giờ|kỳ|đợt|hộ|người|suất"
+    r"|đồng(?! thời| chí)|nghìn|ngàn|triệu|tỷ|kg|tạ|tấn|âm|âl|đến|năm(?! nay)|h[àằ]ng năm)\b"
 )
 
 

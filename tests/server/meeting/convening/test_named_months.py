@@ -13,6 +13,8 @@ DECEMBER = 2026 * 12 + 11
     [
         ("Báo cáo tháng 11, việc tháng 12 năm 2026", "Báo cáo tháng 12, việc tháng 1 năm 2027"),
         ("Kết quả tháng 12-2026", "Kết quả tháng 1-2027"),
+        ("Kết quả tháng 11 đồng thời bàn việc", "Kết quả tháng 12 đồng thời bàn việc"),
+        ("Bàn và ban hành Nghị quyết tháng 12", "Bàn và ban hành Nghị quyết tháng 1"),
         ("Kết quả tháng 12.2026", "Kết quả tháng 1.2027"),
         ("KẾT QUẢ THÁNG 12, NĂM 2026", "KẾT QUẢ THÁNG 1, NĂM 2027"),
         ("Nhiệm vụ Tháng 01 / 2027", "Nhiệm vụ Tháng 02 / 2027"),
@@ -41,6 +43,9 @@ def test_reference_to_the_period_advances(december: str, january: str) -> None:
         "Kết quả tháng 11-12/2026",
         "Báo cáo tháng 8 năm 1945",
         "Báo cáo tháng 8 năm ngoái",
+        "Đảng phí tháng 10, tháng 11 và tháng 12",
+        "Kế hoạch tổ chức Đại hội chi bộ tháng 1/2027",
+        "Việc đồng chí An vắng họp tháng 11",
         "Khắc phục sạt lở tháng 9",
     ],
 )
@@ -57,7 +62,7 @@ def test_distant_month_stays_and_a_skipped_month_is_counted() -> None:
 def test_only_changed_months_of_repeated_texts_are_marked() -> None:
     def agenda(*motions: str) -> list[AgendaItemRow]:
         return [
-            AgendaItemRow(f"i{n}", "s", n, "vote", "Nghị quyết", 5, motion, "ordinary", [])
+            AgendaItemRow(f"i{n}", "s", n, "vote", "Nghị quyết", 5, motion, "ordinary", [], None)
             for n, motion in enumerate(motions, 1)
         ]
 
