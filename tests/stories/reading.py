@@ -78,7 +78,7 @@ def _times(opened: str, ended: str) -> Facts:
 
 def _votes(minutes: str) -> Facts:
     passage = (
-        rf"^Lúc ({CLOCK}), với (\S+) .* ở mục (.*?): “?(.*)\.”?\nTán thành.*\n"
+        rf"^Lúc ({CLOCK})(?:{DAY})?, với (\S+) .* ở mục (.*?): “?(.*)\.”?\nTán thành.*\n"
         r"(\S+) \S+ · (.*)\n(.*(?:\nVắng lúc.*)?)"
     )
     results, others, presences = [], [], []

@@ -31,15 +31,15 @@ class AgreeScore(Command):
     total: int
 
 
-def duration_counted_from(state: State) -> datetime:
+def duration_counted_from(state: State, now: datetime) -> datetime:
     """Returns the opening time plus finished recesses, which do not count towards duration."""
-    pauses = (recess.end - recess.start for recess in state.recesses if recess.end)
+    pauses = (min(r.end, now) - r.start for r in state.recesses if r.end and r.start <= now)
     return (state.opened_at or state.starts_at) + sum(pauses, timedelta())
 
 
 def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
     late = [needs_late_reason(state.rules, state.starts_at, at) for at in papers_sent_at(state)]
-    minutes = (now - duration_counted_from(state)) // timedelta(minutes=1)
+    minutes = (now - duration_counted_from(state, now)) // timedelta(minutes=1)
     tasks = measured_tasks(state)
     measures = {
         "length": Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules)),

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from server.session.log import events
 from server.session.log.events import LoggedEvent
+from server.session.log.history import BRIEF
 from server.session.log.state import (
     Amendment,
     Arrival,
@@ -141,6 +142,8 @@ def _link(
 
 
 def _connected(member: Member, now: datetime) -> Member:
+    if not member.attended and member.cut_off_at and now - member.cut_off_at >= BRIEF:
+        member = replace(member, came_at=None)
     member = replace(member, connected=True, came_at=member.came_at or now)
     if member.attendance is not Attendance.DROPPED or member.checked_in_by_telephone:
         return member

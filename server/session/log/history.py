@@ -1,9 +1,11 @@
 """The part of a session's state that keeps what happened in which order, for the record."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from server.session.log.events import Event
+
+BRIEF = timedelta(minutes=2)  # a shorter interruption is mentioned only if it cost something
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,12 +8,21 @@ from itertools import zip_longest
 from typing import Literal
 
 from server.base.texts import say
+from server.session.log.call_state import CallStep
 from server.session.log.state import Attendance, Member, Place, State, Status
 from server.session.record.periods import Period
 
 # `permitted` and `unpermitted` are leaving with and without permission, as the chair states it.
 Cause = Literal[
-    "late", "disconnected", "on_hold", "left", "permitted", "unpermitted", "removed", "barred"
+    "late",
+    "disconnected",
+    "on_hold",
+    "call_ended",
+    "left",
+    "permitted",
+    "unpermitted",
+    "removed",
+    "barred",
 ]
 _EXCLUDED = ("removed", "barred")
 LONG = timedelta(minutes=10)
@@ -82,19 +91,29 @@ def with_distinct_names(state: State) -> State:
 
 def all_absences(state: State, member: Member, end: datetime) -> Iterator[Absence]:
     """Yields every absence of an attendee up to `end`, however short."""
-    if state.opened_at and state.came_late(member):
-        yield Absence(Period(state.opened_at, member.intervals[0].start), "late")
-    elif state.opened_at and member.came_at and member.arrivals:
-        first, late = member.arrivals[0], Period(state.opened_at, member.came_at)
-        if first.place is Place.REMOTE and late.start + LONG < late.end <= first.at:
-            yield Absence(late, "late")  # the roll call waited for them
+    if state.opened_at and (came := _late_arrival(state, member, state.opened_at)):
+        last_said = [status for status in member.statuses if status.at < came][-1:]
+        excuses = (s.reason for s in last_said if s.attendance is Attendance.ABSENT_REASON)
+        yield Absence(Period(state.opened_at, came), "late", next(excuses, ""))
     for stay, following in zip_longest(member.intervals, member.intervals[1:]):
         if stay.end is None or stay.end > end or (member.present and following is None):
             continue
         lasting = following is None or following.start > end
         until = end if lasting else following.start
-        *earlier, last = _by_cause(member, Period(stay.end, until))
-        yield from (*earlier, replace(last, lasting=lasting))
+        parts = _by_cause(member, Period(stay.end, until))
+        if CallStep("ended_by_chair", member.line.id, stay.end) in state.call_steps:
+            parts[0] = replace(parts[0], cause="call_ended")
+        yield from (*parts[:-1], replace(parts[-1], lasting=lasting))
+
+
+def _late_arrival(state: State, member: Member, opened_at: datetime) -> datetime | None:
+    """When a member came who missed the roll call, or for whom it waited long."""
+    if state.came_late(member):
+        return member.intervals[0].start
+    if not member.arrivals or (first := member.arrivals[0]).place is Place.IN_ROOM:
+        return None
+    came = first.at if first.how == "telephone" else member.came_at
+    return came if came and opened_at + LONG < came <= first.at else None
 
 
 def _by_cause(member: Member, away: Period) -> list[Absence]:

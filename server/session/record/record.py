@@ -4,12 +4,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from functools import cached_property
+from itertools import pairwise
 
 from pydantic_core import core_schema
 
 from server.base.times import from_text, to_text, vietnam_day
 from server.session.log import events
-from server.session.log.history import Headcount, Step
+from server.session.log.history import BRIEF, Headcount, Step
 from server.session.log.state import Member, Motion, Place, State
 from server.session.record.people import LONG, Absence, Person, all_absences, with_distinct_names
 from server.session.record.periods import (
@@ -20,9 +21,10 @@ from server.session.record.periods import (
     within,
     without,
 )
+from voting.electorate import Exclusion
 
-BRIEF = timedelta(minutes=2)  # a shorter interruption is mentioned only if it cost something
 CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
+IDLE = timedelta(hours=4)  # longer than a half-day's work on one item
 _ENDING = (events.FloorEnded, events.VoteVoided, events.Abandoned, events.Closed)
 
 
@@ -36,10 +38,11 @@ class Vote:
     joined: int  # further ones who voted, or were there at its close
     away: tuple[str, ...]
     not_cast: tuple[str, ...]  # they, and those who were present and did not vote
+    base: int  # all voters, even if the majority is one of those present
 
-    @property
-    def base(self) -> int:
-        return self.motion.base.size if self.motion.base else 0
+
+def left_out(motion: Motion, why: Exclusion) -> list[str]:
+    return [p for p, reason in motion.base.excluded if reason is why] if motion.base else []
 
 
 class SessionRecord:
@@ -106,8 +109,17 @@ class SessionRecord:
         return [Period(pause.start, min(pause.end or end, end)) for pause in begun]
 
     @cached_property
+    def idle(self) -> list[Period]:
+        """The hours in which nobody acted, came or went, as in a room left open overnight."""
+        history, end = self.state.history, self.ended_at
+        acts = (step.at for step in history.steps if step.actor in self.state.members)
+        times = {self.opened_at, *acts, *(count.at for count in history.counts), end}
+        pairs = pairwise(sorted(at for at in times if self.opened_at <= at <= end))
+        return without((Period(a, b) for a, b in pairs if b - a >= IDLE), self.recesses)
+
+    @cached_property
     def working(self) -> list[Period]:
-        return without([Period(self.opened_at, self.ended_at)], self.recesses)
+        return without(without([Period(self.opened_at, self.ended_at)], self.recesses), self.idle)
 
     @property
     def minutes(self) -> int:
@@ -160,13 +172,16 @@ class SessionRecord:
     def _vote(self, motion: Motion, steps: list[Step]) -> Vote:
         opening, *later = (step for step in steps if step.seq >= motion.opened_seq)
         first, last = (self.count_at(step).voters for step in (opening, (*later, opening)[0]))
-        base = motion.base.members if motion.base else ()
+        absent = left_out(motion, Exclusion.ABSENT)  # they get no ballot when they return
+        base, last = (*(motion.base.members if motion.base else ()), *absent), last - set(absent)
         cast = motion.counting.voters if motion.on_paper else set(filter(motion.has_voted, base))
         not_cast = tuple(person for person in base if person not in cast)
         away = tuple(person for person in not_cast if person not in last)
         period = Period(opening.at, later[0].at if later else self.state.time)
         joined = len(set(base) - first - set(away))
-        return Vote(motion, period, len(first.intersection(base)), joined, away, not_cast)
+        return Vote(
+            motion, period, len(first.intersection(base)), joined, away, not_cast, len(base)
+        )
 
     def votes_during(self, period: Period) -> list[Vote]:
         return [vote for vote in self.votes.values() if vote.period.overlaps(period)]
@@ -221,13 +236,15 @@ class SessionRecord:
         return Person(member, whole_minutes(present) * member.attended, absences, reconnects)
 
     def _absences(self, member: Member) -> Iterator[Absence]:
-        def lost(vote: Vote) -> bool:
-            gets_no_paper = vote.motion.on_paper and member.place is not Place.IN_ROOM
-            return member.line.id in (vote.away if gets_no_paper else vote.not_cast)
+        def lost(vote: Vote, away: Period) -> bool:
+            gets_ballot = not vote.motion.on_paper or member.place is Place.IN_ROOM
+            mostly = 2 * duration(within([away], [vote.period])) > duration([vote.period])
+            return member.line.id in (vote.not_cast if gets_ballot and mostly else vote.away)
 
         for absence in all_absences(self.state, member, self.ended_at):
             decided = (vote for vote in self.votes_during(absence.period) if vote.motion.result)
-            stated = replace(absence, missed=tuple(v.motion.id for v in decided if lost(v)))
+            missed = tuple(vote.motion.id for vote in decided if lost(vote, absence.period))
+            stated = replace(absence, missed=missed)
             why = member.explanations.get(to_text(absence.period.start))
             if why and (why.cause, absence.cause) != ("disconnected", "left"):  # noted since
                 reason = why.reason or absence.reason

@@ -87,7 +87,7 @@ def work_view(state: State) -> WorkShown:
         sheet=list(score_sheet(state, state.time, {})) if time_to_score(state) else [],
         minutes_item=reading.id if reading else None,
         least_minutes=least_minutes(kind, state.rules),
-        counted_from=duration_counted_from(state),
+        counted_from=duration_counted_from(state, state.time),
         secretary_unelected=facts.secretary_unelected,
     )
 

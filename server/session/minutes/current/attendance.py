@@ -21,6 +21,7 @@ from server.session.minutes.current.sentences import (
     joined,
     period_text,
     text,
+    time_in,
     vote_names,
 )
 from server.session.minutes.document import Paragraph, paragraph, time_vi
@@ -48,7 +49,7 @@ def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
         *interruption_sentences(record),
     ):
         yield circumstance(line)
-    yield from (paragraph(line) for line, in_vote in roll_mistakes(record) if in_vote)
+    yield from (paragraph(line) for line, matters in roll_mistakes(record) if matters)
 
 
 def _is_slip(record: SessionRecord, absence: Absence) -> bool:
@@ -166,9 +167,9 @@ def _with_reasons(people: list[Person]) -> str:
 
 def absence_clause(record: SessionRecord, absence: Absence, so_far: bool = False) -> str:
     period = absence.period
-    lasting = text("so_far" if so_far else "lasting", begin=time_vi(period.start))
+    lasting = text("so_far" if so_far else "lasting", begin=time_in(record, period.start))
     when = lasting if absence.lasting else closed_period_text(period)
-    clauses = [text(f"away.{absence.cause}", when=when, end=time_vi(period.end))]
+    clauses = [text(f"away.{absence.cause}", when=when, end=time_in(record, period.end))]
     if absence.reason:
         key = "chairs_reason" if absence.cause == "removed" else "noted_reason"
         clauses.append(text(key, reason=in_quotes(absence.reason)))
@@ -203,6 +204,7 @@ def interruption_sentences(record: SessionRecord) -> Iterator[str]:
     for key, periods, holds_now in (
         ("no_quorum", record.without_quorum, record.lacks_quorum_now),
         ("hall_lost", record.hall_outages, record.state.history.hall_cut_off),
+        ("idle", record.idle, False),
     ):
         for period in periods:
             begun = {vote.period.start < period.start for vote in record.votes_during(period)}
@@ -238,13 +240,13 @@ def standing_sentences(state: State) -> Iterator[str]:
 
 
 def roll_mistakes(record: SessionRecord) -> Iterator[tuple[str, bool]]:
-    """Yields a sentence for each mistake in the roll, and whether a vote fell into its time."""
+    """Yields each mistake in the roll, and whether it touched a vote or the quorum."""
     for person, wrong in record.state.struck:
         period = Period(wrong.start, wrong.end or record.ended_at)
         times = {"since": time_vi(period.start), "until": time_vi(period.end)}
         struck = say("reports.minutes.struck", name=record.state.name(person), **times)
         votes = during_votes(record, period)
-        yield joined(struck, votes), bool(votes)
+        yield joined(struck, votes), bool(votes) or any(map(period.overlaps, record.without_quorum))
     for member in record.state.members.values():
         if at := record.state.absence_corrected_at(member):
             misnoted = say("reports.minutes.misnoted", name=member.line.name, time=time_vi(at))

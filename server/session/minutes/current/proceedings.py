@@ -172,6 +172,9 @@ class Proceedings:
             fate = "withdrawn" if draft.withdrawn else "unadopted"
             attached = text("text_attached", version=draft.version)
             yield paragraph(attached if draft.motion else drafts.text(fate, version=draft.version))
+        for motion in self.state.motions_on(item.line.id):
+            if motion.opened_at is None and not draft:
+                yield paragraph(text("not_put", text=in_quotes(motion.text)))
         if item.conclusion:
             yield paragraph(conclusion_sentence(item.conclusion))
         if unfinished := unfinished_sentence(self.record, item):

@@ -119,8 +119,10 @@ def _session(record: SessionRecord) -> str:
     others = own - len(record.expected)
     not_counted = text("not_counted", count=others) if others and state.roll_seq else ""
     offices, guests = attendance.office_sentences(record), attendance.guest_sentences(state)
+    too_few = whole_minutes(record.without_quorum)
     return joined(
         held,
+        text("minutes_without_quorum", n=too_few) if too_few else "",
         *offices,
         came if state.roll_seq else "",
         not_counted,
@@ -134,7 +136,7 @@ def _points(facts: SessionFacts) -> Iterator[str]:
     record, state = facts.record, facts.record.state
     if state.stage is not Stage.CLOSED or state.ended_at != record.ended_at:
         yield joined(*summons.ending_sentences(record))
-    if record.approval is None:
+    if record.approval is None or not record.count_at(record.approval).quorate:
         yield summons.approval_sentence(record)
     yield from attendance.interruption_sentences(record)
     for vote, counted in votes.held_votes(record):
@@ -148,7 +150,7 @@ def _points(facts: SessionFacts) -> Iterator[str]:
     yield from attendance.absence_sentences(record, record.before_approval)
     yield from attendance.uncounted_sentences(record)
     yield from attendance.standing_sentences(state)
-    yield from (words for words, in_vote in attendance.roll_mistakes(record) if in_vote)
+    yield from (words for words, matters in attendance.roll_mistakes(record) if matters)
     lowered = (s for s in state.corrected_steps if isinstance(s.event, events.HandLowered))
     yield from (correction_sentence(state, step) for step in lowered)
     yield from call_sentences(state)

@@ -58,7 +58,8 @@ def approval_sentence(record: SessionRecord) -> str:
     if record.approval is None:
         return text("read_only" if record.state.minutes_text else "unapproved")
     count, time = record.count_at(record.approval), time_in(record, record.approval.at)
-    return text("approved", time=time, present=count.present, base=count.base)
+    too_few = "" if count.quorate else text("approved_by_too_few", needed=count.needed)
+    return joined(text("approved", time=time, present=count.present, base=count.base), too_few)
 
 
 def ending_sentences(record: SessionRecord) -> Iterator[str]:

@@ -5,7 +5,14 @@ from dataclasses import asdict
 
 from server.base.texts import say
 from server.session.log.state import MotionStage
-from server.session.minutes.current.sentences import comrades, head, joined, text, vote_names
+from server.session.minutes.current.sentences import (
+    comrades,
+    head,
+    joined,
+    text,
+    time_in,
+    vote_names,
+)
 from server.session.minutes.document import (
     Block,
     Paragraph,
@@ -22,7 +29,9 @@ from server.session.minutes.paper_ballots import PaperFacts, paper_table, slip_c
 from server.session.minutes.phrases import quoted
 from server.session.minutes.secret_ballots import opening_sentences, voided_box_sentences
 from server.session.minutes.vote_facts import VoteFacts, vote_facts
-from server.session.record.record import SessionRecord, Vote
+from server.session.record.record import SessionRecord, Vote, left_out
+from voting.decision import BaseKind
+from voting.electorate import Exclusion
 
 
 def held_votes(record: SessionRecord) -> Iterator[tuple[Vote, VoteFacts]]:
@@ -41,7 +50,7 @@ def vote_blocks(record: SessionRecord, vote: Vote, counted: VoteFacts) -> Iterat
     if vote.motion.result:
         put = text(
             "put",
-            time=time_vi(vote.period.start),
+            time=time_in(record, vote.period.start),
             present=vote.present,
             base=vote.base,
             how=text("how.box" if counted.box else "how.paper" if counted.paper else "how.open"),
@@ -104,7 +113,7 @@ def remarks_on(record: SessionRecord, vote: Vote, counted: VoteFacts) -> Iterato
         which = {"name": vote_names(record, [counted.motion]), "time": time_vi(vote.period.start)}
         voided = text("void", **which, text=words, reason=sentence(counted.void_reason))
         yield joined(voided, *_count_when_voided(counted))
-    yield from counted.earlier
+    yield from (*counted.earlier, *_came_after_all(record, vote))
     if counted.why_ordinary:
         yield cite("ballots.minutes.ordinary", text=words, reason=sentence(counted.why_ordinary))
     if counted.unheard:
@@ -113,6 +122,18 @@ def remarks_on(record: SessionRecord, vote: Vote, counted: VoteFacts) -> Iterato
         yield cite(key, text=words, names=comrades(counted.unheard), reason=why)
     if counted.by_telephone:
         yield cite("reports.telephone.ballots", text=words, names=comrades(counted.by_telephone))
+
+
+def _came_after_all(record: SessionRecord, vote: Vote) -> Iterator[str]:
+    """States who was left out of a majority as absent throughout, and then attended."""
+    motion = vote.motion
+    excused = (record.people[p] for p in left_out(motion, Exclusion.EXCUSED_THROUGHOUT))
+    came = [person.name for person in excused if person.attended]
+    if came and motion.result and motion.rule.base is not BaseKind.PRESENT:
+        whole = vote.base + len(came)
+        counts = {"base": vote.base, "whole": whole, "needed": motion.rule.threshold.needed(whole)}
+        name = vote_names(record, [motion.id])
+        yield text("came_after_all", name=name, who=comrades(came), **counts)
 
 
 def _count_when_voided(counted: VoteFacts) -> Iterator[str]:

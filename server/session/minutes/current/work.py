@@ -68,6 +68,7 @@ def score_blocks(facts: SessionFacts) -> Iterator[Block]:
 
 def _ground(facts: SessionFacts, line: ScoreLine) -> str:
     clauses = [text(f"ground.{line.key}", part=line.part, whole=line.whole)]
-    if line.key == "present" and (partly := facts.record.partly_present):
+    same_people = line.key == "present" and line.part == len(facts.record.attendees)
+    if same_people and (partly := facts.record.partly_present):
         clauses.append(text("partly", count=len(partly)))
     return ", ".join([*clauses, text("ground.unexcused")] if line.forfeited else clauses)

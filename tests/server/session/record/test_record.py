@@ -23,6 +23,7 @@ from tests.server.session.law.scripted import (
     timed_out,
 )
 from tests.support.evidence import faults
+from tests.support.hall import hall
 from tests.support.meeting import START, Meeting, convened, meeting
 from tests.support.sealed import sealed_texts
 
@@ -93,6 +94,7 @@ def test_absence_is_stated_after_the_return_and_can_be_explained():
             "connect p04, announce m1",
             ["disconnected"],
         ),
+        ("vote, later 1, drop p04, later 8, connect p04, later 50, close-vote m1, announce m1", []),
         ("items, drop p04, later 600, remove p04", ["disconnected", "removed"]),
         ("items, remove p04, later 60, readmit p04, later 5, connect p04", ["removed"]),
         ("items, remove p04, later 60, readmit p04, later 600, connect p04", ["removed"]),
@@ -219,6 +221,8 @@ def test_added_item_declares_its_contents_as_at_the_convening():
     reported(m.give("p01", "abandon", reason="Mất điện"))
 
 
+THREE = "roll, attend p01 p02 p03"
+WRONG_ROLL = "concluded, mark-in-room p05, later 60, drop p02 p04"
 VOTE = "open-vote m1, later 30, close-vote m1 despite_disconnected=yes, announce m1, later 30"
 
 
@@ -234,6 +238,19 @@ VOTE = "open-vote m1, later 30, close-vote m1 despite_disconnected=yes, announce
         (
             "roll, attend p01 p02 p03 p04, at 20:10, connect p05, attend p05, finish-roll-call",
             "Đảng viên 05 vào họp lúc 20 giờ 10",
+        ),
+        (f"{THREE}, at 20:10, join p05", "05 vào họp lúc 20 giờ 10"),
+        (f"{THREE}, drop p04, at 20:10, connect p04, attend p04", "04 vào họp lúc 20 giờ 10"),
+        (
+            "items, mark-absent p05 with_reason=yes reason=Ốm, at 20:10, connect p05, attend p05",
+            "20 giờ 10; lý do ghi tại hội nghị là “Ốm”",
+        ),
+        ("items, join p05, at 19:40, end-call p05", "họp, sau khi chủ trì ngắt cuộc gọi"),
+        ("items, recess, later 45000, resume, join p05", "vào họp lúc 08 giờ 00 ngày 04/12/2026"),
+        (f"{WRONG_ROLL}, later 60, connect p02, strike-check-in p05", "nhầm"),
+        (
+            f"{WRONG_ROLL}, read-minutes, agree-minutes, later 9, strike-check-in p05, close",
+            "lúc đó không đủ số lượng (cần 3)",
         ),
         ("items, knock g1, answer-guest g1, at 19:31, depart g1", "cấp trên rời họp lúc 19 giờ 31"),
         ("agreed, at 19:50, drop p02 p03 p04, connect p05, attend p05, close", " 4/6 đ"),
@@ -316,3 +333,33 @@ def test_replay_refuses_a_move_that_claims_a_distant_month(month, breaches):
     m, later = meeting(), to_text(START + timedelta(days=1))
     m.append([events.Rescheduled(later, "Bản", "Bận", m.state.authorisation, month=month)], "p01")
     assert len(list(find_breaches("s1", [entry.logged() for entry in m.entries]))) == breaches
+
+
+def test_night_in_an_open_room_is_no_working_time():
+    minutes, report = sealed_texts(after("motion, at 19:50, alive p01, later 36000, abandon"))
+    assert "(20 phút làm việc)" in report
+    assert "không có hoạt động nào từ 19 giờ 50 đến 05 giờ 50" in minutes
+
+
+def test_length_comes_with_the_time_that_lacked_the_quorum():
+    _, report = sealed_texts(after("items, at 19:40, alive p01, at 21:00, abandon"))
+    assert "(90 phút làm việc). Trong đó có 80 phút không đủ số lượng" in report
+
+
+def test_motion_that_was_never_put_is_stated():
+    m = after("motion, propose-motion i2 text='Sửa cầu', postpone-item i2")
+    assert "“Sửa cầu” đã nêu nhưng chưa đưa ra biểu quyết" in sealed_texts(m)[0]
+
+
+def test_member_left_out_of_a_congress_majority_is_named_after_coming():
+    m = hall("resolution", 12, kind="congress", mode="in_room", excused=("p10", "p11", "p12"))
+    m.openly(5)
+    m.wait(600).check_in("p10").closed()
+    in_both(m, "9 đảng viên, không gồm đồng chí Đảng viên 10", "10 đảng viên thì cần 6 phiếu")
+
+
+def test_majority_of_those_present_still_names_the_absent_voters():
+    m = hall("classify_member", 9, mode="in_room").give("p08", "leave").give("p09", "leave")
+    minutes, _ = sealed_texts(m.wait(20).propose("classify", "p01").board("p04", "p05"))
+    assert "với 7/9 đảng viên" in minutes
+    assert "Vắng lúc biểu quyết: các đồng chí Đảng viên 08, Đảng viên 09." in minutes

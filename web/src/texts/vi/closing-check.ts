@@ -17,6 +17,7 @@ export const t = texts({
   'cause.missing': 'Mời đồng chí chọn điều biên bản sẽ ghi.',
   'cause.late': 'Đến muộn',
   'cause.disconnected': 'Mất kết nối',
+  'cause.call_ended': 'Chủ trì ngắt cuộc gọi',
   'cause.on_hold': 'Điện thoại giữ máy',
   'cause.left': 'Rời họp',
   'cause.permitted': 'Đã xin phép rời họp',
