@@ -14,7 +14,7 @@ export const chairVote = {
   'vote.disapprove': 'Không tán thành',
   'vote.abstain': 'Không có ý kiến',
   'vote.not_voted': 'Chưa biểu quyết',
-  'vote.without': 'Không biểu quyết',
+  'vote.without': 'Vắng hoặc không biểu quyết',
   'vote.late': 'Có mặt, chưa biểu quyết ({n}):',
   'vote.late.more': ' và {n} đồng chí khác',
   'vote.not_voted.detail': '{here} có mặt, {away} vắng',

@@ -43,7 +43,10 @@
       onclick={() => controller.toggle('agenda')}
     >
       <span class="sr">{t('agenda.title')}</span>
-      {t(item ? 'head.item' : 'head.items', { number: item?.label ?? 0, all: view.items.length })}
+      {t(item ? 'head.item' : 'head.items', {
+        number: item?.label ?? 0,
+        all: view.items.at(-1)?.item.label ?? 0,
+      })}
     </button>
     <button
       class={{ short, enough: short === 0 }}

@@ -35,7 +35,8 @@
   <div class="item">
     {#if warning && !lost}<small>{warning}</small>
     {:else if current}
-      <span class="number">{t('item', { number: current.item.label, all: view.items.length })}</span
+      <span class="number"
+        >{t('item', { number: current.item.label, all: view.items.at(-1)?.item.label ?? 0 })}</span
       >
     {/if}
     {#if !untitled}
