@@ -16,6 +16,7 @@ from server.session.log.events import LoggedEvent
 from server.session.log.fold import fold
 from server.session.log.state import Motion, State
 from server.session.minutes.corrections import correction_title
+from server.session.record.people import with_distinct_names
 from server.verify.log.vote_history import short_title
 from voting.attendance import attendance_figure
 from voting.paper import Verdict
@@ -39,7 +40,8 @@ class Chapters(Model):
 
 def chapters_of(session: str, log: Sequence[LoggedEvent]) -> list[Chapter]:
     """Returns the chapters in order of time."""
-    state = fold(session, log)
+    folded = fold(session, log)
+    state = folded and with_distinct_names(folded)
     if state is None or state.opened_at is None:
         return []
     end = state.ended_at or state.time

@@ -17,6 +17,7 @@ from server.recordings.models import (
 from server.session.law.checkpoint import RecordingGap
 from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State
+from server.session.record.people import with_distinct_names
 from server.session.view.agenda_models import ShownPlace
 
 THUMBNAIL = "thumbnail.jpg"
@@ -25,7 +26,7 @@ MAX_SPEECH_GAP_MS = 3000
 
 def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
     """Builds the player's view of a recording: tracks, markers and gaps, with URLs at `base`."""
-    clock = RecordingClock(timeline.start_ms, timeline.end_ms)
+    state, clock = with_distinct_names(state), RecordingClock(timeline.start_ms, timeline.end_ms)
     lost = list(lost_marks(timeline, state))
     return Recording(
         session_id=state.session,

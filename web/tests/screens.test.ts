@@ -51,6 +51,7 @@ test('times, sizes, names and numbers read as people write them', () => {
   expect(duration(3725)).toBe('1:02:05');
   expect(bytes(1_300_000)).toBe('1,2 MB');
   expect(initials('Lò Văn Chung')).toBe('LC');
+  expect([initials, givenName].map((of) => of('Lò Văn An (số 4)'))).toEqual(['LA', 'An (số 4)']);
   expect(givenName('Lường Thị Sen')).toBe('Sen');
   const lettered = ['Lò Văn An A', 'Hà Sen B', 'Vàng Thị A', 'Lò Thị Như Ý'];
   expect(lettered.map(givenName)).toEqual(['An A', 'Sen B', 'A', 'Ý']);

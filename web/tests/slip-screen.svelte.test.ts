@@ -282,21 +282,6 @@ test.each(['a console', 'a shared screen'])('on %s no slip opens by itself', asy
   expect([document.querySelector('dialog'), posts]).toEqual([null, []]);
 });
 
-test('namesakes are told apart on the slip and in its review', async () => {
-  await enter('gach-ten');
-  const twins = live.view!.motion!.paper!.names.slice(0, 2);
-  const people = live.view!.people.map((one) =>
-    twins.includes(one.id) ? { ...one, name: 'Lò Văn An' } : one,
-  );
-  live.view = { ...live.view!, people };
-  const told = twins.map((id) => `Lò Văn An (số ${people.findIndex((one) => one.id === id) + 1})`);
-  await mark(0, 2);
-  for (const name of told) expect(text()).toContain(name);
-  await press('Xem lại phiếu');
-  await sees('Gửi phiếu kín');
-  for (const name of told) expect(text()).toContain(name);
-});
-
 test.each([
   [null, 'chưa gửi kịp nên không được tính'],
   ['h1', 'Đã bỏ phiếu kín'],

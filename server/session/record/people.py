@@ -1,7 +1,7 @@
 """Each member's attendance: when they were away, why, and which votes they missed."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from itertools import zip_longest
@@ -74,16 +74,23 @@ class Person:
         return not self.attended and self.member.attendance is Attendance.ABSENT
 
 
+def distinct_names(roster: Sequence[str]) -> list[str]:
+    """Puts the roster number after each name that several members have."""
+    counts = Counter(roster)
+    return [
+        say("ballots.minutes.namesake", name=name, n=number) if counts[name] > 1 else name
+        for number, name in enumerate(roster, 1)
+    ]
+
+
 def with_distinct_names(state: State) -> State:
-    """Returns the state with the roster number after each name that several members have."""
-    names = Counter(member.line.name for member in state.members.values())
-    if len(names) == len(state.members):
+    names = [member.line.name for member in state.members.values()]
+    if len(set(names)) == len(names):
         return state
-    members = dict(state.members)
-    for number, (person, member) in enumerate(state.members.items(), 1):
-        if names[member.line.name] > 1:
-            name = say("ballots.minutes.namesake", name=member.line.name, n=number)
-            members[person] = replace(member, line=replace(member.line, name=name))
+    members = {
+        person: replace(member, line=replace(member.line, name=name))
+        for (person, member), name in zip(state.members.items(), distinct_names(names), strict=True)
+    }
     by_id = {member.line.member_id: member.line.name for member in members.values()}
     tasks = (replace(row, name=by_id.get(row.member_id, row.name)) for row in state.convened.tasks)
     return replace(state, members=members, convened=replace(state.convened, tasks=tuple(tasks)))

@@ -10,6 +10,7 @@ from server.session.log.events import DraftQuestion
 from server.session.log.resolution import DraftTask, Part, ids_up_to, labels
 from server.session.log.resolution_difference import RowChange, difference, word_runs
 from server.session.log.state import State
+from server.session.record.people import with_distinct_names
 from server.session.view import draft_models
 
 Names = Mapping[str | None, str]
@@ -25,7 +26,7 @@ def drafts_view(state: State) -> list[draft_models.DraftShown]:
 
 def version_view(state: State, draft: Draft, version: int) -> draft_models.DraftTextShown:
     """Returns the view of one draft version, with its diff from the previous one."""
-    names: Names = dict(_names(state))
+    names: Names = dict(_names(with_distinct_names(state)))
     return draft_models.DraftTextShown(**_text(draft, version, max(1, version - 1), names))
 
 

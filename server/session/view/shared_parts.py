@@ -18,6 +18,7 @@ from server.session.log.outage_reasons import reason_text
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import Attendance, ItemStage, Member, Motion, State
 from server.session.minutes.minutes import minutes_to_read_out
+from server.session.record.people import with_distinct_names
 from server.session.view import models
 from server.session.view.agenda_models import LabelledItem, ShownPlace
 from server.session.view.closing_check import ClosingCheck, closing_check
@@ -47,7 +48,8 @@ class SharedViewParts:
     @cached_property
     def shared_fields(self) -> dict[str, Any]:
         """The fields of a view that do not depend on the viewer."""
-        state, context, convened = self.state, self.context, self.state.convened
+        state, context = with_distinct_names(self.state), self.context
+        convened = state.convened
         return {
             "id": state.session,
             "cell_name": convened.cell_name,

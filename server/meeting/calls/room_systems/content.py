@@ -131,17 +131,11 @@ def _result(view: SessionView, turns: int) -> Screen | None:
 
 
 def _secret_counts(view: SessionView, vote: PaperVote) -> Iterator[str]:
+    names = {person.id: person.name for person in view.people}
     for index, marks in enumerate(vote.sheet.marks if vote.sheet else ()):
         if vote.names:
-            yield f"{_listed_name(view, vote.names[index])}: {vote.rows[index].words}"
+            yield f"{names[vote.names[index]]}: {vote.rows[index].words}"
         yield " · ".join(f"{column}: {n}" for column, n in zip(vote.columns, marks, strict=True))
-
-
-def _listed_name(view: SessionView, person: str) -> str:
-    """Returns a name, with the number in the roster if another member has the same."""
-    number, name = next((n, one.name) for n, one in enumerate(view.people, 1) if one.id == person)
-    shared = sum(one.name == name for one in view.people) > 1
-    return say("room_screen.namesake", name=name, number=number) if shared else name
 
 
 def _counts(motion: Motion) -> list[str]:

@@ -1,5 +1,6 @@
 """Builds the API response with a session's draft resolutions and the comments on them."""
 
+from collections.abc import Iterator
 from typing import Literal
 
 from server.base.errors import NotFound
@@ -15,6 +16,7 @@ from server.session.law.case import CommentFact
 from server.session.log.resolution import ResolutionText, labels, text_data
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
+from server.session.record.people import distinct_names
 from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import convening
@@ -55,6 +57,11 @@ def draft_people(
     ]
 
 
+def _told_apart(people: list[models.DraftPerson]) -> Iterator[models.DraftPerson]:
+    for person, name in zip(people, distinct_names([who.name for who in people]), strict=True):
+        yield person.model_copy(update={"name": name})
+
+
 def prepared_drafts(
     conn: Connection, session_id: str, viewer: Principal, state: State | None
 ) -> models.PreparedDrafts:
@@ -92,7 +99,11 @@ def prepared_drafts(
     before_opening = state is None or (gathering and state.convened.under_law(2))
     return models.PreparedDrafts(
         drafts=shown,
-        people=[who for who in draft_people(conn, session, state) if i_lead or who.id in named],
+        people=[
+            who
+            for who in _told_apart(draft_people(conn, session, state))
+            if i_lead or who.id in named
+        ],
         free_items=[item_id for item_id in resolution_items(items) if item_id not in texts],
         may_edit=i_lead and before_opening and session.kind not in PARTIAL,
         may_comment=gathering and person is not None,

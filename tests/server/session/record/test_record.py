@@ -191,6 +191,8 @@ def test_namesakes_are_told_apart():
     minutes, _ = sealed_texts(m)
     assert "Phát biểu: các đồng chí Lò Văn An (số 4), Lò Văn An (số 5)." in minutes
     assert minutes.count("Lò Văn An") == minutes.count("Lò Văn An (số ")
+    shown = m.view("p02").model_dump_json()
+    assert shown.count("Lò Văn An") == shown.count("Lò Văn An (số ") >= 3
 
 
 def test_recorded_time_is_what_the_recorder_confirmed_outside_recesses():

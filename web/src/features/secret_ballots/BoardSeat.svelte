@@ -4,7 +4,6 @@
   import type { Motion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { BoardPhone } from './protocol/trustee.svelte';
-  import { listedName } from '$features/session/listed-name';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -32,7 +31,7 @@
   const named = (people: string[]) =>
     (live.view?.people ?? [])
       .filter(({ id }) => people.includes(id))
-      .map(({ id }) => ({ id, name: listedName(live.view, id) }));
+      .map(({ id }) => ({ id, name: live.name(id) }));
 
   const saidLost = $derived(!!motion.box?.without_part.includes(live.view?.me ?? ''));
   $effect(() => {

@@ -1,7 +1,6 @@
 <!-- One secret ballot on devices as it stands, the same for chair, board and members. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { listedName } from '$features/session/listed-name';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import { t } from '$texts/vi/box';
@@ -21,7 +20,7 @@
   let { live, motion, children }: Props = $props();
   const { paper, box, state } = $derived(motion);
   const board = $derived(box?.board ?? paper.board);
-  const name = (person: string) => listedName(live.view, person);
+  const name = (person: string) => live.name(person);
   const names = (people: string[]) => people.map(name).join(', ');
 </script>
 

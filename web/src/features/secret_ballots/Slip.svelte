@@ -11,7 +11,6 @@
   import { checkElection, type Checked } from './protocol/check';
   import { makeBallot, type Encrypted } from './protocol/client';
   import { examine, kindOf, press, unmarked, type Marks } from './protocol/marks';
-  import { listedName } from '$features/session/listed-name';
   import { LogNotLoaded } from '$features/session/protocol/signed-commands';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -69,7 +68,7 @@
   const slip = $derived(unwatched && !live.broken ? checked?.slip : undefined);
   const kind = $derived(slip && kindOf(slip));
   const labels = $derived(
-    slip?.names.length ? slip.names.map((id) => listedName(live.view, id)) : [motion.text],
+    slip?.names.length ? slip.names.map((id) => live.name(id)) : [motion.text],
   );
   const finding = $derived(slip && examine(slip, marks));
   const hint = $derived(

@@ -14,17 +14,19 @@ export function bytes(n: number): string {
 /** As `_LETTERED` in server/base/names.py. */
 const LETTERED = /^(\S+ (?!văn |thị )\S+ [bcdđgh]|(\S+ ){3,}[a-eđgh])$/i;
 
-/** Vietnamese call a person by the last word, with a namesake's letter: `Sen`, `An B` */
-export const givenName = (name: string) =>
-  name
-    .trim()
-    .split(/\s+/)
-    .slice(LETTERED.test(name) ? -2 : -1)
-    .join(' ');
+/** Without the roster number that the server gives to namesakes: `Lò Văn An (số 4)` */
+export const bareName = (name: string) => name.replace(/ \(\S+ \d+\)$/, '');
+
+/** Vietnamese call a person by the last word, with a namesake's letter or number: `Sen`, `An B` */
+export function givenName(name: string): string {
+  const bare = bareName(name);
+  const words = bare.trim().split(/\s+/);
+  return words.slice(LETTERED.test(bare) ? -2 : -1).join(' ') + name.slice(bare.length);
+}
 
 /** Family and given name: `Lò Văn Chung` → `LC` */
 export function initials(name: string): string {
-  const words = name.trim().split(/\s+/);
+  const words = bareName(name).trim().split(/\s+/);
   const first = words[0]?.[0] ?? '';
   return words.length > 1 ? (first + (words.at(-1)?.[0] ?? '')).toUpperCase() : first.toUpperCase();
 }

@@ -10,7 +10,6 @@
   import type { Motion, Person } from '$lib/api/types';
   import { clock } from '$lib/i18n/format';
   import { phone as grouped } from '$lib/i18n/phone';
-  import { listedName } from '$features/session/listed-name';
   import Button from '$lib/ui/Button.svelte';
   import { inGroups } from '$lib/ui/fingerprint';
   import ConnectionQuality from '$lib/ui/ConnectionQuality.svelte';
@@ -35,7 +34,6 @@
     phone?: string;
   }
   let { controller, person, motion = null, roll = false, phone = '' }: Props = $props();
-  const listed = $derived(listedName(controller.view, person.id));
   let open = $state(false);
   const id = $props.id();
 
@@ -227,12 +225,12 @@
   <div class="row">
     {#if more.length}
       <button class="who" aria-expanded={open} aria-controls={id} onclick={() => (open = !open)}>
-        <span class="name">{listed}&nbsp;<ChevronDown size={18} /></span>
+        <span class="name">{person.name}&nbsp;<ChevronDown size={18} /></span>
         {#if detail}<span class="detail">{detail}</span>{/if}
       </button>
     {:else}
       <div class="who">
-        <span class="name">{listed}</span>
+        <span class="name">{person.name}</span>
         {#if detail}<span class="detail">{detail}</span>{/if}
       </div>
     {/if}

@@ -2,7 +2,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { SessionView } from '$lib/api/types';
-  import { listedName } from '$features/session/listed-name';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -15,9 +14,7 @@
   /** The motion whose sheet is open: whoever reads it goes on reading when the chair goes on. */
   let opened = $state('');
   const read = $derived(view.motions.find((one) => one.id === opened && !one.paper?.replaced));
-  const names = $derived(
-    (motion ? elected(motion) : []).map((one) => listedName(view, one)).join(', '),
-  );
+  const names = $derived((motion ? elected(motion) : []).map((one) => live.name(one)).join(', '));
   const counts = $derived(live.may('enter-count'));
 </script>
 

@@ -10,7 +10,6 @@
   import type { Person, SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
-  import { listedName } from '$features/session/listed-name';
   import { roomStage } from '$texts/vi/room-stage';
   import { roomSheets } from '$texts/vi/room-sheets';
   import { callStatus } from '../telephone/calls';
@@ -62,11 +61,7 @@
       <h3>{s(section.title, { count: section.rows.length })}</h3>
       <div class="rows">
         {#each section.rows as person (person.id)}
-          <PersonRow
-            name={listedName(view, person.id)}
-            detail={detail(person)}
-            honour={person.honour}
-          >
+          <PersonRow name={person.name} detail={detail(person)} honour={person.honour}>
             {#snippet end()}
               {#if person.place === 'in_room'}
                 <span class="place"><MapPin size={18} />{s('inRoom')}</span>

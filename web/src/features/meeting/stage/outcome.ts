@@ -1,6 +1,5 @@
 /** What an announced vote decided, in the words that every screen puts first. */
 import type { Motion, SessionView } from '$lib/api/types';
-import { listedName } from '$features/session/listed-name';
 import { t } from '$texts/vi/result';
 
 export interface Outcome {
@@ -15,7 +14,7 @@ export function outcomeOf(motion: Motion, people: SessionView['people']): Outcom
   if (paper?.form === 'election') {
     const names = paper.names
       .filter((_, at) => paper.rows[at]?.verdict === 'elected')
-      .map((id) => listedName({ people }, id));
+      .map((id) => people.find((person) => person.id === id)?.name);
     return names.length
       ? { words: t('elected', { names: names.join(', ') }), kind: 'passed' }
       : { words: t('nobodyElected'), kind: 'rejected' };

@@ -3,7 +3,6 @@
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import PostNotice from '$features/session/PostNotice.svelte';
-  import { listedName } from '$features/session/listed-name';
   import { telephone } from '$texts/vi/telephone';
 
   /** Only a console gives `onhold`. */
@@ -17,8 +16,8 @@
         stage === 'identifying'
           ? t('unknown')
           : stage === 'interrupted'
-            ? t('cutOff', { name: listedName(view, person) })
-            : listedName(view, person),
+            ? t('cutOff', { name: view.people.find((member) => member.id === person)?.name ?? '' })
+            : (view.people.find((member) => member.id === person)?.name ?? ''),
       )
       .join(', ');
   const listening = $derived(namesAt('identifying', 'attending', 'interrupted'));

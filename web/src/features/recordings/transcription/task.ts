@@ -3,6 +3,7 @@
  * asked.
  */
 import { OFFSET } from '$lib/i18n/format';
+import { bareName } from '$lib/i18n/written';
 import { spoken } from '$texts/vi/spoken';
 import type { SpokenLine } from './types';
 
@@ -22,7 +23,8 @@ const spaced = (text: string) =>
 /** Each is empty where the words leave it open. */
 export function taskOf(line: Said, people: Named[]): { person: string; due: string } {
   const text = spaced(line.text);
-  return { person: whom(text, line.person, people), due: deadline(text, line.from_ms) };
+  const called = people.map(({ id, name }) => ({ id, name: bareName(name) }));
+  return { person: whom(text, line.person, called), due: deadline(text, line.from_ms) };
 }
 
 function whom(text: string, speaker: string | null, people: Named[]): string {

@@ -1,7 +1,6 @@
 <!-- What chair and secretary must know or do at each stage of a secret ballot on devices. -->
 <script lang="ts">
   import type { Motion } from '$lib/api/types';
-  import { listedName } from '$features/session/listed-name';
   import Banner from '$lib/ui/Banner.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import { t } from '$texts/vi/box';
@@ -15,7 +14,7 @@
 
   let { controller, motion }: { controller: ConsoleController; motion: Motion } = $props();
   const { box, state } = $derived(motion);
-  const name = (person: string) => listedName(controller.view, person);
+  const name = (person: string) => controller.name(person);
   const names = (people: string[]) => people.map(name).join(', ');
   /** A deputy at a console is not told who has voted. */
   const late = $derived(

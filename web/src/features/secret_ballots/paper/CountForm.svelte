@@ -3,7 +3,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
-  import { listedName } from '$features/session/listed-name';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -47,7 +46,7 @@
     } else if (papers.slice(0, 3).some(empty)) {
       action.error = t('form.missing');
     } else if (forgotten) {
-      action.error = t('form.forgotten', { name: listedName(live.view, forgotten.person) });
+      action.error = t('form.forgotten', { name: live.name(forgotten.person) });
     } else {
       const counted = { issued, returned, valid, invalid, marks };
       void action.run(() =>
@@ -79,7 +78,7 @@
     {#if names.length > 1 && columns.length > 1}{t('form.boxes')}{/if}
   </p>
   {#each rows as row (row.person)}
-    {@render group(row.person ? listedName(live.view, row.person) : t('form.question'), row.cells)}
+    {@render group(row.person ? live.name(row.person) : t('form.question'), row.cells)}
   {/each}
   {#if action.error}<p class="warn" role="alert">{action.error}</p>{/if}
   <Button kind="primary" type="submit" wide busy={action.busy}>{t('form.send')}</Button>

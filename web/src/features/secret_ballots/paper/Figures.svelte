@@ -1,7 +1,6 @@
 <!-- The count of a secret ballot, and what it comes to for each name. -->
 <script lang="ts">
   import type { CountSheet, PaperVote } from '$lib/api/types';
-  import { listedName } from '$features/session/listed-name';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import { t } from '$texts/vi/paper';
   import { PAPERS } from './paper';
@@ -29,7 +28,7 @@
     {@const person = paper.names[at]}
     <li>
       <p class="who">
-        {#if person}<b>{listedName(live.view, person)}</b>{/if}
+        {#if person}<b>{live.name(person)}</b>{/if}
         <b class={TONES[row.verdict] ?? 'second'}>{row.words}</b>
       </p>
       <p>

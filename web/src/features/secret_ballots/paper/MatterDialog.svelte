@@ -4,7 +4,6 @@
   import { untrack } from 'svelte';
   import { get } from '$lib/api/client';
   import { resource } from '$lib/state/resource.svelte';
-  import { listedName } from '$features/session/listed-name';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -28,7 +27,7 @@
 
   const offer = $derived(offers.find((one) => one.purpose === purpose));
   const people = $derived(
-    offer?.people.map((id) => ({ value: id, label: listedName(controller.view, id) })) ?? [],
+    offer?.people.map((id) => ({ value: id, label: controller.name(id) })) ?? [],
   );
 
   function choose(chosen: string) {

@@ -1,7 +1,6 @@
 <!-- The names on a slip, in their order, to be read out. -->
 <script lang="ts">
   import type { PaperVote } from '$lib/api/types';
-  import { listedName } from '$features/session/listed-name';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import { t } from '$texts/vi/paper';
 
@@ -11,7 +10,7 @@
 {#if paper.names.length}
   <h3>{t('list', { n: paper.names.length })}</h3>
   <ol>
-    {#each paper.names as person (person)}<li>{listedName(live.view, person)}</li>{/each}
+    {#each paper.names as person (person)}<li>{live.name(person)}</li>{/each}
   </ol>
 {/if}
 

@@ -2,7 +2,6 @@
 <script lang="ts">
   import Printer from '@lucide/svelte/icons/printer';
   import type { Snippet } from 'svelte';
-  import { listedName } from '$features/session/listed-name';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
@@ -22,7 +21,7 @@
   }
   let { live, motion, children }: Props = $props();
   const paper = $derived(motion.paper);
-  const name = (person: string) => listedName(live.view, person);
+  const name = (person: string) => live.name(person);
   const names = (people: string[]) => people.map(name).join(', ');
   /** Chair, minute-taker and counting board print, until the count is entered. */
   const prints = $derived(

@@ -3,7 +3,6 @@
 <script lang="ts">
   import type { SessionView } from '$lib/api/types';
   import { day } from '$lib/i18n/format';
-  import { listedName } from '$features/session/listed-name';
   import Printed from '$lib/ui/Printed.svelte';
   import { t as p } from '$texts/vi/paper';
   import { t } from '$texts/vi/paper-forms';
@@ -11,7 +10,7 @@
 
   let { view, motion }: { view: SessionView; motion: OnPaper } = $props();
   const paper = $derived(motion.paper);
-  const nameOf = (id: string) => listedName(view, id);
+  const nameOf = (id: string) => view.people.find((member) => member.id === id)?.name ?? '';
   /** With more names than seats, voters strike names out and mark no box. */
   const strikes = $derived(paper.form === 'election' && paper.columns.length === 1);
   const how = $derived(
