@@ -55,7 +55,15 @@
   );
 </script>
 
-<li id={line.key} {...dragging}>
+<!-- Not spread: that would add 2 KB of Svelte to every member's first download. -->
+<li
+  id={line.key}
+  class={dragging.class}
+  ondragstart={dragging.ondragstart}
+  ondragover={dragging.ondragover}
+  ondrop={dragging.ondrop}
+  ondragend={dragging.ondragend}
+>
   <div class="row" role="group" aria-label={t('draft.item', { number })}>
     <b class="grip" draggable="true"><Grip size={16} />{number}</b>
     <div class="title">
