@@ -110,7 +110,7 @@ async def test_session_reviews_last_months_task_and_is_scored(stack: Stack) -> N
         await chair.step().click()
         await expect(dialog).to_contain_text("quy định ít nhất 90 phút")
         await dialog.get_by_role("button").last.click()
-        await sen.sees("Đang xét việc của đồng chí")
+        await sen.sees("Việc của đồng chí cần xét")
         await sen.picture("course-review-member")
         await chair.sees("Rà soát trước khi đọc biên bản")
         await chair.picture("course-check")

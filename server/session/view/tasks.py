@@ -93,12 +93,12 @@ def work_view(state: State) -> WorkShown:
 
 
 def _under_review(state: State) -> list[TaskUnderReview]:
-    """Returns the next task to review, and then the last one reviewed under this item."""
+    """Returns the task last reviewed under this item, and all that wait: any may be next."""
     if state.stage not in (Stage.ITEMS, Stage.CONCLUDING) or not time_to_review(state):
         return []
     here = (step.event for step in state.history.steps if step.item == state.current)
     last = [event.task for event in here if isinstance(event, TaskReviewed)][-1:]
-    tasks = tasks_to_review(state)[:1] + [task for task in state.convened.tasks if task.id in last]
+    tasks = [task for task in state.convened.tasks if task.id in last] + tasks_to_review(state)
     people = {member.line.member_id: person for person, member in state.members.items()}
     return [TaskUnderReview(id=task.id, person=people.get(task.member_id)) for task in tasks]
 

@@ -64,7 +64,7 @@ def test_unrecorded_chair_is_not_offered_to_be_muted() -> None:
     assert "mute_microphone" not in others(m)
 
 
-def test_members_see_the_next_task_and_the_last_outcome() -> None:
+def test_members_see_the_last_outcome_and_every_waiting_task() -> None:
     def shown() -> list[str]:
         return [task.id for task in m.view("p04").work.under_review]
 
@@ -72,9 +72,9 @@ def test_members_see_the_next_task_and_the_last_outcome() -> None:
     assert shown() == []
     m.give("p01", "finish-item", item="i1").give("p01", "postpone-item", item="i2", reason="Muộn")
     m.give("p01", "conclude", text="")
-    assert shown() == ["s0:t1"]
-    m.give("p01", "review-task", task="s0:t1", outcome="ongoing")
-    assert shown() == ["s0:t2", "s0:t1"]
+    assert shown() == ["s0:t1", "s0:t2", "s0:t3"]
+    m.give("p01", "review-task", task="s0:t2", outcome="ongoing")
+    assert shown() == ["s0:t2", "s0:t1", "s0:t3"]
     assert for_audience(m.view("")).work.under_review == []
 
 
