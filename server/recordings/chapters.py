@@ -17,8 +17,8 @@ from server.session.log.fold import fold
 from server.session.log.state import Motion, State
 from server.session.minutes.corrections import correction_title
 from server.session.record.people import with_distinct_names
+from server.session.record.record import SessionRecord
 from server.verify.log.vote_history import short_title
-from voting.attendance import attendance_figure
 from voting.paper import Verdict
 from voting.tally import Tally
 
@@ -75,8 +75,9 @@ def _event_chapter(state: State, entry: LoggedEvent) -> Chapter | None:
 
 
 def _roll_call(state: State, at: datetime) -> Chapter:
-    attended, expected = attendance_figure(member.attendee for member in state.members.values())
-    figures = say("chapters.attendance", attended=attended, expected=expected)
+    record, figures = SessionRecord(state), ""
+    for count in map(record.count_at, record.steps(events.RollCallFinished)):
+        figures = say("chapters.attendance", present=count.present, base=count.base)
     until = state.roll_at or at
     return Chapter(kind="roll", at=at, until=until, title=say("chapters.roll"), figures=figures)
 

@@ -33,7 +33,7 @@ async def test_officers_finding_reaches_cell_and_reply_reaches_officer(
         await officer.press("Tìm")
         await officer.press(re.compile(r"^Chi bộ bản Thử"))
         await officer.page.get_by_role("tab", name="Nhận xét").click()
-        await officer.sees("Có mặt 4/6 = 66,66%")
+        await officer.sees("Dự họp 4/6 = 66,66%")
         await write(officer, "Ghi nhận xét", "Vì sao vắng hai người?")
         secretary = await of_cell(pair[0], "secretary")
         await exchange(pair[0])

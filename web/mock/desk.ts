@@ -38,7 +38,7 @@ export const history = (length = 5): History => ({
       tasks_due: 5,
       tasks_done: 3 + (n % 3),
     },
-    anomalies: n ? [] : [{ kind: 'attendance', sentence: 'Có mặt 15/20 = 75%, dưới mức 85%.', at }],
+    anomalies: n ? [] : [{ kind: 'attendance', sentence: 'Dự họp 15/20 = 75%, dưới mức 85%.', at }],
   })),
 });
 

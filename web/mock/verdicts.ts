@@ -85,7 +85,7 @@ const usual = (): Answers => ({
   lawful: answer(
     'good',
     'Đúng',
-    'Được phép họp trực tuyến; 27/30 có mặt.',
+    'Được phép họp trực tuyến; 27/30 dự họp.',
     ground('good', 'Văn bản cho phép số 12-CV/ĐU có trong sổ của cấp ủy.'),
     ground('good', '3 kết quả tính theo đúng mức cần đạt.'),
   ),

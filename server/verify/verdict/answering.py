@@ -222,7 +222,7 @@ def _summary(history: History, grounds: Sequence[Ground]) -> str:
     calls = f", {callers} qua cuộc gọi điện thoại" if callers else ""
     if any(ground.code == "telephone_quorum" for ground in grounds):
         calls += ", nhờ đó mới đủ người"
-    return f"{permit}; {attended}/{expected} có mặt{calls}."
+    return f"{permit}; {attended}/{expected} dự họp{calls}."
 
 
 def _leading(grounds: Sequence[Ground]) -> str:

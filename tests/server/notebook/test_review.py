@@ -196,7 +196,7 @@ async def test_yearly_summary_is_computed_from_records_and_keeps_edits(cell: Cel
         "Năm 2026 có 1 buổi họp đã bế mạc: 1 buổi sinh hoạt thường kỳ.",
         "Hệ thống chưa có biên bản sinh hoạt thường kỳ của tháng 1, 2, 4, 5, 6, 7, 8, 9, 10, 11.",
         "Chưa đến tháng 12.",
-        "Ở các buổi họp toàn chi bộ, có mặt 6/6 lượt, đạt 100%; "
+        "Ở các buổi họp toàn chi bộ, dự họp 6/6 lượt, đạt 100%; "
         "vắng có lý do 0 lượt, không có lý do 0 lượt.",
         "Chi bộ chấm điểm 1 buổi, bình quân 82 điểm: 1 buổi loại Khá.",
         "Theo biên bản, chi bộ đã thông qua 1 nghị quyết.",

@@ -53,7 +53,7 @@ def test_election_chapter_names_the_winner() -> None:
     assert chapters(meeting)[-1].note == "Trúng cử: Đảng viên 04"
 
 
-def test_chapters_answers_and_figures_give_the_same_attendance() -> None:
+def test_attendance_counts_members_and_the_roll_call_counts_voters() -> None:
     """p06 is absent, p07 suspended, p08 a visitor, p09 probationary, p10 and p11 exempt."""
     summons = convened(8, 1, 2)
     roster = list(summons.roster)
@@ -66,5 +66,5 @@ def test_chapters_answers_and_figures_give_the_same_attendance() -> None:
 
     figures = compute_figures(meeting.state).figures
     assert (figures.attended, figures.expected) == (7, 8)
-    assert chapters(meeting)[0].figures == "7/8 có mặt"
-    assert answers(meeting).lawful.sentence.endswith("; 7/8 có mặt.")
+    assert chapters(meeting)[0].figures == "6/7 chính thức có mặt"
+    assert answers(meeting).lawful.sentence.endswith("; 7/8 dự họp.")

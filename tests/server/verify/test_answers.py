@@ -55,7 +55,7 @@ def test_verdict_on_ordinary_session_is_lawful_intact_but_awaiting_witnesses(fiv
         ("good", "Nguyên vẹn"),
         ("open", "Chưa xác nhận"),
     ]
-    assert verdict.lawful.sentence == ("Có nêu giấy phép; 7/7 có mặt.")
+    assert verdict.lawful.sentence == ("Có nêu giấy phép; 7/7 dự họp.")
     (vote,) = verdict.votes
     assert (vote.in_favour, vote.signed, vote.by_hand, vote.label) == (5, 5, 0, "Còn thiếu 4")
 

@@ -58,7 +58,7 @@ async def test_missed_session_is_moved_over_new_year_and_stays_decembers(cell: C
     calendar = await cell.desk("GET", f"{CELL}/calendar", cell_id=cell.id)
     assert "Tháng 12/2026: đã họp ngày 02/01, sau hạn" in str(calendar)
     assert "Tháng 01/2027: chưa triệu tập" in str(calendar)
-    assert "có mặt 6/7 lượt" in await year_summary(cell, "2026")
+    assert "dự họp 6/7 lượt" in await year_summary(cell, "2026")
     assert "có mặt" not in await year_summary(cell, "2027")
     assert (await prepare(cell, "2027-01-06T19:30+07:00")).month == "2027-01"
 
@@ -106,7 +106,7 @@ async def test_years_attendance_leaves_out_members_who_need_not_come(cell: Cell)
     member = {"name": "Lò Văn Yên", "phone": "0900000199", "kind": "probationary", "exempt": True}
     await cell.desk("POST", f"{CELL}/members", member, cell_id=cell.id)
     assert len((await hold(cell, 2)).members) == 8
-    assert "có mặt 12/14 lượt, đạt 85,71%" in await year_summary(cell, "2027")
+    assert "dự họp 12/14 lượt, đạt 85,71%" in await year_summary(cell, "2027")
 
 
 async def test_copied_agenda_omits_items_that_only_open_or_close(cell: Cell) -> None:

@@ -14,7 +14,7 @@ export const figures = {
   none: 'Chưa có buổi họp nào được báo cáo.',
   sum: '{n} buổi họp, {odd} buổi có điểm cần lưu ý',
   more: 'Xem thêm',
-  attendance: 'Có mặt',
+  attendance: 'Dự họp',
   partly: 'Dự một phần',
   'partly.n': '{n} người dự một phần',
   minutes: 'Thời lượng',

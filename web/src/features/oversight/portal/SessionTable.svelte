@@ -35,7 +35,9 @@
 
   function attendanceOf({ tile, summary }: Row): string {
     if (summary?.figures) return `${summary.figures.attended}/${summary.figures.expected}`;
-    return tile?.present == null ? '' : `${tile.present}/${tile.base}`;
+    return tile?.present == null
+      ? ''
+      : t('presentNow', { present: tile.present, base: tile.base ?? '' });
   }
 </script>
 
