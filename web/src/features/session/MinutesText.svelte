@@ -11,7 +11,16 @@
 
 <div>
   {#each blocksOf(text, wording) as block, at (at)}
-    {#if block.kind === 'table'}
+    {#if block.kind === 'table' && block.rows.length === 1}
+      <!-- A vote's counts stand one below another, to fit a phone. -->
+      <table class="counts">
+        <tbody>
+          {#each block.head as cell, x (x)}
+            <tr><th scope="row">{cell}</th><td>{block.rows[0]?.[x]}</td></tr>
+          {/each}
+        </tbody>
+      </table>
+    {:else if block.kind === 'table'}
       <WideTable label={block.head.join(', ')}>
         <table>
           <thead
@@ -55,6 +64,9 @@
   table {
     width: 100%;
     border-collapse: collapse;
+  }
+  .counts {
+    max-width: 24em;
   }
   th,
   td {

@@ -295,6 +295,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Thư ký đọc biên bản',
     line: 'Cả chi bộ thấy cùng một bản trên máy mình.',
   },
+  read_again: {
+    button: 'Đọc biên bản',
+    head: 'Cần đọc lại biên bản',
+    line: 'Biên bản vừa được sửa, hoặc lúc đọc chưa đủ người. Chi bộ còn thấy bản đã đọc.',
+  },
   agree_minutes: {
     button: 'Chi bộ thông qua biên bản',
     head: 'Chi bộ thông qua biên bản',

@@ -10,6 +10,7 @@ export const t = texts({
   absences: 'Người rời họp',
   'absences.none': 'Không có lần vắng giữa buổi nào cần ghi.',
   since: '{name} vắng từ {since}',
+  at: '{name} vắng lúc {since}',
   between: '{name} vắng {since}–{until}',
   missed: 'Không dự biểu quyết mục {items}.',
   explain: 'Ghi lý do',

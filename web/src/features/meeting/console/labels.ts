@@ -106,7 +106,8 @@ export function labelsOf(controller: ConsoleController, act: Pressed): ActLabels
 const onDevices = ({ view }: ConsoleController) => !!view.next.act?.code.endsWith('_box');
 
 function ownLabels(controller: ConsoleController, act: Pressed): ActLabels {
-  const code = codeOf(act);
+  const again = act.command === 'read-minutes' && controller.view.stage === 'minutes';
+  const code = again ? 'read_again' : codeOf(act);
   const objected = code === 'announce' && act.params?.objections ? 'announce_objected' : code;
   const wrong = act.body.standing === 'as_convened' ? 'note_standing_wrong' : objected;
   const choosing = /^(open|repeat)_paper$/.test(code) && onDevices(controller);

@@ -25,6 +25,9 @@
   const items = $derived(
     check?.without_notes.flatMap((id) => controller.item(id)?.item ?? []) ?? [],
   );
+  const absences = $derived(
+    [...(check?.absences ?? [])].sort((a, b) => +!a.choices.length - +!b.choices.length),
+  );
   const scored = $derived(work.sheet.length > 0);
   const untracked = $derived.by(() => {
     const tasks = work.tasks.map((task) => ({
@@ -38,8 +41,14 @@
 
   const length = (seconds: number) =>
     seconds < 120 ? t('seconds', { n: seconds }) : t('minutes', { n: Math.floor(seconds / 60) });
-  const titleOf = ({ name, since, until }: Absence) =>
-    t(until ? 'between' : 'since', { name, since: clock(since), until: until ? clock(until) : '' });
+  function titleOf(away: Absence): string {
+    const [since, until] = [clock(away.since), away.until ? clock(away.until) : ''];
+    return t(!until ? 'since' : since === until ? 'at' : 'between', {
+      name: away.name,
+      since,
+      until,
+    });
+  }
 </script>
 
 {#snippet button(label: string, subject: string, form: ConsoleController['form'])}
@@ -65,24 +74,6 @@
         {:else}{t('tasks.done', { n: work.reviewed.length })}{/each}
       </CheckRow>
     {/if}
-    <CheckRow title={t('absences')} open={check.absences.some(isUnexplained)}>
-      {#each check.absences as away, at (at)}
-        {@const title = titleOf(away)}
-        <div>
-          <p>
-            <b>{title}</b><br />
-            {t(`cause.${away.cause}`)}{away.reason && `: “${away.reason}”`}.
-            {#if away.missed.length}{t('missed', { items: away.missed.join(', ') })}{/if}
-          </p>
-          {#if away.choices.length}
-            {@render button(isUnexplained(away) ? t('explain') : course('note.correct'), title, {
-              Form: AbsenceDialog,
-              given: { away, title },
-            })}
-          {/if}
-        </div>
-      {:else}{t('absences.none')}{/each}
-    </CheckRow>
     <CheckRow title={t('notes')} open={items.length > 0}>
       {#if items.length}
         <div>
@@ -122,5 +113,24 @@
         })}
       </CheckRow>
     {/if}
+    <!-- Last, because this list can be long. -->
+    <CheckRow title={t('absences')} open={check.absences.some(isUnexplained)}>
+      {#each absences as away, at (at)}
+        {@const title = titleOf(away)}
+        <div>
+          <p>
+            <b>{title}</b><br />
+            {t(`cause.${away.cause}`)}{away.reason && `: “${away.reason}”`}.
+            {#if away.missed.length}{t('missed', { items: away.missed.join(', ') })}{/if}
+          </p>
+          {#if away.choices.length}
+            {@render button(isUnexplained(away) ? t('explain') : course('note.correct'), title, {
+              Form: AbsenceDialog,
+              given: { away, title },
+            })}
+          {/if}
+        </div>
+      {:else}{t('absences.none')}{/each}
+    </CheckRow>
   </Panel>
 {/if}
