@@ -43,13 +43,13 @@ class SharedViewParts:
         self, state: State, context: ViewContext, now: datetime, head: models.Head
     ) -> None:
         self.state, self.context, self.now, self.head = state, context, now, head
+        self.named = with_distinct_names(state)
         self._motions: dict[tuple[str, MotionVisibility], models.Motion] = {}
 
     @cached_property
     def shared_fields(self) -> dict[str, Any]:
         """The fields of a view that do not depend on the viewer."""
-        state, context = with_distinct_names(self.state), self.context
-        convened = state.convened
+        state, context, convened = self.named, self.context, self.state.convened
         return {
             "id": state.session,
             "cell_name": convened.cell_name,

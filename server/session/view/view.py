@@ -35,7 +35,8 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
     me = viewer.person if viewer.person in state.members else None
     presides = me is not None and me in (state.chair, state.secretary)
     text = _minutes(parts, presides)
-    case = CommandContext(state, None, me or "", parts.now, context.facts(viewer.factor_at))
+    named = parts.named if state.convened.under_law(4) else state
+    case = CommandContext(named, None, me or "", parts.now, context.facts(viewer.factor_at))
     shown = [
         with_own_ballot(case, motion, parts.motion(motion, visibility_for(motion, me, presides)))
         for motion in state.motions.values()
