@@ -86,7 +86,7 @@ def _votes(minutes: str) -> Facts:
         passed = "Nội dung được thông qua" in rest
         results.append((name, text, share, _number(r"cần có: (\d+)", rest), passed))
         presences.append(present)
-        labels = ("Không tán thành", "Không có ý kiến", "Vắng lúc biểu quyết")
+        labels = ("Không tán thành", "Không có ý kiến", "không biểu quyết", "Vắng lúc biểu quyết")
         named = (_names(_last(f"{label}: ([^.]+)", rest)) for label in labels)
         others.append((time, *map(int, counts.split(" · ")), *named))
     return {"results": results, "other ballots": others, "present at openings": presences}

@@ -87,8 +87,8 @@ class Truth:
             set(self.story.voters_present(vote.end)) - {*vote.choices},
             self.away_at(vote),
         )
-        counts = map(len, (against, abstaining, silent, away))
-        return self.clock(vote.start), *counts, *map(self.names, (against, abstaining, away))
+        groups = against, abstaining, list(silent), away
+        return self.clock(vote.start), *map(len, groups), *map(self.names, groups)
 
     def _absence(self, absence: Absence) -> tuple[str, ...]:
         if absence.cause == "late":

@@ -9,6 +9,7 @@ from typing import Literal
 
 from server.base.texts import say
 from server.session.log.call_state import CallStep
+from server.session.log.history import BRIEF
 from server.session.log.state import Attendance, Member, Place, State, Status
 from server.session.record.periods import Period
 
@@ -114,13 +115,13 @@ def all_absences(state: State, member: Member, end: datetime) -> Iterator[Absenc
 
 
 def _late_arrival(state: State, member: Member, opened_at: datetime) -> datetime | None:
-    """When a member came who missed the roll call, or for whom it waited long."""
+    """When a member came who missed the roll call, or connected well after the opening."""
     if state.came_late(member):
         return member.intervals[0].start
     if not member.arrivals or (first := member.arrivals[0]).place is Place.IN_ROOM:
         return None
     came = first.at if first.how == "telephone" else member.came_at
-    return came if came and opened_at + LONG < came <= first.at else None
+    return came if came and opened_at + BRIEF <= came <= first.at else None
 
 
 def _by_cause(member: Member, away: Period) -> list[Absence]:

@@ -63,7 +63,9 @@ def attendance_list(facts: SessionFacts) -> Iterator[Block]:
         (str(n), person.name, str(person.minutes), ". ".join(map(capital, _notes(record, person))))
         for n, person in enumerate(record.people.values(), 1)
     )
-    yield paragraph(text("annex.minutes", minutes=record.minutes))
+    causes = {absence.cause for person in record.people.values() for absence in person.absences}
+    delay = text("annex.delay") if "disconnected" in causes else ""
+    yield paragraph(joined(text("annex.minutes", minutes=record.minutes), delay))
     yield Table((2, 9, 5, 17), head("n", "name", "minutes", "remarks"), rows)
 
 

@@ -173,7 +173,7 @@ class Proceedings:
             attached = text("text_attached", version=draft.version)
             yield paragraph(attached if draft.motion else drafts.text(fate, version=draft.version))
         for motion in self.state.motions_on(item.line.id):
-            if motion.opened_at is None and not draft:
+            if motion.opened_at is None and not (draft or motion.matter):
                 yield paragraph(text("not_put", text=in_quotes(motion.text)))
         if item.conclusion:
             yield paragraph(conclusion_sentence(item.conclusion))

@@ -111,7 +111,7 @@ def _session(record: SessionRecord) -> str:
         "came",
         count=len(record.attendees),
         expected=len(record.expected),
-        partly=f", {text('partly', count=partly)}" if partly else "",
+        partly=f", {text('partly', count=partly)} {text('partly_means')}" if partly else "",
         excused=sum(person.excused for person in record.expected),
         unexcused=sum(person.unexcused for person in record.expected),
     )
@@ -158,9 +158,11 @@ def _points(facts: SessionFacts) -> Iterator[str]:
 
 def _opinions(record: SessionRecord) -> Iterator[str]:
     state = record.state
-    yield from (work.note_sentence(state, note) for note in state.notes if note.kind == "reserved")
-    for _, counted in votes.held_votes(record):
-        yield from votes.objections_to(counted)
+    opinions = [(n.item, work.note_sentence(state, n)) for n in state.notes if n.kind == "reserved"]
+    for vote, counted in votes.held_votes(record):
+        opinions += ((vote.motion.item, words) for words in votes.objections_to(counted))
+    for item, words in opinions:
+        yield joined(text("at_item", label=state.items[item].label) if item else "", words)
 
 
 def _tasks(facts: SessionFacts) -> Iterator[Block]:

@@ -58,7 +58,9 @@ def vote_blocks(record: SessionRecord, vote: Vote, counted: VoteFacts) -> Iterat
             name=vote_names(record, [counted.motion]),
         )
         yield Paragraph((Run(f"{put} "), Run(sentence(counted.text).cited(), bold=True)))
-        yield from _secret(counted, counted.paper) if counted.paper else _open(vote, counted)
+        yield from (
+            _secret(counted, counted.paper) if counted.paper else _open(record, vote, counted)
+        )
         if vote.away:
             yield paragraph(text("away_at_vote", who=comrades(map(record.state.name, vote.away))))
         yield from _comings_and_goings(record, vote)
@@ -83,9 +85,9 @@ def _share(counted: VoteFacts) -> str:
     return f"{counted.approve}/{counted.base} ({percent_vi(counted.approve, counted.base)})"
 
 
-def _open(vote: Vote, counted: VoteFacts) -> Iterator[Block]:
-    away = len(vote.away)
-    counts = (counted.disapprove, counted.abstain, len(vote.not_cast) - away, away)
+def _open(record: SessionRecord, vote: Vote, counted: VoteFacts) -> Iterator[Block]:
+    silent = [record.state.name(person) for person in vote.not_cast if person not in vote.away]
+    counts = (counted.disapprove, counted.abstain, len(silent), len(vote.away))
     columns = head("approve", "disapprove", "abstain", "not_voted", "away")
     yield Table((6, 7, 7, 7, 4), columns, ((_share(counted), *map(str, counts)),))
     named = (
@@ -94,7 +96,8 @@ def _open(vote: Vote, counted: VoteFacts) -> Iterator[Block]:
         if (names := getattr(counted, key))
     )
     outcome = say("reports.minutes.passed" if counted.passed else "reports.minutes.failed")
-    yield paragraph(joined(text("needed", needed=counted.needed), *named), outcome)
+    not_cast = text("silent", names=comrades(silent)) if silent else ""
+    yield paragraph(joined(text("needed", needed=counted.needed), *named, not_cast), outcome)
 
 
 def _secret(counted: VoteFacts, paper: PaperFacts) -> Iterator[Block]:

@@ -241,11 +241,12 @@ VOTE = "open-vote m1, later 30, close-vote m1 despite_disconnected=yes, announce
             "roll, attend p01 p02 p03 p04, at 20:10, connect p05, attend p05, finish-roll-call",
             "Đảng viên 05 vào họp lúc 20 giờ 10",
         ),
+        (f"{THREE}, at 19:33, connect p05, attend p05", "05 vào họp lúc 19 giờ 33"),
         (f"{THREE}, at 20:10, join p05", "05 vào họp lúc 20 giờ 10"),
         (f"{THREE}, drop p04, at 20:10, connect p04, attend p04", "04 vào họp lúc 20 giờ 10"),
         (
             "items, mark-absent p05 with_reason=yes reason=Ốm, at 20:10, connect p05, attend p05",
-            "20 giờ 10; lý do ghi tại hội nghị là “Ốm”",
+            "20 giờ 10; lý do được ghi là “Ốm”",
         ),
         ("items, join p05, at 19:40, end-call p05", "họp, sau khi chủ trì ngắt cuộc gọi"),
         ("items, recess, later 45000, resume, join p05", "vào họp lúc 08 giờ 00 ngày 04/12/2026"),
@@ -365,3 +366,13 @@ def test_majority_of_those_present_still_names_the_absent_voters():
     minutes, _ = sealed_texts(m.wait(20).propose("classify", "p01").board("p04", "p05"))
     assert "với 7/9 đảng viên" in minutes
     assert "Vắng lúc biểu quyết: các đồng chí Đảng viên 08, Đảng viên 09." in minutes
+
+
+def test_report_names_the_item_of_a_reserved_opinion():
+    _, report = sealed_texts(after("concluded, p04 reserve-opinion i2"))
+    assert "Mục 2. Đồng chí Đảng viên 04 bảo lưu" in report
+
+
+def test_console_tells_namesakes_apart_in_its_next_step():
+    m = nine(*FIVE, names=dict.fromkeys((4, 5), "Lò Văn An")).to_vote().give("p05", "ask-floor")
+    assert "Lò Văn An (số 5)" in m.view("p01").next.model_dump_json()
