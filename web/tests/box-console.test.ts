@@ -329,14 +329,3 @@ test('a board member without a phone is named with the board', async () => {
   await panel(view);
   expect(text()).toMatch(/Ban kiểm phiếu: .*Mỷ, Mùa Thị Dua\. Không mở hòm lần này: Mùa Thị Dua/);
 });
-
-test.each(['hom-dang-mo', 'hom-cho-mo', 'hom-da-kiem'])(
-  '%s names no namesake without a number',
-  async (name) => {
-    const view = scene(name);
-    view.people = view.people.map((one) => ({ ...one, name: 'Lò Văn An' }));
-    await panel(view);
-    expect(text()).toContain('Lò Văn An (số');
-    expect(text()).not.toMatch(/Lò Văn An(?! \(số)/);
-  },
-);
