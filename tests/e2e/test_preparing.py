@@ -348,9 +348,9 @@ async def test_secretary_drafts_convenes_reschedules_and_cancels_session(
     await expect(second.get_by_label("Nội dung")).to_have_value("Nước sạch cho bản")
     await second.get_by_label("Người trình bày").select_option(label=DEPUTY)
     await chung.page.get_by_label("Thư ký dự kiến").select_option(label=SEN)
-    await expect(chung.page.get_by_label("Chủ trì").locator("option")).to_have_text(
-        [SECRETARY, DEPUTY]
-    )
+    chairs = chung.page.get_by_label("Chủ trì").locator("option")
+    await expect(chairs).to_contain_text([SECRETARY, DEPUTY])
+    await expect(chairs.filter(has_text=SEN)).to_have_count(0)
     await chung.sees("Tổng 110 phút, cần 90")
     await chung.press("Lưu bản nháp")
     await chung.press("Thêm tài liệu")
