@@ -110,7 +110,7 @@ async def test_tabs_and_room_button_fit_small_phone_with_large_text(page: Page):
 
 async def test_link_to_confirm_session_remains_after_reminder_is_dismissed(page: Page) -> None:
     url = "https://cap-tren.example/xac-nhan"
-    pending = {"id": "s1", "title": "Tháng 11", "starts_at": "2026-11-03T12:30:00Z", "url": url}
+    pending = {"id": "s1", "title": "Tháng 11", "meets_at": "2026-11-03T12:30:00Z", "url": url}
 
     async def answer(route: Route) -> None:
         await route.fulfill(json=await (await route.fetch()).json() | {"confirmations": [pending]})
