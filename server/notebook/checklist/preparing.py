@@ -16,7 +16,7 @@ from server.meeting.convening.models import AgendaItemBody, SessionBody, Session
 from server.meeting.convening.named_months import shift_months
 from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.queries import drafts
-from server.meeting.convening.resolution.agenda_tie import resolution_items
+from server.meeting.convening.resolution.agenda_tie import copy_drafts, resolution_items
 from server.meeting.convening.resolution.sources import left_by
 from server.meeting.convening.views import session_detail
 from server.notebook.checklist import schedule
@@ -79,11 +79,14 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
         store.put_agenda(conn, session_id, items)
         new_ids = {old.id: new["id"] for old, new in zip(kept, items, strict=True)}
         carried = {
-            new_ids[item]: replace(text, title=shift_months(text.title, written_for, month))
+            item: replace(text, title=shift_months(text.title, written_for, month))
             for item, text in texts.items()
             if item in resolution_items(kept)
         }
-        drafts.put_texts(conn, session_id, carried)
+        if unfinished:
+            copy_drafts(conn, model.id, session_id, carried, new_ids)
+        else:
+            drafts.put_texts(conn, session_id, {new_ids[key]: carried[key] for key in carried})
         call.actor.audit(conn, "session.create", values["title"])
         return session_id
 

@@ -137,7 +137,7 @@ def _prepare(upcoming: Upcoming, key: TaskKey) -> MonthTask:
         )
         update |= {
             "title": say("month.prepare.again"),
-            "act": "prepare" if old.opened_at else "copy",
+            "act": "prepare" if old.opened_at and old.stage != "adjourned" else "copy",
         }
     elif upcoming.has_model:
         task = _task("prepare", "open", "due", when=when)

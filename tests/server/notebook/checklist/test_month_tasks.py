@@ -193,7 +193,7 @@ def test_checklist_suggests_first_open_task(
         (Upcoming(at(12), has_model=False), None, "/buoi-hop/moi"),
         (Upcoming(at(12), has_model=True), "prepare", ""),
         (Upcoming(at(12, 7), True, session("cancelled", 12)), "copy", ""),
-        (Upcoming(at(12, 7), True, session("adjourned", 12)), "prepare", ""),
+        (Upcoming(at(12, 7), True, session("adjourned", 12)), "copy", ""),
     ],
 )
 def test_checklist_without_session_locks_tasks_except_preparation_and_dues(
