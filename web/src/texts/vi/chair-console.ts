@@ -30,7 +30,7 @@ export const chairConsole = {
   'work.label': 'Việc đang làm',
   'item.named': 'Mục {number}. {title}',
 
-  'head.closed': 'Buổi họp đã bế mạc {time}',
+  'head.closed': 'Buổi họp kết thúc lúc {time}',
   'head.log': 'Nhật ký liền mạch, {lines} dòng',
   'head.role.secretary': 'Thư ký',
   'head.item': 'Mục {number}/{all}',
@@ -139,7 +139,8 @@ export const chairConsole = {
   'ended.signed': 'Không còn văn bản nào phải ký',
   'ended.convene': 'Triệu tập lại khi có ngày mới',
   'ended.adjourned': 'Buổi họp đã hoãn',
-  'ended.adjourned.help': 'Nhật ký ghi lý do hoãn. Mời đồng chí triệu tập lại khi có ngày mới.',
+  'ended.adjourned.help':
+    'Nhật ký ghi lý do hoãn. Mời đồng chí soạn lại buổi họp ở trang Tháng này.',
   'ended.abandoned': 'Buổi họp đã dừng',
   'ended.abandoned.help':
     'Chưa hết chương trình. Kết quả đã công bố, nhật ký và phần đã ghi được giữ nguyên.',

@@ -4,7 +4,7 @@ export const desk = {
   'paper.failed': 'Chưa mở được văn bản. Mời đồng chí thử lại.',
 
   'after.loading': 'Đang mở buổi họp…',
-  'after.closed': 'Buổi họp đã bế mạc {time}',
+  'after.closed': 'Buổi họp kết thúc lúc {time}',
   'after.kind.addendum': 'Phần bổ sung',
   'after.documents': 'Văn bản của buổi họp',
   'after.ready': '{n} văn bản',
@@ -54,7 +54,6 @@ export const desk = {
   'after.error': 'Lần gần nhất: {error}',
   'after.recording': 'Xem lại bản ghi',
   'after.export': 'Tải hồ sơ để kiểm tra độc lập',
-  'after.recorded': 'Đã ghi {time}',
   'after.step': 'Việc của đồng chí',
   'after.step.wait': 'Hồ sơ đang được lập và gửi',
   'after.step.wait.line': 'Đồng chí không cần làm gì. Trang này tự cập nhật.',

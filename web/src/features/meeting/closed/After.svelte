@@ -6,13 +6,12 @@
   import Circle from '@lucide/svelte/icons/circle';
   import CirclePlay from '@lucide/svelte/icons/circle-play';
   import Download from '@lucide/svelte/icons/download';
-  import HardDrive from '@lucide/svelte/icons/hard-drive';
   import Lock from '@lucide/svelte/icons/lock';
   import ZoomIn from '@lucide/svelte/icons/zoom-in';
   import ZoomOut from '@lucide/svelte/icons/zoom-out';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { lookUp, texts } from '$lib/i18n';
-  import { clock, clockSeconds, day, duration } from '$lib/i18n/format';
+  import { clock, clockSeconds, day } from '$lib/i18n/format';
   import { self } from '$lib/state/me.svelte';
   import KeyChange from '$features/session/KeyChange.svelte';
   import { acquireSession } from '$features/session/protocol/connections.svelte';
@@ -50,11 +49,6 @@
     reactiveNow();
     return timeLeft(Date.parse(delivery.minutes_due_at) - live.now());
   });
-  const recorded = $derived(
-    view?.opened_at && view.closed_at
-      ? duration((Date.parse(view.closed_at) - Date.parse(view.opened_at)) / 1000)
-      : '',
-  );
   const kindName = (kind: string) => lookUp(desk, `after.kind.${kind}`) ?? kind;
 </script>
 
@@ -74,12 +68,7 @@
               {#snippet icon()}<Lock size={18} />{/snippet}
               {t('after.closed', { time: clock(view.closed_at) })}
             </Chip>
-            <Chip>
-              {#snippet icon()}<HardDrive size={18} />{/snippet}
-              {view.mode === 'in_room'
-                ? course('room.unrecorded')
-                : t('after.recorded', { time: recorded })}
-            </Chip>
+            {#if view.mode === 'in_room'}<Chip>{course('room.unrecorded')}</Chip>{/if}
           {:else}
             <Chip kind="warn">{t('after.not_over')}</Chip>
           {/if}
