@@ -139,14 +139,15 @@ class Proceedings:
                 pass
 
     def _work(self, step: Step) -> Iterator[Block]:
-        who = text("by_chair" if step.actor == step.chair else "by_secretary")
+        who = _writer(step)
         match step.event:
             case events.TaskGiven(key):
                 for task in self.course.tasks:
                     if task.id == key and not task.text.voted:
                         words, due = in_quotes(task.text.raw), day_text(task.due)
                         yield paragraph(text("task", who=who, name=task.name, text=words, due=due))
-            case events.TaskReviewed(key) if self.state.work.reviews[key] is step.event:
+            case events.TaskReviewed(key) if step is self._reviews(key)[0]:
+                who = _writer(self._reviews(key)[-1])
                 for old in (old for old in self.course.reviewed if old.id == key):
                     about = {"text": quoted(old.text), "name": old.name, "due": day_text(old.due)}
                     yield paragraph(
@@ -157,6 +158,10 @@ class Proceedings:
                 yield from map(paragraph, map(work.petition_sentence, petitions))
             case _:
                 pass
+
+    def _reviews(self, task: str) -> list[Step]:
+        steps = self.record.steps(events.TaskReviewed)
+        return [step for step in steps if getattr(step.event, "task", None) == task]
 
     def _heading(self, item: Item, when: str = "") -> Heading:
         return Heading(f"{item.label}. {item_title(self.record, item.line.id)}", when)
@@ -181,17 +186,23 @@ class Proceedings:
             yield paragraph(unfinished)
 
 
+def _writer(step: Step) -> str:
+    return text("by_chair" if step.actor == step.chair else "by_secretary")
+
+
 def conclusion_sentence(words: str) -> str:
     return text("conclusion", text=sentence(said_by_chair(words)).unlabelled(Origin.SAID_BY_CHAIR))
 
 
 def unfinished_sentence(record: SessionRecord, item: Item) -> str:
+    voted = any(motion.result for motion in record.state.motions_on(item.line.id))
     if item.stage is ItemStage.POSTPONED:
-        voted = any(motion.result for motion in record.state.motions_on(item.line.id))
         key = "rest_postponed" if voted else "postponed"
         return text(key, label=item.label, reason=in_quotes(item.postponed_why))
     if item.stage is ItemStage.DONE or (item.stage is ItemStage.CURRENT and record.running):
         return ""
+    if voted and item.stage is ItemStage.CURRENT:
+        return text("stopped_after_vote", label=item.label)
     return text("unfinished" if item.started_at else "not_reached", label=item.label)
 
 

@@ -26,6 +26,7 @@ from tests.support.evidence import faults
 from tests.support.hall import hall
 from tests.support.meeting import START, Meeting, convened, meeting
 from tests.support.sealed import sealed_texts
+from tests.support.working import BROUGHT
 
 FIVE = {f"p0{n}": "approve" for n in range(1, 6)}
 SOUND = TrackFact("p01", "microphone", False, True)
@@ -255,6 +256,7 @@ VOTE = "open-vote m1, later 30, close-vote m1 despite_disconnected=yes, announce
             f"{WRONG_ROLL}, read-minutes, agree-minutes, later 9, strike-check-in p05, close",
             "lúc đó không đủ số lượng (cần 3)",
         ),
+        ("announced", "dừng ở mục 2; kết quả biểu quyết đã công bố giữ nguyên"),
         ("items, knock g1, answer-guest g1, at 19:31, depart g1", "cấp trên rời họp lúc 19 giờ 31"),
         ("agreed, at 19:50, drop p02 p03 p04, connect p05, attend p05, close", " 4/6 đ"),
     ],
@@ -376,3 +378,14 @@ def test_report_names_the_item_of_a_reserved_opinion():
 def test_console_tells_namesakes_apart_in_its_next_step():
     m = nine(*FIVE, names=dict.fromkeys((4, 5), "Lò Văn An")).to_vote().give("p05", "ask-floor")
     assert "Lò Văn An (số 5)" in m.view("p01").next.model_dump_json()
+
+
+def test_words_noted_for_an_absent_member_say_so():
+    assert "Đảng viên 05 (không dự họp)" in sealed_texts(after("report, note p05"))[0]
+
+
+def test_corrected_review_stays_under_its_item():
+    m = Scripted(replace(summons(), tasks=BROUGHT)).play("report")
+    m.play("review-task task=s0:t1 outcome=ongoing, finish-item i1, start-item i2")
+    minutes, _ = sealed_texts(m.play("p03 review-task task=s0:t1 outcome=done"))
+    assert minutes.index("Thư ký ghi nhận: Đã hoàn thành") < minutes.index("\n2. ")

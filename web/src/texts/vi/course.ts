@@ -95,6 +95,7 @@ export const course = {
   'note.own': 'Đồng chí ấy tự viết',
   'note.hear': 'Nghe lại',
   'note.who': 'Của đồng chí nào',
+  'note.absent': '{name} (vắng)',
   'note.nobody': 'Không ghi tên',
   'reserve.open': 'Xin bảo lưu',
   'reserve.about': 'Về mục',

@@ -88,7 +88,9 @@
       bind:value={() => draft.person, (person) => change({ person })}
     >
       <option value="">{course('note.nobody')}</option>
-      {#each view.people as { id, name } (id)}<option value={id}>{name}</option>{/each}
+      {#each view.people as { id, name, attendance } (id)}<option value={id}
+          >{attendance.startsWith('absent') ? course('note.absent', { name }) : name}</option
+        >{/each}
     </select>
     <select aria-label={t('notes.kind')} bind:value={() => draft.kind, (kind) => change({ kind })}>
       {#each KINDS as kind (kind)}<option value={kind}>{t(`notes.kind.${kind}`)}</option>{/each}
