@@ -126,12 +126,18 @@ def score_to_agree(case: CommandContext) -> bool:
 
 
 def score_outdated(case: CommandContext) -> bool:
-    """Whether the session's measured quality points changed since its score was proposed."""
+    """Whether the session's measured quality points changed since its score was proposed.
+
+    The time that passes after its approval does not count.
+    """
     score = case.state.work.score
     if score is None:
         return False
     now = score_sheet(case.state, case.now, score.points)
-    return [line.points for line in now] != [line.points for line in score.lines]
+    changed = {
+        new.key for new, old in zip(now, score.lines, strict=True) if new.points != old.points
+    }
+    return bool(changed - {"length"} if case.state.work.score_agreed else changed)
 
 
 def agree_score(case: CommandContext) -> Events:

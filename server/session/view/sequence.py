@@ -157,7 +157,9 @@ def _task_review(case: CommandContext) -> Act | None:
 
 def _scoring(case: CommandContext) -> Act | None:
     state, score = case.state, case.state.work.score
-    if not (_unscored(state) and time_to_score(state) and allowed_commands(case, ["claim-score"])):
+    if not (time_to_score(state) and allowed_commands(case, ["claim-score"])):
+        return None
+    if state.work.score_agreed and (state.minutes_agreed or not score_outdated(case)):
         return None
     if score is None or score_outdated(case):
         return make_act("claim_score" if score is None else "claim_score_again", "claim-score")
