@@ -60,7 +60,8 @@
         <div class={['face', { small: showsContent }]}>{@render face()}</div>
       {:else if !showsContent && !motion}
         <p class="plain">
-          {#if view.floor}{live.name(view.floor.person)}
+          {#if view.stage === 'recess'}{t('recess')}
+          {:else if view.floor}{live.name(view.floor.person)}
           {:else if item}{item.title}
           {:else}{t('present', { present: view.quorum.present, base: view.quorum.base })}{/if}
         </p>

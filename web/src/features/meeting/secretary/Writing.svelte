@@ -1,5 +1,6 @@
 <!-- The minute-taker's page: notes, the draft resolution, and the minutes as they grow. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
@@ -37,6 +38,11 @@
   );
   $effect(() => {
     if (tab === 'check' && !controller.view.check) tab = 'notes';
+  });
+  // The text that is read must be in sight before it is approved.
+  const reading = $derived(controller.view.next.act?.command === 'agree-minutes');
+  $effect(() => {
+    if (reading && untrack(() => tab) === 'check') tab = 'minutes';
   });
 </script>
 
