@@ -9,6 +9,7 @@ from server.base.errors import BadInput
 from server.base.texts import say
 from server.meeting.convening.preparation import Preparation, load_preparation
 from server.session.log.state import State
+from server.session.record.people import with_distinct_names
 from server.session.view.agenda_models import AgendaItem
 from server.store.database import Connection
 from server.store.meeting import convening as store
@@ -73,9 +74,8 @@ def role_fields(
         names = {row.id: row.name for row in source.summoned}
         chair, taker = source.chair_id, source.minute_taker_id
     elif source and not source.ended_at:
-        names = {
-            m.line.member_id: m.line.name for m in source.members.values() if not m.is_excluded
-        }
+        members = with_distinct_names(source).members.values()
+        names = {m.line.member_id: m.line.name for m in members if not m.is_excluded}
         chair = source.members[source.chair].line.member_id
         taker = source.planned_secretary and source.convened.minute_taker_id
         presenters = {item.id: item.presenter_id for item in source.convened.items}
