@@ -378,6 +378,15 @@ LAWS: Laws = {
         makes=events.TaskWithdrawn,
         undo="give-task",
     ),
+    "show-task": Law(
+        _CHAIR,
+        _LATE,
+        tasks.TaskCommand,
+        tasks.show_task,
+        useful=tasks.may_show_task,
+        makes=events.TaskShown,
+        undo="show-task",
+    ),
     "review-task": Law(
         _BOTH,
         _LATE,

@@ -114,6 +114,18 @@ def review_revision(state: State, task: str) -> str:
     return revision_of(review and (review.outcome, review.result, review.due))
 
 
+def may_show_task(case: CommandContext) -> bool:
+    return case.state.convened.under_law(4) and bool(case.state.convened.tasks)
+
+
+def show_task(case: CommandContext) -> Events:
+    body: TaskCommand = case.body
+    if not may_show_task(case) or all(line.id != body.task for line in case.state.convened.tasks):
+        raise Unlawful("entry_unknown")
+    shown = events.TaskShown(body.task)
+    return [] if case.state.history.steps[-1].event == shown else [shown]
+
+
 def review_task(case: CommandContext) -> Events:
     body: ReviewTask = case.body
     if all(line.id != body.task for line in case.state.convened.tasks):

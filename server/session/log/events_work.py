@@ -51,6 +51,14 @@ class TaskWithdrawn:
 
 
 @dataclass(frozen=True, slots=True)
+class TaskShown:
+    """The chair put an earlier session's task on everybody's stage."""
+
+    TYPE: ClassVar[str] = "task-shown"
+    task: str
+
+
+@dataclass(frozen=True, slots=True)
 class TaskReviewed:
     """An earlier session's task was reviewed; the latest such entry counts."""
 
@@ -117,6 +125,7 @@ class NoteCorrected:
 WorkEvent = (
     TaskGiven
     | TaskWithdrawn
+    | TaskShown
     | TaskReviewed
     | PetitionMade
     | PetitionWithdrawn

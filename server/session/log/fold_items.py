@@ -106,6 +106,8 @@ def apply_work_event(state: State, logged: LoggedEvent) -> State | None:
             return _with_work(state, tasks=tasks, tasks_given=work.tasks_given + 1)
         case events.TaskWithdrawn(gone):
             return _with_work(state, tasks={k: v for k, v in work.tasks.items() if k != gone})
+        case events.TaskShown():
+            return state
         case events.TaskReviewed() as review:
             return _with_work(state, reviews={**work.reviews, review.task: review})
         case events.PetitionMade() as petition:

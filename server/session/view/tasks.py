@@ -1,6 +1,7 @@
 """Builds the view of tasks, petitions and the score."""
 
 from datetime import datetime
+from itertools import takewhile
 from typing import Literal
 
 from pydantic import Field
@@ -8,7 +9,14 @@ from pydantic import Field
 from server.base.model import Model
 from server.session.law.scoring import duration_counted_from, score_revision, score_sheet
 from server.session.law.tasks import review_revision
-from server.session.log.events import AnswerLine, Step, TaskOutcome, TaskReviewed
+from server.session.log.events import (
+    AnswerLine,
+    ScoreClaimed,
+    Step,
+    TaskOutcome,
+    TaskReviewed,
+    TaskShown,
+)
 from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.session.minutes import course_facts
@@ -93,12 +101,15 @@ def work_view(state: State) -> WorkShown:
 
 
 def _under_review(state: State) -> list[TaskUnderReview]:
-    """Returns the task last reviewed under this item, and all that wait: any may be next."""
-    if state.stage not in (Stage.ITEMS, Stage.CONCLUDING) or not time_to_review(state):
+    """Returns the task that the chair opened; else the next one, and the last one reviewed."""
+    if state.stage not in (Stage.ITEMS, Stage.CONCLUDING):
         return []
-    here = (step.event for step in state.history.steps if step.item == state.current)
-    last = [event.task for event in here if isinstance(event, TaskReviewed)][-1:]
-    tasks = [task for task in state.convened.tasks if task.id in last] + tasks_to_review(state)
+    here = takewhile(lambda step: step.item == state.current, reversed(state.history.steps))
+    kinds = TaskShown, TaskReviewed, ScoreClaimed
+    last = next((step.event for step in here if isinstance(step.event, kinds)), None)
+    tasks = [task for task in state.convened.tasks if task.id == getattr(last, "task", None)]
+    if not isinstance(last, TaskShown):
+        tasks = tasks_to_review(state)[:1] + tasks if time_to_review(state) else []
     people = {member.line.member_id: person for person, member in state.members.items()}
     return [TaskUnderReview(id=task.id, person=people.get(task.member_id)) for task in tasks]
 

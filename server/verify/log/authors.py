@@ -31,6 +31,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "note-corrected": ("chair", "secretary"),
     "task-given": ("chair", "secretary"),
     "task-withdrawn": ("chair", "secretary"),
+    "task-shown": ("chair",),
     "task-reviewed": ("chair", "secretary"),
     "petition-made": ("chair", "secretary"),
     "petition-withdrawn": ("chair", "secretary"),

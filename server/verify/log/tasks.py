@@ -52,7 +52,7 @@ class WorkChecker:
                 return ""  # a deadline may pass between the opening of the vote and its result
             case "task-given" | "task-reviewed" if _past(data["due"], line):
                 return "đặt thời hạn vào một ngày đã qua"
-            case "task-reviewed" if data["task"] not in self.brought:
+            case "task-shown" | "task-reviewed" if data["task"] not in self.brought:
                 return "kiểm điểm một việc không có khi triệu tập"
             case "task-withdrawn" | "petition-withdrawn" | "note-corrected":
                 return "" if _about(line, data) in self.standing else "sửa điều không được sửa"

@@ -64,7 +64,7 @@ def test_unrecorded_chair_is_not_offered_to_be_muted() -> None:
     assert "mute_microphone" not in others(m)
 
 
-def test_members_see_the_last_outcome_and_every_waiting_task() -> None:
+def test_members_see_the_task_that_the_chair_opens_and_then_its_outcome() -> None:
     def shown() -> list[str]:
         return [task.id for task in m.view("p04").work.under_review]
 
@@ -72,9 +72,12 @@ def test_members_see_the_last_outcome_and_every_waiting_task() -> None:
     assert shown() == []
     m.give("p01", "finish-item", item="i1").give("p01", "postpone-item", item="i2", reason="Muộn")
     m.give("p01", "conclude", text="")
-    assert shown() == ["s0:t1", "s0:t2", "s0:t3"]
+    assert shown() == ["s0:t1"]
+    assert m.refused("p01", "show-task", task="t9").code == "entry_unknown"
+    m.give("p01", "show-task", task="s0:t2")
+    assert shown() == ["s0:t2"]
     m.give("p01", "review-task", task="s0:t2", outcome="ongoing")
-    assert shown() == ["s0:t2", "s0:t1", "s0:t3"]
+    assert shown() == ["s0:t1", "s0:t2"]
     assert for_audience(m.view("")).work.under_review == []
 
 
@@ -96,3 +99,13 @@ def test_leaderless_session_is_offered_a_close_only_with_agreed_minutes() -> Non
     view = m.view("p03")
     assert (view.next.act.code, "bế mạc" in view.leaderless) == ("close_leaderless", True)
     assert m.give("p03", view.next.act.command, **view.next.act.body).state.stage == "closed"
+
+
+def test_approved_score_is_offered_again_if_a_fact_changes_but_not_as_time_passes() -> None:
+    m = after("concluded")
+    points = {line.key: 0 for line in m.view("p01").work.sheet if not line.whole}
+    m.give("p01", "claim-score", points=points)
+    m.play(f"agree-score total={m.state.work.score.total}, at 21:30, read-minutes")
+    assert m.view("p01").next.first is None
+    m.play("mark-in-room p05, mark-in-room p06")
+    assert m.view("p01").next.first.code == "claim_score_again"

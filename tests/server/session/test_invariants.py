@@ -94,6 +94,7 @@ BODIES: dict[str, tuple[str, ...]] = {
     "begin-step": ("item", "step"),
     "give-task": ("person", "text", "due"),
     "withdraw-task": ("task",),
+    "show-task": ("task",),
     "review-task": ("task", "outcome", "due"),
     "petition": ("text", "person"),
     "withdraw-petition": ("petition",),

@@ -1,5 +1,6 @@
 <!-- The dialog that reviews a task of an earlier session. -->
 <script lang="ts">
+  import { onMount } from 'svelte';
   import { Edit } from '$lib/state/edit.svelte';
   import { keepUnsentEdit } from '$lib/state/unsent.svelte';
   import CharacterNotice from '$lib/ui/CharacterNotice.svelte';
@@ -48,6 +49,10 @@
     said.outcome ? { task: task.id, ...said, due: said.due || null } : t('earlier.missing');
 
   keepUnsentEdit(() => `task-review/${task.id}`, edit);
+  onMount(() => {
+    if (controller.view.may.includes('show-task'))
+      void controller.send('show-task', { task: task.id });
+  });
 </script>
 
 <ActDialog {controller} title={t('earlier.review')} command="review-task" {body} {edit} {onclose}>

@@ -1,4 +1,4 @@
-<!-- On everybody's stage: the earlier tasks or the score that the cell is asked about. -->
+<!-- On everybody's stage: the earlier task or the score that the cell is asked about. -->
 <script lang="ts">
   import { day } from '$lib/i18n/format';
   import Chip from '$lib/ui/Chip.svelte';
@@ -12,10 +12,6 @@
   let { live, passive = false }: ContentProps = $props();
   const work = $derived(live.view?.work);
   const reported = taskReports(() => (work?.under_review?.length ? live.session : null));
-  /** The speaker's tasks come first, and then the viewer's. */
-  const rank = ({ person }: { person: string | null }) =>
-    person ? [live.view?.me, live.view?.floor?.person].lastIndexOf(person) : -1;
-  const tasks = $derived([...(work?.under_review ?? [])].sort((a, b) => rank(b) - rank(a)));
 </script>
 
 <Scroll label={t(work?.score ? 'score.title' : 'earlier.now')}>
@@ -26,7 +22,7 @@
       <ScoreLines lines={work.score.lines} />
     </section>
   {/if}
-  {#each tasks as { id, person } (id)}
+  {#each work?.under_review ?? [] as { id, person } (id)}
     {@const task = work?.reviewed.find((one) => one.id === id)}
     {@const known = reported.value?.tasks.find((one) => one.id === id)}
     {@const mine = !!person && person === live.view?.me}
