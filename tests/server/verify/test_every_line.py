@@ -19,7 +19,7 @@ from tests.support.callers import called
 from tests.support.drafting import debated
 from tests.support.evidence import faults, forged
 from tests.support.hall import classified
-from tests.support.meeting import START, Meeting, at_vote, convened, meeting
+from tests.support.meeting import START, Meeting, at_vote, convened
 from tests.support.working import BROUGHT, worked
 
 pytestmark = pytest.mark.slow
@@ -111,7 +111,7 @@ def reported() -> Meeting:
 
 
 def corrected() -> Meeting:
-    m = at_vote(meeting(tasks=BROUGHT)).give("p01", "show-task", task="s0:t1")
+    m = at_vote(tasks=BROUGHT).give("p01", "show-task", task="s0:t1")
     m.give("p01", "remove", person="p04", reason="Nhầm")
     m.give("p01", "readmit", person="p04").give("p01", "reopen-item", item="i1")
     since = m.drop("p05").state.time
