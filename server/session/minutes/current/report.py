@@ -4,11 +4,19 @@ from collections.abc import Iterable, Iterator
 
 from server.base.texts import say
 from server.session.log import events
+from server.session.log.history import BRIEF
 from server.session.log.stages import Stage
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current import annex, attendance, summons, votes, work
 from server.session.minutes.current.proceedings import conclusion_sentence, unfinished_sentence
-from server.session.minutes.current.sentences import item_title, joined, text, time_and_day, time_in
+from server.session.minutes.current.sentences import (
+    item_title,
+    joined,
+    length_text,
+    text,
+    time_and_day,
+    time_in,
+)
 from server.session.minutes.document import (
     Block,
     Document,
@@ -107,11 +115,12 @@ def _session(record: SessionRecord) -> str:
         recess=text("recess_minutes", n=recess) if recess else "",
     )
     partly = len(record.partly_present)
+    meaning = text("partly_means", length=length_text(BRIEF))
     came = text(
         "came",
         count=len(record.attendees),
         expected=len(record.expected),
-        partly=f", {text('partly', count=partly)} {text('partly_means')}" if partly else "",
+        partly=f", {text('partly', count=partly)} {meaning}" if partly else "",
         excused=sum(person.excused for person in record.expected),
         unexcused=sum(person.unexcused for person in record.expected),
     )
