@@ -97,7 +97,7 @@ async def test_report_reaches_commune_and_monthly_summary_reaches_province(
         await until(checked)
         officer = await seated(browser, at_commune, PHONE)
         await officer.go_to("Báo cáo")
-        await officer.sees("có mặt 3/3")
+        await officer.sees("dự họp 3/3")
         await officer.press("Soạn báo cáo tháng")
         await officer.page.get_by_label("Đánh giá", exact=True).fill(ASSESSMENT)
         await officer.press("Lưu và xem trước")

@@ -124,7 +124,7 @@ def test_unvoted_tasks_are_printed_apart_from_adopted_tasks():
             f"“{task}” (chủ trì ghi)" for task in (LEVY, "Thu tiền")
         ]
     minutes = word_text(sealed_document("minutes", course))
-    assert "Giao đồng chí Đảng viên 04: Mua ống nước. Hạn: 20/12/2026." in minutes
+    assert "Thời hạn Mua ống nước Đảng viên 04 20/12/2026" in minutes
     assert "không qua biểu quyết: “Thu tiền”, hạn ngày 20/12/2026." in minutes
 
 
