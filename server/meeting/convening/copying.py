@@ -92,7 +92,7 @@ def _added_row(session_id: str, line: AgendaLine) -> AgendaItemRow:
 
 
 def _is_decided(state: State, item: Item) -> bool:
-    """Whether a finished item had a vote, or an unfinished one passed all that it was to pass."""
+    """Whether the item was finished after a vote, or its draft or all its motions were adopted."""
     motions = [motion for motion in state.motions_on(item.line.id) if not motion.repeated_by]
     if item.stage is ItemStage.DONE:
         return any(motion.result for motion in motions)

@@ -34,7 +34,7 @@ def require_convenable(convened: events.Convened, now: datetime) -> None:
     if not convened.eligibility.eligible and not convened.one_room:
         raise Unlawful("not_eligible", sentence=convened.eligibility.sentence)
     starts_at, permit = from_text(convened.starts_at), convened.authorisation
-    _require_fit_month(convened.month, starts_at)
+    require_fit_month(convened.month, starts_at)
     if rules.flag("online.authorisation_required"):
         if date.fromisoformat(permit.valid_until) < now.astimezone(VIETNAM).date():
             raise Unlawful("authorisation_expired", number=permit.number)
@@ -46,7 +46,7 @@ def require_convenable(convened: events.Convened, now: datetime) -> None:
             raise Unlawful("document_late", name=attachment.name)
 
 
-def _require_fit_month(month: str | None, starts_at: datetime) -> None:
+def require_fit_month(month: str | None, starts_at: datetime) -> None:
     if month != fitting_month(month, starts_at):
         raise Unlawful("month_unfit")
 
@@ -73,7 +73,7 @@ def reschedule(state: State, actor: str, to: events.Rescheduled, now: datetime) 
         raise Unlawful("heading_fixed")
     if (to.month or to.title) and same:
         raise Unlawful("heading_without_move")
-    _require_fit_month(to.month or state.convened.month, from_text(to.starts_at))
+    require_fit_month(to.month or state.convened.month, from_text(to.starts_at))
     return [] if same else [to]
 
 

@@ -7,23 +7,22 @@ log's own checks cover them.
 """
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 from functools import lru_cache
 from itertools import groupby, islice
-from typing import Any
+from typing import Any, ParamSpec
 
 from pydantic import ValidationError
 
-from server.base.months import fitting_month
 from server.base.texts import in_wording, say
 from server.base.times import VIETNAM, from_text
 from server.session.law import box_entries, sheets, telephone
 from server.session.law.box_follow_up import follow_up_events
 from server.session.law.case import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.commands import LAWS, decide
-from server.session.law.convened import amend_summons, require_convenable
+from server.session.law.convened import amend_summons, require_convenable, require_fit_month
 from server.session.law.draft_commands import about_drafts, unlawful_circulation
 from server.session.law.draft_comments import logged_comments
 from server.session.law.refusal import Unlawful
@@ -42,6 +41,7 @@ from server.verify.findings import LAW_REPLAYED, Finding
 from voting.eligibility import MemberCircumstance, eligibility
 from voting.errors import VotingError
 
+P = ParamSpec("P")
 MAX_NAMED = 5
 _ODD = (
     ValueError,
@@ -109,7 +109,7 @@ def _is_conclusive(convened: log_events.Convened) -> bool:
 def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
     """Replays a session's log and yields the entries that break the rules of procedure."""
     state = initial_state(session, log[0])
-    if why := _unlawful(state.convened, log[0].time) or _miscounted(state):
+    if why := _refusal(require_convenable, state.convened, log[0].time) or _miscounted(state):
         yield Breach(log[0].seq, log[0].event.TYPE, why)
     for _, lines in groupby(log[1:], lambda line: (line.actor, line.command or line.seq)):
         together = tuple(lines)
@@ -117,35 +117,23 @@ def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
             yield Breach(together[-1].seq, together[-1].event.TYPE, why)
         for line in together:
             if isinstance(line.event, log_events.SummonsAmended) and (
-                why := _unlawful_amendment(state, line.actor, line.event)
+                why := _refusal(amend_summons, state, line.actor, line.event)
             ):
                 yield Breach(line.seq, line.event.TYPE, why)
             if why := unlawful_circulation(state, line):
                 yield Breach(line.seq, line.event.TYPE, why)
             state = apply(state, line)
             if isinstance(line.event, log_events.Rescheduled) and (
-                why := _miscounted(state) or _unfit_month(state)
+                why := _miscounted(state)
+                or _refusal(require_fit_month, state.convened.month, state.starts_at)
             ):
                 yield Breach(line.seq, line.event.TYPE, why)
 
 
-def _unfit_month(state: State) -> str:
-    month = state.convened.month
-    return "" if month == fitting_month(month, state.starts_at) else Unlawful("month_unfit").reason
-
-
-def _unlawful(convened: log_events.Convened, now: datetime) -> str:
-    """Returns why this convening would be refused, or "" if it is lawful."""
+def _refusal(check: Callable[P, object], *args: P.args, **kwargs: P.kwargs) -> str:
+    """Returns why the law's check refuses these arguments, or "" if they are lawful."""
     try:
-        require_convenable(convened, now)
-    except Unlawful as refused:
-        return refused.reason
-    return ""
-
-
-def _unlawful_amendment(state: State, actor: str, event: log_events.SummonsAmended) -> str:
-    try:
-        amend_summons(state, actor, event)
+        check(*args, **kwargs)
     except Unlawful as refused:
         return refused.reason
     return ""

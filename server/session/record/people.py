@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from itertools import zip_longest
 from typing import Literal
 
@@ -26,7 +26,6 @@ Cause = Literal[
     "barred",
 ]
 _EXCLUDED = ("removed", "barred")
-LONG = timedelta(minutes=10)
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,7 +12,7 @@ from server.base.times import from_text, to_text, vietnam_day
 from server.session.log import events
 from server.session.log.history import BRIEF, Headcount, Step
 from server.session.log.state import Member, Motion, Place, State
-from server.session.record.people import LONG, Absence, Person, all_absences, with_distinct_names
+from server.session.record.people import Absence, Person, all_absences, with_distinct_names
 from server.session.record.periods import (
     Period,
     duration,
@@ -23,6 +23,7 @@ from server.session.record.periods import (
 )
 from voting.electorate import Exclusion
 
+LONG = timedelta(minutes=10)  # short reconnects are stated once they add up to this
 CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
 IDLE = timedelta(hours=4)  # longer than a half-day's work on one item
 _ENDING = (events.FloorEnded, events.VoteVoided, events.Abandoned, events.Closed)

@@ -159,10 +159,12 @@ def _scoring(case: CommandContext) -> Act | None:
     state, score = case.state, case.state.work.score
     if not (time_to_score(state) and allowed_commands(case, ["claim-score"])):
         return None
-    if state.work.score_agreed and (state.minutes_agreed or not score_outdated(case)):
+    if state.work.score_agreed and state.minutes_agreed:
         return None
     if score is None or score_outdated(case):
         return make_act("claim_score" if score is None else "claim_score_again", "claim-score")
+    if state.work.score_agreed:
+        return None
     try:
         check_preconditions(LAWS["agree-score"], case)
     except Unlawful:  # without the quorum, the session goes on with its score unapproved
