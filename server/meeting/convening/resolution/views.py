@@ -1,6 +1,5 @@
 """Builds the API response with a session's draft resolutions and the comments on them."""
 
-from collections.abc import Iterator
 from typing import Literal
 
 from server.base.errors import NotFound
@@ -16,7 +15,7 @@ from server.session.law.case import CommentFact
 from server.session.log.resolution import ResolutionText, labels, text_data
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
-from server.session.record.people import distinct_names
+from server.session.record.people import distinct_names, with_distinct_names
 from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import convening
@@ -57,9 +56,15 @@ def draft_people(
     ]
 
 
-def _told_apart(people: list[models.DraftPerson]) -> Iterator[models.DraftPerson]:
-    for person, name in zip(people, distinct_names([who.name for who in people]), strict=True):
-        yield person.model_copy(update={"name": name})
+def _numbered_people(
+    conn: Connection, session: CellSession, state: State | None
+) -> list[models.DraftPerson]:
+    """Like `draft_people`, with the numbers that the minutes give to namesakes."""
+    if state:
+        return draft_people(conn, session, with_distinct_names(state))
+    people = draft_people(conn, session, None)
+    names = distinct_names([person.name for person in people])
+    return [p.model_copy(update={"name": name}) for p, name in zip(people, names, strict=True)]
 
 
 def prepared_drafts(
@@ -99,11 +104,7 @@ def prepared_drafts(
     before_opening = state is None or (gathering and state.convened.under_law(2))
     return models.PreparedDrafts(
         drafts=shown,
-        people=[
-            who
-            for who in _told_apart(draft_people(conn, session, state))
-            if i_lead or who.id in named
-        ],
+        people=[who for who in _numbered_people(conn, session, state) if i_lead or who.id in named],
         free_items=[item_id for item_id in resolution_items(items) if item_id not in texts],
         may_edit=i_lead and before_opening and session.kind not in PARTIAL,
         may_comment=gathering and person is not None,
