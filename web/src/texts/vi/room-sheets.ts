@@ -21,7 +21,6 @@ export const roomSheets = {
   resultWhy: 'Mời đồng chí xem tên mình. Nếu ghi sai, mời báo trước khi công bố.',
   byTelephone: 'qua điện thoại',
   byHand: 'giơ tay',
-  away: 'Vắng',
   notVoted: 'Không biểu quyết',
   object: 'Đề nghị xem lại kết quả',
   objectLabel: 'Điều đồng chí thấy chưa đúng',

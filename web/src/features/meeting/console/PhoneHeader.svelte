@@ -45,7 +45,7 @@
       <span class="sr">{t('agenda.title')}</span>
       {t(item ? 'head.item' : 'head.items', {
         number: item?.label ?? 0,
-        all: view.items.at(-1)?.item.label ?? 0,
+        all: (item && view.items.at(-1)?.item.label) || view.items.length,
       })}
     </button>
     <button

@@ -98,7 +98,7 @@
       {/each}
       {#each silent as person (person.id)}
         <PersonRow name={person.name} current={person.id === live.view?.me}>
-          {#snippet end()}{s(person.attendance === 'present' ? 'notVoted' : 'away')}{/snippet}
+          {#snippet end()}{s('notVoted')}{/snippet}
         </PersonRow>
       {/each}
     </div>
