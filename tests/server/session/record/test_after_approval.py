@@ -42,7 +42,7 @@ APPENDED = {
     "remove p04 | readmit p04": "được vào lại từ 21 giờ 01",
     "p04 leave, give-floor p02": "04 rời họp từ 21 giờ 01",
     "drop p04 | explain-absence p04 since=2026-12-03T14:00:00Z cause=permitted": "đã xin phép",
-    "p04 check-in-by-code, give-floor p02": "từ 21 giờ 01 dự tại phòng họp",
+    "p04 check-in-by-code": "từ 21 giờ 01 dự tại phòng họp",
     "join p05 | hold-telephones": "05 được tạm ngắt cuộc gọi",
     "join p05 | end-call p05": "21 giờ 01",
     "recess, at 21:05, resume": "giải lao từ 21 giờ 01 đến 21 giờ 05",
@@ -113,6 +113,7 @@ def test_change_is_read_again_or_appended(script, words):
     m = approved(script)
     for read, appended in sealed_parts(m, *(["close"] if script in APPENDED else [])):
         assert (words in read, words in appended) == (False, True)
+        assert "được thông qua lúc 21 giờ 00" in appended
     if script in READ_AGAIN:
         assert m.outcome("close") == "minutes_changed"
         assert words in m.play("read-minutes, agree-minutes, close").state.minutes_text
