@@ -15,6 +15,7 @@ from server.session.law.requests import Command
 from server.session.log.events import ScoreAgreed, ScoreClaimed
 from server.session.log.stages import Stage
 from server.session.log.state import ItemStage, State
+from server.session.record.periods import duration
 from server.session.record.record import SessionRecord
 from voting.electorate import not_expected
 from voting.kinds import MONTHLY, least_minutes
@@ -32,8 +33,10 @@ class AgreeScore(Command):
 
 
 def duration_counted_from(state: State, now: datetime) -> datetime:
-    """Returns the opening time plus finished recesses, which do not count towards duration."""
-    pauses = (min(r.end, now) - r.start for r in state.recesses if r.end and r.start <= now)
+    """Returns the opening time plus what does not count: finished recesses and idle hours."""
+    pauses = [min(r.end, now) - r.start for r in state.recesses if r.end and r.start <= now]
+    if state.opened_at and state.convened.under_law(4):
+        pauses.append(duration(SessionRecord(state).idle_until(now)))
     return (state.opened_at or state.starts_at) + sum(pauses, timedelta())
 
 

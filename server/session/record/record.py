@@ -109,14 +109,16 @@ class SessionRecord:
         begun = (pause for pause in self.state.recesses if pause.start <= end)
         return [Period(pause.start, min(pause.end or end, end)) for pause in begun]
 
+    def idle_until(self, end: datetime) -> list[Period]:
+        """The hours without a step of the proceedings, as in a room left open overnight."""
+        acts = (step.at for step in self.state.history.steps if step.actor in self.state.members)
+        times = sorted(at for at in {self.opened_at, *acts, end} if self.opened_at <= at <= end)
+        recesses = [Period(pause.start, pause.end or end) for pause in self.state.recesses]
+        return without((Period(a, b) for a, b in pairwise(times) if b - a >= IDLE), recesses)
+
     @cached_property
     def idle(self) -> list[Period]:
-        """The hours in which nobody acted, came or went, as in a room left open overnight."""
-        history, end = self.state.history, self.ended_at
-        acts = (step.at for step in history.steps if step.actor in self.state.members)
-        times = {self.opened_at, *acts, *(count.at for count in history.counts), end}
-        pairs = pairwise(sorted(at for at in times if self.opened_at <= at <= end))
-        return without((Period(a, b) for a, b in pairs if b - a >= IDLE), self.recesses)
+        return self.idle_until(self.ended_at)
 
     @cached_property
     def working(self) -> list[Period]:

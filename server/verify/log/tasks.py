@@ -9,6 +9,7 @@ from typing import Any
 from server.verify.chain import VerifiedEntry
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.vacancy import ChairVacancyChecker, parse_log_time
+from server.verify.log.working_time import WorkingTime
 from voting.electorate import not_expected
 from voting.kinds import least_minutes
 from voting.score import Measure, grade, score_lines
@@ -36,7 +37,7 @@ class WorkChecker:
         self.passed: set[str] = set()
         self.drafted: set[str] = set()  # motions about a draft, whose tasks drafts.py checks
         self.speakers: dict[str, str] = {}  # keyed by person for a turn, else by note id
-        self.worked, self.since = timedelta(), vacancy.starts_at
+        self.time = WorkingTime(counts_idle=self.law < 4)
         self.summoned_at: datetime | None = None  # from law 4 on, no paper counts as sent earlier
         self.total: int | None = None
 
@@ -90,7 +91,7 @@ class WorkChecker:
         day = starts_at.astimezone(VIETNAM).date().isoformat()
         done = [task for task, outcome in self.outcomes.items() if outcome == "done"]
         owed = [task for task, due in self.brought.items() if due <= day or task in done]
-        minutes = int((self.worked + (line.time - self.since)).total_seconds() // 60)
+        minutes = self.time.until(line.time) // timedelta(minutes=1)
         timely = sum(parse_log_time(at) <= latest for at in self.papers.values())
         if self.summoned_at and self.summoned_at > latest:
             timely = 0
@@ -103,13 +104,10 @@ class WorkChecker:
         }
 
     def follow(self, line: VerifiedEntry, data: Data) -> None:
+        self.time.follow(line, self.roll.people)
         match line.type:
             case "convened" if self.law >= 4:
                 self.summoned_at = line.time
-            case "opened" | "resumed":
-                self.since = line.time
-            case "recess-begun":
-                self.worked += line.time - self.since
             case "document-added":
                 self.papers[data["document"]["id"]] = data["document"]["uploaded_at"]
             case "document-withdrawn":

@@ -7,6 +7,7 @@ from server.verify.answers import Ground
 from server.verify.chain import VerifiedEntry
 from server.verify.log.session import VIETNAM
 from server.verify.log.vote_history import History, read_history
+from server.verify.log.working_time import WorkingTime, is_step
 from server.verify.verdict.telephone import telephone_grounds
 from voting.attendance import attendance_figure
 from voting.electorate import voting_base
@@ -17,10 +18,7 @@ from voting.rules import RuleSet, rules_of_log
 FAR_TOO_EARLY = timedelta(hours=1)  # before the time in the summons
 A_LITTLE_LATE = timedelta(hours=3)  # an opening this late may fall on the next day
 CLOSING_WORDS = timedelta(minutes=15)  # a later close was forgotten, and does not add time
-_NO_WORK = (
-    *("connected", "disconnected", "device-certified", "checked-in", "left"),
-    *("message-said", "paper-shown", "floor-ended", "chair-asked"),
-)
+_NO_WORK = ("left", "floor-ended", "chair-asked")
 
 
 def session_grounds(history: History) -> Iterator[Ground]:
@@ -183,24 +181,24 @@ def _ending(history: History, rules: RuleSet) -> Iterator[Ground]:
             sentence = "Biên bản đã thông qua; buổi họp được đóng sau khi chủ trì rời đi."
             yield Ground("info", "closed_leaderless", sentence, end.seq)
         least = least_minutes(history.terms.get("kind", "monthly"), rules)
-        if (length := _working_time(history, opened, end)) < timedelta(minutes=least):
+        if (length := _working_time(history, end)) < timedelta(minutes=least):
             sentence = f"Họp {_duration(length)}, ngắn hơn mức {least} phút."
             yield Ground("info", "short", sentence, end.seq)
 
 
-def _working_time(history: History, opened: VerifiedEntry, end: VerifiedEntry) -> timedelta:
+def _working_time(history: History, end: VerifiedEntry) -> timedelta:
     """Returns a closed session's length without recesses and the time it was left open."""
     leaderless, approval = (end.data or {}).get("leaderless_since"), _approval(history) or end
     afterwards, end = history.log[approval.seq : end.seq], approval
     for entry in afterwards:
-        acted = entry.actor in history.roll.people and entry.type not in _NO_WORK
+        acted = is_step(entry, history.roll.people) and entry.type not in _NO_WORK
         works = not leaderless if entry.type == "closed" else acted
         if works and entry.time - end.time <= CLOSING_WORDS:
             end = entry
-    course = history.log[: end.seq]
-    pauses = [entry.time for entry in course if entry.type in ("recess-begun", "resumed")]
-    times = [opened.time, *pauses, end.time]
-    return sum((b - a for a, b in zip(times[::2], times[1::2], strict=False)), timedelta())
+    time = WorkingTime()
+    for entry in history.log[: end.seq]:
+        time.follow(entry, history.roll.people)
+    return time.until(end.time)
 
 
 def _duration(length: timedelta) -> str:

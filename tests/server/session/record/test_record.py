@@ -341,9 +341,29 @@ def test_replay_refuses_a_move_that_claims_a_distant_month(month, breaches):
 
 
 def test_night_in_an_open_room_is_no_working_time():
-    minutes, report = sealed_texts(after("motion, at 19:50, alive p01, later 36000, abandon"))
+    minutes, report = sealed_texts(
+        after("motion, at 19:50, note p04, alive p01, later 36000, abandon")
+    )
     assert "(20 phút làm việc)" in report
-    assert "không có hoạt động nào từ 19 giờ 50 đến 05 giờ 50" in minutes
+    assert "không ghi bước nào của buổi họp từ 19 giờ 50 đến 05 giờ 50" in minutes
+
+
+@pytest.mark.parametrize(
+    "night",
+    [
+        "later 40000",
+        "later 40000, note p04",
+        "later 10000, connect p05, later 10000",  # a phone that was left on
+        "later 20000, recess, later 20000, resume",
+    ],
+)
+def test_night_in_an_open_room_earns_no_points(night):
+    m = after(f"concluded, at 20:00, note p04, {night}")
+    points = {line.key: 0 for line in score_sheet(m.state, m.now, {}) if not line.whole}
+    _, report = sealed_texts(m.give("p01", "claim-score", points=points).play("abandon"))
+    assert "(30 phút làm việc" in report
+    assert "30 phút, cần 90" in report
+    assert faults(m.entries) == []
 
 
 def test_length_comes_with_the_time_that_lacked_the_quorum():
