@@ -40,6 +40,7 @@ class Vote:
     away: tuple[str, ...]
     not_cast: tuple[str, ...]  # they, and those who were present and did not vote
     base: int  # all voters, even if the majority is one of those present
+    at_close: Headcount
 
 
 def left_out(motion: Motion, why: Exclusion) -> list[str]:
@@ -174,7 +175,8 @@ class SessionRecord:
 
     def _vote(self, motion: Motion, steps: list[Step]) -> Vote:
         opening, *later = (step for step in steps if step.seq >= motion.opened_seq)
-        first, last = (self.count_at(step).voters for step in (opening, (*later, opening)[0]))
+        at_close = self.count_at((*later, opening)[0])
+        first, last = self.count_at(opening).voters, at_close.voters
         absent = left_out(motion, Exclusion.ABSENT)  # they get no ballot when they return
         base, last = (*(motion.base.members if motion.base else ()), *absent), last - set(absent)
         cast = motion.counting.voters if motion.on_paper else set(filter(motion.has_voted, base))
@@ -182,9 +184,8 @@ class SessionRecord:
         away = tuple(person for person in not_cast if person not in last)
         period = Period(opening.at, later[0].at if later else self.state.time)
         joined = len(set(base) - first - set(away))
-        return Vote(
-            motion, period, len(first.intersection(base)), joined, away, not_cast, len(base)
-        )
+        present = len(first.intersection(base))
+        return Vote(motion, period, present, joined, away, not_cast, len(base), at_close)
 
     def votes_during(self, period: Period) -> list[Vote]:
         return [vote for vote in self.votes.values() if vote.period.overlaps(period)]

@@ -7,6 +7,7 @@ from server.session.law.absences import STATED_CAUSES
 from server.session.log.events import Medium, StatedCause, TaskReviewed
 from server.session.log.stages import Stage
 from server.session.log.state import ItemStage, State
+from server.session.minutes.current.sentences import vote_names
 from server.session.record.people import Absence, Cause, Person, all_absences
 from server.session.record.periods import duration
 from server.session.record.record import SessionRecord
@@ -26,7 +27,7 @@ class AbsenceShown(Model):
     reason: str
     explained: bool
     choices: tuple[StatedCause, ...]  # that `explain-absence` accepts
-    missed: list[str]  # labels of the items with a vote that the member missed
+    missed: list[str]  # the votes that the member missed, named as in the minutes
 
 
 class RecordedSeconds(Model):
@@ -64,7 +65,6 @@ def _absence(record: SessionRecord, person: Person, away: Absence) -> AbsenceSho
     state = record.state
     unexplained = all_absences(state, person.member, record.ended_at)
     logged = next(one.cause for one in unexplained if one.period == away.period)
-    missed = dict.fromkeys(state.motions[motion].item for motion in away.missed)
     return AbsenceShown(
         person=person.id,
         name=person.name,
@@ -74,7 +74,7 @@ def _absence(record: SessionRecord, person: Person, away: Absence) -> AbsenceSho
         reason=away.reason,
         explained=away.explained,
         choices=STATED_CAUSES.get(logged, ()) if state.convened.under_law(4) else (),
-        missed=[str(state.items[item].label) for item in missed],
+        missed=[vote_names(record, [motion]) for motion in away.missed],
     )
 
 

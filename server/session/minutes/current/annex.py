@@ -11,6 +11,7 @@ from server.session.minutes import drafts
 from server.session.minutes.corrections import correction_sentence
 from server.session.minutes.current.attendance import (
     absence_clause,
+    delay_sentences,
     reconnects_clause,
     roll_mistakes,
 )
@@ -63,9 +64,7 @@ def attendance_list(facts: SessionFacts) -> Iterator[Block]:
         (str(n), person.name, str(person.minutes), ". ".join(map(capital, _notes(record, person))))
         for n, person in enumerate(record.people.values(), 1)
     )
-    causes = {absence.cause for person in record.people.values() for absence in person.absences}
-    delay = text("annex.delay") if "disconnected" in causes else ""
-    yield paragraph(joined(text("annex.minutes", minutes=record.minutes), delay))
+    yield paragraph(joined(text("annex.minutes", minutes=record.minutes), *delay_sentences(record)))
     yield Table((2, 9, 5, 17), head("n", "name", "minutes", "remarks"), rows)
 
 

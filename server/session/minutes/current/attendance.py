@@ -26,7 +26,7 @@ from server.session.minutes.current.sentences import (
 )
 from server.session.minutes.document import Paragraph, paragraph, time_vi
 from server.session.minutes.origins import cite, noted
-from server.session.minutes.phrases import comrade, quoted
+from server.session.minutes.phrases import comrade, manner_of, quoted
 from server.session.minutes.telephone import call_sentences
 from server.session.record.people import Absence, Person
 from server.session.record.periods import Period, duration, whole_minutes
@@ -252,3 +252,20 @@ def roll_mistakes(record: SessionRecord) -> Iterator[tuple[str, bool]]:
             misnoted = say("reports.minutes.misnoted", name=member.line.name, time=time_vi(at))
             votes = during_votes(record, Period(record.opened_at, at))
             yield joined(misnoted, votes), bool(votes)
+
+
+def manner_held(record: SessionRecord) -> str:
+    """Says how the cell met. A hybrid session may have had nobody in one of its two places."""
+    state = record.state
+    read = next((step.at for step in record.steps(events.MinutesRead)), state.time)
+    arrivals = (arrival for member in state.members.values() for arrival in member.arrivals)
+    places = {arrival.place for arrival in arrivals if arrival.at <= read}  # later: appended
+    if state.convened.mode == "hybrid" and len(places) == 1:
+        return text(f"only.{places.pop()}", place=state.place)
+    return manner_of(state.convened.mode, state.place)
+
+
+def delay_sentences(record: SessionRecord) -> Iterator[str]:
+    absences = (absence for person in record.people.values() for absence in person.absences)
+    if any(absence.cause == "disconnected" for absence in absences):
+        yield text("annex.delay")

@@ -14,7 +14,7 @@ from server.session.log.state import State
 from server.session.minutes.course_facts import CourseFacts
 from server.session.minutes.current import summons, work
 from server.session.minutes.current.annex import annex_blocks
-from server.session.minutes.current.attendance import attendance_paragraphs
+from server.session.minutes.current.attendance import attendance_paragraphs, manner_held
 from server.session.minutes.current.proceedings import Proceedings, conclusion_sentence
 from server.session.minutes.current.sentences import (
     Circumstance,
@@ -40,7 +40,7 @@ from server.session.minutes.document import (
 )
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number, format_document_number
-from server.session.minutes.phrases import footer, manner_of, quoted, within_sentence
+from server.session.minutes.phrases import footer, quoted, within_sentence
 from server.session.record.record import SessionRecord
 
 
@@ -108,7 +108,7 @@ def _body(record: SessionRecord) -> Iterator[Block]:
         time=time_vi(record.opened_at),
         date=date_vi(record.opened_at),
         cell=state.convened.cell_name,
-        manner=manner_of(state.convened.mode, state.place),
+        manner=manner_held(record),
     )
     yield paragraph(joined(opening, *summons.summons_sentences(record)))
     yield from map(paragraph, summons.kind_sentences(state))

@@ -115,6 +115,9 @@ class Proceedings:
                     yield circumstance(text("recess", when=when))
             case events.StepBegun(_, kind):
                 yield paragraph(say(f"course.minutes.step.{kind}", time=time))
+            case events.ChairTaken() | events.ChairHanded() if step.item:
+                name = self.state.name(step.chair)
+                yield circumstance(text("chair_changed", time=time, name=name))
             case events.HandLowered():
                 noted = (each for each in self.state.corrected_steps if each.event is step.event)
                 yield from (paragraph(correction_sentence(self.state, each)) for each in noted)

@@ -28,7 +28,7 @@ from server.session.minutes.document import (
 )
 from server.session.minutes.facts import SessionFacts
 from server.session.minutes.numbers import cited_number, format_document_number
-from server.session.minutes.phrases import footer, manner_of, on_behalf, within_sentence
+from server.session.minutes.phrases import footer, on_behalf, within_sentence
 from server.session.minutes.telephone import call_sentences
 from server.session.record.periods import duration, whole_minutes
 from server.session.record.record import SessionRecord
@@ -63,6 +63,7 @@ def _blocks(facts: SessionFacts) -> Iterator[Block]:
     count = sum(vote.motion.result is not None for vote in record.votes.values())
     results = text("votes", count=count) if count else text("no_votes")
     points = [paragraph(f"- {point}") for point in _points(facts)]
+    points += map(paragraph, attendance.delay_sentences(record) if points else ())
     # Each part has the sentences that follow its title, and further blocks.
     parts: dict[str, tuple[str, Iterable[Block]]] = {
         "session": (_session(record), map(paragraph, summons.kind_sentences(state))),
@@ -108,7 +109,7 @@ def _session(record: SessionRecord) -> str:
     held = text(
         "held",
         cell=state.convened.cell_name,
-        manner=manner_of(state.convened.mode, state.place),
+        manner=attendance.manner_held(record),
         begin=time_and_day(record.opened_at),
         end=time_in(record, record.ended_at),
         minutes=record.minutes,

@@ -73,6 +73,9 @@ def _comings_and_goings(record: SessionRecord, vote: Vote) -> Iterator[Block]:
     changes = (text(key, count=n) for key, n in (("joined", vote.joined), ("gone", gone)) if n)
     if clauses := ", ".join(changes):
         yield paragraph(text("meanwhile", name=vote_names(record, [vote.motion.id]), what=clauses))
+    if not (last := vote.at_close).quorate:
+        name = vote_names(record, [vote.motion.id])
+        yield paragraph(text("closed_with_few", name=name, present=last.present, base=last.base))
 
 
 def _attempt(counted: VoteFacts) -> str:

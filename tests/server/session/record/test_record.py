@@ -409,3 +409,19 @@ def test_corrected_review_stays_under_its_item():
     m.play("review-task task=s0:t1 outcome=ongoing, finish-item i1, start-item i2")
     minutes, _ = sealed_texts(m.play("p03 review-task task=s0:t1 outcome=done"))
     assert minutes.index("Thư ký ghi nhận: Đã hoàn thành") < minutes.index("\n2. ")
+
+
+def test_hybrid_session_with_an_empty_hall_did_not_meet_in_person():
+    for text in texts(voted(nine(mode="hybrid")).to_close()):
+        assert "họp trực tuyến (thông báo triệu tập còn nêu địa điểm" in text
+        assert "họp trực tiếp" not in text
+
+
+def test_vote_that_closed_without_the_quorum_says_how_many_were_left():
+    m = nine().to_vote().open_vote()
+    for person in FIVE:
+        m.cast(person, "approve")
+    m.wait(30).alive("p01", "p03").wait(600)
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    m.give("p01", "announce", motion="m1").give("p01", "abandon", reason="Mất mạng")
+    in_both(m, "còn 2/9 đảng viên", "thời gian vắng có thể dài hơn số đã ghi")
