@@ -110,6 +110,10 @@ class Watched:
 async def played_back(leader: Screen, session_id: str, speaker: str) -> None:
     """Plays the recording at double speed and checks file boundaries, a speech and a gap."""
     await leader.page.goto(leader.person.url.rstrip("/") + f"/phien/{session_id}/ban-ghi")
+    code = leader.page.get_by_label("Mã đăng nhập, 6 số")
+    await leader.button("Phát").or_(code).first.wait_for()
+    if await code.is_visible():  # the sign-in is over ten minutes old
+        await leader.prove()
     await leader.button("Phát").wait_for()
     path = f"/api/sessions/{session_id}/recording"
     recording = await leader.page.evaluate("path => fetch(path).then(r => r.json())", path)

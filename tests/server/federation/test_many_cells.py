@@ -1,13 +1,12 @@
 """Polling the committee stays cheap for an installation with thousands of cells."""
 
-import time
 from collections.abc import AsyncIterator, Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from typing import Any
 
 import pytest
-from sqlalchemy import event
+from sqlalchemy import Engine, event
 
 from server.federation.cell.dispatches import cell_names_kind
 from server.federation.cell.register import register_kinds
@@ -94,7 +93,7 @@ async def test_cached_hash_of_dispatch_ids_is_recomputed_after_new_dispatch(
 
 @pytest.mark.slow(slice=11)
 @pytest.mark.timeout(900)
-async def test_repeat_sync_check_of_3000_cells_takes_under_one_cpu_second(
+async def test_repeat_sync_check_of_3000_cells_runs_no_query_per_cell(
     pair: Pair, client: PeerClient
 ) -> None:
     below, above = (side.services for side in pair)
@@ -109,12 +108,18 @@ async def test_repeat_sync_check_of_3000_cells_takes_under_one_cpu_second(
         "offices": lambda: below.database.read(offices.pending, to),
         "names": lambda: Outbox(below, client, lambda: 0.0, [cell_names]).send_due(),
     }
+    statements = []
+
+    def note(_conn, _cursor, statement, *_):
+        statements.append(statement)
+
     for name, step in steps.items():
-        took = []
-        for _ in range(2):
-            began = time.process_time()
+        await step()
+        statements.clear()
+        event.listen(Engine, "before_cursor_execute", note)
+        try:
             await step()
-            took.append(time.process_time() - began)
-        print(f"{name}: {took[0]:.2f} s of CPU at first, then {took[1]:.3f} s")
-        assert took[1] < 1
+        finally:
+            event.remove(Engine, "before_cursor_execute", note)
+        assert 0 < len(statements) < 300, name
     assert len(await above.database.read(dispatches.reported_cells, "installation1")) == 3000
