@@ -16,9 +16,10 @@ FOLDERS = (
     "base documents documents/issuing documents/render documents/render/fonts "
     "documents/reports documents/signatures session session/law session/log session/minutes "
     "session/minutes/current session/minutes/earlier session/record "
-    "verify verify/counting verify/files verify/log verify/recording verify/verdict"
+    "verify verify/catalogue verify/counting verify/files verify/log verify/recording "
+    "verify/verdict"
 )
-ENDINGS = (".py", ".ttf", ".txt")
+ENDINGS = (".py", ".toml", ".ttf", ".txt")
 
 
 @lru_cache(maxsize=1)
@@ -37,7 +38,7 @@ def verifier_page(dist: Path) -> bytes:
             *(f"server/{name}" for name in FOLDERS.split()),
         )
         files = [file for folder in folders for file in (ROOT / folder).iterdir()]
-        for file in sorted(file for file in files if file.suffix in ENDINGS) + text_files():
+        for file in sorted({*(file for file in files if file.suffix in ENDINGS), *text_files()}):
             entry = zipfile.ZipInfo(file.relative_to(ROOT).as_posix())
             archive.writestr(entry, file.read_bytes(), zipfile.ZIP_DEFLATED)
     carried = base64.b64encode(program.getvalue())

@@ -8,9 +8,10 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal
 
-# info: a neutral note that changes no answer. open: not checked or not confirmed yet, which is no
-# suspicion. doubt: the officer should look. bad: unlawful, altered, or an upheld dispute.
-Tone = Literal["good", "info", "open", "doubt", "bad"]
+from server.verify.catalogue import WEIGHTS, Affects, Part, Question, Text, phrase, row_of
+from server.verify.catalogue import Tone as Tone
+
+Moment = int | datetime | None  # the number of a log entry, or a time in the session
 WORST_FIRST: tuple[Tone, ...] = ("bad", "doubt", "open", "info", "good")
 
 
@@ -22,6 +23,49 @@ class Ground:
     code: str
     sentence: str
     seq: int = 0
+    question: Question = "intact"
+    key: str = ""  # its row in the catalogue
+    params: Mapping[str, str | int] = field(default_factory=dict, compare=False)
+    english: str = ""
+    at: datetime | None = None  # the moment in the session
+    affects: Affects = ""
+    part: Part = ""
+
+    @property
+    def weight(self) -> str:
+        return row_of(self.key).weight if self.key else ""
+
+
+def ground(key: str, moment: Moment = None, /, **params: object) -> Ground:
+    """Builds the catalogue's finding of this key."""
+    return ground_from(phrase(key, **params), moment)
+
+
+def ground_from(text: Text, moment: Moment) -> Ground:
+    row = row_of(text.key)
+    tone = WEIGHTS[row.weight][1]
+    usual: Affects = "procedure" if row.question == "lawful" else "evidence"
+    return Ground(
+        tone=tone,
+        code=row.code or text.key.partition(".")[2],
+        sentence=text,
+        seq=moment if isinstance(moment, int) else 0,
+        question=row.question,
+        key=text.key,
+        params=text.params,
+        english=text.english,
+        at=moment if isinstance(moment, datetime) else None,
+        affects=row.affects or (usual if tone in ("doubt", "bad") else ""),
+        part=row.part,
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class Fact:
+    """A figure under an answer."""
+
+    label: str
+    value: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +76,8 @@ class Answer:
     headline: str
     sentence: str
     grounds: tuple[Ground, ...]
+    facts: tuple[Fact, ...] = ()
+    pending: bool = False  # it is open, and something is under way that may settle it
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,6 +136,7 @@ class Answers:
     intact: Answer
     witnesses: Answer
     votes: tuple[VoteWitnesses, ...]
+    points: tuple[Ground, ...] = ()  # the grounds that an officer should know, the weighty first
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,6 +172,7 @@ class Outside:
     statements: Mapping[str, Statement] = field(default_factory=dict)
     asked: bool = False
     other_disputes: Sequence[Statement] = ()
+    grounds: Sequence[Ground] = ()
 
     def __or__(self, other: "Outside") -> "Outside":
         return Outside(
@@ -135,6 +183,7 @@ class Outside:
             {**self.statements, **other.statements},
             self.asked or other.asked,
             (*self.other_disputes, *other.other_disputes),
+            (*self.grounds, *other.grounds),
         )
 
 

@@ -2,13 +2,13 @@
 
 import hashlib
 from dataclasses import dataclass, field
-from typing import Literal
 
-from server.verify.answers import Answers
+from server.verify.answers import Answers, Moment
+from server.verify.catalogue import WEIGHTS, Question, phrase, row_of
+from server.verify.catalogue import Level as Level
 from voting.signing import PublicKey
 
-Level = Literal["ok", "note", "unchecked", "erased", "broken"]
-Topic = Literal["lawful", "intact", "witnesses"]
+Topic = Question
 # Codes that the answers look for.
 LAW_REPLAYED, SIGNATURE_PASSED, SPEECH_LOST = "law", "signature_passed", "speech_lost"
 FILES_SAMPLED = "files_sampled"  # the files that stay at the cell were checked by a sample
@@ -30,9 +30,17 @@ class Finding:
     topic: Topic = field(default="intact", compare=False)
     doubt: bool = field(default=False, compare=False)
     code: str = field(default="", compare=False)
+    moment: Moment = field(default=None, compare=False)
 
     def __str__(self) -> str:
         return f"[{MARK[self.level]}] {self.sentence}"
+
+
+def finding(key: str, moment: Moment = None, /, **params: object) -> Finding:
+    """Builds the catalogue's finding of this key, as the result of a check."""
+    row, sentence = row_of(key), phrase(key, **params)
+    level = row.level or WEIGHTS[row.weight][0]
+    return Finding(level, sentence, row.question, row.weight == "doubt", row.code, moment)
 
 
 @dataclass(slots=True)
@@ -44,6 +52,9 @@ class Findings:
     gaps: list[str] = field(default_factory=list)  # the findings about declared missing parts
     caveats: list[str] = field(default_factory=list)  # what only the dossier's maker asserts
     answers: Answers | None = None  # set by `verify` once all is found
+
+    def add(self, key: str, moment: Moment = None, /, **params: object) -> None:
+        self.found.append(finding(key, moment, **params))
 
     def ok(self, sentence: str) -> None:
         self.found.append(Finding("ok", sentence))

@@ -8,7 +8,7 @@ import pytest
 
 ROOT = Path(__file__).parents[2]
 PAGES = sorted(ROOT.glob("docs/guide/*.md"))
-TEXT_FILES = ("web/src/texts/vi/*.ts", "server/*/texts/*.toml", "server/**/texts.toml")
+TEXT_FILES = ("web/src/texts/vi/*.ts", "server/**/*.toml")
 LABEL = re.compile(r"(?<!\*)\*([^*\n]+)\*(?!\*)")
 GUIDE_LINK = re.compile(r"""(?:guide: |to=)['"]([a-z-]+)#([a-z-]+)['"]""")
 

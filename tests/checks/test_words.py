@@ -91,6 +91,7 @@ def texts() -> tuple[tuple[str, str], ...]:
     for pattern, read in (
         ("server/*/texts/*.toml", of_catalogue),
         ("server/**/texts.toml", of_catalogue),
+        ("server/verify/catalogue/*.toml", of_catalogue),
         ("web/src/**/*.ts", of_web),
         ("web/src/**/*.svelte", of_web),
         ("web/index.html", of_web),

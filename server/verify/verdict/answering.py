@@ -83,9 +83,10 @@ def answer(
     `outside` is given only at the committee. `manifest` holds the recorder's records.
     """
     checks, known = list(findings), outside or Outside()
-    intact = _intact(checks, known.intact)
-    lawful = [*_grounds(checks, "lawful"), *known.lawful]
-    witnesses = [*_grounds(checks, "witnesses"), *known.witnesses]
+    of = {q: [row for row in known.grounds if row.question == q] for q in QUESTIONS}
+    intact = _intact(checks, [*known.intact, *of["intact"]])
+    lawful = [*_grounds(checks, "lawful"), *known.lawful, *of["lawful"]]
+    witnesses = [*_grounds(checks, "witnesses"), *known.witnesses, *of["witnesses"]]
     if {entry.type for entry in log if entry.data is None} - uncounted_types(log):
         return _without_history(_ERASED, lawful, intact, witnesses, outside)
     try:
