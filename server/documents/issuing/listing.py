@@ -5,7 +5,6 @@ from contextlib import suppress
 from datetime import datetime
 from typing import Any
 
-from server.base.texts import template
 from server.documents.issuing.corrections import Correction
 from server.documents.issuing.drafting import later_texts, sets_apart
 from server.documents.issuing.kinds import (
@@ -31,6 +30,7 @@ from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import DocumentVersion, due_at
 from server.session.log.resolution_difference import word_runs
 from server.session.minutes.numbers import SYMBOLS, format_document_number
+from server.verify.catalogue import row_of
 
 
 def document_listing(
@@ -79,7 +79,7 @@ def _version(
 def _finding(stored: Mapping[str, Any]) -> IssuedFinding:
     """Converts a stored verification result for the API, inferring if it is about a certificate."""
     level, words = stored["level"], stored["sentence"]
-    begins, _, rest = template("signatures.valid").partition("{name}")
+    begins, _, rest = row_of("issuing.valid").vi.partition("{name}")
     valid = level in ("ok", "note") and words.startswith(begins) and rest.split("{")[0] in words
     return IssuedFinding(level=level, sentence=words, about="certificate" if valid else "other")
 

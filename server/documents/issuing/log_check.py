@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 
-from server.base.texts import in_wording, say
+from server.base.texts import in_wording
 from server.base.user_text import shorten
 from server.documents.issuing import offline_check
 from server.documents.issuing.corrections import Correction, corrections_of
@@ -32,7 +32,7 @@ from server.documents.issuing.kinds import (
     title_of,
 )
 from server.documents.issuing.later_text import changes_in_words
-from server.documents.issuing.record import Record
+from server.documents.issuing.record import Record, of_document
 from server.documents.issuing.text_check import (
     altered_table_row,
     first_difference,
@@ -45,8 +45,9 @@ from server.session.log import events
 from server.session.log.chain import Entry
 from server.session.log.events import Convened
 from server.session.minutes.document import Document
+from server.verify.catalogue import join, phrase
 from server.verify.files.documents import quoted
-from server.verify.findings import Finding, Level
+from server.verify.findings import Finding, finding
 
 MAX_QUOTED = 200  # characters of each passage that was added
 MAX_RECIPIENTS = 600  # maximum characters in a document's list of recipients
@@ -72,15 +73,11 @@ def verify_dossier_document(
     The caller must check that minutes, report and addendum are those in the signed report package.
     """
     findings = offline_check.verify_signed_document(sealed, file, now, trust_dir)
-    if not log or any(finding.level == "broken" for finding in findings):
+    if not log or any(check.level == "broken" for check in findings):
         return findings
     record = Record.from_signed_json(sealed)
-    finding = compare_with_log(record, file, log)
-    of = {"title": record.title, "version": record.version}
-    return [
-        *findings,
-        Finding(finding.level, say("issuing.found.of", **of, sentence=finding.sentence)),
-    ]
+    check = compare_with_log(record, file, log)
+    return [*findings, of_document(record.title, record.version, check)]
 
 
 def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "") -> Finding:
@@ -90,32 +87,32 @@ def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "
     subprocess that reads the PDF.
     """
     try:
-        finding = _compare(record, file, parse_log_entries(log), as_sealed)
+        check = _compare(record, file, parse_log_entries(log), as_sealed)
         with in_wording(convened_of(log).wording):
-            mislabelled = finding.level == "ok" and record.title != title_of(record.name)
+            mislabelled = check.level == "ok" and record.title != title_of(record.name)
     except SignatureFault as fault:
-        return Finding("unchecked", fault.sentence)
+        return finding("issuing.unchecked", sentence=fault.sentence)
     except UNUSABLE_LOG_ERRORS:
-        return _finding("unchecked", "not_drafted")
-    return _finding("unchecked", "not_drafted") if mislabelled else finding
+        return finding("issuing.not_drafted")
+    return finding("issuing.not_drafted") if mislabelled else check
 
 
 def _compare(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: str) -> Finding:
     name = record.name
     if record.seq > len(entries) or entries[record.seq - 1].hash != record.head:
-        return _finding("broken", "other_log")
+        return finding("issuing.other_log")
     if name in ("summons", "addendum"):
         entries = entries[: record.seq]
     course = fold_history(entries)
     numbered = dict(course.state.numbers).get(name, record.number)
     if name not in issuable_names(course) or numbered != record.number:
-        return _finding("broken", "other_log")
+        return finding("issuing.other_log")
     printed = record.printed_signers
     named_rightly = printed == signers_of(course, name, [signer.person for signer in printed])
     if not named_rightly or not _passed_lawfully(record, course):
-        return _finding("broken", "other_signers")
-    finding = _check_text(record, file, entries, course, as_sealed)
-    return Finding(finding.level, " ".join((finding.sentence, *_substitute_notes(record, course))))
+        return finding("issuing.other_signers")
+    check = _check_text(record, file, entries, course, as_sealed)
+    return _extended(check, *_substitute_notes(record, course))
 
 
 def _passed_lawfully(record: Record, course: SessionHistory) -> bool:
@@ -140,7 +137,7 @@ def _substitute_notes(record: Record, course: SessionHistory) -> list[str]:
         or course.state.members[last.person].line.title in OFFICES
     ):
         return []
-    return [say("signers.new_leader", name=last.name)]
+    return [phrase("issuing.new_leader", name=last.name)]
 
 
 def _check_text(
@@ -148,7 +145,7 @@ def _check_text(
 ) -> Finding:
     if record.name in IN_SEALED_REPORT and as_sealed:
         same = as_sealed == record.unsigned_sha256
-        return _finding("ok", "sealed") if same else _finding("broken", "not_sealed")
+        return finding("issuing.sealed") if same else finding("issuing.not_sealed")
     return _check_wording(record, entries, course, isolation.read_visible_text(file))
 
 
@@ -181,7 +178,7 @@ def _check_wording(
         return excess
     if passage is None or any(_has_wording(other, record, entries, printed) for other in others):
         if record.name in IN_SEALED_REPORT:
-            return _finding("ok", "worded")
+            return finding("issuing.worded")
         return declared_changes(record, course)
     if sets_apart(course, record) and (
         altered := alteration(course, record, document, printed, passage)
@@ -194,8 +191,8 @@ def _check_wording(
         with in_wording(own):
             lacking = lacks_words(document, printed, vote.text.raw)
         if lacking:
-            return Finding("broken", say("issuing.found.not_voted", words=quoted(vote.text.raw)))
-    return _finding("unchecked", "not_drafted", say("issuing.found.from", words=quoted(passage)))
+            return finding("issuing.not_voted", words=quoted(vote.text.raw))
+    return _extended(finding("issuing.not_drafted"), phrase("issuing.from", words=quoted(passage)))
 
 
 def _has_wording(
@@ -205,8 +202,9 @@ def _has_wording(
         return first_difference(document_of(record, fold_history(entries)), printed) is None
 
 
-def _finding(level: Level, key: str, *more: str) -> Finding:
-    return Finding(level, " ".join((say(f"issuing.found.{key}"), *more)))
+def _extended(check: Finding, *more: str) -> Finding:
+    sentence = join((check.sentence, *more))
+    return finding(f"issuing.{check.level}", sentence=sentence) if more else check
 
 
 def declared_corrections(record: Record, course: SessionHistory) -> list[Correction]:
@@ -222,8 +220,8 @@ def excess_correction(record: Record, course: SessionHistory) -> Finding | None:
             None if record.version > 1 and record.reason else "no_reason"
         )
         if excess:
-            why = say(f"issuing.found.excess.{excess}")
-            return Finding("broken", _say("not_form", why=why, **_described(correction)))
+            why = phrase(f"issuing.excess_{excess}")
+            return finding("issuing.not_form", why=why, **_described(correction))
     return None
 
 
@@ -231,12 +229,15 @@ def declared_changes(record: Record, course: SessionHistory) -> Finding:
     """Returns a valid document's verification result, listing its corrections and additions."""
     corrections, added = declared_corrections(record, course), _added(record, course)
     if not corrections:
-        return Finding("ok", " ".join((_say(_agreement(record, course)), *added)))
+        return _extended(finding(f"issuing.{_agreement(record, course)}"), *added)
     listed = (
-        _say("weighty" if correction.weighty else "respelled", **_described(correction))
+        phrase(
+            "issuing.weighty" if correction.weighty else "issuing.respelled",
+            **_described(correction),
+        )
         for correction in corrections
     )
-    return Finding("note", " ".join((_say("corrected", reason=record.reason), *listed, *added)))
+    return _extended(finding("issuing.corrected", reason=record.reason), *listed, *added)
 
 
 def _agreement(record: Record, course: SessionHistory) -> str:
@@ -264,15 +265,15 @@ def alteration(
             for passage in passages
             if cells[:2] == (passage.label, passage.marked(record.texts))
         )
-        name = next((passage.name for passage in task), _say("table"))
+        name = next((passage.name for passage in task), phrase("issuing.table"))
         words = quoted(" | ".join(filter(None, cells)))
-        return Finding("broken", _say("altered", name=name, words=words))
+        return finding("issuing.altered", name=name, words=words)
     lacking, surplus = letter_balance(document, printed)
     at = next(_printed_in(row, passages, record), None)
     if at and lacking:
         return _altered(at)
     if surplus and not lacking:
-        return Finding("broken", _say("inserted", place=at.name if at else f"“{quoted(row)}”"))
+        return finding("issuing.inserted", place=at.name if at else f"“{quoted(row)}”")
     return None
 
 
@@ -289,7 +290,7 @@ def _printed_in(row: str, passages: Sequence[Passage], record: Record) -> Iterat
 
 
 def _altered(passage: Passage) -> Finding:
-    return Finding("broken", _say("altered", name=passage.name, words=quoted(passage.words)))
+    return finding("issuing.altered", name=passage.name, words=quoted(passage.words))
 
 
 def _described(correction: Correction) -> dict[str, str]:
@@ -308,11 +309,10 @@ def _added(record: Record, course: SessionHistory) -> list[str]:
         if record.texts.get(field.key, field.proposed) != field.proposed
     )
     return [
-        _say("added", words=shorten(words, MAX_RECIPIENTS if key == "recipients" else MAX_QUOTED))
+        phrase(
+            "issuing.added",
+            words=shorten(words, MAX_RECIPIENTS if key == "recipients" else MAX_QUOTED),
+        )
         for key, words in written
         if words
     ]
-
-
-def _say(key: str, /, **params: object) -> str:
-    return say(f"issuing.found.{key}", **params)

@@ -1,17 +1,21 @@
 """Verifies a signed PDF against its metadata record, without a server or network."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 
-from server.base.texts import say
 from server.base.times import stamp_vi
-from server.documents.issuing.record import Record, passing_findings, signature_findings
+from server.documents.issuing.record import (
+    Record,
+    fault_finding,
+    of_document,
+    passing_findings,
+    signature_findings,
+)
 from server.documents.signatures import isolation
-from server.documents.signatures.messages import INCONCLUSIVE_CODES, SignatureFault, ValidSignature
+from server.documents.signatures.messages import SignatureFault, ValidSignature
 from server.verify.files.enclosed import CLOCKS_DIFFER
-from server.verify.findings import Finding
+from server.verify.findings import Finding, finding
 from voting.errors import VotingError
 
 
@@ -28,18 +32,16 @@ def verify_signatures(
     It uses the network only with a `revocation_cache`, which `chibo verify` never gives.
     """
     if not record.matches_pdf(pdf):
-        return [Finding("broken", say("issuing.found.other_file"))]
+        return [finding("issuing.other_file")]
     try:
         expected = record.signature_expectations(now, trust_dir, revocation_cache)
         valid = isolation.verify_pdf(pdf, expected).signatures if record.signed else ()
     except SignatureFault as fault:
-        return [
-            Finding("unchecked" if fault.code in INCONCLUSIVE_CODES else "broken", fault.sentence)
-        ]
+        return [fault_finding(fault)]
     missing = [
-        Finding(
-            "broken" if turn < record.signed else "note",
-            say("issuing.found.waits", name=signer.name),
+        finding(
+            "issuing.signature_missing" if turn < record.signed else "issuing.waits",
+            name=signer.name,
         )
         for turn, signer in enumerate(record.signers)
         if turn >= len(valid)
@@ -61,8 +63,8 @@ def _back_dated(record: Record, valid: Sequence[ValidSignature]) -> list[Finding
     for signature in valid:
         at = datetime.fromisoformat(signature.at)
         if at < before - CLOCKS_DIFFER:
-            words = say("issuing.found.stamp_early", name=signature.name, at=stamp_vi(at))
-            return [Finding("broken" if one_clock else "unchecked", words)]
+            key = "issuing.back_dated" if one_clock else "issuing.stamp_early"
+            return [finding(key, name=signature.name, at=stamp_vi(at))]
         before = max(before, at)
     return []
 
@@ -75,9 +77,5 @@ def verify_signed_document(
         record = Record.from_signed_json(sealed)
         findings = verify_signatures(record, pdf, now, trust_dir)
     except (ValueError, VotingError):
-        return [Finding("broken", SignatureFault("unreadable").sentence)]
-    of = {"title": record.title, "version": record.version}
-    return [
-        replace(finding, sentence=say("issuing.found.of", **of, sentence=finding.sentence))
-        for finding in findings
-    ]
+        return [finding("issuing.broken", sentence=SignatureFault("unreadable").sentence)]
+    return [of_document(record.title, record.version, check) for check in findings]

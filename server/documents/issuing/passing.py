@@ -22,6 +22,7 @@ from server.store.accounts import accounts
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.verify.catalogue import phrase
 
 
 async def pass_signature(
@@ -41,7 +42,7 @@ async def pass_signature(
     if not newest or signer is None or reason is None or signer.person != person:
         raise Conflict("issue_changed")
     if can_be_reissued(folder, record.name):
-        why = say("signers.reissued", name=signer.name, reason=say(f"signers.reason.{reason}"))
+        why = say("signers.reissued", name=signer.name, reason=phrase(f"issuing.reason_{reason}"))
         if record.corrects:  # the new version still has to say why
             why = shorten(f"{why}. {record.reason}", MAX_REASON)
         revision = folder.drafts[record.name].revision
@@ -77,15 +78,15 @@ def impeded_signer(folder: SessionDocuments, record: Record) -> ImpededSigner | 
         taker = signers_of(folder.course, record.name, folder.able_leaders)[0].name
         outcome = say("signers.new_version", name=taker)
     elif signer.left:
-        outcome = say("signers.lapsed")
+        outcome = phrase("issuing.lapsed")
     elif person := substitute(folder):
-        outcome = say("signers.instead", name=folder.course.state.name(person))
+        outcome = phrase("issuing.instead", name=folder.course.state.name(person))
     else:
         outcome = say("refused.sign_no_substitute")
     key = (
         "signers.can_sign" if folder.may_sign(record.name, signer.person) else "signers.cannot_sign"
     )
-    sentence = say(key, name=signer.name, reason=say(f"signers.reason.{reason}"))
+    sentence = say(key, name=signer.name, reason=phrase(f"issuing.reason_{reason}"))
     return ImpededSigner(person=signer.person, sentence=sentence, outcome=outcome)
 
 

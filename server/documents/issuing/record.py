@@ -14,11 +14,17 @@ from pydantic import AwareDatetime, Field
 
 from server.base.model import Model
 from server.base.names import fold_for_matching, without_namesake_letter
-from server.base.texts import say
 from server.base.times import stamp_vi
 from server.documents.issuing.decided import KEY_PREFIX
-from server.documents.signatures.messages import SignatureExpectations, Signer, ValidSignature
-from server.verify.findings import SIGNATURE_PASSED, Finding
+from server.documents.signatures.messages import (
+    INCONCLUSIVE_CODES,
+    SignatureExpectations,
+    SignatureFault,
+    Signer,
+    ValidSignature,
+)
+from server.verify.catalogue import join, phrase
+from server.verify.findings import Finding, finding
 from voting.signing import PrivateKey, from_base64url
 
 MAX_VERSIONS = 50
@@ -122,13 +128,13 @@ class Record(Model):
         findings = []
         for signer in self.signers:
             corrected = self.corrected_names.get(signer.person)
+            names = {"logged": signer.name, "corrected": corrected}
             if corrected == without_namesake_letter(signer.name):
-                words = say("issuing.found.namesake", logged=signer.name, corrected=corrected)
-                findings.append(Finding("note", words))
+                findings.append(finding("issuing.namesake", **names))
             elif corrected:
                 slight = fold_for_matching(corrected) == fold_for_matching(signer.name)
-                words = say("issuing.found.name_corrected", logged=signer.name, corrected=corrected)
-                findings.append(Finding("note" if slight else "unchecked", words))
+                key = "issuing.name_respelled" if slight else "issuing.name_corrected"
+                findings.append(finding(key, **names))
         return findings
 
     def signed_json(self, key: PrivateKey) -> str:
@@ -164,22 +170,37 @@ def unsigned_file_fields(pdf: bytes) -> dict[str, Any]:
     return {"unsigned_size": len(pdf), "unsigned_sha256": digest, "sha256": digest}
 
 
+def of_document(title: str, version: int, check: Finding) -> Finding:
+    """Prefixes a finding with the document that it is about."""
+    sentence = phrase("issuing.of", title=title, version=version, sentence=check.sentence)
+    return finding(f"issuing.{check.code or check.level}", sentence=sentence)
+
+
+def fault_finding(fault: SignatureFault) -> Finding:
+    key = "issuing.unchecked" if fault.code in INCONCLUSIVE_CODES else "issuing.broken"
+    return finding(key, sentence=fault.sentence)
+
+
 def passing_findings(record: Record) -> list[Finding]:
     """Returns a note for each reassigned signature, as only the cell vouches for the reason."""
     takers = [*(passed.signer for passed in record.passed), *record.signers]
     findings = []
     for n, passed in enumerate(record.passed, 1):
-        reason = say(f"signers.reason.{passed.reason}")
-        words = say(
-            "signers.passed",
+        reason = phrase(f"issuing.reason_{passed.reason}")
+        words = phrase(
+            "issuing.passed",
             name=passed.signer.name,
             reason=reason,
             by=passed.by,
             at=stamp_vi(passed.at),
         )
         taker = next((later.name for later in takers[n:] if not later.left), "")
-        then = say("signers.lapsed") if passed.signer.left else say("signers.instead", name=taker)
-        findings.append(Finding("note", f"{words} {then}", "lawful", code=SIGNATURE_PASSED))
+        then = (
+            phrase("issuing.lapsed")
+            if passed.signer.left
+            else phrase("issuing.instead", name=taker)
+        )
+        findings.append(finding("issuing.signature_passed", sentence=join([words, then])))
     return findings
 
 
@@ -195,17 +216,18 @@ def signature_findings(
     findings, own = [], "body_" if by_body else "own_"
     for valid in signatures:
         words = (
-            say("signatures.valid", name=valid.name, at=stamp_vi(datetime.fromisoformat(valid.at))),
-            say(f"signatures.{'' if valid.independent else own}issuer", issuer=valid.issuer),
-            say(f"signatures.{'' if valid.stamp_independent else own}stamp", by=valid.stamped_by),
+            phrase("issuing.valid", name=valid.name, at=stamp_vi(datetime.fromisoformat(valid.at))),
+            phrase(f"issuing.{'' if valid.independent else own}issuer", issuer=valid.issuer),
+            phrase(f"issuing.{'' if valid.stamp_independent else own}stamp", by=valid.stamped_by),
         )
         sha1 = (
-            [say("signatures.sha1", issuers=valid.sha1_authorities)]
+            [phrase("issuing.sha1", issuers=valid.sha1_authorities)]
             if valid.sha1_authorities
             else []
         )
         sound = valid.independent and valid.stamp_independent and not sha1
-        findings.append(Finding("ok" if sound else "note", " ".join((*words, *sha1))))
+        key = "issuing.ok" if sound else "issuing.note"
+        findings.append(finding(key, sentence=join((*words, *sha1))))
         if not (valid.independent or server_key):
-            findings.append(Finding("unchecked", say("portal.verdict.server_key", name=valid.name)))
+            findings.append(finding("issuing.server_key", name=valid.name))
     return findings

@@ -1,10 +1,9 @@
 """Finds a session's missing, overdue or faulty signed documents for the committee."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 
-from server.base.texts import say
 from server.base.times import stamp_vi
 from server.documents.issuing.kinds import (
     REQUIRED_DOCUMENTS,
@@ -13,12 +12,12 @@ from server.documents.issuing.kinds import (
     title_of,
 )
 from server.documents.issuing.queries import issuing
-from server.documents.issuing.record import Record, passing_findings
+from server.documents.issuing.record import Record, of_document, passing_findings
 from server.documents.issuing.session_documents import due_at
 from server.store.database import Connection
 from server.store.federation import verdicts
 from server.store.tables.documents import IssuedDocumentRow
-from server.verify.findings import Finding
+from server.verify.findings import Finding, finding
 
 SERVER_KEY = "signature.server_key"
 Rows = Sequence[IssuedDocumentRow]  # the oldest version first
@@ -56,39 +55,36 @@ def overdue_findings(owed: RequiredDocuments | None, rows: Rows, now: datetime) 
     if owed is None or now <= owed.due or not (names := missing_documents(owed, rows)):
         return []
     titles = ", ".join(map(title_of, names)).lower()
-    sentence = say("portal.verdict.unsigned", titles=titles, due=stamp_vi(owed.due))
-    return [Finding("note", sentence, topic="lawful", doubt=True, code="unsigned")]
+    return [finding("issuing.unsigned", titles=titles, due=stamp_vi(owed.due))]
+
+
+def _from_stored(row: IssuedDocumentRow, stored: Mapping[str, str]) -> Finding:
+    check = finding(f"issuing.{stored['level']}", sentence=stored["sentence"])
+    return of_document(title_of(row.name), row.version, check)
 
 
 def document_faults(rows: Rows) -> Iterator[Finding]:
     """Yields the failed or inconclusive checks of each document's newest version."""
-    for name, row in {row.name: row for row in rows}.items():
+    for row in {row.name: row for row in rows}.values():
         for stored in row.findings:
             if stored["level"] in ("broken", "unchecked"):
-                of = {"title": title_of(name), "version": row.version}
-                yield Finding(
-                    stored["level"], say("issuing.found.of", **of, sentence=stored["sentence"])
-                )
+                yield _from_stored(row, stored)
 
 
 def correction_notes(rows: Rows) -> Iterator[Finding]:
     """Yields a note on the spelling corrections in each document's newest version."""
-    for name, row in {row.name: row for row in rows}.items():
+    for row in {row.name: row for row in rows}.values():
         if Record.from_signed_json(row.sealed).corrects:
             for stored in row.findings:
                 if stored.get("about") == "text" and stored["level"] == "note":
-                    of = {"title": title_of(name), "version": row.version}
-                    yield Finding(
-                        "note", say("issuing.found.of", **of, sentence=stored["sentence"])
-                    )
+                    yield _from_stored(row, stored)
 
 
 def passed_signatures(rows: Rows) -> Iterator[Finding]:
     """Yields a finding for each reassigned signature of each document's newest version."""
-    for name, row in {row.name: row for row in rows}.items():
-        of = {"title": title_of(name), "version": row.version}
+    for row in {row.name: row for row in rows}.values():
         for note in passing_findings(Record.from_signed_json(row.sealed)):
-            yield replace(note, sentence=say("issuing.found.of", **of, sentence=note.sentence))
+            yield of_document(title_of(row.name), row.version, note)
 
 
 def update_signature_summary(conn: Connection, peer_id: str, session_id: str) -> None:

@@ -38,6 +38,7 @@ from server.store.accounts.rulings import rules_of_cell
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.verify.catalogue import phrase
 
 # Maximum characters and lines of a field. Recipients must fit on one page with the signature.
 DEFAULT_LIMITS, LIMITS_BY_PLACE = (20_000, 400), {"subject": (400, 4), "recipients": (600, 12)}
@@ -113,7 +114,7 @@ async def save_draft(
 def _require_form_only(course: SessionHistory, name: str, texts: Mapping[str, str]) -> None:
     for correction in corrections_of(decided_passages(course, name), texts):
         if excess := correction.excess:
-            why = say(f"issuing.found.excess.{excess}")
+            why = phrase(f"issuing.excess_{excess}")
             raise BadInput("issue_not_form", name=correction.passage.name, why=why)
 
 

@@ -6,7 +6,6 @@ It checks the document against its own copy of the log and its own trust folder.
 from dataclasses import asdict
 from datetime import timedelta
 
-from server.base.texts import say
 from server.base.times import VIETNAM
 from server.documents.issuing import offline_check
 from server.documents.issuing.log_check import compare_with_log, parse_log_entries
@@ -23,7 +22,7 @@ from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.tables.documents import IssuedDocumentRow
-from server.verify.findings import Finding
+from server.verify.findings import Finding, finding
 
 RECHECK_INTERVAL = timedelta(days=30)  # revocations, expiring time stamps, bit rot
 
@@ -35,7 +34,7 @@ async def verify_received_document(services: CoreServices, row: IssuedDocumentRo
     try:
         data = await services.blobs.get(record.blob_name())
     except BlobMissing:
-        findings = [Finding("unchecked", say("refused.issued_missing"))]
+        findings = [finding("issuing.file_missing")]
     else:
         settings = services.config.signing
         # By the day of receipt: the signing time may come from the cell's own server.
@@ -50,7 +49,7 @@ async def verify_received_document(services: CoreServices, row: IssuedDocumentRo
             rules.flag(SERVER_KEY),
             settings.revocation_cache,
         )
-        if not any(finding.level == "broken" for finding in findings):
+        if not any(check.level == "broken" for check in findings):
             text = await signing_queue(check_content, record, data, await _report(services, row))
             of_text = [asdict(text) | {"about": "text"}]
     values = {"findings": [*map(asdict, findings), *of_text], "look_at": now + RECHECK_INTERVAL}

@@ -11,11 +11,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from server.base.texts import say
 from server.federation.protocol.models import FINISHED, KEY_EVENTS, KeyPayload, RunningBody
 from server.session.log.chain import hash_payload
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import Finding
+from server.verify.findings import Finding, finding
 from server.verify.log.amendments import names_of
 
 
@@ -126,25 +125,21 @@ def check_device_keys(
     names = names_of(log)
     findings = [*_differences(logged, reported), *_shared_key_findings(logged, names, elsewhere)]
     if not findings and logged and not reported:
-        return [Finding("note", _finding_text("untold", count=len(logged)))]
+        return [finding("committee_keys.untold", count=len(logged))]
     if not findings and logged:
         certified = [key.seq for key in logged if key.type == KEY_EVENTS[0]]
         behind = sum(seq in late for seq in certified)
         afterwards = sum(seq in delayed for seq in certified)
         if live := len(certified) - behind - afterwards:
-            findings.append(Finding("ok", _finding_text("same", count=live)))
+            findings.append(finding("committee_keys.same", count=live))
         if afterwards:
-            findings.append(Finding("ok", _finding_text("same_afterwards", count=afterwards)))
+            findings.append(finding("committee_keys.same_afterwards", count=afterwards))
         if behind:
-            findings.append(Finding("unchecked", _finding_text("late", count=behind)))
+            findings.append(finding("committee_keys.late", count=behind))
         unreported = len(logged) - len(reported)
         if unreported:
-            findings.append(Finding("note", _finding_text("untold", count=unreported)))
+            findings.append(finding("committee_keys.untold", count=unreported))
     return [*findings, *_further_keys(logged)]
-
-
-def _finding_text(key: str, /, **params: object) -> str:
-    return say(f"portal.keys.{key}", **params)
 
 
 def _differences(
@@ -153,7 +148,7 @@ def _differences(
     by_seq = {key.seq: key for key in logged}
     for key in reported:
         if by_seq.get(key.seq) != key:
-            yield Finding("broken", _finding_text("differs", line=key.seq))
+            yield finding("committee_keys.differs", key.seq, line=key.seq)
 
 
 def _shared_key_findings(
@@ -166,9 +161,9 @@ def _shared_key_findings(
         name = names.get(key.person, key.person)
         if first.person != key.person:
             other = names.get(first.person, first.person)
-            yield Finding("broken", _finding_text("shared", line=key.seq, name=name, other=other))
+            yield finding("committee_keys.shared", key.seq, line=key.seq, name=name, other=other)
         elif first is key and key.key_id in elsewhere:
-            yield Finding("broken", _finding_text("seen_elsewhere", line=key.seq, name=name))
+            yield finding("committee_keys.seen_elsewhere", key.seq, line=key.seq, name=name)
 
 
 def _further_keys(logged: Iterable[DeviceKeyEvent]) -> Iterable[Finding]:
@@ -183,4 +178,4 @@ def _further_keys(logged: Iterable[DeviceKeyEvent]) -> Iterable[Finding]:
     further = [seqs[1:] for seqs in lines.values() if len(seqs) > 1]
     if further:
         listed = ", ".join(map(str, sorted(seq for seqs in further for seq in seqs)))
-        yield Finding("note", _finding_text("several", count=len(further), lines=listed))
+        yield finding("committee_keys.several", count=len(further), lines=listed)

@@ -310,6 +310,7 @@ class DossierListed(Model):
 class AnswerHeadline(Model):
     tone: Tone
     headline: str
+    pending: bool = False  # something is under way that may settle it
 
 
 class VerdictSummary(Model):

@@ -57,5 +57,8 @@ class History(Model):
 
 
 def verdict_summary(stored: StoredMarks) -> VerdictSummary:
-    words = [{"tone": mark["tone"], "headline": mark["headline"]} for mark in stored.marks]
+    words = [
+        {"tone": mark["tone"], "headline": mark["headline"], "pending": mark.get("pending", False)}
+        for mark in stored.marks
+    ]
     return VerdictSummary.model_validate({"answers": words, "checked_at": stored.checked_at})

@@ -5,10 +5,9 @@ from datetime import datetime, timedelta
 
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Unavailable
 from server.base.months import month_of
-from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import to_millisecond, vietnam_day
-from server.documents.issuing.record import signature_findings
+from server.documents.issuing.record import fault_finding, signature_findings
 from server.documents.issuing.signature_status import SERVER_KEY
 from server.documents.signatures import isolation
 from server.documents.signatures.messages import INCONCLUSIVE_CODES, SignatureFault
@@ -30,7 +29,7 @@ from server.oversight.monthly_summaries.record import (
 from server.store.accounts.rulings import rules_on
 from server.store.federation import peer_keys, peers
 from server.store.federation.dispatch_models import Envelope
-from server.verify.findings import Finding
+from server.verify.findings import Finding, finding
 from voting.errors import VotingError
 from voting.signing import from_base64url
 
@@ -116,11 +115,11 @@ async def _findings(call: Call, record: SummaryRecord, pdf: bytes, body_id: str)
             raise Unavailable("peer_busy") from None
         if fault.code not in INCONCLUSIVE_CODES:
             raise BadInput("summary_unusable") from None
-        findings = [Finding("unchecked", fault.sentence)]
+        findings = [fault_finding(fault)]
     else:
         if not valid:
             raise BadInput("summary_unusable")
         findings = signature_findings(valid, rules.flag(SERVER_KEY), by_body=True)
     if await in_thread_pool(files.render, record.content, "pdf") != pdf[:size]:
-        findings.append(Finding("unchecked", say("monthly.pages_differ")))
+        findings.append(finding("issuing.pages_differ"))
     return findings

@@ -8,7 +8,7 @@ from server.accounts.people.rules_view import format_value
 from server.base.access_scope import Cell
 from server.base.keys import fingerprint
 from server.base.names import fold_for_matching
-from server.base.texts import say
+from server.base.threads import in_thread_pool
 from server.base.times import stamp_vi, vietnam_day
 from server.federation.committee import register_history as history
 from server.federation.peers.formats import has_announced
@@ -16,7 +16,6 @@ from server.federation.protocol.formats import REVOCATION
 from server.federation.queries import register
 from server.oversight.register.roster_grounds import (
     contact_grounds,
-    ground,
     listed,
     name_grounds,
     roster_grounds,
@@ -31,7 +30,8 @@ from server.store.database import Connection
 from server.store.federation import peers, permits
 from server.store.federation.peers import ReceivedReport
 from server.store.federation.permits import Permit, same_number
-from server.verify.answers import Ground, Outside, Tone
+from server.verify.answers import Ground, Outside, ground
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from voting.errors import VotingError
 from voting.kinds import least_minutes
@@ -41,7 +41,7 @@ from voting.signing import PublicKey
 
 RECENT_DAYS = "register.recent_days"
 REPORT_MARGIN = timedelta(days=1)  # a change that waited with a report arrives within this time
-UNREADABLE = (AttributeError, LookupError, TypeError, ValueError, VotingError)
+UNREADABLE = (AttributeError, LookupError, OverflowError, TypeError, ValueError, VotingError)
 MINUTE = timedelta(minutes=1)
 SAME_MOMENT = timedelta(minutes=1)  # the chair's action and the revocation may be concurrent
 NO_EFFECT_ON_SESSIONS = frozenset(rule.key for rule in OUTSIDE_SESSIONS)
@@ -58,9 +58,11 @@ async def register_grounds(
     `earlier` holds the cell's previous logs, newest first.
     """
     try:
-        session, names = read_claims(log), earlier_names(earlier)
+        session, names = await in_thread_pool(read_claims, log), earlier_names(earlier)
     except UNREADABLE:
-        return Outside(lawful=[ground("open", "register_unreadable")] if log[0].data else [])
+        return Outside(
+            grounds=[ground("committee_register.register_unreadable")] if log[0].data else []
+        )
     return await services.database.read(_compare, row, session, names, services.keys.public_keys)
 
 
@@ -79,25 +81,26 @@ def _compare(
     entries, until = register.entries(conn, *cell), row.received_at + REPORT_MARGIN
     if history.is_intact(entries, keys):
         steps = [step for step in history.read_steps(entries) if step.entry.at <= until]
-        lawful = list(roster_grounds(session, steps, recent))
+        grounds = list(roster_grounds(session, steps, recent))
     else:
-        steps, lawful = [], [ground("open", "register_damaged")]
-    lawful += name_grounds(session, steps, names, recent)
-    lawful += _cell_grounds(conn, row, cell, session.cell_name)
-    lawful += ruling_grounds(session.rules, rules)
+        steps, grounds = [], [ground("committee_register.register_damaged")]
+    grounds += name_grounds(session, steps, names, recent)
+    grounds += _cell_grounds(conn, row, cell, session.cell_name)
+    grounds += ruling_grounds(session.rules, rules)
     issued = permits.permits_of(conn, *cell)
-    lawful += permit_grounds(session, issued, has_announced(conn, row.peer_id, REVOCATION))
-    witnesses = list(contact_grounds(session, steps, recent)) if steps else []
-    witnesses += length_grounds(session, rules)
-    return Outside(lawful=lawful, witnesses=witnesses)
+    grounds += permit_grounds(session, issued, has_announced(conn, row.peer_id, REVOCATION))
+    grounds += contact_grounds(session, steps, recent) if steps else ()
+    grounds += length_grounds(session, rules)
+    return Outside(grounds=grounds)
 
 
 def _cell_grounds(conn: Connection, row: ReceivedReport, cell: Cell, name: str) -> Iterator[Ground]:
     first = not peers.reported_before(conn, row.peer_id, row.session_id, 1)
     if first:
-        yield ground("info", "first_report")
+        yield ground("committee_register.first_report")
     if has_namesake(conn, cell, name, vietnam_day(row.received_at)):
-        yield ground("doubt" if first else "info", "same_name", **origin(conn, row.peer_id))
+        key = "same_name_first" if first else "same_name"
+        yield ground(f"committee_register.{key}", **origin(conn, row.peer_id))
 
 
 def namesakes(names: Mapping[Cell, str], body_of: Callable[[Cell], str]) -> set[Cell]:
@@ -125,7 +128,8 @@ def length_grounds(session: SessionClaims, rules: RuleSet) -> Iterator[Ground]:
     least = least_minutes(session.kind, rules)
     credible = least * MINUTE * rules.number("desk.length_percent") / 100
     if session.length is not None and session.length < credible:
-        yield ground("doubt", "far_too_short", minutes=session.length // MINUTE + 1, least=least)
+        params = {"minutes": session.length // MINUTE, "least": least}
+        yield ground("committee_register.far_too_short", session.closed_seq, **params)
 
 
 def permit_grounds(
@@ -142,9 +146,11 @@ def permit_grounds(
     if not session.permit:
         return
     if revoked:
-        yield ground("doubt", "permit_other", number=session.permit, revoked=revoked[-1].number)
+        yield ground(
+            "committee_register.permit_other", number=session.permit, revoked=revoked[-1].number
+        )
     else:
-        yield ground("doubt", "permit_unchecked", number=session.permit)
+        yield ground("committee_register.permit_unchecked", number=session.permit)
 
 
 def _revocation(session: SessionClaims, permit: Permit, can_be_told: bool) -> Iterator[Ground]:
@@ -152,14 +158,16 @@ def _revocation(session: SessionClaims, permit: Permit, can_be_told: bool) -> It
         return
     about = {"number": revoked.number, "at": stamp_vi(revoked.at)}
     if revoked.at >= session.opened_at:
-        yield ground("info", "permit_revoked_later", **about)
+        yield ground("committee_register.permit_revoked_later", **about)
     elif permit.told_at is None:
         code = "permit_revoked_untold" if can_be_told else "permit_revoked_older"
-        yield ground("doubt", code, **about)
+        yield ground(f"committee_register.{code}", **about)
     elif permit.told_at + SAME_MOMENT < session.opened_at:
-        yield ground("bad", "permit_revoked", **about, told=stamp_vi(permit.told_at))
+        yield ground("committee_register.permit_revoked", **about, told=stamp_vi(permit.told_at))
     else:
-        yield ground("doubt", "permit_revoked_late", **about, told=stamp_vi(permit.told_at))
+        yield ground(
+            "committee_register.permit_revoked_late", **about, told=stamp_vi(permit.told_at)
+        )
 
 
 def ruling_grounds(cited: RuleSet, own: RuleSet) -> Iterator[Ground]:
@@ -168,30 +176,32 @@ def ruling_grounds(cited: RuleSet, own: RuleSet) -> Iterator[Ground]:
     Compares only values, because the two administrators typed the citations separately.
     """
     by_key = {rule.key: rule for rule in own.entries}
-    grouped = defaultdict[tuple[Tone, str, str], list[str]](list)
+    grouped = defaultdict[tuple[str, str], list[str]](list)
     for rule in cited.entries:
         if (own_rule := by_key.get(rule.key)) and (result := _compare_rulings(rule, own_rule)):
             grouped[result].append(_both_values(rule, own_rule))
-    for (tone, code, document), rules in grouped.items():
-        yield ground(tone, code, document=document, count=len(rules), rules=listed(rules))
+    for (code, document), rules in grouped.items():
+        yield ground(
+            f"committee_register.{code}", document=document, count=len(rules), rules=listed(rules)
+        )
 
 
-def _compare_rulings(cited: Rule, own: Rule) -> tuple[Tone, str, str] | None:
-    """Compares a session's rule with the committee's. Returns (severity, code, source) or None."""
+def _compare_rulings(cited: Rule, own: Rule) -> tuple[str, str] | None:
+    """Compares a session's rule with the committee's. Returns (finding, source) or None."""
     they_cite, we_ruled = (rule.confidence is Confidence.DECIDED for rule in (cited, own))
     binding = own.key not in NO_EFFECT_ON_SESSIONS
     if cited.value == own.value:
         if not they_cite:
             return None
         if we_ruled:
-            return "good", "ruling_ours", own.source
-        return "info", "ruling_unknown_same", cited.source
+            return "ruling_ours", own.source
+        return "ruling_unknown_same", cited.source
     if they_cite:
         code = "ruling_differs" if we_ruled else "ruling_unknown"
-        return "doubt" if binding else "info", code, cited.source
-    return ("doubt", "ruling_not_applied", own.source) if we_ruled and binding else None
+        return code if binding else f"{code}_harmless", cited.source
+    return ("ruling_not_applied", own.source) if we_ruled and binding else None
 
 
 def _both_values(cited: Rule, own: Rule) -> str:
     there, here = (format_value(own.key, rule.value) for rule in (cited, own))
-    return say("register.rule", rule=own.note_vi.rstrip("."), there=there, here=here)
+    return phrase("committee_register.rule", rule=own.note_vi.rstrip("."), there=there, here=here)

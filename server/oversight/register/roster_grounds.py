@@ -2,16 +2,15 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import timedelta
 
 from server.base.names import is_respelling, normalise_phone
-from server.base.texts import say
 from server.base.times import stamp_vi
 from server.federation.committee.register_history import Change, Members, Step, compare_members
 from server.federation.protocol.register import RosterMember, RosterStanding
 from server.oversight.register.session_claims import SessionClaims
-from server.verify.answers import Ground, Tone
+from server.verify.answers import Ground, ground
+from server.verify.catalogue import join, phrase
 from server.verify.log.amendments import STANDING_CHANGES
 from server.verify.verdict.lawful_votes import LARGE_PART
 
@@ -23,10 +22,6 @@ GMAIL = ("gmail.com", "googlemail.com")
 MAX_LISTED = 5
 
 
-def ground(tone: Tone, code: str, /, **params: object) -> Ground:
-    return Ground(tone, code, say(f"register.ground.{code}", **params))
-
-
 def roster_grounds(
     session: SessionClaims, steps: Sequence[Step], recent: timedelta
 ) -> Iterator[Ground]:
@@ -36,23 +31,23 @@ def roster_grounds(
     queued with it.
     """
     if not steps:
-        yield ground("info", "register_none")
+        yield ground("committee_register.register_none")
         return
     before = [step for step in steps if step.entry.at <= session.opened_at]
     if not before:
         agrees = not _differences(session, steps)
         code = "register_later" if agrees else "register_later_differs"
-        yield ground("info", code, at=stamp_vi(steps[0].entry.at))
+        yield ground(f"committee_register.{code}", at=stamp_vi(steps[0].entry.at))
         return
     at_summons = max(sum(step.entry.at <= session.summoned_at for step in before) - 1, 0)
     unregistered = _differences(session, steps[at_summons:])
     differing = _differences(session, before[at_summons:])
     if unregistered:
-        yield ground("doubt", "register_differs", changes=_described(unregistered))
+        yield ground("committee_register.register_differs", changes=_described(unregistered))
     if late := [change for change in differing if change not in unregistered]:
         yield _weighed("register_late", late, session)
     if not differing:
-        yield ground("good", "register_agrees", count=len(session.roster))
+        yield ground("committee_register.register_agrees", count=len(session.roster))
     lately = [step for step in before[1:] if session.opened_at - step.entry.at <= recent]
     for code, restored in (("register_recent", False), ("register_restored", True)):
         changes = [
@@ -83,9 +78,15 @@ def _fewer_voters(
     earlier = (step for step in steps if session.opened_at - step.entry.at > recent)
     unmentioned = any(change in lost.values() for old in earlier for change in old.changes)
     if unmentioned and session.whole_cell and session.margin and len(lost) >= session.margin:
-        note = _weighed("register_fewer", [*lost.values()], session, days=SINCE_LAST_MONTH.days)
         many = len(lost) > 1 and len(lost) >= (len(voters) + len(lost)) * LARGE_PART
-        yield note if many else replace(note, tone="info")
+        yield ground(
+            "committee_register.register_far_fewer"
+            if many
+            else "committee_register.register_fewer",
+            days=SINCE_LAST_MONTH.days,
+            changes=_described([*lost.values()]),
+            effect=_effect(len(lost), session.margin),
+        )
 
 
 def _votes(member: RosterMember) -> bool:
@@ -101,12 +102,14 @@ def name_grounds(
     pairs: dict[bool, list[str]] = {False: [], True: []}
     for member in session.roster.values():
         if (old := earlier.get(member.id, names.get(member.id, member.name))) != member.name:
-            pair = say("register.names", before=old, name=member.name)
+            pair = phrase("committee_register.names", before=old, name=member.name)
             pairs[is_respelling(old, member.name)].append(pair)
     if pairs[False]:
-        yield ground("doubt", "renamed", count=len(pairs[False]), names=listed(pairs[False]))
+        yield ground(
+            "committee_register.renamed", count=len(pairs[False]), names=listed(pairs[False])
+        )
     if pairs[True]:
-        yield ground("info", "respelled", names=listed(pairs[True]))
+        yield ground("committee_register.respelled", names=listed(pairs[True]))
 
 
 def contact_grounds(
@@ -117,10 +120,9 @@ def contact_grounds(
     for group in sharing_members(summoned):
         if len(group) > MAX_HOUSEHOLD:
             names = listed((member.name for member in group), ", ")
-            yield ground("doubt", "contact_shared", count=len(group), names=names)
+            yield ground("committee_register.contact_shared", count=len(group), names=names)
         else:
-            sentence = say("register.household", count=len(group))
-            yield Ground("info", "contact_shared", sentence)
+            yield ground("committee_register.household", count=len(group))
     changed = {
         change.member.id
         for step in steps
@@ -137,9 +139,9 @@ def contact_grounds(
     }
     if len(replaced) >= max(SEVERAL, len(session.roster) * LARGE_PART):
         names = listed(replaced.values(), ", ")
-        yield ground("doubt", "contact_replaced", count=len(replaced), names=names)
+        yield ground("committee_register.contact_replaced", count=len(replaced), names=names)
     elif changed:
-        yield ground("info", "contact_changed", count=len(changed))
+        yield ground("committee_register.contact_changed", count=len(changed))
 
 
 def _lost_contact(change: Change) -> bool:
@@ -172,11 +174,15 @@ def _weighed(code: str, changes: Sequence[Change], session: SessionClaims, **par
         for change in changes
         if change.member.standing.official or (change.before and change.before.standing.official)
     }
-    sentence = say(f"register.ground.{code}", changes=_described(changes), **params)
+    note = ground(f"committee_register.{code}", changes=_described(changes), **params)
     if session.margin is None or len(voters) < session.margin:
-        return Ground("info", code, sentence)
-    weight = say("register.could_matter", count=len(voters), margin=session.margin)
-    return Ground("doubt", code, f"{sentence} {weight}")
+        return note
+    effect = _effect(len(voters), session.margin)
+    return ground(f"{note.key}_decisive", note=note.sentence, effect=effect)
+
+
+def _effect(voters: int, margin: int) -> str:
+    return phrase("committee_register.could_matter", count=voters, margin=margin)
 
 
 def _described(changes: Sequence[Change]) -> str:
@@ -206,12 +212,15 @@ def describe_change(change: Change) -> str:
     """Describes a roster change in a phrase that never includes a phone number or address."""
     member, before = change.member, change.before or change.member
     old, new = before.standing.model_dump(), member.standing.model_dump()
-    how = ", ".join(STANDING_CHANGES[name, new[name]] for name in new if old[name] != new[name])
-    return say(f"register.change.{change.kind}", name=member.name, before=before.name, how=how)
+    how = join((STANDING_CHANGES[name, new[name]] for name in new if old[name] != new[name]), ", ")
+    return phrase(
+        f"committee_register.change_{change.kind}", name=member.name, before=before.name, how=how
+    )
 
 
 def listed(parts: Iterable[str], sep: str = "; ") -> str:
     """Joins the first few distinct parts, and adds how many more there are."""
     unique = list(dict.fromkeys(parts))
     more = len(unique) - MAX_LISTED
-    return sep.join(unique[:MAX_LISTED]) + (say("register.more", count=more) if more > 0 else "")
+    rest = phrase("committee_register.more", count=more) if more > 0 else ""
+    return join([join(unique[:MAX_LISTED], sep), rest], "")

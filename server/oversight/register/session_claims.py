@@ -10,6 +10,8 @@ from server.federation.protocol.register import RosterMember, RosterStanding
 from server.session.log.rosters import COUNTED_FIELDS
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import last_summons, roster_of
+from server.verify.log.vote_history import read_history
+from server.verify.verdict.lawful import working_time
 from voting.kinds import ONE_ROOM, PARTIAL
 from voting.rules import RuleSet, rules_of_log
 
@@ -27,7 +29,8 @@ class SessionClaims:
     permit: str  # its number; empty if none is cited
     margin: int | None  # the fewest voters who could reverse a result; None without a vote
     kind: str
-    length: timedelta | None  # without recesses; None unless the chair closed the session
+    length: timedelta | None  # its working time; None unless it was closed
+    closed_seq: int | None
 
 
 def read_claims(log: Sequence[VerifiedEntry]) -> SessionClaims:
@@ -48,20 +51,9 @@ def read_claims(log: Sequence[VerifiedEntry]) -> SessionClaims:
         permit=str(appointments[-1]["authorisation"]["number"]),
         margin=min(_margins(log), default=None),
         kind=str(first.get("kind", "monthly")),
-        length=_length(log),
+        length=working_time(read_history(log)),
+        closed_seq=next((entry.seq for entry in log if entry.type == "closed"), None),
     )
-
-
-def _length(log: Sequence[VerifiedEntry]) -> timedelta | None:
-    length, since = timedelta(), log[0].time
-    for entry in log:
-        if entry.type in ("opened", "resumed"):
-            since = entry.time
-        elif entry.type == "recess-begun":
-            length += entry.time - since
-        elif entry.type == "closed":
-            return length + (entry.time - since)
-    return None
 
 
 def earlier_names(logs: Sequence[Sequence[VerifiedEntry]]) -> dict[str, str]:

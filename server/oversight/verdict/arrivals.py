@@ -11,12 +11,11 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from itertools import groupby
 
-from server.base.texts import say
 from server.base.times import from_text, stamp_vi
 from server.http.peer_signatures import SKEW
 from server.store.downtime import Downtime
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import Finding
+from server.verify.findings import Finding, finding
 from server.verify.log.session import ENDS
 from voting.signing import PublicKey
 
@@ -165,31 +164,37 @@ def check_arrival_times(groups: Arrivals) -> Iterable[Finding]:
     if groups.live:
         times = [groups.times[line.seq] for line in groups.live]
         params = {"first": stamp_vi(min(times)), "last": stamp_vi(max(times))}
-        yield Finding("ok", _finding_text("live", count=len(groups.live), lines=lines, **params))
+        yield finding("committee_arrivals.live", count=len(groups.live), lines=lines, **params)
     if groups.closing:
         at = _last_arrival(groups, groups.closing)
-        yield Finding("ok", _finding_text("closing", count=len(groups.closing), at=at))
+        yield finding("committee_arrivals.closing", count=len(groups.closing), at=at)
     for outage in groups.downtimes[:MAX_LISTED_SPANS]:
         span = {"begin": stamp_vi(outage.begin), "end": stamp_vi(outage.end)}
-        yield Finding("note", _finding_text("off", **span))
+        yield finding("committee_arrivals.off", **span)
     if groups.missed:
         at = _last_arrival(groups, groups.missed)
-        yield Finding("note", _finding_text("missed", count=len(groups.missed), lines=lines, at=at))
+        yield finding("committee_arrivals.missed", count=len(groups.missed), lines=lines, at=at)
     if abs(offset := groups.offsets.largest) > NOTICEABLE:
         minutes = round(abs(offset) / timedelta(minutes=1))
-        yield Finding("note", _finding_text("slow" if offset > NONE else "fast", minutes=minutes))
+        key = "committee_arrivals.slow" if offset > NONE else "committee_arrivals.fast"
+        yield finding(key, minutes=minutes)
     elif groups.offsets.set_back:
-        yield Finding("note", _finding_text("set_back"))
+        yield finding("committee_arrivals.set_back")
     if groups.delayed:
         at = _last_arrival(groups, groups.delayed)
-        yield Finding("note", _finding_text("delayed", count=len(groups.delayed), at=at))
+        yield finding("committee_arrivals.delayed", count=len(groups.delayed), at=at)
     yield from _late_findings(groups.late, groups.times)
     if groups.ahead:
         lead = max(line.time - groups.times[line.seq] for line in groups.ahead)
         minutes = round(lead / timedelta(minutes=1))
-        yield Finding("unchecked", _finding_text("ahead", count=len(groups.ahead), minutes=minutes))
+        yield finding(
+            "committee_arrivals.ahead",
+            groups.ahead[0].seq,
+            count=len(groups.ahead),
+            minutes=minutes,
+        )
     if groups.undated:
-        yield Finding("note", _finding_text("undated", count=len(groups.undated), lines=lines))
+        yield finding("committee_arrivals.undated", count=len(groups.undated), lines=lines)
 
 
 def _last_arrival(arrivals: Arrivals, lines: Iterable[VerifiedEntry]) -> str:
@@ -209,14 +214,10 @@ def _late_findings(
     for run in runs[:MAX_LISTED_SPANS]:
         first, last = run[0], run[-1]
         params = {"first": first.seq, "last": last.seq, "at": stamp_vi(times[first.seq])}
-        yield Finding("unchecked", _finding_text("late", **params, end=stamp_vi(last.time)))
+        yield finding("committee_arrivals.late", first.seq, **params, end=stamp_vi(last.time))
     if len(runs) > MAX_LISTED_SPANS:
         count = sum(map(len, runs[MAX_LISTED_SPANS:]))
-        yield Finding("unchecked", _finding_text("more_late", count=count))
-
-
-def _finding_text(key: str, /, **params: object) -> str:
-    return say(f"portal.arrivals.{key}", **params)
+        yield finding("committee_arrivals.more_late", count=count)
 
 
 def our_countersignatures(

@@ -11,7 +11,7 @@ from html import unescape
 from itertools import zip_longest
 from typing import Any
 
-from server.base.texts import in_wording, say
+from server.base.texts import in_wording
 from server.documents.issuing.log_check import convened_of, parse_log_entries, pdf_matches_log
 from server.documents.reports.bundle import LOG, MANIFEST, ReportPackage, report_contents
 from server.documents.signatures.messages import SignatureFault
@@ -19,7 +19,7 @@ from server.session.log.fold import BrokenLog
 from server.session.minutes.facts import NotEnded
 from server.verify.chain import VerifiedEntry
 from server.verify.files.documents import CONCLUSION, logged_remarks, quoted
-from server.verify.findings import Finding
+from server.verify.findings import Finding, finding
 from voting.errors import VotingError
 
 MALFORMED_LOG_ERRORS = (
@@ -40,7 +40,7 @@ def check_documents_against_log(
     """Renders minutes and report again from the verified log, and reports any differences."""
     emptied = [entry.seq for entry in log if entry.data is None]
     if emptied:  # no report can be written from such a log
-        yield Finding("broken", _finding_text("emptied", count=len(emptied), line=emptied[0]))
+        yield finding("committee_minutes.emptied", count=len(emptied), line=emptied[0])
         return
     yield from _read_otherwise(log)
     try:
@@ -53,9 +53,9 @@ def check_documents_against_log(
                 files = files | {name: before[name] for name in same}
         faults = list(_faults(package, manifest, files))
     except (*MALFORMED_LOG_ERRORS, VotingError):
-        yield Finding("unchecked", _finding_text("not_made"))
+        yield finding("committee_minutes.not_made")
         return
-    yield from faults or [Finding("ok", _finding_text("same"))]
+    yield from faults or [finding("committee_minutes.same")]
 
 
 def _read_otherwise(log: Sequence[VerifiedEntry]) -> Iterator[Finding]:
@@ -67,7 +67,7 @@ def _read_otherwise(log: Sequence[VerifiedEntry]) -> Iterator[Finding]:
     text = " ".join(str((read.data or {}).get("text", "")).split())
     for seq, what, words in logged_remarks(log[: read.seq]):
         if what == CONCLUSION and " ".join(words.split()) not in text:
-            yield Finding("broken", _finding_text("read_otherwise", text=quoted(words), line=seq))
+            yield finding("committee_minutes.read_otherwise", seq, text=quoted(words), line=seq)
 
 
 @lru_cache(maxsize=4)  # an officer's file check repeats the request many times
@@ -89,37 +89,35 @@ def _faults(
     package: ReportPackage, manifest: Mapping[str, Any], files: Mapping[str, bytes]
 ) -> Iterator[Finding]:
     if diff := _first_difference(package.manifest, manifest):
-        yield _finding("broken", "other_facts", MANIFEST, *diff)
+        yield _difference("committee_minutes.other_facts", MANIFEST, *diff)
     for name in _differing(package, files):
         reported_bytes, rendered = package.files.get(name, b""), files.get(name, b"")
         if name.endswith(".json"):
             if diff := _first_difference(
                 json.loads(reported_bytes or b"{}"), json.loads(rendered or b"{}")
             ):
-                yield _finding("broken", "other_facts", name, *diff)
+                yield _difference("committee_minutes.other_facts", name, *diff)
         elif name.endswith(".pdf") and rendered:
             yield _compare_pdf(name, reported_bytes, package.files[LOG])
         elif name.endswith(".pdf") or not (
             diff := _first_text_difference(reported_bytes, rendered)
         ):
-            yield Finding("unchecked", _finding_text("other_form", name=name))
+            yield finding("committee_minutes.other_form", name=name)
         else:
-            yield _finding("unchecked", "other_words", name, *diff)
+            yield _difference("committee_minutes.other_words", name, *diff)
 
 
 def _compare_pdf(name: str, pdf: bytes, log: bytes) -> Finding:
     try:
         if _reads_alike(name.removesuffix(".pdf"), pdf, log):
-            return Finding("ok", _finding_text("other_setting", name=name))
+            return finding("committee_minutes.other_setting", name=name)
     except SignatureFault as fault:
-        return Finding("unchecked", f"{name}: {fault.sentence}")
-    return Finding("unchecked", _finding_text("other_form", name=name))
+        return finding("committee_minutes.unread", name=name, fault=fault.sentence)
+    return finding("committee_minutes.other_form", name=name)
 
 
-def _finding(level: Any, key: str, name: str, reported: str, rendered: str) -> Finding:
-    return Finding(
-        level, _finding_text(key, name=name, said=quoted(reported), made=quoted(rendered))
-    )
+def _difference(key: str, name: str, reported: str, rendered: str) -> Finding:
+    return finding(key, name=name, said=quoted(reported), made=quoted(rendered))
 
 
 def _first_difference(reported: Any, rendered: Any) -> tuple[str, str] | None:
@@ -148,7 +146,3 @@ def _first_text_difference(reported: bytes, rendered: bytes) -> tuple[str, str] 
 def _page_lines(page: bytes) -> list[str]:
     lines = unescape(_MARKUP.sub("\n", page.decode(errors="replace"))).split("\n")
     return [line.strip() for line in lines if line.strip()]
-
-
-def _finding_text(key: str, /, **params: object) -> str:
-    return say(f"portal.documents.{key}", **params)

@@ -5,18 +5,17 @@ place, leave somebody off the roster for one vote, or give two documents the sam
 number. Each log would still be valid on its own.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any
 
-from server.base.texts import say
 from server.base.times import stamp_vi
 from server.base.user_text import shorten
 from server.session.log import events
 from server.session.log.rosters import RosterChanges, compare_rosters
+from server.verify.catalogue import join, phrase
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import Finding, Level
+from server.verify.findings import Finding, finding
 from server.verify.log.amendments import last_summons, roster_of
 from server.verify.log.session_times import session_timeline
 from voting.kinds import PARTIAL, REGULAR
@@ -32,8 +31,9 @@ class SameDaySession:
     """Another session of the cell that was opened on the same day, as last reported."""
 
     title: str
-    starts_at: datetime
+    opened_at: datetime
     stage: str
+    reported: bool  # until then its kind is unknown
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,15 +48,13 @@ def check_against_other_sessions(
     log: Sequence[VerifiedEntry], beside: RelatedSessions
 ) -> Iterator[Finding]:
     for other in beside.others:
-        message = _finding_text("other", title=other.title, at=stamp_vi(other.starts_at))
-        level: Level = "note" if other.stage in BROKEN_OFF else "unchecked"
-        yield Finding(level, message, code="same_day")
+        key = "same_day" if other.reported or other.stage in BROKEN_OFF else "same_day_unreported"
+        yield finding(f"committee_sessions.{key}", title=other.title, at=stamp_vi(other.opened_at))
     if not beside.earlier or log[0].data is None:
         return
     if whole := next((old for old in beside.earlier if session_kind(old) not in PARTIAL), None):
         yield from _people(log, whole)
-    last = beside.earlier[0]
-    yield from _numbers(_register(last), _register(log), _start_time_params(last))
+    yield from _numbers(log, beside.earlier[0])
 
 
 def _people(log: Sequence[VerifiedEntry], whole: Sequence[VerifiedEntry]) -> Iterator[Finding]:
@@ -66,18 +64,19 @@ def _people(log: Sequence[VerifiedEntry], whole: Sequence[VerifiedEntry]) -> Ite
         claimed_size = (last_summons(log).data or {}).get("cell_members", 0)
         had = sum(member.temporary != "here" for member in before)
         if claimed_size != had:
-            yield Finding(
-                "note",
-                _finding_text("size", **_start_time_params(whole), said=claimed_size, had=had),
-            )
+            yield finding("committee_sessions.size", at=_opening(whole), said=claimed_size, had=had)
         summoned = {member.member_id for member in now}
         before = [member for member in before if member.member_id in summoned]
-    if changes := "; ".join(_describe_changes(compare_rosters(before, now))):
-        yield Finding("note", _finding_text("roster", **_start_time_params(whole), changes=changes))
+    if changes := join(_describe_changes(compare_rosters(before, now)), "; "):
+        yield finding("committee_sessions.roster", at=_opening(whole), changes=changes)
 
 
-def _start_time_params(log: Sequence[VerifiedEntry]) -> dict[str, str]:
-    return {"at": stamp_vi(datetime.fromisoformat((log[0].data or {})["starts_at"]))}
+def _time_of(log: Log, entry_type: str) -> datetime:
+    return next((entry for entry in log if entry.type == entry_type), log[-1]).time
+
+
+def _opening(log: Log) -> str:
+    return stamp_vi(_time_of(log, "opened"))
 
 
 def _roster(log: Sequence[VerifiedEntry]) -> Sequence[events.RosterLine]:
@@ -91,8 +90,9 @@ def _describe_changes(changes: RosterChanges) -> Iterator[str]:
     for kind, names in kinds:
         if names:
             more = len(names) - MAX_LISTED
-            rest = _finding_text("more", count=more) if more > 0 else ""
-            yield _finding_text(kind, names=", ".join(names[:MAX_LISTED]) + rest)
+            rest = phrase("committee_sessions.more", count=more) if more > 0 else ""
+            listed = join([", ".join(names[:MAX_LISTED]), rest], "")
+            yield phrase(f"committee_sessions.{kind}", names=listed)
 
 
 def _register(log: Iterable[VerifiedEntry]) -> dict[tuple[int, str], int]:
@@ -101,30 +101,22 @@ def _register(log: Iterable[VerifiedEntry]) -> dict[tuple[int, str], int]:
     return {(data["year"], kind): number for data in payloads for kind, number in data["numbers"]}
 
 
-def _numbers(
-    then: Mapping[tuple[int, str], int],
-    now: Mapping[tuple[int, str], int],
-    params: Mapping[str, Any],
-) -> Iterator[Finding]:
-    """Checks that document numbers rise by one. Sessions that end together may swap theirs."""
+def _numbers(log: Log, before: Log) -> Iterator[Finding]:
+    """Checks that document numbers rise by one, in the order in which the sessions ended."""
+    then = _register(before)
     problems: dict[str, list[str]] = {"again": [], "back": [], "missing": []}
-    for (year, kind), number in now.items():
+    for (year, kind), number in _register(log).items():
         last = then.get((year, kind))
         if last is not None and number != last + 1:
             problem = "again" if number == last else "back" if number < last else "missing"
-            label = say(f"portal.beside.{kind}")
-            problems[problem].append(_finding_text("number", kind=label, number=number, last=last))
-    levels: Mapping[str, Level] = {"again": "broken", "back": "unchecked", "missing": "note"}
+            params = {"kind": phrase(f"committee_sessions.{kind}"), "number": number, "last": last}
+            problems[problem].append(phrase("committee_sessions.number", **params))
+    if _time_of(log, "documents-numbered") < _time_of(before, "documents-numbered"):
+        del problems["back"]
     for problem, labels in problems.items():
-        if labels:
-            yield Finding(
-                levels[problem],
-                _finding_text(f"number_{problem}", papers="; ".join(labels), **params),
-            )
-
-
-def _finding_text(key: str, /, **params: object) -> str:
-    return say(f"portal.beside.{key}", **params)
+        if papers := join(labels, "; "):
+            key = f"committee_sessions.number_{problem}"
+            yield finding(key, papers=papers, at=_opening(before))
 
 
 @dataclass(slots=True)
@@ -175,7 +167,7 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
     for how, texts in (("dropped", dropped), ("changed", changed), ("unfounded", unfounded)):
         if texts:
             named = "; ".join(f"“{shorten(text, MAX_QUOTED)}”" for text in texts[:MAX_LISTED_TASKS])
-            yield Finding("unchecked", say(f"portal.carried.{how}", count=len(texts), tasks=named))
+            yield finding(f"committee_sessions.tasks_{how}", count=len(texts), tasks=named)
 
 
 def _tasks(logs: Sequence[Log]) -> tuple[dict[str, Task], set[str]]:

@@ -1,6 +1,5 @@
 """Checks the committee's own records of a session for damage, and reports it in the verdict."""
 
-from server.base.texts import say
 from server.base.times import stamp_vi
 from server.federation.committee.access_heads import load_access_log
 from server.federation.committee.decisions import (
@@ -12,7 +11,8 @@ from server.federation.queries import own_records
 from server.oversight.desk.index_check import check_index
 from server.store.core import CoreServices
 from server.store.tables.oversight import InboxRow
-from server.verify.answers import Ground, Outside
+from server.verify.answers import Outside, ground
+from server.verify.catalogue import phrase
 
 
 async def check_own_records(services: CoreServices, row: InboxRow) -> bool:
@@ -27,14 +27,11 @@ async def check_own_records(services: CoreServices, row: InboxRow) -> bool:
 
 async def own_record_grounds(services: CoreServices, row: InboxRow) -> Outside:
     await check_own_records(services, row)
-    read, grounds = services.database.read, []
-    for part, at in (await read(own_records.faults, row.session_id)).items():
-        sentence = say(f"own_records.{part}", at=stamp_vi(at))
-        if part == "access_restored":
-            grounds.append(Ground("info", "own_restore", sentence))
-        else:
-            blame = say("own_records.not_the_cell")
-            grounds.append(Ground("doubt", f"own_{part}", f"{sentence} {blame}"))
+    read, blame = services.database.read, phrase("committee_database.not_the_cell")
+    grounds = [
+        ground(f"committee_database.own_{part}", at=stamp_vi(at), blame=blame)
+        for part, at in (await read(own_records.faults, row.session_id)).items()
+    ]
     if row.state != "received" and await read(signed_decision, services.keys, row) is None:
-        grounds.append(Ground("info", "own_unsigned", say("own_records.unsigned")))
-    return Outside(intact=grounds)
+        grounds.append(ground("committee_database.own_unsigned"))
+    return Outside(grounds=grounds)

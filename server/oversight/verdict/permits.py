@@ -2,11 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
-from server.base.texts import say
 from server.store.federation.dispatch_models import Dispatch
 from server.store.federation.permits import same_number
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import Finding
+from server.verify.findings import Finding, finding
 from voting.kinds import ONE_ROOM
 
 
@@ -27,7 +26,6 @@ def check_permit(log: Sequence[VerifiedEntry], sent: Sequence[Dispatch]) -> Iter
     if until is None:
         return
     if cited[-1]["valid_until"] > until.isoformat():
-        message = say("portal.permit.longer", number=number, until=f"{until:%d/%m/%Y}")
-        yield Finding("unchecked", message, doubt=True)
+        yield finding("committee_register.permit_longer", number=number, until=f"{until:%d/%m/%Y}")
     else:
-        yield Finding("ok", say("portal.permit.ours", number=number))
+        yield finding("committee_register.permit_ours", number=number)

@@ -46,7 +46,10 @@ async def collect_recording(
     stored = await services.database.read(verdicts.get, row)
     asked_at = stored.cell_asked_at if stored else None
     response = cast(ManifestFetchResult, stored.cell_response if stored and asked_at else "unasked")
-    outdated = asked_at is None or not timedelta(0) <= now - asked_at < ASK_INTERVAL
+    interval = ASK_INTERVAL
+    if stored and asked_at and not stored.mac and trigger == "job" and row.state != "received":
+        interval = max(interval, asked_at - row.received_at)  # one ruling discards years of these
+    outdated = asked_at is None or not timedelta(0) <= now - asked_at < interval
     ask = outdated or trigger == "full" or MANIFEST not in evidence.held
     unreachable = services.database.read(verdicts.was_unreachable, row.peer_id, now - AWAY_INTERVAL)
     if await unreachable and ask and trigger == "job":

@@ -5,7 +5,6 @@ from contextlib import suppress
 from datetime import datetime, timedelta
 
 from server.base.errors import Unavailable
-from server.base.texts import say
 from server.base.times import stamp_vi
 from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
@@ -14,7 +13,7 @@ from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.federation.restores import Restore, own
 from server.store.tables.oversight import InboxRow
-from server.verify.answers import Ground, Outside
+from server.verify.answers import Outside, ground
 
 SHOWN_AFTER = timedelta(days=45)  # so that the next monthly session's dossier names the restore
 COUNTED_WITHIN, OFTEN = timedelta(days=365), 3
@@ -47,8 +46,8 @@ def _own_grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
     times = [restore.restored_at for restore in restores if restore.covers(received_at)]
     if not times:
         return Outside()
-    sentence = say("recovery.verdict.received_again", restored=stamp_vi(times[-1]))
-    return Outside(intact=(Ground("info", "received_again", sentence),))
+    note = ground("committee_database.received_again", restored=stamp_vi(times[-1]))
+    return Outside(grounds=[note])
 
 
 def _grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
@@ -60,9 +59,9 @@ def _grounds(restores: Sequence[Restore], received_at: datetime) -> Outside:
         return Outside()
     last = near[-1]
     times = {"backup": stamp_vi(last.backup_at), "restored": stamp_vi(last.restored_at)}
-    grounds = [Ground("info", "restored", say("recovery.verdict.restored", **times))]
+    grounds = [ground("committee_database.restored", **times)]
     count = sum(abs(last.restored_at - row.restored_at) <= COUNTED_WITHIN for row in restores)
     if count > 1:
-        sentence = say("recovery.verdict.repeated", count=count)
-        grounds.append(Ground("doubt" if count >= OFTEN else "info", "restored_again", sentence))
-    return Outside(intact=tuple(grounds))
+        key = "restored_often" if count >= OFTEN else "restored_again"
+        grounds.append(ground(f"committee_database.{key}", count=count))
+    return Outside(grounds=grounds)

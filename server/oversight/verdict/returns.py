@@ -2,13 +2,12 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from server.base.texts import say
 from server.base.times import from_text
 from server.federation.protocol.statements import review
 from server.session.law.report import unanswered_parts
 from server.verify.chain import VerifiedEntry
 from server.verify.files.enclosed import payloads_of
-from server.verify.findings import Finding
+from server.verify.findings import Finding, finding
 from voting.signing import PublicKey
 
 
@@ -22,7 +21,7 @@ def check_returned_reports(
     by_id = {key.key_id: key for key in own_keys}
     for correction in payloads_of(log, "report-corrected")[-1:]:
         for name in unanswered_parts(notes.get(correction["corrects"], ""), correction["text"]):
-            yield Finding("note", say("portal.returns.unanswered", section=name))
+            yield finding("committee_report.unanswered", section=name)
     for entry in log:
         if entry.type != "report-reviewed" or entry.data is None:
             continue
@@ -35,6 +34,6 @@ def check_returned_reports(
                 continue
         stored = notes.get(data["sha256"])
         if stored is None:
-            yield Finding("broken", say("portal.returns.unknown", line=entry.seq))
+            yield finding("committee_report.return_unknown", line=entry.seq)
         elif stored != data["note"]:
-            yield Finding("broken", say("portal.returns.other", line=entry.seq, true=stored))
+            yield finding("committee_report.return_misquoted", line=entry.seq, true=stored)

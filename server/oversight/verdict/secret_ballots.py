@@ -11,7 +11,7 @@ from server.secret_ballots.queries import committee_boxes
 from server.secret_ballots.tables import CommitteeBox
 from server.store.core import CoreServices
 from server.store.tables.oversight import InboxRow
-from server.verify.answers import Ground, Outside, Tone
+from server.verify.answers import Ground, Outside, ground
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import listed_names
 from voting import belenios
@@ -21,7 +21,7 @@ async def count_grounds(
     services: CoreServices, row: InboxRow, log: Sequence[VerifiedEntry]
 ) -> Outside:
     boxes = await services.database.read(committee_boxes.of_session, row.peer_id, row.session_id)
-    return Outside(intact=tuple(compare_counts(log, boxes)))
+    return Outside(grounds=tuple(compare_counts(log, boxes)))
 
 
 def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) -> Iterator[Ground]:
@@ -40,20 +40,18 @@ def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) 
         }
         counted, voided = entries.get("box-counted"), entries.get("vote-voided")
         own, logged = BoxCount.model_validate_json(box.answer), (counted and counted.data) or {}
-        tone: Tone = "doubt"
         if counted and (logged.get("tally"), logged.get("result")) != (own.tally, own.result):
-            tone, code = "bad", "changed"
+            code = "changed"
         elif not counted:
             code = "voided" if voided else "unannounced"
         else:
             agreed += 1
             continue
-        figures = _figures(log, box, own.result)
-        sentence = say(f"trustee.verdict.{code}", at=stamp_vi(box.counted_at), figures=figures)
+        params = {"at": stamp_vi(box.counted_at), "figures": _figures(log, box, own.result)}
         about = voided or counted
-        yield Ground(tone, f"box_{code}", sentence, about.seq if about else 0)
+        yield ground(f"committee_report.box_{code}", about.seq if about else None, **params)
     if agreed:
-        yield Ground("good", "box_same", say("trustee.verdict.same", count=agreed))
+        yield ground("committee_report.box_same", count=agreed)
 
 
 def _figures(log: Sequence[VerifiedEntry], box: CommitteeBox, result: str) -> str:

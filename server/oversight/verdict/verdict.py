@@ -9,7 +9,6 @@ from datetime import datetime
 from typing import Any
 
 from server.base.keys import fingerprint
-from server.base.texts import say
 from server.base.threads import in_long_task_pool, in_thread_pool
 from server.documents.issuing.kinds import fold_history
 from server.documents.issuing.queries import issuing
@@ -60,6 +59,7 @@ from server.secret_ballots.queries import ballots
 from server.session.law.replay import replay_findings
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
+from server.store.database import Connection
 from server.store.downtime import Downtime, all_downtimes
 from server.store.federation import dispatch_envelopes, dispatches, peer_keys
 from server.store.federation import peers as store
@@ -67,10 +67,11 @@ from server.store.federation.dispatch_models import Dispatch
 from server.store.federation.peers import ReceivedReport
 from server.store.federation.verdicts import SAME_DAY
 from server.verify.answers import Answers, Outside
+from server.verify.catalogue import Text, row_of
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.box_proofs import BoxEvidence, check_boxes
 from server.verify.files.reports import SIGNATURE, check_report
-from server.verify.findings import Finding, Findings, Level
+from server.verify.findings import Finding, Findings, Level, finding
 from server.verify.log.session import check_witness, read_session
 from server.verify.recording.manifest import Manifest
 from server.verify.source import Source, ZipSource, read_json
@@ -123,7 +124,7 @@ async def verify_received_report(
     `pages` is the hash of the web bundle that we serve.
     """
     if data is None:
-        missing = [failed_check("package_missing")]
+        missing = [finding("committee_report.package_missing")]
         return build_verdict(missing, answer((), missing), now)
     read, session = services.database.read, (row.peer_id, row.session_id)
     keys = await read(directory.keys_of, *session)
@@ -147,10 +148,7 @@ async def verify_received_report(
         ),
         notes | {row.sha256: row.review_note},
         await read(store.reported_live_results, *session),
-        [
-            SameDaySession(other.title, other.starts_at, other.stage)
-            for other in await read(store.opened_around, *session, SAME_DAY)
-        ],
+        await read(_same_day_sessions, row),
         await _earlier_logs(services, *session),
         pages,
         [dispatch_envelopes.parse_dispatch(envelope) for envelope in sent],
@@ -165,6 +163,8 @@ async def verify_received_report(
     )
     own_keys = services.keys.public_keys
     checks = await in_long_task_pool(package_checks, data, row, known, own_keys)
+    if now > row.received_at + LONGEST_WAIT:
+        checks = list(map(_overdue, checks))
     issued = await read(issuing.versions, *session)
     required = await in_long_task_pool(_required_documents, data)
     late = overdue_findings(required, issued, now)
@@ -178,6 +178,8 @@ async def verify_received_report(
     findings = [*checks, *passed_signatures(issued)]
     answers = await in_long_task_pool(_answers, log, findings, outside, known.recording)
     deadlines = [required.due] if required else []
+    if any(_overdue(check) is not check for check in checks):
+        deadlines.append(row.received_at + LONGEST_WAIT)
     if known.recording.copies:
         deadlines += [row.received_at + RECORDING_FINISH_DELAY, row.received_at + LONGEST_WAIT]
         deadlines += {since + LONGEST_WAIT for since in known.recording.queued.values()}
@@ -187,6 +189,27 @@ async def verify_received_report(
         "expires_at": min((time for time in deadlines if time >= now), default=None),
     }
     return build_verdict(checks, answers, now).model_copy(update=more)
+
+
+def _same_day_sessions(conn: Connection, row: ReceivedReport) -> list[SameDaySession]:
+    return [
+        SameDaySession(
+            other.title,
+            store.opening_time(conn, other),
+            other.stage,
+            store.inbox_row(conn, other.peer_id, other.session_id) is not None,
+        )
+        for other in store.opened_around(conn, row.peer_id, row.session_id, SAME_DAY)
+    ]
+
+
+def _overdue(check: Finding) -> Finding:
+    """Returns what a finding becomes once the cell has had its time to send what is missing."""
+    key = check.sentence.key if isinstance(check.sentence, Text) else ""
+    file = key.partition(".")[0]
+    if file in ("committee_recording", "committee_sessions") and row_of(key).weight == "pending":
+        return finding(f"{file}.overdue", check.moment, sentence=check.sentence)
+    return check
 
 
 def _progress(log: Sequence[VerifiedEntry], recording: RecordingEvidence) -> CheckProgress | None:
@@ -271,14 +294,6 @@ def build_verdict(checks: list[Finding], answers: Answers, now: datetime) -> Ver
     )
 
 
-def failed_check(key: str, /, **params: Any) -> Finding:
-    return Finding("broken", say(f"portal.verdict.{key}", **params))
-
-
-def passed_check(key: str, /, **params: Any) -> Finding:
-    return Finding("ok", say(f"portal.verdict.{key}", **params))
-
-
 def package_checks(
     data: bytes, row: ReceivedReport, known: CommitteeEvidence, own_keys: Sequence[PublicKey]
 ) -> list[Finding]:
@@ -292,15 +307,15 @@ def package_checks(
     except PackageUnusable as error:
         return [_unusable(error.reason)]
     checks = [
-        passed_check(
-            "sealed",
+        finding(
+            "committee_report.sealed",
             files=len(package.files),
             name=row.peer_name,
             key=fingerprint(key.spki)[:14],
         )
     ]
     if package.sha256 != row.sha256:
-        checks.append(failed_check("other_report"))
+        checks.append(finding("committee_report.other_report"))
     findings = Findings()
     with zipfile.ZipFile(io.BytesIO(data)) as file:
         later = {key.key_id for key in known.senders}
@@ -317,10 +332,9 @@ def package_checks(
                 log, RelatedSessions(known.others, known.earlier)
             )
             more.found += other_sessions.check_carried_tasks(log, known.earlier)
-            permit = permits.check_permit(log, known.permits)
-            more.found += (replace(check, topic="lawful", code="permit") for check in permit)
+            more.found += permits.check_permit(log, known.permits)
         except MALFORMED_DATA_ERRORS as error:
-            more.broken(say("portal.verdict.odd", error=type(error).__name__))
+            more.add("committee_report.odd", error=type(error).__name__)
         checks += more.found
     return checks
 
@@ -337,14 +351,14 @@ def _compare(
     arrivals = classify_arrivals(log, arrival_times, own_keys, received_at, known.downtimes)
     differs = next(_differences(log, known.hashes), None)
     if differs is not None:
-        findings.broken(say("portal.verdict.history_differs", line=differs))
+        findings.add("committee_report.history_differs", differs, line=differs)
     else:
         findings.found += check_arrival_times(arrivals)
     if known.results:
-        findings.broken(say("portal.verdict.told_otherwise", told="; ".join(known.results)))
+        findings.add("committee_report.told_otherwise", told="; ".join(known.results))
     served = (log[0].data or {}).get("web_bundle", known.pages)
     if known.pages and served != known.pages:
-        findings.note(say("portal.verdict.other_pages"))
+        findings.add("committee_report.other_pages")
     findings.found += check_device_keys(
         log, known.keys, known.keys_elsewhere, arrivals.behind, arrivals.afterwards
     )
@@ -367,7 +381,7 @@ def verify_source(
         check_witness(log, own_keys, findings)
     except (ValueError, KeyError, TypeError, VotingError) as error:
         # It was signed by the sender; what it says is still only what the sender says.
-        findings.broken(say("portal.verdict.odd", error=type(error).__name__))
+        findings.add("committee_report.odd", error=type(error).__name__)
         return []
     return log
 
@@ -391,8 +405,11 @@ def _successor_key_ids(
 
 def _unusable(reason: str) -> Finding:
     if reason.startswith("file:"):
-        return failed_check("file_altered", name=reason.removeprefix("file:"))
-    return failed_check("seal_broken" if reason == "seal" else "package_unreadable")
+        name = reason.removeprefix("file:")
+        key = "log_altered" if name == LOG else "file_altered"
+        return finding(f"committee_report.{key}", name=name)
+    key = "seal_broken" if reason == "seal" else "package_unreadable"
+    return finding(f"committee_report.{key}")
 
 
 def _differences(lines: Sequence[VerifiedEntry], hashes: Mapping[int, str]) -> Iterator[int]:

@@ -10,7 +10,6 @@ from recording import packs, playback
 from recording.errors import RecordingError
 from server.base.errors import NotFound, Unavailable
 from server.base.json_lines import json_lines
-from server.base.texts import say
 from server.base.threads import in_long_task_pool
 from server.base.times import vietnam_day
 from server.http.services import Services
@@ -164,13 +163,13 @@ def verify_evidence(
     log = read_log(evidence.read(LOG).split(b"\n")[:-1], findings)
     if log:
         if head != (log[-1].seq, log[-1].hash):
-            findings.broken(say("verdict.head_differs"))
+            findings.add("stored_session.head_differs")
         read_session(log, findings)
         check_witness(log, committees, findings)
         check_boxes(log, boxes or BoxEvidence(), findings)
     if any(entry.type in ("checkpointed", "recording-finished") for entry in log):
         if MANIFEST not in evidence.names():
-            findings.broken(say("verdict.recording_missing"))
+            findings.add("stored_session.recording_missing")
             return findings
         _verify_recording(
             evidence,
@@ -191,11 +190,11 @@ def _verify_recording(
 ) -> None:
     check_recording(evidence, log, recorder, findings, home=home)
     if away := evidence.unasked - evidence.lost:
-        findings.unchecked(say("vault.store_away", count=len(away)))
+        findings.add("stored_session.store_away", count=len(away))
     if evidence.lost:
-        findings.unchecked(say("vault.lost_in_restore", count=len(evidence.lost)))
+        findings.add("stored_session.lost_in_restore", count=len(evidence.lost))
     if all(entry.type != "recording-finished" for entry in log):
-        findings.note(say("verdict.recording_running"))
+        findings.add("stored_session.recording_running")
     try:
         all_gaps = playback.timeline(evidence.recording).gaps
     except RecordingError:
@@ -203,6 +202,6 @@ def _verify_recording(
     gaps = [gap for gap in all_gaps if not gap.track]
     seconds = round(sum(gap.to_ms - gap.from_ms for gap in gaps) / 1000)
     if gaps:
-        findings.note(say("verdict.gaps", count=len(gaps), seconds=seconds))
+        findings.add("stored_session.gaps", count=len(gaps), seconds=seconds)
     else:
-        findings.ok(say("verdict.no_gaps"))
+        findings.add("stored_session.no_gaps")

@@ -11,12 +11,12 @@ from datetime import UTC, datetime, timedelta
 from functools import cached_property
 from typing import Any, Literal
 
-from server.base.texts import say
 from server.base.times import VIETNAM, stamp_vi
 from server.recordings.committee import restore_losses
 from server.store.federation.restores import Restore
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import FILES_SAMPLED, Finding, Findings
+from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
 from server.verify.log.session_times import session_timeline
 from server.verify.recording import coverage
@@ -182,7 +182,7 @@ def check_recording_evidence(
     copy = trusted_manifest(log, received)
     if not points and not received.last_head:  # the recorder itself has reported nothing
         if copy is not None or was_recorded(log):
-            yield Finding("unchecked", _finding_text("unbound"))
+            yield finding("committee_recording.unbound")
         if copy is None:
             return
     gone = any(cert["statement"]["side"] == "cell" for cert in received.destroyed)
@@ -193,18 +193,18 @@ def check_recording_evidence(
         yield restore_losses.loss_finding(restore, named if copy else None)
     elif received.answer == "gone" and (points or received.last_head) and not gone:
         if copy and _was_handed_over(received, copy):
-            yield Finding("note", _finding_text("gone_there"))
+            yield finding("committee_recording.gone_there")
         else:
-            yield _broken("gone", count=len(points) or 1)
+            yield finding("committee_recording.gone", count=len(points) or 1)
     elif received.answer == "garbled":
-        yield _broken("garbled")
+        yield finding("committee_recording.garbled")
     if copy is None:
         if received.answer in ("away", "unasked"):
-            yield Finding("unchecked", _finding_text(received.answer))
+            yield finding(f"committee_recording.{received.answer}")
         return
     manifest = copy.parsed
     if isinstance(manifest, int):
-        yield _broken("altered", line=manifest)
+        yield finding("committee_recording.altered", line=manifest)
         return
     people = TrackNames(log)
     yield from _heads(points, manifest, received, copy, people, log)
@@ -216,9 +216,11 @@ def check_recording_evidence(
     certified = Findings()
     for certificate in received.destroyed:
         check_certificate(certificate, log, manifest.heads, received.seals, certified)
-    for finding in certified.found:  # with a full copy, everything can be recomputed
-        whole = finding.level == "erased" and _has_all_replicas(received, copy)
-        yield replace(finding, level="note") if whole else finding
+    for check in certified.found:  # with a full copy, everything can be recomputed
+        if check.level == "erased" and _has_all_replicas(received, copy):
+            yield finding("committee_recording.destroyed_there", sentence=check.sentence)
+        else:
+            yield check
 
 
 def _is_cut_by_restore(received: RecordingEvidence, other: Manifest, kept: Manifest) -> bool:
@@ -273,25 +275,27 @@ def _heads(
 ) -> Iterator[Finding]:
     lost = next((line for line, head in points if head not in manifest.heads), None)
     if lost is not None:
-        yield _broken("not_the_logs", line=lost.seq, time=_clock(lost.time))
+        yield finding(
+            "committee_recording.not_the_logs", lost.seq, line=lost.seq, time=_clock(lost.time)
+        )
         silent = people.without_voice(log, manifest)
         if silent:
-            yield _broken("without_voice", names=", ".join(silent))
+            yield finding("committee_recording.without_voice", names=", ".join(silent))
         return
     if points:
-        yield Finding("ok", _finding_text("heads", count=len(points)))
+        yield finding("committee_recording.heads", count=len(points))
     if received.last_head and received.last_told_at:
         at = stamp_vi(received.last_told_at)
         if received.last_head in manifest.heads:
-            yield Finding("ok", _finding_text("end", at=at))
+            yield finding("committee_recording.end", at=at)
         elif received.answer == "given":
-            yield _broken("end_altered", at=at)
+            yield finding("committee_recording.end_altered", at=at)
         else:  # all we have is what the cell gave before the recording was finished
-            yield Finding("unchecked", _finding_text("end_away"))
+            yield finding("committee_recording.end_away")
     elif points:
         last = max(line.time for line, _ in points)
-        message = _finding_text("end_untold", time=_clock(last), at=stamp_vi(copy.at))
-        yield Finding("note" if received.earlier else "unchecked", message)
+        key = "end_unasked" if received.earlier else "end_untold"
+        yield finding(f"committee_recording.{key}", last, time=_clock(last), at=stamp_vi(copy.at))
 
 
 def _coverage(
@@ -305,7 +309,7 @@ def _coverage(
     gaps = [row for row in manifest.records if row["type"] == "gap" and not row["track"]]
     if gaps:
         seconds = round(sum(gap["to_ms"] - gap["from_ms"] for gap in gaps) / 1000)
-        yield Finding("note", say("verdict.gaps", count=len(gaps), seconds=seconds))
+        yield finding("stored_session.gaps", count=len(gaps), seconds=seconds)
     breaks = list(coverage.interruption_findings(session, manifest.records)) if session else []
     yield from breaks
     if session:
@@ -317,7 +321,7 @@ def _coverage(
         yield from coverage.silent_turn_findings(session, manifest.records)
         yield from find_contradictions(log, session, manifest.records)
     if not gaps and not breaks:
-        yield Finding("ok", say("verdict.no_gaps"))
+        yield finding("stored_session.no_gaps")
 
 
 def _changes(
@@ -330,7 +334,9 @@ def _changes(
         other = copy.parsed
         if isinstance(other, Manifest) and _is_cut_by_restore(received, other, manifest):
             continue  # the backup was made during the session, and its recorder ended it anew
-        yield _broken("given_otherwise", at=stamp_vi(copy.at), kept=stamp_vi(kept.at))
+        yield finding(
+            "committee_recording.given_otherwise", at=stamp_vi(copy.at), kept=stamp_vi(kept.at)
+        )
         if isinstance(other, Manifest):
             differences = list(manifest_differences(manifest, other, people))
             yield from differences[:MAX_LISTED]
@@ -350,16 +356,16 @@ def manifest_differences(
     for track, records in then.items():
         first, label = records[0], people.track(records[0])
         if track not in now:
-            yield _broken("cut_out", track=label, time=_clock(_start(first)))
+            yield _at_segment("committee_recording.cut_out", first, track=label)
         elif now[track][0]["participant"] != first["participant"]:
-            yield _broken("renamed", track=label, name=people.of(now[track][0]))
+            yield finding("committee_recording.renamed", track=label, name=people.of(now[track][0]))
         elif now[track] != records:
             pairs = zip(records, [*now[track], *[None] * len(records)], strict=False)
             changed = next((old for old, new in pairs if old != new), first)
-            yield _broken("track_altered", track=label, time=_clock(_start(changed)))
+            yield _at_segment("committee_recording.track_altered", changed, track=label)
     for track in now.keys() - then.keys():
         first = now[track][0]
-        yield _broken("put_in", track=people.track(first), time=_clock(_start(first)))
+        yield _at_segment("committee_recording.put_in", first, track=people.track(first))
 
 
 def _files(
@@ -392,8 +398,8 @@ def _files(
             faults[kind][people.track(record)].append(record)
     for kind, by_track in faults.items():
         for track, records in list(by_track.items())[:MAX_LISTED]:
-            time = _clock(_start(records[0]))
-            yield _broken(kind, track=track, time=time, count=len(records))
+            key = f"committee_recording.{kind}"
+            yield _at_segment(key, records[0], track=track, count=len(records))
     total = len(manifest.segments)
     damaged = [record for record in manifest.segments if _damaged_here(received, record)]
     if damaged:
@@ -401,32 +407,30 @@ def _files(
             "" in received.files.get(record["file"], {}) for record in damaged
         )
         text_key = "damaged_for_good" if gone else "damaged"
-        yield Finding("note", _finding_text(text_key, count=len(damaged), total=total))
+        yield finding(f"committee_recording.{text_key}", count=len(damaged), total=total)
     here = sum(has_replica(received, record) for record in manifest.segments)
     if received.destroyed and here < total:
         if here:
-            yield Finding("ok", _finding_text("files_some", count=here, total=total))
+            yield finding("committee_recording.files_some", count=here, total=total)
     elif left:
         text_key = (
             "files_away" if received.answer == "away" and not received.wanted else "files_left"
         )
-        yield Finding("unchecked", _finding_text(text_key, left=left, total=total))
+        yield finding(f"committee_recording.{text_key}", left=left, total=total)
         if good:
-            yield Finding("ok", _finding_text("files_some", count=len(good), total=total))
+            yield finding("committee_recording.files_some", count=len(good), total=total)
     elif good and len(good) == total:
         times = {"first": stamp_vi(min(good)), "last": stamp_vi(max(good))}
-        yield Finding("ok", _finding_text("files", count=total, **times))
+        yield finding("committee_recording.files", count=total, **times)
     elif good and len(good) + skipped == total:
-        sentence = _finding_text(
-            "files_sampled", count=len(good), total=total, skipped=skipped, sample=SAMPLE_SIZE
-        )
-        yield Finding("ok", sentence, code=FILES_SAMPLED)
+        counts = {"count": len(good), "total": total, "skipped": skipped, "sample": SAMPLE_SIZE}
+        yield finding("committee_recording.files_sampled", **counts)
     elif good and (damaged or explained):
-        yield Finding("ok", _finding_text("files_some", count=len(good), total=total))
+        yield finding("committee_recording.files_some", count=len(good), total=total)
     if received.cell_busy and not received.destroyed:
-        yield Finding("note", _finding_text("handover_waits"))
+        yield finding("committee_recording.handover_waits")
     if any(row["file"].endswith(".age") and not decrypted_name(row) for row in manifest.segments):
-        yield Finding("note", _finding_text("sealed"))
+        yield finding("committee_recording.sealed")
     yield from received.unsealing
 
 
@@ -439,7 +443,7 @@ def _withheld(manifest: Manifest, received: RecordingEvidence) -> Iterator[Findi
     )
     if count and received.answer != "gone":
         total = len(manifest.segments)
-        yield Finding("unchecked", _finding_text("files_withheld", count=count, total=total))
+        yield finding("committee_recording.files_withheld", count=count, total=total)
 
 
 class TrackNames:
@@ -450,12 +454,11 @@ class TrackNames:
 
     def of(self, record: Record) -> str:
         name = self.by_id.get(person_of(record))
-        return _finding_text("person", name=name) if name else say("recordings.room")
+        return phrase(f"committee_recording.{'person' if name else 'room'}", name=name)
 
     def track(self, record: Record) -> str:
-        return _finding_text(
-            "voice" if record["kind"] == "audio" else "picture", name=self.of(record)
-        )
+        key = "voice" if record["kind"] == "audio" else "picture"
+        return phrase(f"committee_recording.{key}", name=self.of(record))
 
     def without_voice(self, log: Iterable[VerifiedEntry], manifest: Manifest) -> list[str]:
         """Returns the names of people who had the floor but have no audio in the recording."""
@@ -496,17 +499,10 @@ def was_recorded(log: Iterable[VerifiedEntry]) -> bool:
     )
 
 
-def _start(record: Record) -> datetime:
-    return datetime.fromtimestamp(record["start_utc_ms"] / 1000, UTC)
+def _at_segment(key: str, record: Record, /, **params: object) -> Finding:
+    start = datetime.fromtimestamp(record["start_utc_ms"] / 1000, UTC)
+    return finding(key, start, time=_clock(start), **params)
 
 
 def _clock(time: datetime) -> str:
     return time.astimezone(VIETNAM).strftime("%H:%M:%S")
-
-
-def _broken(key: str, /, **params: object) -> Finding:
-    return Finding("broken", _finding_text(key, **params))
-
-
-def _finding_text(key: str, /, **params: object) -> str:
-    return say(f"portal.recording.{key}", **params)

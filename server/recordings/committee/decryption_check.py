@@ -7,7 +7,6 @@ cell deposited.
 from collections.abc import Sequence
 
 from server.base.errors import Conflict
-from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.recordings.committee.assessment import (
     Record,
@@ -22,7 +21,7 @@ from server.recordings.storage import committee_copies
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import Finding, Level
+from server.verify.findings import Finding, finding
 from server.verify.recording.manifest import decrypted_name
 
 AUDIO_SAMPLE, VIDEO_SAMPLE = 32, 8  # files that are decrypted for one verdict
@@ -55,18 +54,17 @@ async def check_decryption(
             opened += 1
             other += committee_copies.digest_of(clear) != record["clear_sha256"]
     if other:
-        return [Finding("broken", say("portal.unsealing.other", count=other, tried=opened))]
+        return [finding("committee_recording.decrypted_differs", count=other, tried=opened)]
     if opened and shut:
-        return [Finding("unchecked", say("portal.unsealing.shut", count=shut, tried=opened + shut))]
+        return [finding("committee_recording.not_decrypted", count=shut, tried=opened + shut)]
     if opened:
-        return [Finding("ok", say("portal.unsealing.opened", count=opened, total=len(encrypted)))]
+        return [finding("committee_recording.decrypted", count=opened, total=len(encrypted))]
     if not shut and (here or received.damaged):
         return []  # our copies are damaged, which the file check reports
     # Key and files follow the report automatically, and get a grace period.
-    level: Level = (
-        "note" if services.clock() < row.received_at + RECORDING_FINISH_DELAY else "unchecked"
-    )
-    return [Finding(level, say("vault.no_key") if shut else say("portal.unsealing.none_here"))]
+    early = services.clock() < row.received_at + RECORDING_FINISH_DELAY
+    key = "committee_recording.no_key" if shut else "committee_recording.none_here"
+    return [finding(f"{key}_yet" if early else key)]
 
 
 def _sample(services: CoreServices, here: Sequence[Record]) -> list[Record]:

@@ -8,10 +8,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
-from server.base.texts import say
 from server.base.times import stamp_vi
 from server.store.federation.restores import Restore
-from server.verify.findings import Finding
+from server.verify.catalogue import join
+from server.verify.findings import Finding, finding
 
 Record = Mapping[str, Any]
 MAX_NAMED = 8  # tracks
@@ -36,12 +36,12 @@ def loss_finding(restore: Restore, lost: Sequence[tuple[Record, str]] | None) ->
     """
     backup = stamp_vi(restore.backup_at)
     if lost is None:
-        return Finding("unchecked", say("recovery.verdict.all_lost", backup=backup))
+        return finding("committee_recording.all_lost", backup=backup)
     if not lost:
-        return Finding("note", say("recovery.verdict.all_here", backup=backup))
+        return finding("committee_recording.all_here", backup=backup)
     names = list(dict.fromkeys(name for _, name in lost))
-    tracks = ", ".join(names[:MAX_NAMED]) + ("…" if len(names) > MAX_NAMED else "")
+    tracks = join([join(names[:MAX_NAMED], ", "), "…" if len(names) > MAX_NAMED else ""], "")
     facts = {"backup": backup, "count": len(lost), "tracks": tracks}
     if any(record["kind"] == "audio" for record, _ in lost):
-        return Finding("unchecked", say("recovery.verdict.sound_lost", **facts))
-    return Finding("note", say("recovery.verdict.pictures_lost", **facts))
+        return finding("committee_recording.sound_lost", **facts)
+    return finding("committee_recording.pictures_lost", **facts)

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
-from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.recordings.committee.assessment import Record, RecordingEvidence, trusted_manifest
 from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
@@ -11,7 +10,8 @@ from server.recordings.committee.selection import ROOM
 from server.recordings.queries import samples
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
-from server.verify.answers import Ground, Outside, Presence, Tone
+from server.verify.answers import Ground, Outside, Presence, ground
+from server.verify.catalogue import join, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import names_of
 from server.verify.recording.manifest import person_of
@@ -50,8 +50,8 @@ def _from_evidence(
     grounds = list(sample_grounds(results)) if manifest.segments else []
     cameras = {person_of(row) for row in manifest.segments if row.get("source") == "camera"}
     if results and (unseen := cameras - results.get("camera", {}).keys()):
-        grounds.append(Ground("info", "sample_left", say("presence.left", count=len(unseen))))
-    return Outside(witnesses=grounds, presence=presence_of(log, manifest.segments, results or {}))
+        grounds.append(ground("committee_sample.sample_left", count=len(unseen)))
+    return Outside(grounds=grounds, presence=presence_of(log, manifest.segments, results or {}))
 
 
 def presence_of(
@@ -81,7 +81,7 @@ def presence_of(
 def sample_grounds(sampled: Found | None) -> Iterator[Ground]:
     if not sampled or not any(sampled.values()):
         state = "pending" if sampled is None else "failed"
-        yield Ground("info", f"sample_{state}", say(f"presence.{state}"))
+        yield ground(f"committee_sample.sample_{state}")
         return
     for source, reported in _NAMED.items():
         results: Collection[str] = sampled.get(source, {}).values()
@@ -89,14 +89,13 @@ def sample_grounds(sampled: Found | None) -> Iterator[Ground]:
             continue
         counts = Counter(results)
         parts = [
-            say(f"presence.{source}.{result}", count=counts[result])
+            phrase(f"committee_sample.{source}_{result}", count=counts[result])
             for result in reported
             if counts[result]
         ]
-        total = say(f"presence.{source}.total", real=counts["real"], total=len(results))
+        total = phrase(f"committee_sample.{source}_total", real=counts["real"], total=len(results))
         # One faulty device may repeat itself; several do not. And in a meeting somebody speaks.
         voiceless = source == "microphone" and not counts["real"]
         odd = counts["repeated"] > 1 or (voiceless and len(results) - counts["unread"] >= SEVERAL)
-        tone: Tone = "doubt" if odd else "info"
-        advice = f" {say('presence.play')}" if tone == "doubt" else ""
-        yield Ground(tone, f"sample_{source}", "; ".join([total, *parts]) + "." + advice)
+        key = f"committee_sample.sample_{source}"
+        yield ground(f"{key}_odd" if odd else key, results=join([total, *parts], "; "))

@@ -6,12 +6,12 @@ The list comes by its own route. Its files are then requested like any segment.
 import hashlib
 from collections import Counter
 from collections.abc import Sequence
+from typing import Literal
 
 from starlette.requests import Request
 
 from server.base.errors import BadInput, Conflict
 from server.base.model import Done
-from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import stamp_vi
 from server.documents.reports.bundle import LOG
@@ -36,7 +36,7 @@ from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry, read_log
-from server.verify.findings import SPEECH_LOST, Finding, Findings, Level
+from server.verify.findings import Finding, Findings, finding
 from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import MAX_PIECES, NAME, Piece, PieceRule, check_pieces
 
@@ -92,16 +92,16 @@ async def check_supplement(
     data, findings = await evidence.load_supplement_copy(services, row), Findings()
     pieces = (await in_thread_pool(read_supplement, data)).pieces
     if not pieces:
-        return [Finding("unchecked", say("recordings.late.list_damaged"))]
+        return [finding("committee_recording.late_list_damaged")]
     records = await in_thread_pool(_recorded, log, received)
     await in_thread_pool(check_pieces, pieces, log, records, findings)
     identities = await session_keys.decryption_identities(services, row.session_id)
-    levels = [await _check_file(services, row, piece, received, identities) for piece in pieces]
+    states = [await _check_file(services, row, piece, received, identities) for piece in pieces]
     at = stamp_vi(max(received.files[NAME].values()))
     return findings.found + [
-        Finding(level, say(f"recordings.late.files.{level}", count=count, at=at))
-        for level, count in Counter(levels).items()
-        if level != "unchecked" or not received.destroyed
+        finding(f"committee_recording.late_{state}", count=count, at=at)
+        for state, count in Counter(states).items()
+        if state != "unread" or not received.destroyed
     ]
 
 
@@ -115,8 +115,8 @@ async def check_lost_speech(services: CoreServices, row: ReceivedReport) -> list
     except evidence.MALFORMED_DATA_ERRORS:  # the checks of the manifest report it
         return []
     seconds = sum(round((mark.end_ms - mark.at_ms) / 1000) for mark in lost if mark.end_ms)
-    sentence = say("recordings.late.lost_total", seconds=seconds, count=len(lost))
-    return [Finding("note", sentence, code=SPEECH_LOST)] if lost else []
+    note = finding("committee_recording.speech_lost", seconds=seconds, count=len(lost))
+    return [note] if lost else []
 
 
 def _recorded(log: Sequence[VerifiedEntry], received: RecordingEvidence) -> Sequence[Record]:
@@ -131,15 +131,15 @@ async def _check_file(
     piece: Piece,
     received: RecordingEvidence,
     identities: Sequence[str],
-) -> Level:
+) -> Literal["intact", "unread", "altered"]:
     if received.files.get(piece["file"], {}).keys() - {"", piece["sha256"]}:
-        return "broken"
+        return "altered"
     name = segment_basename(piece)
     data = await committee_copies.read_replica(services, row, name, piece["sha256"])
     if data is None:
-        return "unchecked"
+        return "unread"
     try:
         await in_thread_pool(verify_and_decrypt, piece, data, identities)
     except Conflict as refusal:
-        return "broken" if refusal.code == "recording_altered" else "unchecked"
-    return "ok"
+        return "altered" if refusal.code == "recording_altered" else "unread"
+    return "intact"

@@ -5,7 +5,6 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
-from server.base.texts import say
 from server.base.times import from_text
 from server.session.law import draft_amendments as amendments
 from server.session.law import draft_requests, draft_votes, drafts
@@ -27,6 +26,7 @@ from server.session.log.drafts import revised_text
 from server.session.log.resolution import EMPTY, ResolutionText
 from server.session.log.stages import Stage
 from server.session.log.state import State
+from server.verify.catalogue import phrase
 
 _ITEMS = frozenset({Stage.ITEMS})
 _EDITING = _ITEMS | {Stage.OPEN, Stage.ROLL_CALL, Stage.AGENDA, Stage.RECESS}
@@ -178,13 +178,13 @@ def unlawful_circulation(state: State, line: log_events.LoggedEvent) -> str:
     if by_command or not isinstance(event, log_events.DraftRevised | log_events.DraftWithdrawn):
         return ""
     if line.actor not in (*state.members, log_events.CONVENER):
-        return say("session.replay.no_command")
+        return phrase("law_replay.no_command")
     text = _text(state, event) if isinstance(event, log_events.DraftRevised) else None
     try:
         expected = circulate(state, line.actor, event.item, text)
     except Unlawful as refused:
         return refused.reason
-    return "" if expected == [event] else say("session.replay.differs")
+    return "" if expected == [event] else phrase("law_replay.differs")
 
 
 def _text(state: State, event: log_events.DraftRevised) -> ResolutionText:

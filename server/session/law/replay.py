@@ -16,7 +16,7 @@ from typing import Any, ParamSpec
 
 from pydantic import ValidationError
 
-from server.base.texts import in_wording, say
+from server.base.texts import in_wording
 from server.base.times import VIETNAM, from_text
 from server.session.law import box_entries, sheets, telephone
 from server.session.law.box_follow_up import follow_up_events
@@ -37,7 +37,8 @@ from server.session.log.stages import IllegalTransition
 from server.session.log.state import State
 from server.session.minutes.earlier.law0 import first_version_minutes
 from server.session.minutes.minutes import text_hash
-from server.verify.findings import LAW_REPLAYED, Finding
+from server.verify.catalogue import phrase
+from server.verify.findings import Finding, finding
 from voting.eligibility import MemberCircumstance, eligibility
 from voting.errors import VotingError
 
@@ -78,7 +79,7 @@ class Breach:
 @lru_cache(maxsize=4)  # an officer's file check repeats the request many times
 def replay_findings(log: bytes) -> tuple[Finding, ...]:
     """Replays a JSONL log and reports rule violations; none if its content was erased."""
-    return tuple(replace(finding, topic="lawful", code=LAW_REPLAYED) for finding in _findings(log))
+    return tuple(_findings(log))
 
 
 def _findings(log: bytes) -> Iterator[Finding]:
@@ -90,15 +91,14 @@ def _findings(log: bytes) -> Iterator[Finding]:
         first = lines[0].event
         breaches = list(islice(find_breaches(entries[0].session, lines), MAX_NAMED))
     except (*_ODD, VotingError):
-        yield Finding("unchecked", say("session.replay.unreadable"))
+        yield finding("law_replay.unreadable")
         return
     certain = isinstance(first, log_events.Convened) and _is_conclusive(first)
+    key = "law_replay.breach" if certain else "law_replay.other_version"
     for breach in breaches:
-        message = say("session.replay.breach", line=breach.seq, type=breach.type, why=breach.why)
-        other = "" if certain else " " + say("session.replay.other_version")
-        yield Finding("broken" if certain else "unchecked", message + other)
+        yield finding(key, breach.seq, line=breach.seq, type=breach.type, why=breach.why)
     if not breaches:
-        yield Finding("ok", say("session.replay.lawful"))
+        yield finding("law_replay.lawful")
 
 
 def _is_conclusive(convened: log_events.Convened) -> bool:
@@ -155,7 +155,7 @@ def _miscounted(state: State) -> str:
     if same or not state.convened.under_law(1):
         return ""
     params = {"needed": counted.needed, "base": counted.base}
-    return say("session.replay.miscounted", **params, said=logged_eligibility.needed)
+    return phrase("law_replay.miscounted", **params, said=logged_eligibility.needed)
 
 
 def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
@@ -164,7 +164,7 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
     try:
         telephone.require_lawful_entry(state, first)
         if (due := box_events_due(state, first)) is not None:
-            return "" if due == events else say("session.replay.differs")
+            return "" if due == events else phrase("law_replay.differs")
     except Unlawful as refused:
         return refused.reason
     if first.actor not in state.members:
@@ -174,7 +174,7 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
         allowed = allowed and (
             state.opened_at is None or not isinstance(events[-1], log_events.Abandoned)
         )
-        return "" if allowed else say("session.replay.no_command")
+        return "" if allowed else phrase("law_replay.no_command")
     try:
         name, values = _command(state, first.actor, first.time, events)
         if not state.convened.under_law(4):  # spaces could make a text long enough
@@ -191,12 +191,12 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
     except Unlawful as refused:
         return refused.reason
     except (ValidationError, ValueError, KeyError):
-        return say("session.replay.malformed")
+        return phrase("law_replay.malformed")
     if not state.convened.under_law(1) and name == "read-minutes" and expected != events:
         text = first_version_minutes(state)  # unless the server was upgraded before the reading
         expected = [log_events.MinutesRead(text, text_hash(text))]
     if list(map(_comparable, expected)) != list(map(_comparable, events)):
-        return say("session.replay.differs")
+        return phrase("law_replay.differs")
     return ""
 
 

@@ -1,6 +1,8 @@
 """Queries for other installations: peers, reports sent and what was received."""
 
+import json
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -22,6 +24,7 @@ from sqlalchemy.exc import IntegrityError
 
 from server.base.access_scope import AccessScope
 from server.base.months import month_of
+from server.base.times import from_text
 from server.store import comparisons, revocations
 from server.store.accounts.scopes import cell_filter, scope_filter
 from server.store.federation.outbox import end_backoff
@@ -305,6 +308,19 @@ def opened_around(
     )
     rows = fetch_all(conn, FollowedRow, query.order_by(followed.c.starts_at))
     return [row for row in rows if row.status.get("opened")]
+
+
+def opening_time(conn: Connection, session: FollowedRow) -> datetime:
+    """Returns when a session opened: by its countersigned entry, its report, or its summons."""
+    query = select(followed_header.c.header).filter_by(
+        peer_id=session.peer_id, session_id=session.session_id
+    )
+    header = conn.scalar(query.where(followed_header.c.header.contains('"type": "opened"')))
+    with suppress(ValueError, KeyError, TypeError):  # the cell wrote it
+        time = from_text(json.loads(header or "{}")["time"])
+        if abs(time.year - session.starts_at.year) <= 1:
+            return time
+    return session.meets_at
 
 
 def reported_before(conn: Connection, peer_id: str, session_id: str, limit: int) -> Sequence[str]:

@@ -1,7 +1,7 @@
 """Queries for stored verdicts (results of verifying a cell's report) and their recheck times."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -18,10 +18,12 @@ from server.verify.answers import Answer, Answers
 
 STALE = "verdict_stale"  # the topic that wakes the job
 AT_ONCE = datetime(2000, 1, 1, tzinfo=UTC)
+WHEN_IDLE = AT_ONCE + timedelta(days=1)  # due, but after every other report
 FILES_DELAY = timedelta(seconds=45)  # a recording arrives as thousands of files
 SAME_DAY = timedelta(hours=12)  # a verdict names the cell's other sessions within this time
 IDS_PER_QUERY = 5000
-_DISCARDED = {"revision": stored.c.revision + 1, "verdict": "", "mac": ""}
+_NO_MARKS = {"marks": None, "for_cell": None}
+_DISCARDED = {"revision": stored.c.revision + 1, "verdict": "", "mac": "", **_NO_MARKS}
 _ANSWER = TypeAdapter(Answer)
 # A corrected report has a new receipt, and the summary of the one before it no longer counts.
 _OF_REPORT = and_(
@@ -75,7 +77,7 @@ def recheck_by(conn: Connection, peer_id: str, session_id: str, by: datetime) ->
 
 
 def mark_undecided_stale(conn: Connection, /, **of_cell: str) -> None:
-    """Schedules all reports still under review, or one cell's, to be verified again."""
+    """Invalidates all verdicts, or one cell's. Reports under review are verified again first."""
     _mark_undecided(conn, *(followed.c[name] == value for name, value in of_cell.items()))
 
 
@@ -85,20 +87,22 @@ def mark_undecided_stale_in(conn: Connection, cells: Collection[Cell]) -> None:
 
 def mark_permit_doubts_stale(conn: Connection, cells: Collection[Cell]) -> None:
     """Schedules re-verification of reports, even accepted, that a new online permit may affect."""
-    mark_undecided_stale_in(conn, cells)
     doubted = cast(stored.c.for_cell, Text).contains('"permit_unchecked"')
     for row in conn.execute(_marks().where(among_cells(followed, cells), doubted)).all():
         mark_stale(conn, row.peer_id, row.session_id)
+    mark_undecided_stale_in(conn, cells)
 
 
 def _mark_undecided(conn: Connection, *chosen: ColumnElement[bool]) -> None:
-    """Decided reports are many, so their verdicts are only discarded, and computed when opened."""
+    """Decided reports are many, so their verdicts are discarded and recomputed last."""
     same = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
     query = select(inbox.c.peer_id, inbox.c.session_id).join(followed, same).where(*chosen)
     for peer_id, session_id in conn.execute(query.where(inbox.c.state == "received")).all():
         mark_stale(conn, peer_id, session_id)
     affected = tuple_(stored.c.peer_id, stored.c.session_id).in_(query)
-    conn.execute(update(stored).where(affected, stored.c.mac != "").values(_DISCARDED))
+    others = update(stored).where(affected, stored.c.due_at.is_distinct_from(AT_ONCE))
+    if conn.execute(others.values(due_at=WHEN_IDLE, **_DISCARDED)).rowcount:
+        changes.note(conn, STALE)
 
 
 def cell_answers(conn: Connection, peer_id: str, session_id: str) -> CellAnswers | None:
@@ -112,7 +116,7 @@ def cell_answers(conn: Connection, peer_id: str, session_id: str) -> CellAnswers
 
 
 def next_to_check(conn: Connection, now: datetime) -> InboxRow | None:
-    """Returns the next report to verify: changed ones first, then new ones, then those due."""
+    """Returns the next report to verify: changed, new, due, then discarded decided ones."""
     due = select(inbox).join(stored, _OF_REPORT).order_by(stored.c.due_at)
     new = select(inbox).outerjoin(stored, _OF_REPORT).where(stored.c.version.is_(None))
     for query in (
@@ -120,7 +124,8 @@ def next_to_check(conn: Connection, now: datetime) -> InboxRow | None:
         # In the order of the other jobs on a new report, whose results would invalidate ours.
         new.where(inbox.c.received_at > now - timedelta(days=1)).order_by(inbox.c.number),
         new.order_by(inbox.c.number.desc()),
-        due.where(stored.c.due_at <= now),
+        due.where(stored.c.due_at > WHEN_IDLE, stored.c.due_at <= now),
+        due.where(stored.c.due_at <= WHEN_IDLE).order_by(inbox.c.number.desc()),
     ):
         if rows := fetch_all(conn, InboxRow, query.limit(1)):
             return rows[0]
@@ -141,7 +146,7 @@ def get(conn: Connection, report: InboxRow) -> VerdictSummaryRow | None:
 def _prepare(conn: Connection, report: InboxRow) -> ColumnElement[bool]:
     """Gives a new or corrected report an empty row that is due. Returns the row's condition."""
     row = _row(report.peer_id, report.session_id)
-    empty = {"version": report.number, "checked_at": None, "marks": None, "for_cell": None}
+    empty = {"version": report.number, "checked_at": None, **_NO_MARKS}
     values = {**empty, "verdict": "", "mac": "", "due_at": AT_ONCE}
     conn.execute(update(stored).where(row, stored.c.version < report.number).values(values))
     insert_if_absent(
@@ -184,15 +189,25 @@ def forget_cell_responses(conn: Connection, peer_id: str) -> None:
 
 
 def put_verdict(conn: Connection, report: InboxRow, revision: int, verdict: str, mac: str) -> None:
-    """Stores a whole verdict, unless its evidence has changed since that revision."""
+    """Stores a whole verdict, or drops its marks if its evidence changed since that revision."""
     unchanged = update(stored).filter_by(version=report.number, revision=revision)
     row = _row(report.peer_id, report.session_id)
-    conn.execute(unchanged.where(row).values(verdict=verdict, mac=mac))
+    if not conn.execute(unchanged.where(row).values(verdict=verdict, mac=mac)).rowcount:
+        conn.execute(update(stored).where(row, stored.c.mac == "").values(_NO_MARKS))
+
+
+def summary_of(answers: Answers) -> dict[str, Any]:
+    """Returns the columns `marks` and `for_cell` of a verdict."""
+    three = (answers.lawful, answers.intact, answers.witnesses)
+    fields = {"tone", "headline", "sentence", "pending"}
+    return {
+        "marks": [_ANSWER.dump_python(answer, mode="json", include=fields) for answer in three],
+        "for_cell": [_ANSWER.dump_python(answer, mode="json") for answer in three[:2]],
+    }
 
 
 def put(conn: Connection, report: InboxRow, answers: Answers, checked_at: datetime) -> None:
     """Stores a report's verification summary, unless a more recent one is already stored."""
-    three = (answers.lawful, answers.intact, answers.witnesses)
     conn.execute(
         update(stored)
         .where(
@@ -200,14 +215,7 @@ def put(conn: Connection, report: InboxRow, answers: Answers, checked_at: dateti
             stored.c.version == report.number,
             or_(stored.c.checked_at.is_(None), stored.c.checked_at <= checked_at),
         )
-        .values(
-            checked_at=checked_at,
-            marks=[
-                {"tone": answer.tone, "headline": answer.headline, "sentence": answer.sentence}
-                for answer in three
-            ],
-            for_cell=[asdict(answers.lawful), asdict(answers.intact)],
-        )
+        .values(checked_at=checked_at, **summary_of(answers))
     )
 
 
@@ -218,7 +226,7 @@ class StoredMarks:
     peer_id: str
     session_id: str
     checked_at: datetime
-    marks: list[dict[str, str]]
+    marks: list[dict[str, Any]]
 
 
 def marks_on_board(conn: Connection, since: datetime, scope: AccessScope) -> list[StoredMarks]:

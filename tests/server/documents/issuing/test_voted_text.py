@@ -8,7 +8,7 @@ import pypdfium2
 import pytest
 from docx import Document as opened
 
-from server.base.texts import in_wording, say
+from server.base.texts import in_wording
 from server.documents.issuing.drafting import (
     document_of,
     draft_document,
@@ -29,6 +29,7 @@ from server.session.log import events
 from server.session.log.resolution import Part, text_hash, with_part
 from server.session.minutes.document import Aside, Table
 from server.session.minutes.minutes import minutes_document
+from server.verify.catalogue import phrase
 from tests.server.documents.issuing.voted import CANAL, SECTIONED, adopted, issued, version_of
 from tests.support.drafting import LABOUR, LEVY, adopt, current, decide
 from tests.support.evidence import faults, forged, lines
@@ -84,7 +85,7 @@ def test_pdf_and_docx_print_adopted_text_verbatim(held, course):
         assert spaced(VOTED) in printed
         assert ("500.000" in printed, FRAME in printed) == (False, False)
     finding = compare_with_log(record, pdf, lines(held.entries))
-    assert (finding.level, finding.sentence) == ("ok", say("issuing.found.verbatim"))
+    assert (finding.level, finding.sentence) == ("ok", phrase("issuing.verbatim"))
 
 
 def test_amendment_vote_yields_no_decision_document_or_notice_entry(course):

@@ -2,7 +2,6 @@
 
 import pytest
 
-from server.oversight.confirmations.asking import ask_members
 from server.oversight.verdict.stored import VerdictChecker
 from server.store.federation import verdicts
 from server.store.tables.oversight import inbox
@@ -22,7 +21,7 @@ from tests.server.oversight.confirmations.members import (
 from tests.server.oversight.desk.dispatches import send
 from tests.support.installations import SESSION, Pair, meeting_of, ok
 from tests.support.post_office import PostOffice
-from tests.support.reported import delivered
+from tests.support.reported import delivered, get_verdict
 
 
 async def to_call(officer) -> set[int]:
@@ -51,36 +50,31 @@ async def test_officer_must_still_call_members_who_confirmed_via_cell_given_cont
         assert await to_call(officer) == {4, 5}
 
 
-@pytest.mark.parametrize(("work", "recess", "tone"), [(0, 40, "doubt"), (40, 0, "open")])
+@pytest.mark.parametrize(("work", "recess", "code"), [(5, 40, "far_too_short"), (40, 0, "short")])
 async def test_verdict_doubts_very_short_session_not_counting_recess_time(
-    pair: Pair, work: int, recess: int, tone: str
+    pair: Pair, work: int, recess: int, code: str
 ):
     m = meeting_of(pair[0], mode="in_room").gather().open().roll_call().to_items().wait(60 * work)
     m.give("p01", "recess").wait(60 * recess).give("p01", "resume").to_vote()
     await delivered(pair, m.voted(p01="approve", p02="approve", p03="approve").to_close())
-    await registered(pair[1], 6)
-    await ask_members(pair[1].services)
-    async with await pair[1].officer() as officer:
-        answer = await third_answer(officer)
-        assert len(await to_call(officer)) == 3
-    assert answer["tone"] == tone
-    assert ("ít nhất 90 phút. Mời gọi" in answer["sentence"]) is (tone == "doubt")
+    grounds = (await get_verdict(pair[1]))["answers"]["lawful"]["grounds"]
+    (short,) = (row for row in grounds if row["code"].endswith("short"))
+    assert (short["code"], short["tone"], short["params"]["minutes"]) == (code, "doubt", work)
 
 
 @pytest.mark.parametrize("state", ["received", "accepted"])
-async def test_verdict_doubts_online_session_until_officer_issues_cited_permit(
-    pair: Pair, state: str
-):
+async def test_cited_permit_is_unchecked_until_officer_issues_it(pair: Pair, state: str):
     services, cited = pair[1].services, (await delivered(pair)).state.authorisation
     await services.database.write(lambda conn: conn.execute(inbox.update().values(state=state)))
 
-    async def stored() -> tuple[str, str]:
-        await VerdictChecker(services).run()
+    async def stored() -> list[str]:
+        for _ in range(2):  # noticing the unsigned decision invalidates the first check
+            await VerdictChecker(services).run()
         answers = await services.database.read(verdicts.cell_answers, "installation1", SESSION)
-        return answers.lawful.tone, answers.lawful.headline
+        return [row.tone for row in answers.lawful.grounds if row.code.startswith("permit")]
 
     async with await pair[1].officer() as officer:
         for number in ("99-CV/ĐU", cited.number):
-            assert await stored() == ("doubt", "Cần kiểm giấy phép")
+            assert await stored() == ["open"]
             ok(await send(officer, "permit", "Đồng ý", number=number, until=cited.valid_until))
-    assert await stored() == ("good", "Đúng")
+    assert await stored() == ["good"]

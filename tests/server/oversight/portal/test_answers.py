@@ -23,7 +23,7 @@ async def test_portal_verdict_and_offline_verifier_agree_on_presence_and_ballots
     assert offline
 
     # Only the committee knows the minimum length that it has set.
-    assert online["witnesses"]["grounds"][0]["code"] == "far_too_short"
+    assert [row["code"] for row in online["points"] if "short" in row["code"]] == ["far_too_short"]
     assert offline.witnesses.headline == "Chưa xác nhận"
     presence = "1/6 người có hình, 2/6 có tiếng; mọi khóa máy chỉ do chi bộ chứng nhận."
     assert presence in [ground["sentence"] for ground in online["witnesses"]["grounds"]]

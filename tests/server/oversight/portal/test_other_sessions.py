@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import timedelta
 
 from server.documents.reports.bundle import log_as_jsonl
 from server.oversight.verdict.other_sessions import (
@@ -62,10 +63,15 @@ def test_repeated_or_skipped_document_number_is_flagged() -> None:
     assert told(log(number=5), log(number=3))[0][0] == "note"
 
 
-def test_other_session_on_same_day_is_marked_unchecked_unless_abandoned() -> None:
-    def level(stage: str) -> str:
-        others = [SameDaySession("Sinh hoạt tháng 12", START, stage)]
+def test_lower_numbers_are_right_if_the_session_summoned_earlier_ended_later() -> None:
+    held_later = log(convened(starts_at=START + timedelta(hours=2)), 3)
+    assert told(log(number=2), held_later) == []
+
+
+def test_other_session_on_same_day_is_unchecked_until_reported_or_abandoned() -> None:
+    def level(stage: str, reported: bool = False) -> str:
+        others = [SameDaySession("Sinh hoạt tháng 12", START, stage, reported)]
         return next(check_against_other_sessions(log(), RelatedSessions(others))).level
 
     assert level("closed") == level("items") == "unchecked"
-    assert level("abandoned") == "note"
+    assert level("abandoned") == level("closed", reported=True) == "note"

@@ -38,7 +38,7 @@ async def test_board_and_csv_show_same_verdict_as_dossier(pair: Pair, reported: 
         (row,) = csv.DictReader(text.splitlines())
         answers = ok(await officer.get(f"{DOSSIER}/verdict"))["answers"]
     three = [answers[question] for question in ("lawful", "intact", "witnesses")]
-    assert stored == [{"tone": part["tone"], "headline": part["headline"]} for part in three]
+    assert stored == [{key: part[key] for key in ("tone", "headline", "pending")} for part in three]
     assert [row["Đúng thủ tục?"], row["Còn nguyên vẹn?"], row["Ai xác nhận?"]] == [
         f"{part['headline']}. {part['sentence']}" for part in three
     ]
@@ -66,6 +66,7 @@ async def test_cached_verdict_is_refreshed_on_new_evidence_or_age(
         patch.setattr(stored_verdicts, "verify_received_report", with_a_change_meanwhile)
         await job.run()
     assert await read(verdicts.next_to_check, now), "a change during the check was lost"
+    assert not await read(verdicts.marks_of, [SESSION])
     await job.run()
     assert await job.run() == now + stored_verdicts.LEAST_INTERVAL
     await write(received.put_file, *KEY, "a.webm", "0" * 64, now, expected=True)

@@ -1,24 +1,41 @@
 """A stored verdict is not served after evidence outside its own session has changed."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 from server.documents.reports.bundle import build_signed_report, pack_report
+from server.oversight.verdict.stored import VerdictChecker, current_verdict
 from server.store.federation import peers, verdicts
 from server.store.tables.oversight import followed
+from server.verify.answers import Ground
 from tests.server.recordings.retention.destruction import without_term
 from tests.support.countersigning import say, told
 from tests.support.installations import SESSION, Pair, ok, review, signed_post
-from tests.support.meeting import Meeting, convened
-from tests.support.reported import delivered, get_verdict, sentences
+from tests.support.meeting import Meeting
+from tests.support.reported import delivered, get_verdict
 
 
-async def test_second_session_of_the_day_appears_in_the_first_ones_verdict(pair: Pair):
-    first = await delivered(pair)
-    await get_verdict(pair[1])
-    meeting = Meeting(convened(starts_at=first.state.starts_at), "s2").gather().open()
-    second = told(meeting, 0).model_copy(update={"session_id": "s2", "title": "Họp lần hai"})
-    ok(await say(*pair, second))
-    assert "Họp lần hai" in sentences(await get_verdict(pair[1]), "unchecked")
+async def test_second_session_of_the_day_is_pending_for_a_day_and_a_note_once_reported(pair: Pair):
+    async def same_day(days_later: int = 0) -> list[Ground]:
+        now = pair[1].services.clock() + timedelta(days=days_later)
+        services = replace(pair[1].services, clock=lambda: now)
+        row = await services.database.read(peers.received, SESSION)
+        answers = (await current_verdict(services, row, "")).answers
+        return [ground for ground in answers.lawful.grounds if ground.code == "same_day"]
+
+    first, key = await delivered(pair), pair[0].services.keys.seal
+    assert not await same_day()
+    meeting = Meeting(first.state.convened, "s2").wait(1800).gather().open()
+    ok(await say(*pair, told(meeting, 0).model_copy(update={"session_id": "s2"})))
+    (running,) = await same_day()
+    assert running.weight == "pending"
+    assert f"{meeting.state.opened_at + timedelta(hours=7):%H:%M}" in running.sentence
+    assert [ground.weight for ground in await same_day(2)] == ["unchecked"]
+
+    meeting.roll_call().to_items().to_vote().voted(p01="approve").to_close()
+    data = pack_report(build_signed_report("s2", meeting.entries, key), key.public.spki)
+    ok(await signed_post(*pair, "/api/peer/reports", data))
+    assert [ground.weight for ground in await same_day(2)] == ["note"]
 
 
 async def test_late_report_renews_the_verdict_of_the_next_session(pair: Pair):
@@ -31,11 +48,15 @@ async def test_late_report_renews_the_verdict_of_the_next_session(pair: Pair):
     assert (await get_verdict(pair[1]))["checked_at"] != before["checked_at"]
 
 
-async def test_ruling_discards_an_accepted_reports_verdict_without_scheduling_it(pair: Pair):
+async def test_ruling_discards_an_accepted_reports_marks_until_the_job_renews_them(pair: Pair):
     await delivered(pair)
     async with await pair[1].officer() as officer:
         ok(await review(officer, True))
     before, read = await get_verdict(pair[1]), pair[1].services.database.read
     await without_term(pair[1])
     assert (await read(verdicts.get, await read(peers.received, SESSION))).due_at > verdicts.AT_ONCE
+    assert not await read(verdicts.marks_of, [SESSION])
+    assert not await read(verdicts.cell_answers, "installation1", SESSION)
+    await VerdictChecker(pair[1].services).run()
+    assert await read(verdicts.marks_of, [SESSION])
     assert (await get_verdict(pair[1]))["checked_at"] != before["checked_at"]

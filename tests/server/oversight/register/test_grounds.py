@@ -172,7 +172,7 @@ def test_unknown_differing_or_unapplied_committee_ruling_raises_doubt(
     ("number", "revoked", "told", "current", "expected"),
     [
         ("12-CV/ĐU", None, None, True, {}),
-        ("11-CV/ĐU", None, None, True, {"unchecked": "doubt"}),
+        ("11-CV/ĐU", None, None, True, {"unchecked": "open"}),
         ("012 cv/du", -9, -8, True, {"revoked": "bad"}),
         ("12-CV/ĐU", -9, 1, True, {"revoked_late": "doubt"}),
         ("12-CV/ĐU", -9, None, True, {"revoked_untold": "doubt"}),

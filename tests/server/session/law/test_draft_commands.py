@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from server.base.texts import say
 from server.session.law.draft_commands import unlawful_circulation
 from server.session.law.drafts import circulate
 from server.session.law.replay import find_breaches
 from server.session.log.events import CONVENER, SYSTEM
+from server.verify.catalogue import phrase
 from tests.server.session.law.drafted import drafted
 from tests.support.drafting import TEXT, circulated, seen
 from tests.support.meeting import at_vote
@@ -45,7 +45,7 @@ def test_circulation_must_be_by_a_person_and_match_its_text(actor, command, forg
     [event] = circulate(before, "p01", "i2", RENAMED)
     m.append([replace(event, **forged)], actor, command)
     found = unlawful_circulation(before, m.entries[-1].logged())
-    assert found == (why and say(f"session.replay.{why}"))
+    assert found == (why and phrase(f"law_replay.{why}"))
 
 
 def test_circulation_after_the_opening_is_a_breach():
