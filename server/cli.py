@@ -182,6 +182,9 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     verify_command.add_argument(
         "--trust", type=Path, metavar="THƯ_MỤC", help="các chứng thư gốc được tin cho chữ ký số"
     )
+    verify_command.add_argument(
+        "--language", choices=("vi", "en"), default="vi", help="ngôn ngữ của kết quả"
+    )
     election_command = add(
         "export-election", export_election, "xuất các lần bỏ phiếu kín cho belenios-tool kiểm tra"
     )
@@ -515,8 +518,8 @@ def verify(options: argparse.Namespace) -> int:
     if options.trust and not options.trust.is_dir():
         raise ConfigError([f"Không có thư mục {options.trust}. Xin xem lại --trust."])
     signatures = partial(verify_dossier_document, now=datetime.now(UTC), trust_dir=options.trust)
-    known = [f"--known={value}" for value in options.known]
-    return verify_main([*known, "--", *map(str, options.paths)], replay_findings, signatures)
+    flags = [f"--language={options.language}", *(f"--known={value}" for value in options.known)]
+    return verify_main([*flags, "--", *map(str, options.paths)], replay_findings, signatures)
 
 
 def recount(options: argparse.Namespace) -> int:

@@ -2,16 +2,20 @@
 
 import hashlib
 import json
+import re
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta, timezone
 from typing import Any
 
-from server.verify.findings import Findings
+from server.verify.catalogue import phrase
+from server.verify.findings import Finding, Findings, finding
 from server.verify.schema import LINE, PAYLOAD, shape_mismatch
 from voting.errors import MalformedStatement
 from voting.signing import canonical_bytes, statement_hash
 
+VIETNAM = timezone(timedelta(hours=7))
 FIRST_PREV = "0" * 64
 _KEYS = frozenset(
     ("session", "seq", "prev", "type", "time", "actor", "payload_hash", "hash", "salt", "body")
@@ -39,21 +43,43 @@ def read_log(lines: Sequence[bytes], findings: Findings) -> list[VerifiedEntry]:
     for number, raw in enumerate(lines, 1):
         fault, line = _verify_entry(raw, number, prev, log[0].session if log else None)
         if line is None:
-            findings.broken(f"Nhật ký bị sửa tại dòng {number}: {fault}.")
+            findings.found.append(_altered(raw, number, fault, log))
             return log
         if log and line.time < log[-1].time:
-            findings.broken(f"Nhật ký bị sửa tại dòng {number}: thời gian lùi lại.")
+            findings.add("chain.time_reversed", seq=number)
             return log
         destroyed += line.data is None
         log.append(line)
         prev = line.hash
     if not log or log[0].type != "convened":
-        findings.broken("Nhật ký không bắt đầu bằng triệu tập.")
+        findings.add("chain.no_summons")
         return []
-    findings.ok(f"Nhật ký liền mạch: {len(log)} dòng, mỗi dòng nối đúng dòng trước.")
+    findings.add("chain.intact", count=len(log))
     if destroyed:
-        findings.note(f"{destroyed} dòng đã hủy nội dung; mã của nội dung vẫn còn trong nhật ký.")
+        findings.add("chain.erased", count=destroyed)
     return log
+
+
+def _altered(raw: bytes, number: int, fault: str, log: Sequence[VerifiedEntry]) -> Finding:
+    """Reports an invalid entry, and what it claims to be if it stands in its own place."""
+    with suppress(ValueError, LookupError, TypeError, OverflowError, RecursionError):
+        row = json.loads(raw)
+        kind, at = row["type"], datetime.fromisoformat(row["time"]).astimezone(VIETNAM)
+        if row["prev"] == log[-1].hash and re.fullmatch("[a-z-]{1,40}", kind):
+            names = {p["id"]: p["name"] for x in log for p in (x.data or {}).get("roster", ())}
+            time, person = f"{at:%H:%M}", names.get(row["actor"])
+            if person and kind in ("ballot-cast", "box-ballot"):
+                return finding(
+                    "chain.ballot_altered",
+                    at,
+                    seq=number,
+                    type=kind,
+                    time=time,
+                    person=person,
+                    why=fault,
+                )
+            return finding("chain.entry_altered", at, seq=number, type=kind, time=time, why=fault)
+    return finding("chain.altered", seq=number, why=fault)
 
 
 def _verify_entry(
@@ -62,33 +88,33 @@ def _verify_entry(
     try:
         row = json.loads(raw)
         if shape_mismatch(row, LINE) is not None:
-            return "dòng không đúng dạng chuẩn", None
+            return phrase("chain.not_canonical"), None
         header = {name: row[name] for name in _COVERED}
         time = datetime.strptime(row["time"], "%Y-%m-%dT%H:%M:%S.%f%z")
         digest = statement_hash(header)
         # One spelling only: else a renamed "body" would pass for content that was destroyed.
         if row.keys() != _KEYS or canonical_bytes(row) != raw:
-            return "dòng không đúng dạng chuẩn", None
+            return phrase("chain.not_canonical"), None
     except (ValueError, RecursionError, MalformedStatement):
-        return "dòng không đọc được", None
+        return phrase("chain.unreadable"), None
     if row["seq"] != number or session not in (None, row["session"]):
-        return "số thứ tự hoặc mã buổi họp không khớp", None
+        return phrase("chain.wrong_number"), None
     if row["prev"] != prev:
-        return "không nối với dòng trước", None
+        return phrase("chain.wrong_link"), None
     if digest != row["hash"]:
-        return "mã của dòng không khớp", None
+        return phrase("chain.wrong_hash"), None
     body, data = row["body"], None
     if body:
         try:
             payload = bytes.fromhex(row["salt"]) + body.encode()
             record = json.loads(body)
         except (ValueError, RecursionError):
-            return "nội dung không đọc được", None
+            return phrase("chain.content_unreadable"), None
         # An entry without data would be mistaken for a destroyed one.
         if shape_mismatch(record, PAYLOAD) is not None:
-            return "nội dung không đúng mẫu", None
+            return phrase("chain.content_malformed"), None
         data = record["data"]
         if hashlib.sha256(payload).hexdigest() != row["payload_hash"]:
-            return "nội dung không khớp với mã của nó", None
+            return phrase("chain.content_differs"), None
     line = VerifiedEntry(number, row["type"], time, row["actor"], row["hash"], row["session"], data)
     return "", line

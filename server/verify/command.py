@@ -6,20 +6,21 @@ network: only the standard library, `cryptography`, PyNaCl and `voting`.
 
 import argparse
 import sys
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 
 from server.verify.answers import Answer, Answers
+from server.verify.catalogue import english, join, phrase
 from server.verify.files.bag import DECLARATION, find_bags
 from server.verify.files.dossier import DossierVerdict, Means, check_dossier, unknown_verdict
 from server.verify.files.enclosed import SignatureVerifier
 from server.verify.files.export import Judge, answers_of, check_export
-from server.verify.findings import Finding, Findings
+from server.verify.findings import MARK, Findings, finding
 from server.verify.source import DAMAGE, LOG, Unreadable, ZipSource, open_source
 from server.verify.verdict.answering import QUESTIONS, vote_sentences
 
-UNSIGNED = "nhật ký tự khớp, nhưng không kèm chữ ký nào trên dòng cuối."
-UNOPENED = "Không mở được tệp: có thể tải chưa xong. Mời đồng chí tải lại hồ sơ."
+UNSIGNED = phrase("command.consistent")
+UNOPENED = phrase("command.unopened")
 STATUS = {"complete": 0, "gaps": 0, "altered": 1, "destroyed": 2, "unknown": 2}
 
 
@@ -35,10 +36,10 @@ def verify(path: Path, judge: Judge | None = None) -> Findings:
             if judge is not None and not findings.first_break:
                 findings.found += judge(source.read(LOG))
     except Unreadable as error:
-        findings.broken(str(error))
+        findings.add("source.unreadable", why=error.sentence)
     except (ValueError, KeyError, TypeError, OSError, *DAMAGE) as error:
-        findings.broken(f"Bản xuất không đúng mẫu: {type(error).__name__}.")
-    unsigned = [Finding("unchecked", UNSIGNED.capitalize())] if findings.unsigned else []
+        findings.add("command.malformed", error=type(error).__name__)
+    unsigned = [finding("command.unsigned")] if findings.unsigned else []
     findings.answers = answers_of(evidence, [*findings.found, *unsigned])
     return findings
 
@@ -52,7 +53,7 @@ def verify_dossier(path: Path, means: Means) -> DossierVerdict | None:
                 obstacle = source.obstacle() if isinstance(source, ZipSource) else ""
                 return unknown_verdict(obstacle) if obstacle else check_dossier(source, means)
     except Unreadable as error:
-        why = f"{error} Mời đồng chí xin lại hồ sơ ở nơi lập."
+        why = phrase("command.ask_again", why=error.sentence)
     except (OSError, ValueError, *DAMAGE):
         pass
     return unknown_verdict(why) if _begins_as_dossier(path) else None
@@ -72,53 +73,56 @@ def main(
     signatures: SignatureVerifier | None = None,
 ) -> int:
     """Runs `chibo verify`. Returns 0 if intact, 1 if broken, 2 if not all could be checked."""
-    parser = argparse.ArgumentParser(
-        prog="chibo verify", description="Kiểm tra độc lập hồ sơ hoặc bản xuất của buổi họp."
-    )
-    parser.add_argument("paths", nargs="+", type=Path, help="thư mục, tệp .zip hoặc log.jsonl")
-    parser.add_argument("--known", action="append", default=[], metavar="MÃ")
+    parser = argparse.ArgumentParser(prog="chibo verify", description=phrase("command.help"))
+    parser.add_argument("paths", nargs="+", type=Path, help=phrase("command.help_paths"))
+    parser.add_argument("--known", action="append", default=[], metavar=phrase("command.help_code"))
+    parser.add_argument("--language", choices=("vi", "en"), default="vi")
     options, statuses = parser.parse_args(arguments), set[int]()
     for path in options.paths:
         verdict = verify_dossier(path, Means(judge, signatures, options.known))
         findings = verdict.findings if verdict else verify(path, judge)
         if options.known and not verdict:
-            findings.unchecked("Đây không phải hồ sơ lưu trữ nên các mã của --known không được so.")
-        print(f"{path}:")
-        _print_sanitised(*map(str, findings.found))
+            findings.add("command.known_ignored")
+        lines: list[str] = [
+            join(["[", MARK[row.level], "] ", row.sentence], "") for row in findings.found
+        ]
         if answers := verdict.answers if verdict else findings.answers:
-            _print_answers(answers, {finding.sentence for finding in findings.found})
-        statuses.add(_conclude_dossier(verdict) if verdict else _conclude(findings))
+            lines += _answer_lines(answers, {row.sentence for row in findings.found})
+        status, conclusion = _conclude_dossier(verdict) if verdict else _conclude(findings)
+        statuses.add(status)
+        lines += conclusion
+        print(f"{path}:")
+        _print_sanitised(*(map(english, lines) if options.language == "en" else lines))
     return 1 if 1 in statuses else max(statuses)
 
 
-def _print_answers(answers: Answers, printed: Collection[str]) -> None:
-    """Prints whether the session was lawful, unaltered and confirmed, with any new reasons."""
+def _answer_lines(answers: Answers, printed: Collection[str]) -> Iterator[str]:
+    """Says whether the session was lawful, unaltered and confirmed, with any new reasons."""
     for topic, question in QUESTIONS.items():
         reply: Answer = getattr(answers, topic)
-        _print_sanitised(f"{question} {reply.headline}. {reply.sentence}")
+        yield join([question, " ", reply.headline, ". ", reply.sentence], "")
         rest = (ground.sentence for ground in reply.grounds if ground.sentence not in printed)
-        _print_sanitised(*(f"  · {sentence}" for sentence in rest if sentence != reply.sentence))
-    _print_sanitised(*(f"  · {sentence}" for sentence in vote_sentences(answers)))
+        yield from (join(["  ·", sentence]) for sentence in rest if sentence != reply.sentence)
+    yield from (join(["  ·", sentence]) for sentence in vote_sentences(answers))
 
 
-def _conclude_dossier(verdict: DossierVerdict) -> int:
-    if verdict.about:
-        _print_sanitised(verdict.about)
-    _print_sanitised(f"Kết luận: {verdict.headline}.", *(f"- {line}" for line in verdict.reasons))
-    _print_sanitised(*(f"Không kiểm: {line}" for line in verdict.skipped))
-    _print_sanitised(*(f"Lưu ý: {line}" for line in verdict.caveats))
-    return STATUS[verdict.word]
+def _conclude_dossier(verdict: DossierVerdict) -> tuple[int, list[str]]:
+    return STATUS[verdict.word], [
+        *([verdict.about] if verdict.about else []),
+        phrase("command.conclusion", verdict=verdict.headline),
+        *(join(["-", line]) for line in verdict.reasons),
+        *(phrase("command.skipped", what=line) for line in verdict.skipped),
+        *(phrase("command.caveat", what=line) for line in verdict.caveats),
+    ]
 
 
-def _conclude(findings: Findings) -> int:
+def _conclude(findings: Findings) -> tuple[int, list[str]]:
     if first := findings.first_break:
-        _print_sanitised(f"Chỗ sai đầu tiên: {first.sentence}")
-        return 1
+        return 1, [phrase("command.first_failure", what=first.sentence)]
     if findings.intact:
-        _print_sanitised(f"Kết luận: {UNSIGNED if findings.unsigned else 'nguyên vẹn.'}")
-        return 0
-    _print_sanitised(f"Kết luận: {findings.incomplete_reason}; không thấy chỗ sai.")
-    return 2
+        verdict = UNSIGNED if findings.unsigned else phrase("command.unchanged")
+        return 0, [phrase("command.conclusion", verdict=verdict)]
+    return 2, [phrase("command.incomplete", why=findings.incomplete_reason)]
 
 
 def _print_sanitised(*lines: str) -> None:

@@ -1,4 +1,4 @@
-"""A verification's results: one Vietnamese sentence per check, and the first failure."""
+"""A verification's results: one finding per check, and the first failure."""
 
 import hashlib
 from dataclasses import dataclass, field
@@ -13,11 +13,11 @@ Topic = Question
 LAW_REPLAYED, SIGNATURE_PASSED, SPEECH_LOST = "law", "signature_passed", "speech_lost"
 FILES_SAMPLED = "files_sampled"  # the files that stay at the cell were checked by a sample
 MARK = {
-    "ok": "ĐÚNG",
-    "note": "LƯU Ý",
-    "unchecked": "CHƯA KIỂM",
-    "erased": "ĐÃ HỦY",
-    "broken": "SAI",
+    "ok": phrase("terms.ok"),
+    "note": phrase("terms.note"),
+    "unchecked": phrase("terms.unchecked"),
+    "erased": phrase("terms.erased"),
+    "broken": phrase("terms.broken"),
 }
 
 
@@ -56,34 +56,14 @@ class Findings:
     def add(self, key: str, moment: Moment = None, /, **params: object) -> None:
         self.found.append(finding(key, moment, **params))
 
-    def ok(self, sentence: str) -> None:
-        self.found.append(Finding("ok", sentence))
-
-    def note(self, sentence: str, topic: Topic = "intact", *, doubt: bool = False) -> None:
-        self.found.append(Finding("note", sentence, topic, doubt))
-
-    def unchecked(self, sentence: str) -> None:
-        """Adds a finding for evidence that is missing or too late; it never counts as intact."""
-        self.found.append(Finding("unchecked", sentence))
-
-    def gap(self, sentence: str, level: Level = "note") -> None:
+    def gap(self, key: str, moment: Moment = None, /, **params: object) -> None:
         """Adds a finding about something that is missing and is declared as missing."""
-        self.found.append(Finding(level, sentence))
-        self.gaps.append(sentence)
+        self.add(key, moment, **params)
+        self.gaps.append(self.found[-1].sentence)
 
-    def erased(self, sentence: str) -> None:
-        """Adds a finding for a check that is impossible because content was destroyed."""
-        self.found.append(Finding("erased", sentence))
-
-    def broken(self, sentence: str) -> None:
-        self.found.append(Finding("broken", sentence))
-
-    def add_result(self, faults: list[str], fine: str) -> None:
-        """Adds `fine` if there are no faults, else each fault as broken."""
-        if not faults:
-            self.ok(fine)
-        for fault in faults:
-            self.broken(fault)
+    def add_result(self, faults: list[Finding], fine: Finding) -> None:
+        """Adds the faults, or `fine` if there are none."""
+        self.found += faults or [fine]
 
     @property
     def intact(self) -> bool:
@@ -94,8 +74,8 @@ class Findings:
     def incomplete_reason(self) -> str:
         """Why the evidence is not called intact although no check failed."""
         if any(finding.level == "unchecked" for finding in self.found):
-            return "có phần chưa kiểm được"
-        return "có nội dung đã hủy, không tính lại được hết"
+            return phrase("terms.partly_unchecked")
+        return phrase("terms.partly_erased")
 
     @property
     def first_break(self) -> Finding | None:

@@ -10,6 +10,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, Protocol
 
+from server.verify.catalogue import phrase
 from server.verify.schema import FILES, Shape, shape_mismatch
 
 LOG = "log.jsonl"
@@ -20,7 +21,11 @@ _BLOCK = 1024 * 1024
 
 
 class Unreadable(Exception):
-    """The file or folder is no export; the message is a Vietnamese sentence."""
+    """The file or folder is no export; the message is a sentence of the catalogue."""
+
+    def __init__(self, sentence: str) -> None:
+        super().__init__(sentence)
+        self.sentence = sentence  # `str(error)` would lose its English
 
 
 class Source(Protocol):
@@ -64,19 +69,19 @@ class ZipSource:
         seen: set[str] = set()
         for name in file.namelist():
             if name in seen:
-                raise Unreadable(f"Có hai tệp cùng tên {name}.")
+                raise Unreadable(phrase("source.same_name", file=name))
             seen.add(name)
 
     def obstacle(self) -> str:
         """Returns why the ZIP cannot be read (password, compression method, size), or ""."""
         files, plain = self.file.infolist(), (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
         if any(info.flag_bits & 1 or info.compress_type not in plain for info in files):
-            return "Tệp có mật khẩu hoặc nén theo kiểu lạ. Mời đồng chí giải nén rồi nén lại."
+            return phrase("source.locked")
         if (
             sum(info.file_size for info in files)
             > MAX_READ_BYTES + MAX_COMPRESSION_RATIO * self.file.start_dir
         ):
-            return "Tệp giải nén ra lớn bất thường. Mời đồng chí xin lại hồ sơ ở nơi lập."
+            return phrase("source.unpacks_too_large")
         return ""
 
     def names(self) -> list[str]:
@@ -85,7 +90,7 @@ class ZipSource:
     def read(self, name: str) -> bytes:
         # zipfile stops at the declared size, so that it bounds what is unpacked.
         if self.file.getinfo(name).file_size > MAX_READ_BYTES:
-            raise Unreadable(f"Tệp {name} lớn bất thường.")
+            raise Unreadable(phrase("source.too_large", file=name))
         return self.file.read(name)
 
     def sha256(self, name: str) -> str:
@@ -122,9 +127,9 @@ def open_source(path: Path) -> Iterator[Source]:
         elif path.is_file():
             yield BareLogSource(path)
         else:
-            raise Unreadable(f"Không có tệp hoặc thư mục {path}.")
+            raise Unreadable(phrase("source.missing", path=path))
     except zipfile.BadZipFile as error:
-        raise Unreadable(f"Tệp {path.name} bị hỏng: {error}.") from None
+        raise Unreadable(phrase("source.damaged", file=path.name, error=error)) from None
 
 
 def read_json(source: Source, name: str, shape: Shape | None = None) -> Any:
@@ -134,11 +139,11 @@ def read_json(source: Source, name: str, shape: Shape | None = None) -> Any:
     try:
         value = json.loads(source.read(name))
     except (ValueError, RecursionError):
-        raise Unreadable(f"Tệp {name} không đọc được.") from None
+        raise Unreadable(phrase("source.not_json", file=name)) from None
     at = shape_mismatch(value, shape or FILES[name])
     if at is not None:
-        where = f" ở phần “{at}”" if at else ""
-        raise Unreadable(f"Tệp {name} không đúng mẫu{where}.")
+        where = phrase("source.place", field=at) if at else ""
+        raise Unreadable(phrase("source.malformed", file=name, where=where))
     return value
 
 

@@ -4,6 +4,7 @@ import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.counting.recount import intact_log, print_sanitised
 from server.verify.files.box_proofs import BoxEvidence, proof_findings
@@ -13,16 +14,16 @@ from server.verify.source import DAMAGE, LOG, Unreadable, open_source, read_line
 from voting import belenios
 from voting.errors import VotingError
 
-_MALFORMED = "Nhật ký không đúng mẫu; chibo verify nêu dòng sai."
+_MALFORMED = phrase("counting.malformed")
 
 
 def main(path: Path, folder: Path) -> int:
     """Exports each counted secret vote. Returns 0 if there are some and all were written."""
     try:
         if folder.resolve().is_relative_to(path.resolve()):
-            raise Unreadable("Ghi vào trong hồ sơ sẽ làm sai bản kê. Xin chọn thư mục khác.")
+            raise Unreadable(phrase("counting.inside_dossier"))
         if file := next((part for part in (folder, *folder.parents) if part.is_file()), None):
-            raise Unreadable(f"{file} là một tệp, không phải thư mục. Xin chọn thư mục khác.")
+            raise Unreadable(phrase("counting.not_a_folder", file=file))
         with open_source(path) as source:
             export = export_in(source)
             log = intact_log(read_lines(export, LOG))
@@ -32,21 +33,21 @@ def main(path: Path, folder: Path) -> int:
     except (AttributeError, LookupError, TypeError, ValueError, VotingError):
         return _fail(_MALFORMED)
     if any(written):
-        print("Ai được bỏ phiếu kín và kết quả đã công bố do chibo verify kiểm tra.")
+        print(phrase("counting.export_scope"))
     return int(not all(written))
 
 
 def _fail(why: str) -> int:
-    print(f"chibo: không xuất được. {why}", file=sys.stderr)
+    print(phrase("counting.export_failed", why=why), file=sys.stderr)
     return 1
 
 
 def _counted(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
     if gone := next((x for x in log if x.data is None and x.type.startswith("box-")), None):
-        raise Unreadable(f"Nội dung dòng {gone.seq} đã hủy.")
+        raise Unreadable(phrase("counting.erased", seq=gone.seq))
     boxes = [box for box in logged_boxes(log) if box.count]
     if not boxes:
-        raise Unreadable("Buổi họp này không có lần bỏ phiếu kín trên máy nào đã kiểm phiếu.")
+        raise Unreadable(phrase("counting.no_boxes"))
     for box in boxes:  # whose ids become the names of folders
         attempt = box.request["attempt"]
         if box.id != belenios.box_id(box.installation, box.session, box.motion, attempt):
@@ -58,11 +59,11 @@ def _export(
     log: Sequence[VerifiedEntry], box: LoggedBox, ballots: Mapping[str, str], folder: Path
 ) -> bool:
     """Exports an encrypted vote for the Belenios verifier, if it passes our stricter checks."""
-    print_sanitised(f"Dòng {box.seq}: {box.title}")
+    print_sanitised(phrase("counting.heading", seq=box.seq, title=box.title))
     findings = proof_findings(log, box, BoxEvidence(ballots))
-    if faults := [what for level, what in findings if level != "ok"]:
+    if faults := [check.sentence for check in findings if check.level != "ok"]:
         for fault in faults:
-            print_sanitised(f"  Không xuất được: {fault}")
+            print_sanitised(phrase("counting.not_exported", why=fault))
         return False
     election, texts = box.read(), [ballots[digest] for _, digest in box.counted]
     began = int(next(entry.time for entry in log if entry.data is box.keyed).timestamp())
@@ -75,6 +76,6 @@ def _export(
     (target / BALLOTS).mkdir(parents=True, exist_ok=True)
     for file, content in files.items():
         (target / file).write_bytes(content)
-    void = " (lần bỏ phiếu kín này đã bị hủy)" if box.voided else ""
-    print_sanitised(f"  {len(texts)} phiếu{void}: {target / name}")
+    void = phrase("counting.voided") if box.voided else ""
+    print_sanitised(phrase("counting.exported", count=len(texts), voided=void, path=target / name))
     return True

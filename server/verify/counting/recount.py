@@ -13,11 +13,12 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.counting import independent_count
 from server.verify.files.box_proofs import BoxEvidence, proof_findings
 from server.verify.files.dossier import export_in
-from server.verify.findings import Findings
+from server.verify.findings import Findings, finding
 from server.verify.log.amendments import AMENDED, listed_names
 from server.verify.log.box_reader import LoggedBox, ballots_in, logged_boxes
 from server.verify.log.paper_ballots import VERDICT_WORDS
@@ -25,9 +26,9 @@ from server.verify.source import DAMAGE, LOG, Unreadable, open_source, read_line
 from voting.errors import VotingError
 
 _COLUMNS = {
-    2: " (đồng ý/không đồng ý)",
-    3: " (tán thành/không tán thành/không có ý kiến)",
-    4: " (xuất sắc/tốt/hoàn thành/không hoàn thành)",
+    2: phrase("counting.two_columns"),
+    3: phrase("counting.three_columns"),
+    4: phrase("counting.four_columns"),
 }
 _RESULTS = ("vote-announced", "count-announced")
 _MOTION_ENTRY_TYPES = (
@@ -124,12 +125,16 @@ def _with_box(
 ) -> RecountResult:
     checks = [] if ballots is None else proof_findings(log, box, BoxEvidence(ballots))
     if sorted(box.counted) != sorted(pile.ballots.items()):
-        checks.append(("broken", "hòm phiếu không gồm đúng phiếu sau cùng của từng người."))
+        checks.append(finding("counting.not_last_ballots"))
     if not set(pile.ballots) <= set(pile.data["base"]):
-        checks.append(("broken", "có phiếu của người không thuộc diện biểu quyết."))
-    levels = {level for level, _ in checks}
+        checks.append(finding("counting.not_a_voter"))
+    levels = {check.level for check in checks}
     sound = "broken" not in levels
-    lines = [f"bỏ phiếu kín trên máy: {what}" for level, what in checks if sound or level != "ok"]
+    lines = [
+        phrase("counting.box", what=check.sentence)
+        for check in checks
+        if sound or check.level != "ok"
+    ]
     agrees, whole = result.agrees and sound, not levels & {"unchecked", "erased"}
     return replace(result, agrees=agrees, told=[*result.told, *lines], whole=whole)
 
@@ -137,38 +142,46 @@ def _with_box(
 def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[str]]:
     base, if_voting = pile.data["base"], pile.data.get("if_voting", ())
     count = independent_count.count_by_name(base, if_voting, pile.ballots, pile.hands, threshold)
-    template = (
-        "{approve} tán thành, {disapprove} không tán thành, {abstain} không có ý kiến, "
-        "{not_voted} không biểu quyết; cần {needed}/{base}: "
-    )
-    return count, [
-        template.format(**count) + VERDICT_WORDS["passed" if count["passed"] else "failed"]
-    ]
+    verdict = VERDICT_WORDS["passed" if count["passed"] else "failed"]
+    return count, [phrase("counting.by_name", verdict=verdict, **count)]
 
 
 def _on_paper(
     vote: Mapping[str, Any], threshold: str, rules: Mapping[str, Any], names: Mapping[str, str]
 ) -> tuple[dict[str, Any], list[str]]:
     slip, sheet, base = vote["slip"], vote["sheet"], len(vote["base"])
-    ballot_counts = "phát ra {issued}, thu về {returned}, hợp lệ {valid}, không hợp lệ {invalid}"
-    ballot_counts = ballot_counts.format(**sheet)
+    ballot_counts = phrase("counting.slips", **sheet)
     if not independent_count.adds_up(slip, sheet, base):
-        return {}, [ballot_counts, "số phiếu cộng lại không khớp"]
+        return {}, [ballot_counts, phrase("counting.wrong_sum")]
     count = independent_count.count_on_paper(slip, sheet["marks"], base, threshold, rules)
-    heads = [names[person] for person in slip["names"]] or ["kết quả"]
+    heads = [names[person] for person in slip["names"]] or [phrase("counting.result")]
     rows = (
-        f"{head}: {'/'.join(map(str, marks))} phiếu, {VERDICT_WORDS[verdict]}"
+        phrase(
+            "counting.row",
+            name=head,
+            marks="/".join(map(str, marks)),
+            verdict=VERDICT_WORDS[verdict],
+        )
         for head, marks, verdict in zip(heads, sheet["marks"], count["verdicts"], strict=True)
     )
     columns = _COLUMNS.get(len(sheet["marks"][0]), "")
-    return count, [f"{ballot_counts}; cần {count['needed']}/{base}{columns}", *rows]
+    return count, [
+        phrase(
+            "counting.needed",
+            slips=ballot_counts,
+            needed=count["needed"],
+            base=base,
+            columns=columns,
+        ),
+        *rows,
+    ]
 
 
 def intact_log(lines: Sequence[bytes]) -> list[VerifiedEntry]:
     """Parses a log and verifies its hash chain. Raises Unreadable if it is empty or broken."""
     findings = Findings()
     if not lines:
-        raise Unreadable(f"Không có nhật ký ({LOG}).")
+        raise Unreadable(phrase("counting.no_log", file=LOG))
     log = read_log(lines, findings)
     if broken := findings.first_break:
         raise Unreadable(broken.sentence)
@@ -181,11 +194,11 @@ def recount_lines(
     """Verifies a log's raw lines and recounts its votes. Raises Unreadable."""
     log = intact_log(lines)
     if gone := next((x for x in log if x.data is None and x.type in _NEEDED), None):
-        raise Unreadable(f"Nội dung dòng {gone.seq} đã hủy.")
+        raise Unreadable(phrase("counting.erased", seq=gone.seq))
     try:
         return list(recount(log, ballots))
     except (AttributeError, LookupError, TypeError, ValueError, VotingError):
-        raise Unreadable("Nhật ký không đúng mẫu; chibo verify nêu dòng sai.") from None
+        raise Unreadable(phrase("counting.malformed")) from None
 
 
 def print_sanitised(words: str) -> None:
@@ -200,23 +213,28 @@ def main(path: Path, sheets: Path | None = None) -> int:
             export = export_in(source)
             results = recount_lines(read_lines(export, LOG), ballots_in(export))
         for vote in results:
-            print_sanitised(f"Dòng {vote.seq}: {vote.text}")
+            print_sanitised(phrase("counting.heading", seq=vote.seq, title=vote.text))
             for result_line in vote.told:
                 print_sanitised(f"  {result_line}")
-            print_sanitised(f"  {'Khớp' if vote.agrees else 'KHÁC'} với công bố: {vote.announced}")
+            print_sanitised(
+                phrase(
+                    "counting.agrees" if vote.agrees else "counting.differs",
+                    announced=vote.announced,
+                )
+            )
             if sheets and vote.photo:
                 sheets.mkdir(parents=True, exist_ok=True)
                 file = sheets / f"kiem-phieu-dong-{vote.seq}.jpg"
                 file.write_bytes(vote.photo)
-                print_sanitised(f"  Ảnh biên bản kiểm phiếu: {file}")
+                print_sanitised(phrase("counting.photo", file=file))
     except (Unreadable, OSError, *DAMAGE) as error:
-        print(f"chibo: không đếm lại được. {error}", file=sys.stderr)
+        print(phrase("counting.recount_failed", why=error), file=sys.stderr)
         return 2
     agreeing = sum(vote.agrees for vote in results)
-    print(f"Kết luận: {agreeing}/{len(results)} kết quả khớp khi đếm lại.")
-    print("Chữ ký và danh sách người được tính do chibo verify kiểm tra.")
+    print(phrase("counting.conclusion", agreeing=agreeing, count=len(results)))
+    print(phrase("counting.recount_scope"))
     if agreeing < len(results):
         return 1
     if partly := sum(not vote.whole for vote in results):
-        print(f"{partly} kết quả bỏ phiếu kín không kèm phiếu nên chưa cộng lại được từ phiếu.")
+        print(phrase("counting.without_ballots", count=partly))
     return 2 if partly else 0

@@ -2,7 +2,9 @@
 
 import re
 
-from server.verify.source import DAMAGE, Source
+from server.verify.files.documents import title_of
+from server.verify.findings import Finding, finding
+from server.verify.source import DAMAGE, LOG, Source
 
 DECLARATION, INFO = "bagit.txt", "bag-info.txt"
 PAYLOAD_LIST, TAG_LIST, SEAL = "manifest-sha256.txt", "tagmanifest-sha256.txt", "seal.json"
@@ -59,27 +61,37 @@ def find_bags(source: Source) -> list[str]:
     return [path for path in folders if path == folders[0] or not path.startswith(folders[0])]
 
 
-def bag_faults(bag: SubfolderSource) -> list[str]:
-    present, listed, faults = set(bag.names()), dict[str, str](), list[str]()
+def _altered(name: str) -> Finding:
+    if name.endswith(f"/{LOG}"):
+        return finding("bag.log_altered", file=name)
+    if "/recording/" in name:
+        return finding("bag.recording_altered", file=name)
+    if title := title_of(name):
+        return finding("bag.document_altered", file=name, document=title)
+    return finding("bag.altered", file=name)
+
+
+def bag_faults(bag: SubfolderSource) -> list[Finding]:
+    present, listed, faults = set(bag.names()), dict[str, str](), list[Finding]()
     for name in (TAG_LIST, PAYLOAD_LIST):
         if name not in present or (name == PAYLOAD_LIST and name not in listed):
-            return [f"Hồ sơ thiếu bản kê {name}."]
+            return [finding("bag.no_manifest", file=name)]
         for number, line in enumerate(bag.read(name).decode(errors="replace").splitlines(), 1):
             match = _LINE.fullmatch(line)
             if not match or match[2] in listed:
-                return [f"Bản kê {name} bị sửa tại dòng {number}."]
+                return [finding("bag.manifest_altered", file=name, line=number)]
             listed[match[2]] = match[1]
     for name, digest in listed.items():
         try:
             if name not in present:
-                faults.append(f"Hồ sơ thiếu tệp {name}.")
+                faults.append(finding("bag.missing", file=name))
             elif bag.sha256(name) != digest:
-                faults.append(f"Tệp {name} khác với lúc niêm phong.")
+                faults.append(_altered(name))
         except DAMAGE:
-            faults.append(f"Tệp {name} bị hỏng hoặc bị sửa ngay trong tệp nén.")
+            faults.append(finding("bag.damaged", file=name))
     # Nothing would check a file beside the payload, listed or not.
     proper = {n for n in listed if n.startswith(PAYLOAD) or n in (DECLARATION, INFO, PAYLOAD_LIST)}
     added = [*sorted(present - proper - {TAG_LIST, SEAL}), *bag.beside]
-    faults += [f"Có thêm tệp {name} ngoài bản kê của hồ sơ." for name in added]
+    faults += [finding("bag.added", file=name) for name in added]
     more = len(faults) - MAX_NAMED
-    return faults[:MAX_NAMED] + ([f"Còn {more} tệp khác cũng sai."] if more > 0 else [])
+    return faults[:MAX_NAMED] + ([finding("bag.more", count=more)] if more > 0 else [])

@@ -6,11 +6,12 @@ was checked, and what could not be.
 
 import hashlib
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import Finding, Findings, Level, box_code
+from server.verify.findings import Finding, Findings, box_code, finding
 from server.verify.log.amendments import names_of
 from server.verify.log.box_reader import CELL, COMMITTEE, LoggedBox, logged_boxes
 from server.verify.log.paper_ballots import sheet_of
@@ -24,11 +25,8 @@ from voting.signing import PublicKey
 
 MAX_REMEMBERED = 10_000
 _MALFORMED = (LookupError, TypeError, ValueError, AttributeError, VotingError)
-_WHOSE = {CELL: "máy chủ chi bộ", COMMITTEE: "máy chủ cấp trên"}
-_WITHOUT_BALLOTS = (
-    "Khóa và việc mở hòm phiếu khớp với số phiếu đã ghi; không kiểm lại được từng phiếu "
-    "có đúng mẫu và tổng có cộng đúng từ các phiếu ấy không."
-)
+_WHOSE = {CELL: phrase("box_proofs.cell"), COMMITTEE: phrase("box_proofs.committee")}
+_WITHOUT_BALLOTS = phrase("box_proofs.without_ballots")
 # Digests of the ballots that were found to give their sum. A verdict is computed at every view.
 _ADDED_UP: set[str] = set()
 
@@ -57,35 +55,38 @@ def check_boxes(log: Sequence[VerifiedEntry], evidence: BoxEvidence, findings: F
             if box.keyed:
                 findings.found += _findings(log, box, evidence)
     except _MALFORMED:
-        findings.broken("Các dòng về bỏ phiếu kín trên máy không đúng mẫu.")
+        findings.add("box_proofs.malformed")
 
 
 def _findings(log: Sequence[VerifiedEntry], box: LoggedBox, evidence: BoxEvidence) -> list[Finding]:
-    pairs = _all_or_faults([*_signatures(box, evidence), *proof_findings(log, box, evidence)])
-    about = f"Bỏ phiếu kín “{short_title(box.title)}”"
-    return [Finding(level, f"{about}: {what}", code=box_code(box.motion)) for level, what in pairs]
+    checks = _all_or_faults([*_signatures(box, evidence), *proof_findings(log, box, evidence)])
+    title = short_title(box.title)
+    titled = (
+        finding(f"box_proofs.{check.level}", box.seq, title=title, what=check.sentence)
+        for check in checks
+    )
+    return [replace(check, code=box_code(box.motion)) for check in titled]
 
 
 def proof_findings(
     log: Sequence[VerifiedEntry], box: LoggedBox, evidence: BoxEvidence
-) -> list[tuple[Level, str]]:
+) -> list[Finding]:
     """Verifies an encrypted vote's proofs and count, but not the servers' signatures."""
     try:
         election = box.read()
     except BoxInvalid:
-        return [("broken", "khóa hòm phiếu hoặc mẫu phiếu trên máy không đúng.")]
+        return [finding("box_proofs.wrong_key")]
     if not box.count:
         return []
-    faults: list[tuple[Level, str]] = [("broken", why) for why in _count_faults(box, election)]
-    return _all_or_faults([*faults, *_ballots(log, box, election, evidence)])
+    return _all_or_faults([*_count_faults(box, election), *_ballots(log, box, election, evidence)])
 
 
-def _all_or_faults(findings: list[tuple[Level, str]]) -> list[tuple[Level, str]]:
+def _all_or_faults(findings: list[Finding]) -> list[Finding]:
     """Returns only the broken findings if there are any, else all of them."""
-    return [finding for finding in findings if finding[0] == "broken"] or findings
+    return [check for check in findings if check.level == "broken"] or findings
 
 
-def _signatures(box: LoggedBox, evidence: BoxEvidence) -> Iterator[tuple[Level, str]]:
+def _signatures(box: LoggedBox, evidence: BoxEvidence) -> Iterator[Finding]:
     """Verifies both servers' signatures on the box's key and on their decryption shares."""
     signed = [(box.key_statement(box.keyed, sig), sig) for sig in box.keyed["signatures"]]
     signed += [(box.share_statement(sig), sig) for sig in box.opened_by]
@@ -94,31 +95,31 @@ def _signatures(box: LoggedBox, evidence: BoxEvidence) -> Iterator[tuple[Level, 
         theirs = [(statement, sig) for statement, sig in signed if sig["trustee"] == trustee]
         known, whose = {key.key_id: key for key in keys}, _WHOSE[trustee]
         if trustee == COMMITTEE and any(sig["device"] in own for _, sig in theirs):
-            yield "broken", "phần khóa của cấp trên lại do chính máy chủ chi bộ giữ."
+            yield finding("box_proofs.cell_has_both")
         elif any(sig["device"] not in known for _, sig in theirs):
-            yield "unchecked", f"ở đây không có khóa để kiểm chữ ký ghi là của {whose}."
+            yield finding("box_proofs.unknown_key", server=whose)
         elif not all(known[sig["device"]].verify(it, sig["signature"]) for it, sig in theirs):
-            yield "broken", f"chữ ký của {whose} trên khóa hoặc khi mở hòm phiếu không đúng."
+            yield finding("box_proofs.wrong_signature", server=whose)
 
 
-def _count_faults(box: LoggedBox, election: belenios.Box) -> Iterator[str]:
+def _count_faults(box: LoggedBox, election: belenios.Box) -> Iterator[Finding]:
     """Yields faults in decrypting the encrypted sum to the logged result and tally sheet."""
     count, returned = box.count, len(box.counted)
     try:
         result = belenios.result(election, count["tally"], box.shares, returned)
     except BoxInvalid:
-        yield "có bên mở hòm phiếu không đúng với khóa của mình hoặc với tổng số phiếu."
+        yield finding("box_proofs.wrong_share")
         return
     sheet = sheet_of(count["sheet"])
     if result != count["result"]:
-        yield "kết quả ghi trong nhật ký khác với kết quả khi mở lại hòm phiếu."
+        yield finding("box_proofs.wrong_result")
     elif sheet != belenios.sheet(box.slip, result, sheet.issued, returned):
-        yield "số phiếu ghi trong nhật ký khác với kết quả khi mở lại hòm phiếu."
+        yield finding("box_proofs.wrong_count")
 
 
 def _ballots(
     log: Sequence[VerifiedEntry], box: LoggedBox, election: belenios.Box, evidence: BoxEvidence
-) -> Iterator[tuple[Level, str]]:
+) -> Iterator[Finding]:
     """Verifies that the counted ballots are present, valid, and add up to the encrypted sum."""
     if not any(digest in evidence.ballots for _, digest in box.counted):
         yield _absent(log, box, evidence.now)
@@ -127,22 +128,18 @@ def _ballots(
     for person, digest in box.counted:
         text = evidence.ballots.get(digest)
         if text is None:
-            yield "broken", f"thiếu phiếu của đồng chí {names[person]}."
+            yield finding("box_proofs.ballot_missing", person=names[person])
         elif belenios.digest(text) != digest:
-            yield "broken", f"phiếu của đồng chí {names[person]} khác với phiếu mà máy đã ký."
+            yield finding("box_proofs.ballot_altered", person=names[person])
         else:
             texts[person] = text
     if len(texts) < len(box.counted):
         return
     if faults := _sum_faults(box, election, texts, names, evidence.proved_on_arrival):
-        yield from (("broken", fault) for fault in faults)
+        yield from faults
         return
-    when = " (máy chủ này đã kiểm khi nhận)" if evidence.proved_on_arrival else ""
-    yield (
-        "ok",
-        f"cả {len(texts)} phiếu đều đúng mẫu{when}; cộng lại thì khớp với số phiếu đã ghi. "
-        "Việc kiểm tra không mở phiếu của ai.",
-    )
+    when = phrase("box_proofs.on_arrival") if evidence.proved_on_arrival else ""
+    yield finding("box_proofs.adds_up", count=len(texts), when=when)
 
 
 def _sum_faults(
@@ -151,7 +148,7 @@ def _sum_faults(
     texts: Mapping[str, str],
     names: Mapping[str, str],
     proved: bool,
-) -> list[str]:
+) -> list[Finding]:
     """Returns faults in the ballots' proofs and sum. `texts` are hash-checked, by voter."""
     claimed = [(digest, box.credentials.get(digest)) for _, digest in box.counted]
     whole = repr((proved, election.election, box.count["tally"], claimed))
@@ -163,29 +160,28 @@ def _sum_faults(
         try:
             used = belenios.credential_of(text) if proved else belenios.check_ballot(election, text)
         except BoxInvalid:
-            faults.append(f"phiếu của đồng chí {name} không đúng mẫu: có thể chọn quá số cho phép.")
+            faults.append(finding("box_proofs.ballot_invalid", person=name))
             continue
         if used != box.credentials.get(digest):
-            faults.append(f"phiếu của đồng chí {name} mang mã khác với mã ghi trong nhật ký.")
+            faults.append(finding("box_proofs.wrong_credential", person=name))
     if faults:
         return faults
     try:
         if belenios.add_up(election, texts.values()) != box.count["tally"]:
-            return ["tổng đã mở không phải tổng của các phiếu trong hòm."]
+            return [finding("box_proofs.wrong_sum")]
     except BoxInvalid:
-        return ["có phiếu chép từ phiếu khác."]
+        return [finding("box_proofs.copied")]
     if len(_ADDED_UP) >= MAX_REMEMBERED:
         _ADDED_UP.clear()
     _ADDED_UP.add(memo)
     return []
 
 
-def _absent(log: Sequence[VerifiedEntry], box: LoggedBox, now: datetime) -> tuple[Level, str]:
+def _absent(log: Sequence[VerifiedEntry], box: LoggedBox, now: datetime) -> Finding:
     last = _last_day(log, box)
     if now.astimezone(VIETNAM).date() > last:
-        return "erased", f"phiếu đã hết hạn lưu ngày {last:%d/%m/%Y}. {_WITHOUT_BALLOTS}"
-    why = f"ở đây không kèm các phiếu, vốn được lưu đến hết ngày {last:%d/%m/%Y}"
-    return "unchecked", f"{why}. {_WITHOUT_BALLOTS}"
+        return finding("box_proofs.expired", day=f"{last:%d/%m/%Y}", limit=_WITHOUT_BALLOTS)
+    return finding("box_proofs.absent", day=f"{last:%d/%m/%Y}", limit=_WITHOUT_BALLOTS)
 
 
 def _last_day(log: Sequence[VerifiedEntry], box: LoggedBox) -> date:

@@ -11,31 +11,47 @@ from collections.abc import Iterator, Sequence
 from html import unescape
 from typing import Any
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding, finding
 from server.verify.log.amendments import last_summons
 from server.verify.log.drafts import adoptions
 from server.verify.source import Source
 
-KINDS = {"minutes": "Biên bản", "report": "Báo cáo"}
+TITLES = {
+    "minutes": phrase("terms.minutes"),
+    "resolution": phrase("terms.resolution"),
+    "report": phrase("terms.report"),
+    "addendum": phrase("terms.addendum"),
+}
+KINDS = {"minutes": phrase("quotations.minutes_data"), "report": phrase("quotations.report_data")}
 READ = "minutes-read.txt"
-CONCLUSION = "kết luận"
-OPINION = "ý kiến"
-TASK = "việc giao"
+CONCLUSION = phrase("quotations.conclusion")
+OPINION = phrase("quotations.opinion")
+TASK = phrase("quotations.task")
 MAX_QUOTED = 120  # characters
 _MARKUP = re.compile(r"<[^<>]*>")
 
 
-def wording_faults(source: Source, log: Sequence[VerifiedEntry], minutes_hash: str) -> list[str]:
+def title_of(file: str) -> str:
+    """Returns the title of the document in a file such as `documents/minutes-v1.pdf`, or ""."""
+    return TITLES.get(re.split("[-.]", file.rpartition("/")[2])[0], "")
+
+
+def wording_faults(
+    source: Source, log: Sequence[VerifiedEntry], minutes_hash: str
+) -> list[Finding]:
     """Returns a fault for each logged text that the sealed minutes or report do not quote."""
     names = source.names()
     missing = [f"{kind}.{form}" for kind in KINDS for form in ("json", "html")]
     missing = [name for name in missing if name not in names]
     if missing:
-        return [f"Báo cáo thiếu tệp {name}." for name in missing]
-    faults: dict[int, str] = {}  # by log entry, so that each is reported once
+        return [finding("quotations.file_missing", file=name) for name in missing]
+    faults: dict[int, Finding] = {}  # by log entry, so that each is reported once
     if READ in names and hashlib.sha256(source.read(READ)).hexdigest() != minutes_hash:
-        faults[0] = "Biên bản đã đọc kèm theo báo cáo không phải bản ghi trong nhật ký."
-    for kind, title in KINDS.items():
+        faults[0] = finding("quotations.other_reading")
+    for kind, data_title in KINDS.items():
+        title = TITLES[kind]
         page = _plain(_text(source.read(f"{kind}.html")))
         for seq, what, words in _written(log, kind):
             if _plain(words).rstrip(". ") not in page:
@@ -43,15 +59,17 @@ def wording_faults(source: Source, log: Sequence[VerifiedEntry], minutes_hash: s
         try:
             values = set(_values(json.loads(source.read(f"{kind}.json"))))
         except (ValueError, RecursionError):
-            return [f"Tệp {kind}.json của báo cáo không đọc được."]
+            return [finding("quotations.unreadable", kind=kind)]
         for seq, what, words in _data(log):
             if _plain(words) not in values:
-                faults.setdefault(seq, _fault(f"Số liệu của {title.lower()}", seq, what, words))
+                faults.setdefault(seq, _fault(data_title, seq, what, words))
         if kind == "minutes" and (agreed := agreed_minutes(log)):
             seq, text = agreed
             for words in text.split("\n\n"):
                 if _plain(words) not in page:
-                    faults.setdefault(seq, _fault(title, seq, "đoạn đã đọc", words))
+                    faults.setdefault(
+                        seq, _fault(title, seq, phrase("quotations.paragraph"), words)
+                    )
     return list(faults.values())
 
 
@@ -77,8 +95,10 @@ def _text(page: bytes) -> str:
     return unescape(_MARKUP.sub(" ", page.decode(errors="replace")))
 
 
-def _fault(title: str, seq: int, what: str, words: str) -> str:
-    return f"{title} không có {what} ghi ở dòng {seq} của nhật ký: “{quoted(words)}”."
+def _fault(title: str, seq: int, what: str, words: str) -> Finding:
+    return finding(
+        "quotations.omitted", seq, document=title, what=what, seq=seq, words=quoted(words)
+    )
 
 
 def quoted(words: str) -> str:
@@ -92,9 +112,9 @@ def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
     for entry in log:
         if entry.data and entry is summons:
             for row in entry.data["roster"]:
-                yield entry.seq, "đồng chí", row["name"]
+                yield entry.seq, phrase("quotations.member"), row["name"]
         elif entry.data and entry.type in ("vote-announced", "count-announced"):
-            yield entry.seq, "kết quả", entry.data["sentence"]
+            yield entry.seq, phrase("quotations.result"), entry.data["sentence"]
 
 
 def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str, str]]:
@@ -105,7 +125,7 @@ def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str
             if kind == "report" and _wording(log) >= 4:
                 attached.add(row["text"])
             else:
-                yield adopted.seq, "nội dung nghị quyết đã thông qua", row["text"]
+                yield adopted.seq, phrase("quotations.resolution"), row["text"]
     for seq, what, words in logged_remarks(log):
         if (what != OPINION or kind == "minutes") and not (what == TASK and words in attached):
             yield seq, what, words
@@ -116,11 +136,15 @@ def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str
     }
     for entry in log:
         if entry.data and entry.type == "vote-announced":
-            yield entry.seq, "nội dung biểu quyết", motions.get(entry.data["motion"], "")
-            yield entry.seq, "tỷ lệ tán thành", f"{entry.data['approve']}/{entry.data['base']}"
+            yield entry.seq, phrase("quotations.motion"), motions.get(entry.data["motion"], "")
+            yield (
+                entry.seq,
+                phrase("quotations.share"),
+                f"{entry.data['approve']}/{entry.data['base']}",
+            )
         elif entry.data and entry.type == "count-announced":
-            yield entry.seq, "nội dung biểu quyết", motions.get(entry.data["motion"], "")
-            yield entry.seq, "kết quả", entry.data["sentence"]
+            yield entry.seq, phrase("quotations.motion"), motions.get(entry.data["motion"], "")
+            yield entry.seq, phrase("quotations.result"), entry.data["sentence"]
 
 
 def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
@@ -131,7 +155,7 @@ def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str
         "note-added": (OPINION, "text"),
         "note-corrected": (OPINION, "text"),
         "task-given": (TASK, "text"),
-        "petition-made": ("kiến nghị", "text"),
+        "petition-made": (phrase("quotations.petition"), "text"),
     }
     undoing = {"note-corrected": "note", "task-withdrawn": "task", "petition-withdrawn": "petition"}
     undone = {x.data[undoing[x.type]]: x.seq for x in log if x.data and x.type in undoing}

@@ -10,6 +10,7 @@ from datetime import UTC, datetime
 from typing import Any, Literal
 
 from server.verify.answers import Answers
+from server.verify.catalogue import phrase
 from server.verify.files.bag import PAYLOAD, SEAL, TAG_LIST, SubfolderSource, bag_faults, find_bags
 from server.verify.files.enclosed import (
     CLOCKS_DIFFER,
@@ -23,7 +24,6 @@ from server.verify.files.enclosed import (
 from server.verify.files.export import (
     EXPORT,
     KEYS,
-    OTHER_KEY,
     Evidence,
     Judge,
     answers_of,
@@ -35,7 +35,7 @@ from server.verify.files.fingerprints import (
     fingerprint_digits,
     with_successors,
 )
-from server.verify.findings import Finding, Findings, fingerprint
+from server.verify.findings import Finding, Findings, finding, fingerprint
 from server.verify.log.session import VIETNAM
 from server.verify.source import DAMAGE, LOG, Source, Unreadable, read_json
 from voting.errors import VotingError
@@ -45,34 +45,24 @@ from voting.succession import Rotation, successors
 FORMAT = "chibo-dossier/1"
 VerdictCode = Literal["complete", "gaps", "destroyed", "altered", "unknown"]
 VERDICT_HEADLINES: Mapping[VerdictCode, str] = {
-    "complete": "Hồ sơ đầy đủ và nguyên vẹn",
-    "gaps": "Hồ sơ nguyên vẹn, có phần còn thiếu đã nêu rõ",
-    "destroyed": "Có nội dung đã hủy theo quy định; phần còn lại không thấy chỗ sai",
-    "altered": "Hồ sơ đã bị sửa",
-    "unknown": "Chưa kết luận được",
+    "complete": phrase("dossier.complete"),
+    "gaps": phrase("dossier.gaps"),
+    "destroyed": phrase("dossier.destroyed"),
+    "altered": phrase("dossier.altered"),
+    "unknown": phrase("dossier.unknown"),
 }
 _IN_PART: Mapping[VerdictCode, str] = {
-    "complete": "Những phần đã kiểm đều đúng",
-    "gaps": "Những phần đã kiểm đều đúng; hồ sơ có phần còn thiếu đã nêu rõ",
+    "complete": phrase("dossier.complete_in_part"),
+    "gaps": phrase("dossier.gaps_in_part"),
 }
 _WHO = {
-    "": "Bất kỳ ai từng cầm tệp này đều có thể đã sửa, hoặc tệp hỏng khi sao chép. Mời đồng chí "
-    "xin lại hồ sơ ở nơi lập.",
-    "cell": "Chỗ sai nằm dưới niêm phong của chi bộ: chỉ người có khóa hoặc vào được máy chủ của "
-    "chi bộ mới sửa được, trừ khi dữ liệu ở đó bị hỏng. Mời đồng chí so với hồ sơ của cấp trên.",
-    "committee": "Chỗ sai nằm dưới niêm phong của cấp trên: do người có khóa hoặc vào được máy chủ "
-    "của cấp trên, hoặc đã sai từ khi chi bộ gửi lên. Mời đồng chí so với hồ sơ của chi bộ.",
+    "": phrase("dossier.by_anybody"),
+    "cell": phrase("dossier.by_cell"),
+    "committee": phrase("dossier.by_committee"),
 }
-_KEY_REPLACED = (
-    "Hồ sơ được niêm phong bằng khóa khác với khóa ghi khi triệu tập: hoặc chi bộ đã mất khóa cũ, "
-    "hoặc người khác đã lập hồ sơ này. Mời đồng chí so với hồ sơ của cấp trên."
-)
-_NO_LAW = "Từng thao tác có đúng mọi điều kiện mà chương trình họp đặt ra hay không."
-_NO_WORDING = "Lời văn và thẩm quyền ký của các văn bản, vì nhật ký không còn đủ nội dung."
-_NO_SIGNATURES = (
-    "Chữ ký số của từng người trong các tệp PDF, chứng thư và dấu thời gian. "
-    "Lời văn của nghị quyết và các văn bản lập sau buổi họp có đúng với nhật ký không."
-)
+_NO_LAW = phrase("dossier.no_law")
+_NO_WORDING = phrase("dossier.no_wording")
+_NO_SIGNATURES = phrase("dossier.no_signatures")
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +85,7 @@ class DossierVerdict:
 
     @property
     def answers(self) -> Answers:
-        skipped = (Finding("unchecked", f"Không kiểm: {part}") for part in self.skipped)
+        skipped = (finding("dossier.skipped", what=part) for part in self.skipped)
         return answers_of(self.evidence, [*self.findings.found, *skipped])
 
     @property
@@ -134,21 +124,21 @@ class DossierVerdict:
 
 
 def unknown_verdict(why: str) -> DossierVerdict:
-    return DossierVerdict(Findings([Finding("unchecked", why)]))
+    return DossierVerdict(Findings([finding("dossier.not_verified", why=why)]))
 
 
 def check_dossier(source: Source, means: Means) -> DossierVerdict:
     folders = find_bags(source)
     if len(folders) > 1:
-        return unknown_verdict(f"Ở đây có {len(folders)} hồ sơ. Mời đồng chí kiểm từng hồ sơ một.")
+        return unknown_verdict(phrase("dossier.several", count=len(folders)))
     bag, verdict = SubfolderSource(source, folders[0]), DossierVerdict()
     findings, seal = verdict.findings, None
     with _report_format_errors(findings):
-        findings.add_result(bag_faults(bag), f"{len(bag.names())} tệp của hồ sơ khớp với bản kê.")
+        findings.add_result(bag_faults(bag), finding("dossier.files_match", count=len(bag.names())))
         seal = _seal(bag, findings)
     if seal and seal["record"]["format"] != FORMAT:
         other = seal["record"]["format"]
-        return unknown_verdict(f"Hồ sơ theo mẫu “{other}”; chương trình này chỉ biết mẫu {FORMAT}.")
+        return unknown_verdict(phrase("dossier.other_format", format=other, known=FORMAT))
     with _report_format_errors(findings):
         _contents(SubfolderSource(bag, PAYLOAD), seal, means, verdict)
     return verdict
@@ -158,7 +148,7 @@ def export_in(source: Source) -> Source:
     """Returns the session export inside a dossier, or else the source. Raises Unreadable."""
     folders = find_bags(source)
     if len(folders) > 1:
-        raise Unreadable(f"Ở đây có {len(folders)} hồ sơ. Mời đồng chí chọn từng hồ sơ một.")
+        raise Unreadable(phrase("dossier.choose_one", count=len(folders)))
     return SubfolderSource(source, folders[0] + PAYLOAD + EVIDENCE) if folders else source
 
 
@@ -167,7 +157,7 @@ def _report_format_errors(findings: Findings) -> Iterator[None]:
     try:
         yield
     except Unreadable as error:
-        findings.broken(str(error))
+        findings.add("source.unreadable", why=error.sentence)
     except (
         ValueError,
         LookupError,
@@ -177,17 +167,17 @@ def _report_format_errors(findings: Findings) -> Iterator[None]:
         VotingError,
         *DAMAGE,
     ):
-        findings.broken("Có phần của hồ sơ bị hỏng hoặc không đúng mẫu.")
+        findings.add("dossier.malformed")
 
 
 def _seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
     seal: Mapping[str, Any] | None = read_json(bag, SEAL)
     if seal is None:
-        findings.broken(f"Hồ sơ không có niêm phong ({SEAL}).")
+        findings.add("dossier.no_seal", file=SEAL)
     elif not PublicKey.from_text(seal["spki"]).verify(seal["record"], seal["signature"]):
-        findings.broken("Chữ ký trên niêm phong của hồ sơ không đúng.")
+        findings.add("dossier.wrong_signature")
     elif TAG_LIST not in bag.names() or bag.sha256(TAG_LIST) != seal["record"]["tagmanifest"]:
-        findings.broken("Bản kê của hồ sơ không phải bản đã niêm phong.")
+        findings.add("dossier.other_manifest")
     else:
         return seal
     return None
@@ -240,7 +230,9 @@ def _contents(
 def _about(evidence: Evidence) -> str:
     from_log = metadata_from_log(evidence.log)
     began = datetime.fromisoformat(from_log["date"].partition("/")[0]).astimezone(VIETNAM)
-    return f"{from_log['creator']}, buổi họp ngày {began:%d/%m/%Y}: “{from_log['title']}”"
+    return phrase(
+        "dossier.about", cell=from_log["creator"], day=f"{began:%d/%m/%Y}", title=from_log["title"]
+    )
 
 
 def _countersigners(evidence: Evidence) -> list[PublicKey]:
@@ -263,13 +255,13 @@ def _as_the_committee(data: Source, seal: Mapping[str, Any], evidence: Evidence)
 
 def _key_replaced(export: Source, key: PublicKey, findings: Findings) -> bool:
     """Downgrades a key mismatch to "unchecked" if the cell may have replaced a lost key."""
-    other = Finding("broken", OTHER_KEY)
+    other = finding("export.other_key")
     if other not in findings.found:
         return False
     installation = (read_json(export, KEYS) or {}).get("installation")
     if installation is None or PublicKey.from_text(installation["spki"]) != key:
         return False
-    findings.found[findings.found.index(other)] = Finding("unchecked", _KEY_REPLACED)
+    findings.found[findings.found.index(other)] = finding("dossier.key_replaced")
     return True
 
 
@@ -286,31 +278,25 @@ def _check_signing_key(
     logged = list(evidence.cell) if of_cell else _countersigners(evidence)
     changes = [Rotation(**row) for row in seal["rotations"]]
     logged += [new for old in logged for new in successors(old, record["installation"], changes)]
-    whose, printed = KEY_OWNERS[side], f"Mã đối chiếu: {fingerprint(key)}."
+    whose = KEY_OWNERS[side]
     if record["keeper"] == side and (
         key in logged or (not of_cell and fingerprint_digits(key) in known)
     ):
-        findings.ok(f"Hồ sơ do máy chủ của {whose} niêm phong. {printed}")
+        findings.add("dossier.sealed", keeper=whose, fingerprint=fingerprint(key))
         return True
     if record["keeper"] != side or (of_cell and logged):
-        findings.broken(f"Hồ sơ không được niêm phong bằng khóa của {whose}.")
+        findings.add("dossier.other_key", keeper=whose)
     else:  # the committee may have been unreachable during the session, or have lost its key since
-        findings.unchecked(
-            f"Nhật ký không nêu khóa đã niêm phong hồ sơ. Mời đồng chí hỏi {whose} mã đối chiếu "
-            "của máy chủ, rồi kiểm lại với mã đó."
-        )
+        findings.add("dossier.unknown_key", keeper=whose)
     return False
 
 
 def _made_for(record: Mapping[str, Any], evidence: Evidence, findings: Findings) -> None:
     last = evidence.log[-1]
     if (record["purpose"], record["session"]) != ("dossier", last.session):
-        findings.broken("Niêm phong của hồ sơ là của một buổi họp khác.")
+        findings.add("dossier.other_session")
     when = datetime.fromisoformat(record["made_at"])
     if when < last.time - CLOCKS_DIFFER:
-        findings.unchecked(
-            "Hồ sơ đề giờ lập trước cả dòng cuối của nhật ký: lùi ngày hoặc sai giờ."
-        )
-    findings.note(
-        f"Hồ sơ lập lúc {when.astimezone(VIETNAM):%H:%M ngày %d/%m/%Y}; việc sau đó không có ở đây."
-    )
+        findings.add("dossier.backdated")
+    when = when.astimezone(VIETNAM)
+    findings.add("dossier.made", time=f"{when:%H:%M}", day=f"{when:%d/%m/%Y}")

@@ -8,10 +8,12 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
+from server.verify.catalogue import join, phrase
 from server.verify.chain import VerifiedEntry, read_log
+from server.verify.files.documents import TITLES
 from server.verify.files.export import COVERED, EXPORT, Evidence
 from server.verify.files.reports import MANIFEST, PACKAGE, check_report
-from server.verify.findings import Finding, Findings
+from server.verify.findings import Finding, Findings, finding
 from server.verify.log.box_reader import ballot_files
 from server.verify.log.session import ENDS
 from server.verify.recording.destruction import retention_violation
@@ -23,25 +25,7 @@ from voting.signing import PublicKey, statement_hash
 EVIDENCE, DOCUMENTS, ATTACHMENTS, REPORT = "evidence/", "documents/", "papers/", "report/"
 METADATA, RECEIPTS = "metadata.json", "receipts.json"
 CLOCKS_DIFFER = timedelta(minutes=15)
-_TO_BE_SIGNED = {
-    "minutes": "Biên bản",
-    "resolution": "Nghị quyết",
-    "report": "Báo cáo",
-    "addendum": "Phần bổ sung",
-}
-_ABSENT = {"lost": "nơi lập hồ sơ không còn tệp này", "at-the-cell": "tệp này lưu ở chi bộ"}
-_MAYBE_MORE = (
-    "Hồ sơ không tự chứng tỏ được là không còn bản sửa, văn bản hay ý kiến nào khác: mời đồng chí "
-    "so hồ sơ của chi bộ với của cấp trên. Bản mới nhất của từng văn bản ở đây: {held}."
-)
-_STRANGE_KEY = (
-    "{what} không khớp với khóa nào mà hồ sơ xác nhận: hoặc {whose} đã mất khóa và làm khóa mới, "
-    "hoặc đó là bản giả. Mời đồng chí so hồ sơ của hai bên."
-)
-_NOT_INDEPENDENT = (
-    "Có chữ ký hoặc dấu thời gian do chính máy chủ của chi bộ cấp: người quản trị máy chủ đó có "
-    "thể tự tạo ra. Khi cần chắc chắn, mời đồng chí hỏi lại người ký."
-)
+_ABSENT = {"lost": phrase("enclosed.lost"), "at-the-cell": phrase("enclosed.at_the_cell")}
 
 # Takes a record, its PDF and the log. Once all have signed, notes any non-independent signature.
 SignatureVerifier = Callable[[bytes, bytes, bytes], Iterable[Finding]]
@@ -133,7 +117,7 @@ class EnclosureChecker:
         self._documents(report, signatures)
         self._destroyed_lines()
         for name in sorted(self._left):
-            self.findings.unchecked(f"Tệp {name} không thuộc mẫu hồ sơ nên không kiểm được.")
+            self.findings.add("enclosed.extra_file", file=name)
 
     def _whole_log(self, report: Source | None) -> bytes:
         """Returns the complete log, from the sealed report's copy if entries were erased here."""
@@ -151,72 +135,70 @@ class EnclosureChecker:
             return True
         reason = self.absent.get(part, {}).get("reason", "")
         if reason in _ABSENT:
-            self.findings.gap(f"Hồ sơ không kèm {what}: {_ABSENT[reason]}.")
+            self.findings.gap("enclosed.absent", what=what, why=_ABSENT[reason])
         elif not self._destroyed(part, what):
-            self.findings.broken(f"Hồ sơ thiếu {what} ({part}) mà không nêu lý do.")
+            self.findings.add("enclosed.missing", what=what, file=part)
         return False
 
     def _destroyed(self, part: str, what: str) -> bool:
         absence_record = self.absent.get(part, {})
         if absence_record.get("reason") != "destroyed" or not absence_record.get("rule"):
             return False
-        claim, why = f"Nơi lập hồ sơ khai đã hủy {what} theo {absence_record['rule']}", ""
+        claim, why = phrase("enclosed.claim", what=what, rule=absence_record["rule"]), ""
         if not part.startswith("line/"):
             why = retention_violation(
                 absence_record, read_json(self.data, METADATA) or {}, self.log[0].time, self.made
             )
         if why:
-            self.findings.unchecked(f"{claim}, nhưng {why}. Mời đồng chí hỏi lại nơi lập hồ sơ.")
+            self.findings.add("enclosed.destroyed_early", claim=claim, why=why)
         else:
-            self.findings.erased(f"{claim}; cần đối chiếu văn bản đó.")
+            self.findings.add("enclosed.destroyed", claim=claim)
         return True
 
     def _destroyed_lines(self) -> None:
         for entry in self.log:
-            what = f"nội dung dòng {entry.seq} của nhật ký"
+            what = phrase("enclosed.entry", seq=entry.seq)
             if entry.data is None and not self._destroyed(f"line/{entry.seq}", what):
-                self.findings.unchecked(f"Không còn {what}, mà hồ sơ không nêu quy định cho hủy.")
+                self.findings.add("enclosed.erased_without_rule", entry.seq, what=what)
 
     def _metadata(self) -> None:
-        if self._has(METADATA, "phiếu thông tin"):
+        if self._has(METADATA, phrase("enclosed.metadata")):
             metadata = read_json(self.data, METADATA)
             wrong = [
                 name
                 for name, true in metadata_from_log(self.log).items()
                 if metadata.get(name) != true
             ]
-            faults = [f"Phiếu thông tin ghi mục “{name}” khác với nhật ký." for name in wrong]
-            self.findings.add_result(faults, "Phiếu thông tin của hồ sơ khớp với nhật ký.")
+            faults = [finding("enclosed.metadata_differs", field=name) for name in wrong]
+            self.findings.add_result(faults, finding("enclosed.metadata_matches"))
 
     def _papers(self) -> None:
         for part, attachment in attachments_of(self.log).items():
-            if not self._has(part, f"tài liệu “{attachment['name']}”"):
+            if not self._has(part, phrase("enclosed.attachment", name=attachment["name"])):
                 continue
             if self.data.sha256(part) == attachment["sha256"]:
-                self.findings.ok(
-                    f"Tài liệu “{attachment['name']}” đúng là bản đã gửi cho buổi họp."
-                )
+                self.findings.add("enclosed.attachment_matches", name=attachment["name"])
             else:
-                self.findings.broken(
-                    f"Tài liệu “{attachment['name']}” khác với bản ghi trong nhật ký."
-                )
+                self.findings.add("enclosed.attachment_altered", name=attachment["name"])
 
     def _reports(self, report: Source | None) -> None:
         if report is None:
-            self.findings.gap("Hồ sơ chưa có biên bản và báo cáo đã niêm phong.")
+            self.findings.gap("enclosed.no_report")
             return
         for part, name in readable_copies(report):
-            if self._has(part, "bản để đọc") and self.data.sha256(part) != report.sha256(name):
-                self.findings.broken(f"Tệp {part} khác với bản trong báo cáo đã niêm phong.")
+            if self._has(part, phrase("enclosed.reading_copy")) and self.data.sha256(
+                part
+            ) != report.sha256(name):
+                self.findings.add("enclosed.copy_altered", file=part)
         manifest = read_json(report, MANIFEST)
         if manifest.get("version", 1) < max(sealed_reports(self.log), default=1):
-            self.findings.broken("Báo cáo trong hồ sơ là bản cũ, không phải bản đã bổ sung.")
+            self.findings.add("enclosed.old_report")
         for correction in payloads_of(self.log, "report-corrected"):
             self._former(correction["version"] - 1, correction["corrects"])
         self._receipts(statement_hash(manifest))
 
     def _former(self, version: int, digest: str) -> None:
-        part, what = former_report(version), f"báo cáo bản {version} bị trả lại"
+        part, what = former_report(version), phrase("enclosed.returned", version=version)
         if not self._has(part, what):
             return
         former, findings = unzipped(self.data.read(part)), Findings()
@@ -224,9 +206,9 @@ class EnclosureChecker:
         check_report(former, self.log, self.evidence.account, findings, later)
         same = statement_hash(read_json(former, MANIFEST)) == digest
         if same and findings.first_break is None and PACKAGE not in former.names():
-            self.findings.ok(f"Có {what}, còn nguyên niêm phong.")
+            self.findings.add("enclosed.returned_intact", what=what)
         else:
-            self.findings.broken(f"Tệp {part} không phải {what}.")
+            self.findings.add("enclosed.returned_altered", file=part, what=what)
 
     def _receipts(self, digest: str) -> None:
         """Verifies the committee's receipt and review, which its dossier keeps outside the log."""
@@ -237,24 +219,28 @@ class EnclosureChecker:
             if not _signed_by(self.evidence.committee, receipt):
                 self._strange_receipt()
             elif (review["session"], review["sha256"]) != (self.log[0].session, digest):
-                self.findings.broken("Biên nhận hoặc ý kiến của cấp trên là về một báo cáo khác.")
+                self.findings.add("enclosed.other_receipt")
             elif review["purpose"] == "report-receipt":
-                self.findings.ok(f"Cấp trên đã ký nhận báo cáo số {review['number']}.")
+                self.findings.add("enclosed.received", number=review["number"])
                 received = True
             else:
-                what = "chấp nhận" if review["state"] == "accepted" else "trả lại"
-                self.findings.ok(f"Cấp trên đã ký ý kiến {what} báo cáo.")
+                what = (
+                    phrase("terms.accepted")
+                    if review["state"] == "accepted"
+                    else phrase("terms.returned")
+                )
+                self.findings.add("enclosed.reviewed", decision=what)
         if not received:
-            self.findings.gap("Hồ sơ chưa có biên nhận của cấp trên cho báo cáo này.")
+            self.findings.gap("enclosed.no_receipt")
 
     def _strange_receipt(self) -> None:
         """Reports a receipt signed by an unknown key; no fault if a key may have been lost."""
-        used, what = upper_key_ids(self.log), "Biên nhận hoặc ý kiến của cấp trên"
+        used, what = upper_key_ids(self.log), phrase("enclosed.receipt")
         listed = bool(used) and used <= {key.key_id for key in self.evidence.committee}
         if listed or EVIDENCE + EXPORT in self._there:
-            self.findings.broken(f"{what} có chữ ký không đúng.")
+            self.findings.add("enclosed.wrong_signature", what=what)
         else:
-            self.findings.unchecked(_STRANGE_KEY.format(what=what, whose="cấp trên"))
+            self.findings.add("enclosed.unknown_key", what=what, whose=phrase("terms.committee"))
 
     def _documents(self, report: Source | None, signatures: SignatureVerifier) -> None:
         newest: dict[str, Mapping[str, Any]] = {}
@@ -266,35 +252,48 @@ class EnclosureChecker:
                     newest[record["name"]] = record
         for part in sorted(self.absent.keys() - self._there):
             if part.startswith(DOCUMENTS) and f"{part[:-3]}json" not in self._there:
-                self._destroyed(part, f"văn bản {part}")
+                self._destroyed(part, phrase("enclosed.document", file=part))
         numbered = [
             kind
             for data in payloads_of(self.log, "documents-numbered")
             for kind, _ in data["numbers"]
         ]
         added = ["addendum"] if payloads_of(self.log, "report-corrected") else []
-        for name, title in _TO_BE_SIGNED.items():
+        for name, title in TITLES.items():
             if name not in newest and name in ("minutes", "report", *numbered, *added):
-                self.findings.gap(f"{title}: hồ sơ chưa có bản ký số.")
+                self.findings.gap("enclosed.unsigned", document=title)
         for doc in newest.values():
             if doc["signed"] < len(doc["signers"]):
                 so_far = f"{doc['signed']}/{len(doc['signers'])}"
-                self.findings.gap(f"{doc['title']}, bản {doc['version']}: mới có {so_far} chữ ký.")
+                self.findings.gap(
+                    "enclosed.partly_signed",
+                    document=_title(doc),
+                    version=doc["version"],
+                    signed=so_far,
+                )
             self._other_versions(doc)
-        listed = "; ".join(f"{doc['title']}, bản {doc['version']}" for doc in newest.values())
-        self.findings.caveats.append(_MAYBE_MORE.format(held=listed or "chưa có"))
+        listed = join(
+            (
+                phrase("enclosed.version", document=_title(doc), version=doc["version"])
+                for doc in newest.values()
+            ),
+            "; ",
+        )
+        self.findings.caveats.append(
+            phrase("enclosed.maybe_more", held=listed or phrase("enclosed.none"))
+        )
 
     def _other_versions(self, newest: Mapping[str, Any]) -> None:
-        name, title, version = newest["name"], newest["title"], newest["version"]
+        name, title, version = newest["name"], _title(newest), newest["version"]
         if name == "addendum":  # numbered as the report that it came with
             last = 1 + sum(entry.type == "report-corrected" for entry in self.log)
             if version < last:
-                self.findings.gap(f"{title}: hồ sơ chưa có bản ký số của bản {last}.")
+                self.findings.gap("enclosed.version_unsigned", document=title, version=last)
         elif EVIDENCE + EXPORT in self._there:  # the committee gets only those that all signed
             for earlier in range(1, version):
                 if f"{DOCUMENTS}{name}-v{earlier}.json" not in self._there:
-                    self.findings.unchecked(
-                        f"{title}: hồ sơ có bản {version} mà thiếu bản {earlier}, không nêu lý do."
+                    self.findings.add(
+                        "enclosed.version_missing", document=title, version=version, earlier=earlier
                     )
                     break
 
@@ -303,22 +302,24 @@ class EnclosureChecker:
     ) -> Mapping[str, Any]:
         signed_json, file = read_json(self.data, part, ISSUED), part.removesuffix("json") + "pdf"
         record: Mapping[str, Any] = signed_json["record"]
-        what = f"{record['title']}, bản {record['version']}"
-        pdf = self.data.read(file) if self._has(file, f"tệp PDF của {what}") else None
+        what = phrase("enclosed.version", document=_title(record), version=record["version"])
+        pdf = (
+            self.data.read(file) if self._has(file, phrase("enclosed.pdf", document=what)) else None
+        )
         strange = self._of_strange_key(signed_json)
         fault = self._record_fault(
             part, record, strange or _signed_by(self.evidence.cell, signed_json)
         )
         if fault := fault or ("" if pdf is None else _pdf_fault(record, pdf, report)):
-            self.findings.broken(f"{what} ({part}) {fault}.")
+            self.findings.add("enclosed.document_altered", document=what, file=part, why=fault)
         elif strange:
-            self.findings.unchecked(_STRANGE_KEY.format(what=what, whose="chi bộ"))
+            self.findings.add("enclosed.unknown_key", what=what, whose=phrase("terms.cell"))
         elif pdf is not None:
-            self.findings.ok(f"{what} đúng là tệp mà máy chủ của chi bộ đã niêm phong.")
+            self.findings.add("enclosed.document_matches", document=what)
             if record["signed"]:
                 self._signed(record, list(signatures(self.data.read(part), pdf, self.whole_log)))
             else:
-                self.findings.caveats.append(f"{what} chưa ai ký nên lời văn không được đối chiếu.")
+                self.findings.caveats.append(phrase("enclosed.wording_unchecked", document=what))
         return record
 
     def _signed(self, record: Mapping[str, Any], checks: Sequence[Finding]) -> None:
@@ -329,7 +330,7 @@ class EnclosureChecker:
             notes -= 1  # the finding on the text, which states each correction
             self.findings.caveats.append(checks[-1].sentence)
         if record["signed"] == len(record["signers"]) and notes > len(record.get("passed", ())):
-            self.findings.caveats.append(_NOT_INDEPENDENT)
+            self.findings.caveats.append(phrase("enclosed.not_independent"))
 
     def _of_strange_key(self, sealed: Mapping[str, Any]) -> bool:
         """Whether the record was signed by an unknown key, as after a cell lost its own."""
@@ -339,19 +340,26 @@ class EnclosureChecker:
 
     def _record_fault(self, part: str, record: Mapping[str, Any], sealed: bool) -> str:
         if not sealed or record["purpose"] != "issued-document":
-            return "không có niêm phong của chi bộ"
+            return phrase("enclosed.not_sealed")
         if part != f"{DOCUMENTS}{record['name']}-v{record['version']}.json":
-            return "bị đặt vào chỗ của văn bản khác"
+            return phrase("enclosed.misplaced")
         if not record["signers"] or not 0 <= record["signed"] <= len(record["signers"]):
-            return "ghi sai số người phải ký"
+            return phrase("enclosed.wrong_signers")
         line = self.log[record["seq"] - 1] if 0 < record["seq"] <= len(self.log) else None
         if line is None or (line.session, line.hash) != (record["session"], record["head"]):
-            return "lập từ một nhật ký khác"
+            return phrase("enclosed.other_log")
         # Minutes and report bear the hour of the close, and are numbered after it.
         ended = next((entry for entry in self.log[: line.seq] if entry.type in ENDS), line)
         if datetime.fromisoformat(record["issued_at"]) < ended.time - CLOCKS_DIFFER:
-            return "đề ngày giờ trước cả việc mà nó ghi"
+            return phrase("enclosed.backdated")
         return ""
+
+
+def _title(record: Mapping[str, Any]) -> str:
+    """Returns a document's own title, with its English if it is a usual one."""
+    return next(
+        (title for title in TITLES.values() if title == record["title"]), str(record["title"])
+    )
 
 
 def _signed_by(keys: Iterable[PublicKey], sealed: Mapping[str, Any]) -> bool:
@@ -360,11 +368,11 @@ def _signed_by(keys: Iterable[PublicKey], sealed: Mapping[str, Any]) -> bool:
 
 def _pdf_fault(record: Mapping[str, Any], pdf: bytes, report: Source | None) -> str:
     if hashlib.sha256(pdf).hexdigest() != record["sha256"]:
-        return "có tệp PDF khác với lúc niêm phong"
+        return phrase("enclosed.pdf_altered")
     if report is None or record["name"] not in ("minutes", "report", "addendum"):
         return ""
     if record["name"] == "addendum" and record["version"] < read_json(report, MANIFEST)["version"]:
         return ""  # of a report that was returned again
     unsigned = pdf[: record["unsigned_size"]] if record["signed"] else pdf
     same = unsigned == report.read(f"{record['name']}.pdf")
-    return "" if same else "không phải bản trong báo cáo đã niêm phong"
+    return "" if same else phrase("enclosed.not_in_report")

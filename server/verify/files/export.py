@@ -10,6 +10,7 @@ from posixpath import normpath
 from typing import Any
 
 from server.verify.answers import Answers
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.box_proofs import BoxEvidence, check_boxes
 from server.verify.files.reports import PACKAGE, SIGNATURE, check_report, sealed_seq
@@ -26,7 +27,6 @@ from voting.succession import Rotation, successors
 
 EXPORT, KEYS = "export.json", "keys.json"
 COVERED = (EXPORT, KEYS, LOG, STATEMENTS, PACKAGE)
-OTHER_KEY = "Khóa của máy chủ trong bản xuất khác với khóa ghi khi triệu tập."
 
 
 Judge = Callable[[bytes], Iterable[Finding]]  # of a log's entries
@@ -49,10 +49,10 @@ def check_export(
     """Runs every check on an export. Returns None if no log entry is valid. Raises Unreadable."""
     data = source.read(LOG) if LOG in source.names() else b""
     if not data:
-        findings.broken("Không có nhật ký (log.jsonl) trong bản xuất.")
+        findings.add("export.no_log")
         return None
     if not data.endswith(b"\n"):
-        findings.broken("Dòng cuối của nhật ký bị cắt dở.")
+        findings.add("export.cut_off")
         return None
     log = read_log(read_lines(source, LOG), findings)
     if not log:
@@ -72,7 +72,7 @@ def check_export(
         manifest = check_recording(source, log, key, findings, part)
         check_unlisted(source, manifest, findings)
     elif _exported(source):
-        findings.broken(f"Bản xuất thiếu khóa ({KEYS}) nên không kiểm được chữ ký trong nhật ký.")
+        findings.add("export.no_keys", file=KEYS)
     check_report(source, log, account, findings, {key.key_id for key in later}, words=True)
     first = log[0].data
     cell = (_key(first["seal_spki"]), *later) if first else ()
@@ -102,9 +102,9 @@ def _check_names(source: Source, ballots: Collection[str], findings: Findings) -
             continue
         unpacked = normpath(name.replace("\\", "/")).lstrip("/").casefold()
         if unpacked in COVERED or unpacked in ballots or unpacked.startswith(FOLDER):
-            findings.broken(f"Tệp {name} sẽ đè lên tệp đã kiểm khi giải nén.")
+            findings.add("export.overwrites", file=name)
         else:
-            findings.note(f"Tệp {name} không thuộc bản xuất nên không được kiểm.")
+            findings.add("export.extra_file", file=name)
 
 
 def _signed(source: Source, log: Sequence[VerifiedEntry]) -> bool:
@@ -119,7 +119,7 @@ def _key(spki: str) -> PublicKey:
     try:
         return PublicKey.from_text(spki)
     except VotingError:
-        raise Unreadable("Khóa trong bản xuất không dùng được.") from None
+        raise Unreadable(phrase("export.unusable_key")) from None
 
 
 def _rotations(source: Source, keys: dict[str, Any]) -> Sequence[dict[str, str]]:
@@ -139,10 +139,10 @@ def _later_keys(
     try:
         later = successors(_key(first["seal_spki"]), first["installation"], changes)
     except BrokenSuccession:
-        findings.broken("Việc đổi khóa của máy chủ không có chữ ký của khóa trước.")
+        findings.add("export.rotation_unsigned")
         return ()
     if later:
-        findings.ok(f"Máy chủ đã đổi khóa {len(later)} lần, mỗi lần khóa trước ký cho khóa sau.")
+        findings.add("export.rotated", count=len(later))
     return later
 
 
@@ -156,20 +156,17 @@ def _check_head(
     """Verifies the log head's signature by the first entry's key or a successor of it."""
     export, first = read_json(source, EXPORT), log[0].data
     if not _signed(source, log):
-        unsigned = "không có chữ ký của máy chủ trên dòng cuối của nhật ký."
         if source.names() == [LOG]:
-            findings.note(f"Nhật ký đứng riêng, {unsigned}")
+            findings.add("export.bare_log")
             findings.unsigned = True
         else:
-            findings.broken(f"Bản xuất {unsigned}")
+            findings.add("export.unsigned")
     if export is None:
         return
     if export["format"] != FORMAT:
-        findings.unchecked(
-            f"Bản xuất theo mẫu “{export['format']}”; chương trình này chỉ biết mẫu {FORMAT}."
-        )
+        findings.add("export.other_format", format=export["format"], known=FORMAT)
     if export["session"] != log[0].session:
-        findings.broken(f"Tệp {EXPORT} là của buổi họp khác, không phải buổi họp trong nhật ký.")
+        findings.add("export.other_session", file=EXPORT)
         return
     spki = keys["installation"]["spki"] if keys else (first or {}).get("seal_spki")
     if spki is None:
@@ -178,16 +175,14 @@ def _check_head(
     if first is not None:
         named = _key(first["seal_spki"])
         if named.key_id != first["seal_key"] or key not in (named, *later):
-            findings.broken(OTHER_KEY)
+            findings.add("export.other_key")
             return
     head = export["head"]
     if (head["seq"], head["hash"]) != (log[-1].seq, log[-1].hash):
-        findings.broken(
-            f"Nhật ký có {len(log)} dòng, không phải {head['seq']} dòng như máy chủ đã ký."
-        )
+        findings.add("export.other_head", count=len(log), signed=head["seq"])
         return
     signed = {"session": log[0].session} | {name: head[name] for name in ("seq", "hash", "time")}
     if not key.verify(signed, head["signature"]):
-        findings.broken("Chữ ký của máy chủ trên dòng cuối của nhật ký không đúng.")
+        findings.add("export.wrong_signature")
         return
-    findings.ok(f"Máy chủ đã ký dòng cuối của nhật ký. Mã đối chiếu: {fingerprint(key)}.")
+    findings.add("export.signed", fingerprint=fingerprint(key))

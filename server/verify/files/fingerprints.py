@@ -6,15 +6,12 @@ Only this check detects a dossier that is forged as a whole, or an outdated one.
 import re
 from collections.abc import Collection, Sequence
 
+from server.verify.catalogue import phrase
 from server.verify.findings import Findings, fingerprint
 from voting.signing import PublicKey, to_base64url
 from voting.succession import Rotation, successors
 
-KEY_OWNERS = {"cell": "chi bộ", "committee": "cấp trên"}
-_NOT_COMPARED = (
-    "Chưa biết khóa có đúng là của {whose} không. Mời đồng chí hỏi {whose} mã đối chiếu; hồ sơ "
-    "ghi: {prints}."
-)
+KEY_OWNERS = {"cell": phrase("terms.cell"), "committee": phrase("terms.committee")}
 
 
 def fingerprint_digits(key: PublicKey) -> str:
@@ -38,23 +35,20 @@ def compare_fingerprints(
 
     `upper` has each key that signed as the committee, with its successors.
     """
-    here = dict.fromkeys(hashes, "một dòng của nhật ký")
+    here = dict.fromkeys(hashes, phrase("fingerprints.entry"))
     for side, keys in (("committee", [key for line in upper for key in line]), ("cell", cell)):
         whose = KEY_OWNERS[side]
-        here |= {fingerprint_digits(key): f"khóa của {whose}" for key in keys}
+        here |= {fingerprint_digits(key): phrase("fingerprints.key", whose=whose) for key in keys}
         if keys and not any(fingerprint_digits(key) in known for key in keys):
             prints = ", ".join(dict.fromkeys(map(fingerprint, keys)))
-            findings.caveats.append(_NOT_COMPARED.format(whose=whose, prints=prints))
+            findings.caveats.append(phrase("fingerprints.not_compared", whose=whose, prints=prints))
     for code in known:
         if code in here:
-            findings.ok(f"Mã {code} mà đồng chí có khớp với hồ sơ, ở đó ghi là {here[code]}.")
+            findings.add("fingerprints.matches", value=code, what=here[code])
         elif re.fullmatch("([0-9a-f]{32}){1,2}", code):
-            findings.unchecked(
-                f"Mã {code} không có trong hồ sơ. Nếu đồng chí gõ đúng thì đây là hồ sơ giả, của "
-                "nơi khác, bản cũ hơn, hoặc máy chủ đã thay khóa: khi đó cần mã của khóa cũ."
-            )
+            findings.add("fingerprints.absent", value=code)
         else:
-            findings.unchecked(f"“{code}” không phải một mã: cần 32 hoặc 64 ký tự 0–9, A–F.")
+            findings.add("fingerprints.malformed", value=code)
     _one_committee(known, cell, upper, findings)
 
 
@@ -77,10 +71,6 @@ def _one_committee(
     for line in upper:
         signer = fingerprint(line[0])
         if any(key in cell for key in line):
-            findings.broken(f"Có chữ ký đứng tên cấp trên bằng khóa của chính chi bộ: {signer}.")
+            findings.add("fingerprints.cell_as_committee", fingerprint=signer)
         elif vouched and line[0] not in vouched:
-            findings.unchecked(
-                f"Có chữ ký đứng tên cấp trên bằng một khóa khác: {signer}. Nếu cấp trên "
-                "xác nhận đã dùng khóa đó, mời đồng chí kiểm lại với cả mã này; nếu không thì đó "
-                "là chữ ký giả."
-            )
+            findings.add("fingerprints.other_key", fingerprint=signer)

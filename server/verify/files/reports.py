@@ -5,9 +5,10 @@ import zipfile
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
-from server.verify.files.documents import agreed_minutes, wording_faults
-from server.verify.findings import Findings
+from server.verify.files.documents import agreed_minutes, title_of, wording_faults
+from server.verify.findings import Finding, Findings, finding
 from server.verify.log.session import ENDS, RecomputedSession
 from server.verify.source import LOG, Source, Unreadable, ZipSource, read_json
 from voting.errors import VotingError
@@ -35,12 +36,13 @@ def check_report(
             with zipfile.ZipFile(io.BytesIO(source.read(PACKAGE))) as file:
                 _check(ZipSource(file), log, account, findings, later, words)
         except (zipfile.BadZipFile, ValueError, KeyError):
-            findings.broken("Báo cáo đã niêm phong bị hỏng, không mở được.")
+            findings.add("sealed_report.damaged")
     elif SIGNATURE in source.names():
         _check(source, log, account, findings, later, words)
     elif any(entry.type == "report-sealed" for entry in log):
-        missing = "Bản xuất không kèm báo cáo đã niêm phong mà nhật ký có nêu."
-        findings.note(missing) if source.names() == [LOG] else findings.unchecked(missing)
+        findings.add(
+            "sealed_report.bare_log" if source.names() == [LOG] else "sealed_report.absent"
+        )
 
 
 def sealed_seq(source: Source) -> int:
@@ -64,10 +66,10 @@ def _check(
     try:
         manifest, seal = read_json(source, MANIFEST), read_json(source, SIGNATURE)
     except Unreadable as error:
-        findings.broken(f"Báo cáo đã niêm phong: {error}")
+        findings.add("sealed_report.unreadable", why=error.sentence)
         return
     if manifest is None or seal is None:
-        findings.broken("Báo cáo thiếu bản kê hoặc mã niêm phong.")
+        findings.add("sealed_report.no_seal")
         return
     faults = _seal_faults(manifest, seal, account, later)
     if not faults:
@@ -78,15 +80,19 @@ def _check(
         faults = _figure_faults(manifest, account)
         if faults and account.erased:
             for fault in faults:
-                findings.erased(f"Nội dung dòng {account.erased} đã hủy: {fault}")
+                findings.add(
+                    "sealed_report.after_erasure",
+                    account.erased,
+                    seq=account.erased,
+                    what=fault.sentence,
+                )
             return
-    findings.add_result(faults, "Báo cáo còn nguyên niêm phong, số liệu khớp với nhật ký.")
+    findings.add_result(faults, finding("sealed_report.intact"))
     if words and account is not None and not faults:
-        agreed = ", nguyên văn bản đã đọc và thông qua" if agreed_minutes(log) else ""
+        agreed = phrase("sealed_report.verbatim") if agreed_minutes(log) else ""
         findings.add_result(
             wording_faults(source, log, account.minutes_hash),
-            "Biên bản và báo cáo có đủ kết luận, ý kiến, kết quả và họ tên như nhật ký ghi"
-            f"{agreed}; mục này không so lời văn của bản PDF.",
+            finding("sealed_report.quotes_log", verbatim=agreed),
         )
 
 
@@ -95,65 +101,73 @@ def _seal_faults(
     seal: Mapping[str, Any],
     account: RecomputedSession | None,
     later: Collection[str],
-) -> list[str]:
+) -> list[Finding]:
     try:
         key = PublicKey.from_text(seal["spki"])
     except VotingError:
-        return ["Báo cáo không có khóa niêm phong dùng được."]
+        return [finding("sealed_report.unusable_key")]
     if account is not None and key.key_id not in (account.seal_key, *later):
-        return ["Báo cáo được niêm phong bằng khóa khác với khóa ghi khi triệu tập."]
+        return [finding("sealed_report.other_key")]
     if not key.verify(manifest, seal["signature"]):
-        return ["Chữ ký niêm phong của báo cáo không đúng: bản kê của báo cáo bị sửa."]
+        return [finding("sealed_report.wrong_signature")]
     return []
 
 
-def _file_faults(source: Source, manifest: Mapping[str, Any]) -> list[str]:
+def _file_faults(source: Source, manifest: Mapping[str, Any]) -> list[Finding]:
     listed = {file["name"]: file["sha256"] for file in manifest["files"]}
     names = set(source.names()) - {MANIFEST, SIGNATURE}
-    faults = [f"Báo cáo thiếu tệp {name}." for name in sorted(set(listed) - names)]
-    faults += [f"Báo cáo có thêm tệp {name} ngoài bản kê." for name in sorted(names - set(listed))]
+    faults = [finding("quotations.file_missing", file=name) for name in sorted(set(listed) - names)]
+    faults += [
+        finding("sealed_report.file_added", file=name) for name in sorted(names - set(listed))
+    ]
     return faults + [
-        f"Tệp {name} của báo cáo bị sửa."
+        finding("sealed_report.document_altered", file=name, document=title)
+        if (title := title_of(name))
+        else finding("sealed_report.file_altered", file=name)
         for name, digest in sorted(listed.items())
         if name in names and source.sha256(name) != digest
     ]
 
 
-def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> list[str]:
+def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> list[Finding]:
     seq, head = manifest["head"]["seq"], manifest["head"]["hash"]
     if not 1 <= seq <= len(log) or log[seq - 1].hash != head:
-        return ["Báo cáo lập từ một nhật ký khác với nhật ký này."]
+        return [finding("sealed_report.other_log")]
     if all(entry.type not in ENDS for entry in log[:seq]):
-        return ["Báo cáo lập từ nhật ký bị cắt: không có dòng kết thúc buổi họp."]
+        return [finding("sealed_report.log_cut")]
     addenda = [entry for entry in log[:seq] if entry.type == "report-corrected"]
     last = (addenda[-1].data or {}) if addenda else {}
     claimed = (manifest.get("version", 1), manifest.get("corrects", ""))
     if addenda and addenda[-1].data is None:  # destroyed: only their number is left
         last = {"version": 1 + len(addenda), "corrects": claimed[1]}
     if claimed != (last.get("version", 1), last.get("corrects", "")):
-        return ["Số bản của báo cáo không khớp với các lần bổ sung trong nhật ký."]
+        return [finding("sealed_report.wrong_version")]
     # A corrected report holds the entries that sealed the ones before; its own come after its head.
     report_entries = [entry for entry in log[seq:] if entry.type == "report-sealed" and entry.data]
     digest = statement_hash(manifest)
     received = [entry for entry in log[seq:] if entry.type == "report-received" and entry.data]
     if received and all((entry.data or {})["sha256"] != digest for entry in received):
-        return [f"Biên nhận ở dòng {received[-1].seq} là của một báo cáo khác."]
+        return [finding("sealed_report.other_receipt", received[-1].seq, seq=received[-1].seq)]
     if report_entries and all((entry.data or {})["sha256"] != digest for entry in report_entries):
         return [
-            f"Báo cáo này không phải bản đã niêm phong ở dòng {report_entries[-1].seq} của nhật ký."
+            finding(
+                "sealed_report.other_report", report_entries[-1].seq, seq=report_entries[-1].seq
+            )
         ]
     return []
 
 
-def _figure_faults(manifest: Mapping[str, Any], account: RecomputedSession) -> list[str]:
+def _figure_faults(manifest: Mapping[str, Any], account: RecomputedSession) -> list[Finding]:
     faults = [
-        f"Báo cáo ghi {name} là {number}, tính lại từ nhật ký là {account.counts[name]}."
+        finding(
+            "sealed_report.wrong_figure", figure=name, stated=number, actual=account.counts[name]
+        )
         for name, number in manifest["counts"].items()
         if account.counts.get(name) != number
     ]
     claimed = {vote["motion"]: vote["sentence"] for vote in manifest["votes"] if vote["sentence"]}
     if claimed != dict(account.sentences):
-        faults.append("Kết quả biểu quyết trong báo cáo khác với kiểm lại từng phiếu.")
+        faults.append(finding("sealed_report.wrong_results"))
     if manifest["minutes_read"] != account.minutes_hash:
-        faults.append("Biên bản trong báo cáo không phải bản đã đọc.")
+        faults.append(finding("sealed_report.other_minutes"))
     return faults

@@ -5,23 +5,25 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
+from server.verify.catalogue import Text, join, phrase
 from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding, finding
 
 AMENDED = "summons-amended"
 Row = Mapping[str, Any]
 # A field of a roster row with its new value, and what that change means.
 STANDING_CHANGES = {
-    ("official", True): "thành đảng viên chính thức",
-    ("official", False): "thành đảng viên dự bị",
-    ("exempt", True): "được miễn sinh hoạt",
-    ("exempt", False): "thôi được miễn sinh hoạt",
-    ("suspended", True): "bị đình chỉ sinh hoạt",
-    ("suspended", False): "không còn bị đình chỉ sinh hoạt",
-    ("prosecuted", True): "bị khởi tố, truy tố hoặc tạm giam",
-    ("prosecuted", False): "không còn bị khởi tố, truy tố hoặc tạm giam",
-    ("temporary", "none"): "thôi sinh hoạt tạm thời",
-    ("temporary", "elsewhere"): "đi sinh hoạt tạm thời nơi khác",
-    ("temporary", "here"): "từ nơi khác đến sinh hoạt tạm thời",
+    ("official", True): phrase("summons.official"),
+    ("official", False): phrase("summons.probationary"),
+    ("exempt", True): phrase("summons.exempt"),
+    ("exempt", False): phrase("summons.not_exempt"),
+    ("suspended", True): phrase("summons.suspended"),
+    ("suspended", False): phrase("summons.not_suspended"),
+    ("prosecuted", True): phrase("summons.prosecuted"),
+    ("prosecuted", False): phrase("summons.not_prosecuted"),
+    ("temporary", "none"): phrase("summons.not_temporary"),
+    ("temporary", "elsewhere"): phrase("summons.elsewhere"),
+    ("temporary", "here"): phrase("summons.here"),
 }
 
 
@@ -54,13 +56,13 @@ def listed_names(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     names, roster = names_of(log), [str(row["id"]) for row in roster_of(log)]
     bearers = Counter(names[person] for person in roster)
     return names | {
-        person: f"{names[person]} (số {number})"
+        person: phrase("summons.namesake", name=names[person], number=number)
         for number, person in enumerate(roster, 1)
         if bearers[names[person]] > 1
     }
 
 
-def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> str:
+def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> Finding:
     """Describes how an amendment changed the previous summons, and its stated reason."""
     data = line.data or {}
     then, now = ({row["id"]: row for row in summons["roster"]} for summons in (before, data))
@@ -70,26 +72,40 @@ def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> str
         return [new["name"] for old, new in both if any(old[f] != new[f] for f in fields)]
 
     hours = int((starts_at - line.time).total_seconds() // 3600)
-    notice = f"{hours} giờ trước giờ họp" if hours > 0 else "khi đã sát hoặc quá giờ họp"
-    renamed = [f"{a['name']} thành {b['name']}" for a, b in both if a["name"] != b["name"]]
-    parts = {
-        "bỏ khỏi danh sách": [row["name"] for person, row in then.items() if person not in now],
-        f"thêm vào danh sách {notice}": [r["name"] for p, r in now.items() if p not in then],
-        "sửa họ tên": renamed,
+    notice = (
+        phrase("summons.hours_before", hours=hours) if hours > 0 else phrase("summons.at_the_start")
+    )
+    renamed = [
+        phrase("summons.renaming", old=a["name"], new=b["name"])
+        for a, b in both
+        if a["name"] != b["name"]
+    ]
+    parts: dict[Text, Sequence[str]] = {
+        phrase("summons.removed"): [
+            row["name"] for person, row in then.items() if person not in now
+        ],
+        phrase("summons.added", when=notice): [r["name"] for p, r in now.items() if p not in then],
+        phrase("summons.renamed"): renamed,
         **{
             what: [new["name"] for old, new in both if old[field] != new[field] == value]
             for (field, value), what in STANDING_CHANGES.items()
         },
-        "đổi hoàn cảnh": differing("circumstance"),
-        "đổi chức vụ hoặc danh hiệu": differing("title", "honour"),
-        "chủ trì mới": [now[data["chair"]]["name"]] if data["chair"] != before["chair"] else [],
+        phrase("summons.circumstance"): differing("circumstance"),
+        phrase("summons.title"): differing("title", "honour"),
+        phrase("summons.chair"): [now[data["chair"]]["name"]]
+        if data["chair"] != before["chair"]
+        else [],
     }
-    changes = "; ".join(f"{what}: {', '.join(names)}" for what, names in parts.items() if names)
+    changes = join(
+        (join([what, join(names, ", ")], ": ") for what, names in parts.items() if names), "; "
+    )
     old, new = (_share(summons["eligibility"]) for summons in (before, data))
-    shares = f" Số không họp tập trung được: trước {old}; nay {new}." if old != new else ""
+    shares = phrase("summons.shares", old=old, new=new) if old != new else ""
     reason = str(data["reason"]).rstrip(". ")
-    return f"Dòng {line.seq} sửa danh sách triệu tập ({changes}). Lý do: “{reason}”.{shares}"
+    return finding(
+        "summons.amended", line.seq, seq=line.seq, changes=changes, reason=reason, shares=shares
+    )
 
 
 def _share(eligibility: Row) -> str:
-    return "{cannot_meet}/{denominator}, cần {needed}".format(**eligibility)
+    return phrase("summons.share", **eligibility)

@@ -8,6 +8,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.box_reader import CELL, COMMITTEE, LoggedBox
 from server.verify.log.paper_ballots import announcement_fault, sheet_of
@@ -58,30 +59,30 @@ class BoxVoteChecker:
         box, data = self.box, self.box.request
         expected = belenios.box_id(box.installation, box.session, box.motion, data["attempt"])
         if data["attempt"] <= attempt or box.id != expected:
-            return "mã hòm phiếu không phải của lần bỏ phiếu này"
+            return phrase("box_votes.other_box")
         if data["format"] != belenios.FORMAT:
-            return "hòm phiếu theo một mẫu khác"
+            return phrase("box_votes.other_format")
         if not set(box.board) <= set(elected):
-            return "ban kiểm phiếu không do chi bộ bầu"
+            return phrase("box_votes.board_not_elected")
         size = len(set(box.board))
         if size != len(box.board) or not size >= data["threshold"] == belenios.threshold(size):
-            return "số người của ban kiểm phiếu cần để mở hòm phiếu không đúng"
+            return phrase("box_votes.wrong_threshold")
         return ""
 
     def read(self, line: VerifiedEntry, data: Data) -> str:
         before, after = _STEPS.get(line.type, ("", self.stage))
         if self.stage != before or data.get("box", self.box.id) != self.box.id:
-            return "không đúng trình tự bỏ phiếu kín"
+            return phrase("box_votes.out_of_order")
         self.stage = after
         match line.type:
             case "box-keyed":
                 return self._keyed(data)
             case "vote-opened":
                 same = data["slip"] == self.box.request["slip"]
-                return "" if same else "mẫu phiếu khác với mẫu khi lập hòm phiếu"
+                return "" if same else phrase("box_votes.other_slip")
             case "slip-shown":
                 votes = self.opened is not None and data["person"] in self.opened.base
-                return "" if votes else "người mở phiếu không thuộc diện biểu quyết"
+                return "" if votes else phrase("box_votes.not_a_voter")
             case "box-closed":
                 return self._closed(data)
             case "box-share":
@@ -99,10 +100,9 @@ class BoxVoteChecker:
         self.last[ballot.member] = ballot.choice
         person = self.roll.people[ballot.member]
         if not (person.here or person.dropped):
-            return f"đồng chí {person.name} bỏ phiếu khi không có mặt"
+            return phrase("box_votes.absent", person=person.name)
         if (first := self.credentials.setdefault(credential, ballot.member)) != ballot.member:
-            names = person.name, self._name(first)
-            return "phiếu của đồng chí {} chép từ phiếu của đồng chí {}".format(*names)
+            return phrase("box_votes.copied", person=person.name, other=self._name(first))
         return ""
 
     def _name(self, person: str) -> str:
@@ -116,14 +116,14 @@ class BoxVoteChecker:
     def _keyed(self, data: Data) -> str:
         signatures = data["signatures"]
         if sorted(sig["trustee"] for sig in signatures) != sorted(self.box.trustees):
-            return "khóa hòm phiếu không có đủ chữ ký của hai máy chủ và ban kiểm phiếu"
+            return phrase("box_votes.key_unsigned")
         if len({sig["device"] for sig in signatures}) < len(signatures):
-            return "một máy ký khóa hòm phiếu thay cho hai bên"
+            return phrase("box_votes.one_device")
         for sig in signatures:
             statement = self.box.key_statement(data, sig)
             if sig["trustee"] in self.box.board and not self._signed(statement, sig["signature"]):
                 name = self._name(sig["trustee"])
-                return f"chữ ký của đồng chí {name} trên khóa hòm phiếu không đúng"
+                return phrase("box_votes.key_signature", person=name)
         return ""
 
     def _closed(self, data: Data) -> str:
@@ -132,31 +132,31 @@ class BoxVoteChecker:
         wrong = [voter for voter in self.last | listed if self.last.get(voter) != listed.get(voter)]
         if wrong:
             names = ", ".join(map(self._name, wrong))
-            return f"phiếu của đồng chí {names} bị bỏ sót, thay hoặc thêm vào hòm phiếu"
-        return "" if len(counted) == len(listed) else "có phiếu được tính hai lần"
+            return phrase("box_votes.other_ballots", people=names)
+        return "" if len(counted) == len(listed) else phrase("box_votes.counted_twice")
 
     def _share(self, line: VerifiedEntry, data: Data) -> str:
         trustee, opened = data["trustee"], self.opened
         if opened is None or trustee not in self.box.trustees or trustee in self.shares:
-            return "người mở hòm phiếu không giữ khóa, hoặc mở lần thứ hai"
+            return phrase("box_votes.not_a_trustee")
         self.shares[trustee] = data["tally"]
         if len(self.last) < fewest_ballots(opened.threshold.needed(opened.base.size), self.rules):
-            return f"mở hòm phiếu khi chỉ có {len(self.last)} phiếu"
+            return phrase("box_votes.too_few", count=len(self.last))
         if trustee in self.box.board:
             statement = self.box.share_statement(data)
             if line.actor != trustee or not self._signed(statement, data["signature"]):
-                return f"chữ ký mở hòm phiếu của đồng chí {self._name(trustee)} không đúng"
+                return phrase("box_votes.share_signature", person=self._name(trustee))
         return ""
 
     def _counted(self, data: Data) -> str:
         self.sheet = data["sheet"]
         board = len(self.shares.keys() & set(self.box.board))
         if not {CELL, COMMITTEE} <= self.shares.keys() or board < self.box.request["threshold"]:
-            return "có kết quả khi chưa đủ hai máy chủ và ban kiểm phiếu cùng mở hòm phiếu"
+            return phrase("box_votes.shares_missing")
         if set(self.shares.values()) != {belenios.digest(data["tally"])}:
-            return "các bên đã mở một tổng số phiếu khác"
+            return phrase("box_votes.other_sum")
         if self.sheet["returned"] != len(self.last):
-            return "số phiếu thu về khác với số phiếu trong hòm"
+            return phrase("box_votes.wrong_count")
         return ""
 
     def _announced(self, data: Data) -> str:

@@ -3,7 +3,9 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding, finding
 from server.verify.log import tasks
 from server.verify.log.authors import AUTHORS, CONVENER, ITSELF, SYSTEM
 from server.verify.log.box_reader import CELL, COMMITTEE
@@ -46,10 +48,10 @@ _STAGES: Mapping[str, tuple[str, ...]] = {
     "documents-numbered": ("ended",),
 }
 _SCORING = ("score-claimed", "score-agreed")  # since law 2 also under an agenda item
-_STRANGER = "nêu người không có trong danh sách"
-_DURING_VOTE = "đổi chương trình khi đang biểu quyết"
-_INELIGIBLE = "ghi rằng chi bộ không đủ điều kiện họp trực tuyến"
-_EXPOSED = "để người gọi nghe khi chiếu tài liệu không được họp qua điện thoại"
+_STRANGER = phrase("course.stranger")
+_DURING_VOTE = phrase("course.during_vote")
+_INELIGIBLE = phrase("course.ineligible")
+_EXPOSED = phrase("course.exposed")
 _PLACES = {
     "device": "remote",
     "vouch": "remote",
@@ -74,14 +76,14 @@ _FOLLOWED = frozenset(
 
 
 class ProcedureChecker:
-    """Checks the author and order of every entry, and collects faults as sentences.
+    """Checks the author and order of every entry, and collects its faults.
 
     It stops reporting after an entry that it needs but whose content was destroyed.
     """
 
     def __init__(self, first: Mapping[str, Any], roll: AttendanceChecker) -> None:
         self.roll = roll
-        self.faults: list[str] = []
+        self.faults: list[Finding] = []
         self.chair, self.deputy = str(first["chair"]), first["deputy"]
         self.convened_chair = self.chair
         self.vacancy = ChairVacancyChecker(first, roll)
@@ -126,13 +128,13 @@ class ProcedureChecker:
         self.read_lines += 1
         data = line.data or {}
         if not self._has_valid_author(line, data):
-            self._fault(line, "không do người có quyền ghi")
+            self._fault(line, phrase("course.wrong_author"))
         elif not self._in_its_stage(line):
-            self._fault(line, "không đúng trình tự buổi họp")
+            self._fault(line, phrase("course.out_of_order"))
         elif fault := self._contradiction(line, data) or self.drafts.contradiction(line, data):
             self._fault(line, fault)
         if self.breaking_off and line.type not in _BREAKING_OFF:
-            self._fault(line, "chen vào giữa lúc kết thúc buổi họp không có chủ trì")
+            self._fault(line, phrase("course.interrupts_end"))
         stage, item = self.stage, self.current
         self._follow(line, data)
         if item != self.current or (stage != self.stage and "recess" not in (stage, self.stage)):
@@ -146,7 +148,9 @@ class ProcedureChecker:
             self.leaders = {*(row["id"] for row in data["roster"]), *self.conveners}
 
     def _fault(self, line: VerifiedEntry, why: str) -> None:
-        self.faults.append(f"Dòng {line.seq} ({line.type}) {why}.")
+        self.faults.append(
+            finding("course.invalid", line.seq, seq=line.seq, type=line.type, why=why)
+        )
 
     def _has_valid_author(self, line: VerifiedEntry, data: Mapping[str, Any]) -> bool:
         person = str(data.get("person") or data.get("ballot", {}).get("member", ""))
@@ -212,87 +216,89 @@ class ProcedureChecker:
                 presiding = {data["chair"], data["deputy"] or data["chair"]}
                 hindered = sum(row["circumstance"] != "none" for row in rows)
                 checks = [
-                    (not data["reason"].strip(), "không ghi lý do"),
+                    (not data["reason"].strip(), phrase("course.no_reason")),
                     (not presiding <= {row["id"] for row in rows}, _STRANGER),
                     (not self.one_room and _ineligible(reckoned), _INELIGIBLE),
-                    (reckoned["cannot_meet"] > hindered, "tính điều kiện họp khác với danh sách"),
+                    (reckoned["cannot_meet"] > hindered, phrase("course.eligibility")),
                 ]
             case "checked-in":
                 place = _PLACES.get(data["how"])
                 offices = {self.chair, self.secretary}
                 vouched = offices <= self.vouchers.get(person, set()) or not self.vouching_known
                 checks = [
-                    (data["place"] != place, "ghi cách điểm danh không có ở nơi đó"),
-                    (self.one_room and place != "in_room", "ghi dự trực tuyến khi họp tập trung"),
+                    (data["place"] != place, phrase("course.wrong_place")),
+                    (self.one_room and place != "in_room", phrase("course.remote")),
                     (
                         data["how"] == "vouch" and not vouched,
-                        "ghi có mặt khi chủ trì và thư ký chưa cùng xác nhận",
+                        phrase("course.not_vouched"),
                     ),
                 ]
             case "call-vouched" if data["identified"]:
                 call = self.roll.telephones.calls.get(person)
                 vouchers = {line.actor, *(call.vouchers if call else ())} - {person}
                 alone = len(vouchers & {self.chair, self.secretary}) < 2
-                checks = [(alone, "nhận giọng khi chủ trì và thư ký chưa cùng xác nhận")]
+                checks = [(alone, phrase("course.voice_not_vouched"))]
             case "document-added":
-                checks = [(data["document"]["id"] in self.documents, "thêm tài liệu đã có")]
+                checks = [(data["document"]["id"] in self.documents, phrase("course.paper_twice"))]
             case "document-withdrawn":
                 gone = data["document"]["id"] not in self.documents
-                checks = [(gone, "thu hồi tài liệu không có trong nhật ký")]
+                checks = [(gone, phrase("course.withdraws_unknown"))]
             case "paper-shown":
                 unknown = data["document"] not in self.documents
                 exposed = self.roll.telephones.exposes_paper(line.type, data, data["document"])
-                checks = [(unknown, "chiếu tài liệu không có trong nhật ký"), (exposed, _EXPOSED)]
+                checks = [(unknown, phrase("course.shows_unknown")), (exposed, _EXPOSED)]
             case "call-admitted" | "telephones-held" if self.shown:
                 exposed = self.roll.telephones.exposes_paper(line.type, data, self.shown)
                 checks = [(exposed, _EXPOSED)]
             case "rescheduled":
                 past = parse_log_time(data["starts_at"]) <= line.time
-                checks = [(past, "dời buổi họp về quá khứ")]
+                checks = [(past, phrase("course.moved_to_past"))]
             case "adjourned":
-                checks = [(parse_log_time(data["until"]) <= line.time, "hoãn đến một lúc đã qua")]
+                checks = [
+                    (parse_log_time(data["until"]) <= line.time, phrase("course.adjourned_to_past"))
+                ]
             case "abandoned" | "closed":
                 since = self.vacancy.leaderless_since(self.stage) if self.breaking_off else None
                 claimed = data.get("leaderless_since", "")
                 differs = (parse_log_time(claimed) if claimed else None) != since
-                checks = [(differs, "nêu sai việc không còn ai được quyền chủ trì")]
+                checks = [(differs, phrase("course.leaderless"))]
             case "chair-taken":
                 stranger = person not in (self.deputy, self.convened_chair)
                 checks = [
-                    (stranger, "thay chủ trì mà không phải bí thư, phó bí thư"),
+                    (stranger, phrase("course.not_a_leader")),
                     (
                         not self.vacancy.may_take_chair(line, self.stage),
-                        "thay chủ trì khi chủ trì còn đó",
+                        phrase("course.chair_present"),
                     ),
                 ]
             case "chair-asked" | "chair-answered":
-                checks = [(person != self.chair, "nêu người không giữ quyền chủ trì")]
+                checks = [(person != self.chair, phrase("course.not_the_chair"))]
             case "chair-handed":
                 unfit = person not in self.roll.people or not self.roll.people[person].connected
-                checks = [(unfit, "giao chủ trì cho người không có mặt")]
+                checks = [(unfit, phrase("course.chair_absent"))]
             case "standing-noted":
                 early = data["standing"] != "as_convened" and not data["since"]
                 checks = [
-                    (person == self.chair, "cho chủ trì thôi dự họp khi chưa giao quyền chủ trì"),
-                    (voting, "đổi người được tính khi đang biểu quyết"),
-                    (early, "không ghi từ ngày nào"),
+                    (person == self.chair, phrase("course.chair_barred")),
+                    (voting, phrase("course.base_changed")),
+                    (early, phrase("course.no_date")),
                 ]
             case "item-started":
                 free = self.items.get(item) in ("waiting", "postponed")
                 busy = self.current is not None
-                checks = [(not free or busy, "bắt đầu một mục không đến lượt")]
+                checks = [(not free or busy, phrase("course.item_not_due"))]
             case "item-finished":
-                checks = [(self.current != item, "kết thúc một mục không đang bàn")]
+                checks = [(self.current != item, phrase("course.item_not_current"))]
             case "item-postponed":
                 late = self.items.get(item) not in ("waiting", "current")
-                checks = [(late, "hoãn một mục đã xong hoặc không có")]
+                checks = [(late, phrase("course.item_over"))]
             case "item-reopened":
                 over = self.items.get(item) in ("done", "postponed")
-                checks = [(not over, "quay lại một mục chưa xong"), (voting, _DURING_VOTE)]
+                checks = [(not over, phrase("course.item_unfinished")), (voting, _DURING_VOTE)]
             case "item-added":
                 checks = [
-                    (item in self.items, "bổ sung một mục đã có"),
-                    (data["agreed"] is not True, "bổ sung mục khi chi bộ chưa nhất trí"),
+                    (item in self.items, phrase("course.item_twice")),
+                    (data["agreed"] is not True, phrase("course.item_not_agreed")),
                     (voting, _DURING_VOTE),
                 ]
             case "floor-asked" | "floor-given":
@@ -300,34 +306,34 @@ class ProcedureChecker:
                 absent = known is None or not (known.here or known.dropped)
                 taken = line.type == "floor-given" and self.floor is not None
                 checks = [
-                    (absent, "cho người không có mặt phát biểu"),
-                    (taken, "cho phát biểu khi người khác đang nói"),
+                    (absent, phrase("course.speaker_absent")),
+                    (taken, phrase("course.floor_taken")),
                 ]
             case "floor-ended":
-                checks = [(self.floor != person, "kết thúc lượt nói của người không đang nói")]
+                checks = [(self.floor != person, phrase("course.not_speaking"))]
             case "message-said":
-                checks = [(not self.chat, "có tin nhắn khi chủ trì chưa cho nhắn tin")]
+                checks = [(not self.chat, phrase("course.chat_closed"))]
             case "note-added":
                 odd = data["id"] != f"n{self.notes + 1}"
                 unknown_item = data["item"] is not None and data["item"] not in self.items
                 checks = [
-                    (odd, "đánh số ghi chép không liên tục"),
-                    (unknown_item, "ghi về mục không có"),
+                    (odd, phrase("course.note_number")),
+                    (unknown_item, phrase("course.item_unknown")),
                 ]
             case "vote-extended":
                 closed = self.votes.get(data["motion"]) != "open"
                 short = parse_log_time(data["closes_at"]) <= line.time
-                checks = [(closed or short, "gia hạn một lần biểu quyết không đang mở")]
+                checks = [(closed or short, phrase("course.vote_not_open"))]
             case "objection-raised":
                 late = self.votes.get(data["motion"]) not in ("open", "closed")
-                checks = [(late, "ý kiến về một lần biểu quyết không còn chờ kết quả")]
+                checks = [(late, phrase("course.vote_over"))]
             case "recording-gap":
                 unsorted = data["number"] <= self.gap or data["from_ms"] > data["to_ms"]
-                checks = [(unsorted, "đánh số quãng trống không tăng dần")]
+                checks = [(unsorted, phrase("course.gap_number"))]
             case "documents-numbered":
                 kinds = [kind for kind, _ in data["numbers"]]
                 twice = self.numbered or len(set(kinds)) < len(kinds)
-                checks = [(twice, "cấp số văn bản hai lần")]
+                checks = [(twice, phrase("course.numbered_twice"))]
             case _:
                 pass
         return next((why for wrong, why in checks if wrong), "")

@@ -6,6 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
+from server.verify.catalogue import join, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.draft_tree import changed_besides, is_well_formed
 from voting.signing import statement_hash
@@ -90,9 +91,9 @@ class DraftChecker:
     def contradiction(self, line: VerifiedEntry, data: Data) -> str:
         """How the entry contradicts the entries before it; empty if it does not."""
         if line.type != "task-given" and self.tasks_owed:
-            return "đến khi việc giao trong nghị quyết chưa được ghi đủ"
+            return phrase("drafts.tasks_owed")
         if self.result and not self._carried_out(self.result, line, data):
-            return "để dự thảo khác với kết quả biểu quyết riêng" + self._where(line, data)
+            return join([phrase("drafts.against_vote"), self._where(line, data)], "")
         if line.type in DRAFT_ENTRY_TYPES:
             return self._about_draft(line, data)
         match line.type:
@@ -100,13 +101,13 @@ class DraftChecker:
                 return self._unaskable(data)
             case "vote-opened" if motion := self.motions.get(data["motion"]):
                 waiting = any(self.amendments[key]["item"] == motion["item"] for key in self.open)
-                passed_over = "bỏ qua đề nghị sửa chưa được xem xét" if waiting else ""
+                passed_over = phrase("drafts.passed_over") if waiting else ""
                 return self._unaskable(motion) or (passed_over if _is_whole(motion) else "")
             case "task-given" if self.tasks_owed or data["motion"] in self.motions:
                 task = {key: data[key] for key in ("person", "text", "due", "motion")}
-                return "" if [task] == self.tasks_owed[:1] else "giao việc khác với nghị quyết"
+                return "" if [task] == self.tasks_owed[:1] else phrase("drafts.other_task")
             case "task-withdrawn" if data["task"] in self.tasks:
-                return "bỏ một việc của nghị quyết đã thông qua"
+                return phrase("drafts.task_withdrawn")
             case _:
                 return ""
 
@@ -120,37 +121,37 @@ class DraftChecker:
     def _about_draft(self, line: VerifiedEntry, data: Data) -> str:
         name = data.get("amendment")
         if name is not None and name not in self.amendments:
-            return "nêu một đề nghị sửa không có"
+            return phrase("drafts.amendment_unknown")
         amendment = self.amendments.get(name or "", {})
         item = data.get("item") or amendment["item"]
         if item not in self.items:
-            return "ghi dự thảo ở một mục không được có dự thảo"
+            return phrase("drafts.not_allowed")
         if item in self.adopted or item == self.voting:
-            return "thay đổi dự thảo đang biểu quyết hoặc đã thông qua" + self._where(line, data)
+            return join([phrase("drafts.frozen"), self._where(line, data)], "")
         if data.get("comment") is not None and self.comments.get(data["comment"]) != item:
-            return "nêu một góp ý không có"
+            return phrase("drafts.comment_unknown")
         number = self.versions[item].number if item in self.versions else 0
         match line.type:
             case "draft-revised" if data["version"] != number + 1:
-                return "đánh số bản không liên tục"
+                return phrase("drafts.version_number")
             case "draft-revised" if statement_hash(self._revised(data).text) != data["hash"]:
-                return "ghi dự thảo không khớp với mã của nó" + self._where(line, data)
+                return join([phrase("drafts.wrong_hash"), self._where(line, data)], "")
             case "draft-revised" if not is_well_formed(self._revised(data).text["parts"]):
-                return "ghi dự thảo có ý nhỏ đặt sai chỗ hoặc bảng khác với lời của nó"
+                return phrase("drafts.malformed")
             case "draft-revised" if data["cause"] == "voted" and self.result is None:
-                return "sửa dự thảo theo một lần biểu quyết không có"
+                return phrase("drafts.vote_unknown")
             case "draft-withdrawn" | "amendment-proposed" | "comments-received" if (
                 not number or item in self.withdrawn
             ):
-                return "nói về một dự thảo không có"
+                return phrase("drafts.draft_unknown")
             case "amendment-proposed" if data["id"] != f"a{len(self.amendments) + 1}":
-                return "đánh số không liên tục"
+                return phrase("drafts.number")
             case "amendment-proposed" if data["version"] != number:
-                return "đề nghị sửa một bản không phải bản đang bàn"
+                return phrase("drafts.amends_other")
             case "amendment-withdrawn" if name not in self.open:
-                return "rút một đề nghị không còn chờ xem xét"
+                return phrase("drafts.not_pending")
             case "amendment-withdrawn" if data["person"] != amendment["person"]:
-                return "rút đề nghị của người khác"
+                return phrase("drafts.not_own")
             case _:
                 return ""
 
@@ -160,8 +161,8 @@ class DraftChecker:
             return ""
         before = self.versions[data["item"]]
         changed = _changed_places(before.text, self._revised(data).text)
-        named = ", ".join(changed[:_MAX_NAMED]) + "…" * (len(changed) > _MAX_NAMED)
-        return f" (khác bản số {before.number} ở {named})" if changed else ""
+        named = join([join(changed[:_MAX_NAMED], ", "), "…" * (len(changed) > _MAX_NAMED)], "")
+        return phrase("drafts.difference", version=before.number, places=named) if changed else ""
 
     def _unaskable(self, motion: Data) -> str:
         item, about = motion["item"], motion["draft"]
@@ -169,9 +170,9 @@ class DraftChecker:
             None if item in self.withdrawn or item in self.adopted else self.versions.get(item)
         )
         if version is None or (about["version"], about["hash"]) != (version.number, version.hash):
-            return "biểu quyết về một bản không phải bản đang bàn"
+            return phrase("drafts.votes_on_other")
         if _is_whole(motion) != (motion["decision"] == "resolution"):
-            return "biểu quyết về dự thảo không đúng loại"
+            return phrase("drafts.wrong_decision")
         return ""
 
     def _revised(self, data: Data) -> Version:
@@ -243,10 +244,10 @@ def _changed_places(old: Data, new: Data) -> list[str]:
     rows = [row for row in new["parts"] if row not in old["parts"]]
     kept = {row["id"] for row in new["parts"]}
     return [
-        *(["tên văn bản"] if old["title"] != new["title"] else []),
+        *([phrase("drafts.title")] if old["title"] != new["title"] else []),
         *(name for row, name in _places(new) if row in rows),
         *(name for row, name in _places(old) if row["id"] not in kept),
-        *(["bảng phân công"] if old["tasks"] != new["tasks"] else []),
+        *([phrase("drafts.tasks")] if old["tasks"] != new["tasks"] else []),
     ]
 
 
@@ -256,13 +257,19 @@ def _places(text: Data) -> Iterator[tuple[Data, str]]:
     for row in text["parts"]:
         if row["kind"] == "section":
             sections, counts = sections + 1, Counter()
-            yield row, f"tên phần thứ {sections}"
+            yield row, phrase("drafts.heading", number=sections)
         else:
             counts[row["kind"]] += 1
             usual = ("", f"{counts['point']}.")
-            name = f"{'điểm' if row['kind'] == 'point' else 'đoạn'} {counts[row['kind']]}"
+            name: str = phrase(
+                "drafts.point" if row["kind"] == "point" else "drafts.paragraph",
+                number=counts[row["kind"]],
+            )
             name = f"“{row['label']}”" if row.get("label", "") not in usual else name
-            yield row, f"{name} phần thứ {sections}" if sections else name
+            yield (
+                row,
+                phrase("drafts.in_section", place=name, number=sections) if sections else name,
+            )
 
 
 def _is_whole(motion: Data) -> bool:

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.people import AttendanceChecker
 from voting.ballot import Motion
@@ -18,16 +19,16 @@ from voting.paper import CONFIRMATIONS, PaperResult, Sheet, Slip, mismatches
 
 PAPER_ENTRY_TYPES = ("count-entered", "sheet-photographed", "count-confirmed", "count-announced")
 VERDICT_WORDS = {
-    "passed": "thông qua",
-    "failed": "không thông qua",
-    "elected": "trúng cử",
-    "tied": "bằng phiếu",
-    "not_elected": "không trúng cử",
-    "excellent": "hoàn thành xuất sắc nhiệm vụ",
-    "good": "hoàn thành tốt nhiệm vụ",
-    "fulfilled": "hoàn thành nhiệm vụ",
-    "unfulfilled": "không hoàn thành nhiệm vụ",
-    "unclassed": "chưa mức nào đủ phiếu",
+    "passed": phrase("paper_ballots.passed"),
+    "failed": phrase("paper_ballots.failed"),
+    "elected": phrase("paper_ballots.elected"),
+    "tied": phrase("paper_ballots.tied"),
+    "not_elected": phrase("paper_ballots.not_elected"),
+    "excellent": phrase("paper_ballots.excellent"),
+    "good": phrase("paper_ballots.good"),
+    "fulfilled": phrase("paper_ballots.fulfilled"),
+    "unfulfilled": phrase("paper_ballots.unfulfilled"),
+    "unclassed": phrase("paper_ballots.unclassed"),
 }
 
 
@@ -55,28 +56,28 @@ class PaperVoteChecker:
 
     def read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
         if not self.counting:
-            return "nằm ngoài lúc kiểm phiếu"
+            return phrase("paper_ballots.not_counting")
         if line.type == "count-announced":
             return self._announced(data)
         if line.actor not in self.board:
-            return "không do ban kiểm phiếu ghi"
+            return phrase("paper_ballots.not_the_board")
         if line.type == "count-confirmed":
             return self._confirmed(line, data)
         self.changed, self.confirmed = line.seq, {}
         if line.type == "sheet-photographed":
             self.photo = hashlib.sha256(base64.b64decode(data["jpeg"])).hexdigest()
-            return "" if self.photo == data["sha256"] else "ảnh biên bản không khớp với mã của nó"
+            return "" if self.photo == data["sha256"] else phrase("paper_ballots.photo_altered")
         self.figures = data["sheet"]
         wrong = any(mismatches(self.method.slip, sheet_of(data["sheet"]), len(self.voters)))
-        return "số phiếu cộng lại không khớp" if wrong else ""
+        return phrase("counting.wrong_sum") if wrong else ""
 
     def _confirmed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
         statement, seen = data["statement"], data["statement"]["seen_seq"]
         key = self.roll.people[line.actor].keys.get(statement["device"])
         if key is None or not key.verify(statement, data["signature"]):
-            return "chữ ký xác nhận không đúng"
+            return phrase("paper_ballots.wrong_signature")
         if not 0 < self.changed <= seen < line.seq:
-            return "xác nhận khi chưa thấy số liệu và ảnh"
+            return phrase("paper_ballots.unseen")
         expected = {
             "purpose": "count",
             "installation": self.motion.installation,
@@ -91,14 +92,14 @@ class PaperVoteChecker:
             "seen_head": self.heads[seen - 1],
         }
         if statement != expected:
-            return "máy đã ký số liệu, ảnh hoặc nhật ký khác"
+            return phrase("paper_ballots.signed_other")
         self.confirmed[line.actor] = key.key_id
         return ""
 
     def _announced(self, data: Mapping[str, Any]) -> str:
         self.counting = False
         if not self.figures or not self.photo or len(set(self.confirmed.values())) < CONFIRMATIONS:
-            return "công bố khi chưa đủ số liệu, ảnh biên bản và hai xác nhận"
+            return phrase("paper_ballots.incomplete")
         result = self.method.count(self.motion.base, self.motion.threshold, sheet_of(self.figures))
         self.result = result.sentence_vi
         return announcement_fault(result, data)
@@ -107,7 +108,7 @@ class PaperVoteChecker:
 def announcement_fault(count: PaperResult, announced: Mapping[str, Any]) -> str:
     claimed = [announced[name] for name in ("base", "needed", "verdicts", "passed", "sentence")]
     if claimed != [count.base, count.needed, list(count.verdicts), count.passed, count.sentence_vi]:
-        return f"kết quả công bố khác với tính lại từ số phiếu (“{count.sentence_vi}”)"
+        return phrase("paper_ballots.wrong_result", actual=count.sentence_vi)
     return ""
 
 

@@ -5,8 +5,9 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import Findings
+from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
 from server.verify.log.telephone import CallChecker
 from voting.attendance import Attendee
@@ -17,8 +18,8 @@ from voting.signing import PublicKey
 
 LONGEST_ISSUER = 200  # characters shown; the cell wrote it
 _FACTORS = {
-    "local": "bước thứ hai do máy chủ của chi bộ kiểm tra",
-    "provider": "bước thứ hai do nơi đó kiểm tra",
+    "local": phrase("check_ins.local_factor"),
+    "provider": phrase("check_ins.provider_factor"),
 }
 
 
@@ -56,7 +57,7 @@ class Person:
 
 
 class AttendanceChecker:
-    """Checks every entry about attendance, and collects faults as sentences."""
+    """Checks every entry about attendance, and collects its faults."""
 
     def __init__(self, first: Mapping[str, Any]) -> None:
         self.installation = str(first["installation"])
@@ -64,7 +65,7 @@ class AttendanceChecker:
         self.convened = {name: person.standing for name, person in self.people.items()}
         self.member_ids = {row["id"]: row["member_id"] for row in first["roster"]}
         self.former: dict[str, Person] = {}  # whom an amendment took off the roster
-        self.faults: list[str] = []
+        self.faults: list[Finding] = []
         self.certificates = 0
         self.revocations = 0
         self.signed_check_ins = 0
@@ -93,7 +94,7 @@ class AttendanceChecker:
         self._read(line, heads)
         before = self.telephones.counted
         if fault := self.telephones.read(line):
-            self.faults.append(f"Cuộc gọi điện thoại ở dòng {line.seq}: {fault}.")
+            self.faults.append(finding("check_ins.call_invalid", line.seq, seq=line.seq, why=fault))
         for name in before ^ self.telephones.counted:
             person = self.people[name]
             if name not in before and person.dropped:
@@ -146,7 +147,7 @@ class AttendanceChecker:
 
     def _readmitted(self, line: VerifiedEntry, person: Person) -> None:
         if not person.removed or person.barred:
-            self.faults.append(f"Dòng {line.seq} mời vào lại một người không thể mời vào lại.")
+            self.faults.append(finding("check_ins.readmitted", line.seq, seq=line.seq))
             return
         person.removed = person.connected = False
         if person.was_checked_in:
@@ -158,7 +159,7 @@ class AttendanceChecker:
         ids = listed | self.member_ids
         once = len(listed) == len(rows) and len(set(ids.values())) == len(ids)
         if not once or not listed.items() <= ids.items():
-            self.faults.append(f"Danh sách ở dòng {line.seq} ghi trùng hoặc tráo đổi người.")
+            self.faults.append(finding("check_ins.roster_invalid", line.seq, seq=line.seq))
         self.member_ids, known, self.people = ids, self.former | self.people, {}
         for row in rows:
             fresh = _person(row)
@@ -188,13 +189,13 @@ class AttendanceChecker:
         try:
             key = PublicKey.from_text(data["spki"])
         except VotingError:
-            self.faults.append(f"Khóa máy ở dòng {line.seq} không dùng được.")
+            self.faults.append(finding("check_ins.key_unusable", line.seq, seq=line.seq))
             return
         if key.key_id != data["key_id"] or line.actor != data["person"]:
-            self.faults.append(f"Chứng nhận khóa máy ở dòng {line.seq} không khớp.")
+            self.faults.append(finding("check_ins.certificate_invalid", line.seq, seq=line.seq))
             return
         if key.key_id in person.revoked:
-            self.faults.append(f"Khóa máy đã thu hồi lại được chứng nhận ở dòng {line.seq}.")
+            self.faults.append(finding("check_ins.certified_again", line.seq, seq=line.seq))
             return
         person.keys[key.key_id] = key
         self.certificates += 1
@@ -202,7 +203,7 @@ class AttendanceChecker:
     def _revoked(self, line: VerifiedEntry, person: Person, data: Mapping[str, Any]) -> None:
         by = data["person"] if data["by"] == "member" else "system"
         if line.actor != by or person.keys.pop(data["key_id"], None) is None:
-            self.faults.append(f"Thu hồi khóa máy ở dòng {line.seq} không hợp lệ.")
+            self.faults.append(finding("check_ins.revocation_invalid", line.seq, seq=line.seq))
             return
         person.revoked[data["key_id"]] = line.seq
         self.revocations += 1
@@ -211,12 +212,12 @@ class AttendanceChecker:
         self, line: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
     ) -> None:
         if person.barred:
-            self.faults.append(f"Điểm danh ở dòng {line.seq}: đồng chí ấy không được dự họp.")
+            self.faults.append(finding("check_ins.barred", line.seq, seq=line.seq))
             return
         if data["how"] == "device":
             fault = self._signed(line, person, data, heads)
             if fault:
-                self.faults.append(f"Điểm danh ở dòng {line.seq}: {fault}.")
+                self.faults.append(finding("check_ins.invalid", line.seq, seq=line.seq, why=fault))
                 return
             self.signed_check_ins += 1
         person.unmarked = replace(person, unmarked=None) if data["how"] == "secretary" else None
@@ -228,7 +229,7 @@ class AttendanceChecker:
     def _struck(self, line: VerifiedEntry, person: Person) -> None:
         before = person.unmarked
         if before is None or not person.here:
-            self.faults.append(f"Dòng {line.seq} xóa một điểm danh không do thư ký ghi.")
+            self.faults.append(finding("check_ins.struck", line.seq, seq=line.seq))
             return
         cut_off = before.dropped and (before.by_telephone or not person.connected)
         person.by_telephone = before.by_telephone
@@ -242,20 +243,20 @@ class AttendanceChecker:
         statement = data["statement"] or {}
         key = person.keys.get(statement.get("device", ""))
         if statement.get("device") in person.revoked:
-            return f"khóa máy đã thu hồi ở dòng {person.revoked[statement['device']]}"
+            return phrase("check_ins.key_revoked", seq=person.revoked[statement["device"]])
         if statement.get("purpose") != "check-in":
-            return "chữ ký trên một việc khác"
+            return phrase("check_ins.other_purpose")
         if key is None or statement.get("member") != data["person"]:
-            return "máy chưa được chứng nhận trước đó trong nhật ký"
+            return phrase("check_ins.not_certified")
         if not key.verify(statement, data["signature"] or ""):
-            return "chữ ký không đúng"
+            return phrase("check_ins.wrong_signature")
         if statement["session"] != line.session or statement["installation"] != self.installation:
-            return "của buổi họp khác"
+            return phrase("check_ins.other_session")
         seen = statement["seen_seq"]
         if not self.roll_seq <= seen < line.seq or heads[seen - 1] != statement["seen_head"]:
-            return "máy đã thấy một nhật ký khác"
+            return phrase("check_ins.other_log")
         if statement["counter"] <= person.check_ins.get(key.key_id, 0):
-            return "dùng lại một điểm danh cũ"
+            return phrase("check_ins.replayed")
         person.check_ins[key.key_id] = statement["counter"]
         return ""
 
@@ -285,17 +286,15 @@ def report_single_sign_on(log: Sequence[VerifiedEntry], findings: Findings) -> N
             issuer = str(sso.get("issuer"))[:LONGEST_ISSUER]
             ways.setdefault((issuer, sso["factor"]), {})[str(data["person"])] = None
         else:
-            findings.broken(f"Điểm danh ở dòng {line.seq} ghi cách đăng nhập không hợp lệ.")
+            findings.add("check_ins.sign_in_invalid", line.seq, seq=line.seq)
     names = names_of(log) if ways else {}
     for (issuer, factor), people in ways.items():
         listed = ", ".join(names.get(person, person) for person in people)
-        findings.ok(f"Nhật ký ghi đã đăng nhập qua {issuer}, {_FACTORS[factor]}: {listed}.")
+        findings.add(
+            "check_ins.single_sign_on", issuer=issuer, factor=_FACTORS[factor], people=listed
+        )
         if factor == "provider":
-            findings.note(
-                f"{len(people)} đồng chí điểm danh sau khi đăng nhập qua {issuer}, không nhập mã "
-                "đăng nhập ở máy chủ của chi bộ.",
-                "witnesses",
-            )
+            findings.add("check_ins.no_local_code", count=len(people), issuer=issuer)
 
 
 def report_passkey_alone(log: Sequence[VerifiedEntry], findings: Findings) -> None:
@@ -309,8 +308,8 @@ def report_passkey_alone(log: Sequence[VerifiedEntry], findings: Findings) -> No
         if allowed and data["passkey_alone"] is True and "sso" not in data:
             people[str(data["person"])] = None
         else:
-            findings.broken(f"Điểm danh ở dòng {line.seq} ghi cách đăng nhập không hợp lệ.")
+            findings.add("check_ins.sign_in_invalid", line.seq, seq=line.seq)
     if people:
         names = names_of(log)
         listed = ", ".join(names.get(person, person) for person in people)
-        findings.ok(f"Nhật ký ghi đã đăng nhập bằng mở khóa máy, không nhập mật khẩu: {listed}.")
+        findings.add("check_ins.passkey_alone", people=listed)

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings
 from voting.matter import OFFICES, PROCEDURE
@@ -15,28 +16,22 @@ def note_rule_differences(rules: RuleSet, day: date, findings: Findings) -> None
     """Notes where the log's rules differ from the built-in ones; people must check the source."""
     decided = [rule for rule in rules.entries if rule.confidence is Confidence.DECIDED]
     for document, number in Counter(rule.source for rule in decided).items():
-        findings.note(
-            f"{number} quy định được đặt hoặc xác nhận theo văn bản {document}.", "lawful"
-        )
+        findings.add("log_rules.decided", count=number, document=document)
     known = {rule.key: rule for rule in rules_at(day).entries}
     stated = {rule.key for rule in (*rules.entries, *UNSAID)}
     unsaid = dict.fromkeys(known[key].note_vi.rstrip(".") for key in sorted(known.keys() - stated))
     if unsaid:
-        findings.note(
-            "Nhật ký không ghi những quy định mà chương trình kiểm tra này biết, cần hỏi lại: "
-            f"{'; '.join(unsaid)}.",
-            "lawful",
-        )
+        findings.add("log_rules.unstated", rules="; ".join(unsaid))
     for rule in rules.entries:
         default = known.get(rule.key, rule)
         if rule.value == default.value or rule in UNSAID:
             continue
-        if permitted := rule in decided and default.adjustable:
-            who = "Quy định theo văn bản mà chi bộ dẫn, khác mức có sẵn"
-        else:
-            who = "Nhật ký ghi khác với văn bản mà chương trình kiểm tra này biết, cần hỏi lại"
-        sentence = f"{who}: {default.note_vi}{_compared(rule.value, default.value)}"
-        findings.note(sentence, "lawful", doubt=not permitted)
+        permitted = rule in decided and default.adjustable
+        findings.add(
+            "log_rules.adjusted" if permitted else "log_rules.differs",
+            rule=default.note_vi,
+            values=_compared(rule.value, default.value),
+        )
 
 
 def note_decision_mismatches(
@@ -45,19 +40,20 @@ def note_decision_mismatches(
     """Flags agenda items whose vote used another decision type (majority) than was planned."""
     payloads = [entry.data or {} for entry in log if entry.type in ("convened", "motion-proposed")]
     results = (entry for entry in log if entry.type in ("vote-announced", "count-announced"))
-    announced = {(entry.data or {}).get("motion") for entry in results}
+    announced = {(entry.data or {}).get("motion"): entry.seq for entry in results}
     motions = [motion for motion in payloads[1:] if motion.get("motion") in announced]
     for item in payloads[0].get("items", ()) if payloads else ():
         voted = [motion for motion in motions if motion["item"] == item["id"]]
         kinds = [motion["decision"] for motion in voted]
         wanted = item.get("decision") or ""
         if wanted and kinds and wanted not in kinds:
-            findings.note(
-                f"Mục {item['number']} được triệu tập để quyết định theo mức “"
-                f"{_majority(rules, wanted)}”, nhưng đã biểu quyết theo mức “"
-                f"{_majority(rules, kinds[-1])}”: cần hỏi lại.",
-                "lawful",
-                doubt=not all(map(_preliminary, voted)),
+            preliminary = all(map(_preliminary, voted))
+            findings.add(
+                "log_rules.preliminary_majority" if preliminary else "log_rules.other_majority",
+                announced[voted[-1]["motion"]],
+                item=item["number"],
+                planned=_majority(rules, wanted),
+                used=_majority(rules, kinds[-1]),
             )
 
 
@@ -74,17 +70,17 @@ def _majority(rules: RuleSet, decision: str) -> str:
 
 
 _WORDS: Mapping[RuleValue, str] = {
-    None: "không đặt",
-    True: "có",
-    False: "không",
-    "official": "trên tổng số đảng viên chính thức",
-    "official_not_exempt": "trên số đảng viên chính thức không được miễn",
-    "present": "trên số có mặt",
-    "election": "theo quy chế bầu cử",
-    "more_than_half": "hơn một nửa",
-    "at_least_two_thirds": "ít nhất hai phần ba",
-    "open": "công khai",
-    "secret": "phiếu kín",
+    None: phrase("log_rules.unset"),
+    True: phrase("log_rules.yes"),
+    False: phrase("log_rules.no"),
+    "official": phrase("log_rules.official"),
+    "official_not_exempt": phrase("log_rules.official_not_exempt"),
+    "present": phrase("log_rules.present"),
+    "election": phrase("log_rules.election"),
+    "more_than_half": phrase("log_rules.more_than_half"),
+    "at_least_two_thirds": phrase("log_rules.at_least_two_thirds"),
+    "open": phrase("log_rules.open"),
+    "secret": phrase("log_rules.secret"),
 }
 
 
@@ -93,7 +89,7 @@ def _compared(logged: RuleValue, default: RuleValue) -> str:
     if isinstance(default, tuple) or isinstance(logged, tuple):
         return ""
     there, here = (_word(value) for value in (logged, default))
-    return f" Trong nhật ký: {there}; mức có sẵn: {here}."
+    return phrase("log_rules.values", logged=there, default=here)
 
 
 def _word(value: RuleValue) -> str:

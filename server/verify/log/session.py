@@ -6,15 +6,16 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
+from server.verify.catalogue import phrase
+from server.verify.chain import VIETNAM as VIETNAM
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import Finding, Findings, Level, fingerprint
+from server.verify.findings import Finding, Findings, Level, finding, fingerprint
 from server.verify.log import tasks
 from server.verify.log.amendments import AMENDED, amendment_note
 from server.verify.log.course import ProcedureChecker
 from server.verify.log.drafts import DRAFT_ENTRY_TYPES
 from server.verify.log.people import AttendanceChecker, report_passkey_alone, report_single_sign_on
 from server.verify.log.rules import note_decision_mismatches, note_rule_differences
-from server.verify.log.tasks import VIETNAM as VIETNAM
 from server.verify.log.telephone import HOLD_ENTRY_TYPES
 from server.verify.log.votes import VoteChecker
 from voting.electorate import quorum, voting_base
@@ -70,11 +71,11 @@ def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> Recomputed
     """Recomputes attendance and votes from the log; None if its first entry is unusable."""
     first = log[0].data
     if first is None:
-        findings.erased("Dòng triệu tập đã hủy nội dung nên không tính lại được người và phiếu.")
+        findings.add("log.summons_erased", 1)
         return None
     rules = rules_of_log(first["rules"])
     if rules.version != first["rule_version"]:
-        findings.broken("Bộ quy định ghi ở dòng 1 không đúng phiên bản mà nó nêu.")
+        findings.add("log.rules_version", 1)
         return None
     reader, uncounted = SessionChecker(log, rules), uncounted_types(log)
     for entry in log:
@@ -104,9 +105,9 @@ class SessionChecker:
         self.minutes_hash = ""
         self.minutes_agreed = False
         self.end: VerifiedEntry | None = None
-        self.faults: list[str] = []
+        self.faults: list[Finding] = []
         self.gaps = 0
-        self.noted: list[str] = []  # of standings and amendments, since the convening
+        self.noted: list[Finding] = []  # of standings and amendments, since the convening
         self.summons: Mapping[str, Any] = first  # or its last amendment
         self.sealed: list[str] = []  # SHA-256 of each report, as the log states them
         self.returned = ""  # of the report that was returned last, if nothing came after
@@ -118,7 +119,7 @@ class SessionChecker:
     def read(self, line: VerifiedEntry) -> None:
         data = line.data or {}
         if self.end is not None and line.type not in AFTER_END:
-            self.faults.append(f"Dòng {line.seq} ghi thêm sau khi buổi họp đã kết thúc.")
+            self.faults.append(finding("log.after_end", line.seq, seq=line.seq))
         try:
             # An amendment's chair is looked up on its own roster.
             if line.type == AMENDED:
@@ -129,7 +130,7 @@ class SessionChecker:
             self.count.read(line)
             self._read(line, data)
         except (KeyError, TypeError, ValueError, VotingError):
-            self.faults.append(f"Nội dung dòng {line.seq} không đúng mẫu.")
+            self.faults.append(finding("log.malformed", line.seq, seq=line.seq))
 
     def note_erased(self, line: VerifiedEntry) -> None:
         """Notes an erased entry, so that later mismatches are not reported as tampering."""
@@ -139,17 +140,16 @@ class SessionChecker:
         if line.type in ENDS:
             self.end = line
 
-    def _faults(self) -> tuple[list[str], ...]:
+    def _faults(self) -> tuple[list[Finding], ...]:
         return self.roll.faults, self.count.faults, self.faults, self.course.faults
 
-    def _verdict(self, findings: Findings, faults: list[str], fine: str) -> None:
+    def _verdict(self, findings: Findings, faults: list[Finding], fine: Finding) -> None:
         certain = self.faults_before.get(id(faults), len(faults))
-        for fault in faults[:certain]:
-            findings.broken(fault)
+        findings.found += faults[:certain]
         for fault in faults[certain:]:
-            findings.erased(f"Sau khi nội dung dòng {self.erased[0]} đã hủy: {fault}")
+            findings.add("log.after_erasure", fault.moment, seq=self.erased[0], what=fault.sentence)
         if not faults:
-            findings.ok(fine)
+            findings.found.append(fine)
 
     def _read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         match line.type:
@@ -162,36 +162,34 @@ class SessionChecker:
                 self._roll_finished(line, data)
             case "minutes-read":
                 if hashlib.sha256(data["text"].encode()).hexdigest() != data["hash"]:
-                    self.faults.append(f"Biên bản đọc ở dòng {line.seq} không khớp với mã của nó.")
+                    self.faults.append(finding("log.minutes_hash", line.seq, seq=line.seq))
                 self.minutes_hash, self.minutes_agreed = data["hash"], False
             case "item-reopened":
                 self.minutes_hash, self.minutes_agreed = "", False
             case "minutes-agreed":
                 self.minutes_agreed = data["hash"] == self.minutes_hash
                 if data["hash"] != self.minutes_hash:
-                    self.faults.append(f"Biên bản thông qua ở dòng {line.seq} không phải bản đọc.")
+                    self.faults.append(finding("log.other_minutes_agreed", line.seq, seq=line.seq))
             case "standing-noted":
                 self._noted(line, data)
             case "opened":
                 self.recording = data["recorder"] == "recording"
-                self._must_record(line, "Khai mạc")
+                self._must_record(line, phrase("log.opening"))
             case "recorder-changed":
                 self.gaps += data["state"] == "stopped"
                 self.recording = data["state"] == "recording"
             case "vote-opened":
-                self._must_record(line, "Bắt đầu biểu quyết")
+                self._must_record(line, phrase("log.voting"))
             case "vote-announced" | "count-announced":
-                self._must_record(line, "Công bố kết quả")
+                self._must_record(line, phrase("log.announcing"))
             case "head-witnessed":
                 if self.heads[data["seq"] - 1] != data["head"]:
-                    self.faults.append(f"Cấp trên xác nhận một nhật ký khác ở dòng {line.seq}.")
+                    self.faults.append(finding("log.other_head", line.seq, seq=line.seq))
             case "report-sealed":
                 self.sealed.append(data["sha256"])
             case "report-reviewed":
                 if data["sha256"] not in self.sealed:
-                    self.faults.append(
-                        f"Ý kiến ở dòng {line.seq} không về báo cáo nào trong nhật ký."
-                    )
+                    self.faults.append(finding("log.review_unknown", line.seq, seq=line.seq))
                 self.returned = data["sha256"] if data["state"] == "returned" else ""
             case "report-corrected":
                 self._corrected(line, data)
@@ -207,25 +205,34 @@ class SessionChecker:
         person, document = data["person"], data["document"]
         name = self.roll.people[person].name
         if data["standing"] == "as_convened":
-            self.noted.append(f"Từ dòng {line.seq}, đồng chí {name} được tính lại: {document}.")
+            self.noted.append(
+                finding("log.reinstated", line.seq, seq=line.seq, person=name, document=document)
+            )
             return
         voted = sum(
             person in put.ballots or (motion, person) in self.count.ledger.counting
             for motion, put in self.count.motions.items()
         )
-        before = f" Trước đó {voted} phiếu của đồng chí ấy đã được tính." if voted else ""
+        before = phrase("log.voted_before", count=voted) if voted else ""
         since = date.fromisoformat(data["since"])
         self.noted.append(
-            f"Từ dòng {line.seq}, đồng chí {name} không dự và không được tính: "
-            f"{_BARRED[data['standing']]} từ ngày {since:%d/%m/%Y}, theo {document}; cần đối chiếu "
-            f"văn bản.{before}"
+            finding(
+                "log.barred",
+                line.seq,
+                seq=line.seq,
+                person=name,
+                standing=_BARRED[data["standing"]],
+                day=f"{since:%d/%m/%Y}",
+                document=document,
+                ballots=before,
+            )
         )
 
     def _ruled(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """Switches to the rules that a rescheduling brought, after checking their version."""
         rules = rules_of_log(data["rules"])
         if rules.version != data["rule_version"]:
-            self.faults.append(f"Bộ quy định ghi ở dòng {line.seq} không đúng phiên bản nêu ở đó.")
+            self.faults.append(finding("log.new_rules_version", line.seq, seq=line.seq))
         self.written_rules, rules = rules, held_under(rules, self.kind, self.mode)
         self.rules = self.count.rules = self.course.vacancy.rules = rules
 
@@ -234,13 +241,13 @@ class SessionChecker:
         self.corrections += 1
         newest = self.sealed[-1] if self.sealed else ""
         if data["version"] != self.corrections + 1:
-            self.faults.append(f"Phần bổ sung ở dòng {line.seq} đánh số bản không liên tục.")
+            self.faults.append(finding("log.correction_number", line.seq, seq=line.seq))
         if not self.returned or not data["corrects"] == self.returned == newest:
-            self.faults.append(f"Phần bổ sung ở dòng {line.seq} không trả lời lần trả lại nào.")
+            self.faults.append(finding("log.correction_unasked", line.seq, seq=line.seq))
 
     def _must_record(self, line: VerifiedEntry, act: str) -> None:
         if self.rules.flag("recording.required") and not self.recording:
-            self.faults.append(f"{act} ở dòng {line.seq} khi máy ghi đang dừng.")
+            self.faults.append(finding("log.unrecorded", line.seq, act=act, seq=line.seq))
 
     def _roll_finished(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         standings = [person.standing for person in self.roll.people.values()]
@@ -249,11 +256,16 @@ class SessionChecker:
         count = quorum(base, here, self.rules)
         present = count.present
         if self.rules.share("quorum.of_summoned") and not count.floor_met:
-            self.faults.append(f"Dòng {line.seq} kết thúc điểm danh khi chưa đủ tỷ lệ dự họp.")
+            self.faults.append(finding("log.no_quorum", line.seq, seq=line.seq))
         if data["present"] != present:
             self.faults.append(
-                f"Dòng {line.seq} ghi {data['present']} đồng chí được biểu quyết có mặt; "
-                f"tính lại từ nhật ký là {present}."
+                finding(
+                    "log.wrong_present",
+                    line.seq,
+                    seq=line.seq,
+                    stated=data["present"],
+                    actual=present,
+                )
             )
 
     def _closed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
@@ -261,13 +273,19 @@ class SessionChecker:
         for name, number in counts.items():
             if data[name] != number:
                 self.faults.append(
-                    f"Số liệu bế mạc ở dòng {line.seq} ghi {_NAMES[name]} {data[name]}; "
-                    f"tính lại từ nhật ký là {number}."
+                    finding(
+                        "log.wrong_figure",
+                        line.seq,
+                        seq=line.seq,
+                        figure=_NAMES[name],
+                        stated=data[name],
+                        actual=number,
+                    )
                 )
         if data["minutes_hash"] != self.minutes_hash:
-            self.faults.append("Biên bản khi bế mạc không phải bản đã đọc.")
+            self.faults.append(finding("log.other_minutes_closed", line.seq))
         if not self.minutes_agreed:
-            self.faults.append("Bế mạc khi biên bản đọc lần cuối chưa được thông qua.")
+            self.faults.append(finding("log.minutes_not_agreed", line.seq))
 
     def _counts(self) -> dict[str, int]:
         people = self.roll.people.values()
@@ -287,51 +305,41 @@ class SessionChecker:
         if not guests:
             return ""
         own = len(self.roll.people) - len(guests)
-        return (
-            f"; {own} đảng viên của chi bộ, {len(guests)} đảng viên từ nơi khác đến sinh hoạt "
-            "tạm thời, không biểu quyết"
-        )
+        return phrase("log.guests", own=own, guests=len(guests))
 
     def report_findings(self, findings: Findings) -> RecomputedSession:
         roll, count = self.roll, self.count
         if self.erased:
             lines = ", ".join(map(str, self.erased))
-            findings.erased(
-                f"Nội dung dòng {lines} đã hủy: số liệu, phiếu và kết quả dựa vào đó không tính "
-                "lại được."
-            )
+            findings.add("log.erased", self.erased[0], entries=lines)
         self._verdict(findings, roll.faults, _signed(roll.certificates, roll.signed_check_ins))
         report_single_sign_on(self.log, findings)
         report_passkey_alone(self.log, findings)
         self._verdict(findings, count.faults, _recounted(count.ballots, count.announced))
-        fine = f"Số có mặt, biên bản và trình tự khớp với tính lại từ nhật ký{self._guests()}."
+        fine = finding("log.recomputed", guests=self._guests())
         self._verdict(findings, self.faults, fine)
-        fine = f"{self.course.read_lines} dòng đều do người có quyền ghi, đúng trình tự buổi họp."
+        fine = finding("log.in_order", count=self.course.read_lines)
         self._verdict(findings, self.course.faults, fine)
         if self.course.blind:
-            findings.note("Các dòng sau chỗ đã hủy nội dung không kiểm được người ghi và trình tự.")
+            findings.add("log.order_unchecked")
         day = self.course.vacancy.starts_at.astimezone(VIETNAM).date()
         note_rule_differences(self.written_rules, day, findings)
         if self.mode == ONE_ROOM:
-            findings.note(
-                "Buổi họp tập trung, không ghi âm, ghi hình: ai có mặt chỉ dựa vào điểm danh.",
-                "witnesses",
-            )
+            findings.add("log.one_room")
         first = self.log[0].data or {}
         if first.get("kind") in PARTIAL:
-            part = "chi ủy" if first["kind"] == "committee" else "tổ đảng"
-            findings.note(
-                f"Đây là buổi họp của {part}, không phải của cả chi bộ: đa số chỉ tính trong "
-                f"{len(roll.people)} đồng chí được triệu tập.",
-                "lawful",
+            part = (
+                phrase("log.cell_committee")
+                if first["kind"] == "committee"
+                else phrase("log.group")
             )
+            findings.add("log.partial", body=part, count=len(roll.people))
         note_decision_mismatches(self.log, self.rules, findings)
-        for note in (*self.noted, *count.notes):
-            findings.note(note, "lawful")
+        findings.found += [*self.noted, *count.notes]
         if self.gaps:
-            findings.gap(f"Máy ghi đã dừng {self.gaps} lần trong buổi họp.")
+            findings.gap("log.recorder_stopped", count=self.gaps)
         if self.end is None:
-            findings.gap("Buổi họp chưa kết thúc trong nhật ký này.")
+            findings.gap("log.not_ended")
         return RecomputedSession(
             self.log[0].session,
             roll.installation,
@@ -345,15 +353,15 @@ class SessionChecker:
 
 
 _BARRED = {
-    "suspended": "bị đình chỉ sinh hoạt",
-    "prosecuted": "bị khởi tố, truy tố hoặc tạm giam",
+    "suspended": phrase("summons.suspended"),
+    "prosecuted": phrase("summons.prosecuted"),
 }
 _NAMES = {
-    "members": "tổng số",
-    "official": "đảng viên chính thức",
-    "attended": "có mặt",
-    "absent_with_reason": "vắng có lý do",
-    "absent": "vắng không lý do",
+    "members": phrase("log.members"),
+    "official": phrase("log.official"),
+    "attended": phrase("log.attended"),
+    "absent_with_reason": phrase("log.absent_with_reason"),
+    "absent": phrase("log.absent"),
 }
 
 
@@ -379,33 +387,39 @@ def check_witness(
         if key is None:
             strange.append(entry.seq)
         elif not key.verify(statement, entry.data["signature"]):
-            findings.broken(f"Chữ ký của cấp trên ở dòng {entry.seq} không đúng.")
+            findings.add("log.countersignature_invalid", entry.seq, seq=entry.seq)
             return
         elif entry.type == "report-reviewed":
-            what = "chấp nhận" if entry.data["state"] == "accepted" else "trả lại"
-            findings.ok(f"Cấp trên đã ký ý kiến {what} báo cáo, ở dòng {entry.seq}.")
+            what = (
+                phrase("terms.accepted")
+                if entry.data["state"] == "accepted"
+                else phrase("terms.returned")
+            )
+            findings.add("log.reviewed", entry.seq, decision=what, seq=entry.seq)
         elif entry.type == "report-received":
-            findings.ok(f"Cấp trên đã ký nhận báo cáo số {entry.data['number']}.")
+            findings.add("enclosed.received", entry.seq, number=entry.data["number"])
         else:
             good, last = good + 1, entry.data["seq"]
         if key is not None:
             used[key.key_id] = fingerprint(key)
     # The keys come with the evidence: only the comparison shows whose they are.
-    prints = f" Mã đối chiếu: {', '.join(used.values())}."
     if good:
-        findings.ok(f"Cấp trên đã ký xác nhận {good} lần, lần cuối tới dòng {last}.{prints}")
+        findings.add(
+            "log.countersigned", count=good, seq=last, fingerprint=", ".join(used.values())
+        )
     elif used:
-        findings.note(f"Chữ ký của cấp trên:{prints}")
+        findings.add("log.committee_key", fingerprint=", ".join(used.values()))
     if strange and unknown == "broken":
         lines = ", ".join(map(str, strange))
-        findings.broken(
-            f"Chữ ký ghi là của cấp trên ở dòng {lines} không do khóa nào của cấp trên."
-        )
+        findings.add("log.countersignature_forged", strange[0], entries=lines)
     elif strange:
-        message = f"{len(strange)} chữ ký của cấp trên không có khóa trong bản xuất để kiểm."
-        findings.found.append(Finding(unknown, message))
+        findings.add(
+            "log.key_unknown" if unknown == "note" else "log.key_absent",
+            strange[0],
+            count=len(strange),
+        )
     if not good and not strange:
-        findings.gap("Nhật ký chưa được cấp trên ký xác nhận.")
+        findings.gap("log.not_countersigned")
 
 
 def _upper_statement(line: VerifiedEntry) -> dict[str, Any] | None:
@@ -425,14 +439,14 @@ def _upper_statement(line: VerifiedEntry) -> dict[str, Any] | None:
     return {"purpose": purpose, "session": line.session, **signed_fields}
 
 
-def _signed(keys: int, check_ins: int) -> str:
-    """Returns the sentence on valid device keys and check-ins, avoiding a misleading zero."""
+def _signed(keys: int, check_ins: int) -> Finding:
+    """Returns the finding on valid device keys and check-ins, avoiding a misleading zero."""
     if not check_ins:
-        return f"{keys} khóa máy có chữ ký đúng." if keys else "Không ai điểm danh trên máy riêng."
-    return f"{keys} khóa máy và {check_ins} điểm danh có chữ ký đúng."
+        return finding("log.keys_signed", keys=keys) if keys else finding("log.no_devices")
+    return finding("log.check_ins_signed", keys=keys, check_ins=check_ins)
 
 
-def _recounted(ballots: int, results: int) -> str:
-    signed = f"{ballots} phiếu có chữ ký đúng" if ballots else "Không có phiếu ký trên máy"
-    again = f"{results} kết quả kiểm lại khớp" if results else "không có kết quả nào phải kiểm lại"
-    return f"{signed}; {again}."
+def _recounted(ballots: int, results: int) -> Finding:
+    signed = phrase("log.ballots", count=ballots) if ballots else phrase("log.no_ballots")
+    again = phrase("log.results", count=results) if results else phrase("log.no_results")
+    return finding("log.recounted", ballots=signed, results=again)

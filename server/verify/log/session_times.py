@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
+from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import names_of
 from server.verify.log.session import ENDS, VIETNAM
@@ -49,7 +50,7 @@ class SessionTimeline:
 
     def name(self, person: str) -> str:
         known = self.names.get(person)
-        return f"đồng chí {known}" if known else "phòng họp"
+        return phrase("terms.comrade", name=known) if known else phrase("terms.room")
 
 
 def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
@@ -203,15 +204,27 @@ def total_seconds(spans: Iterable[Span]) -> float:
 
 
 def format_clock(at: float) -> str:
-    return datetime.fromtimestamp(at, VIETNAM).strftime("%H:%M:%S")
+    return moment_at(at).strftime("%H:%M:%S")
 
 
-def format_duration(seconds: float) -> str:
-    return f"{round(seconds / 60)} phút" if seconds >= 60 else f"{round(seconds)} giây"
+def format_span(begin: float, end: float) -> Text:
+    return phrase("terms.span", begin=format_clock(begin), end=format_clock(end))
+
+
+def moment_at(at: float) -> datetime:
+    return datetime.fromtimestamp(at, VIETNAM)
+
+
+def format_duration(seconds: float) -> Text:
+    return (
+        phrase("terms.in_minutes", count=round(seconds / 60))
+        if seconds >= 60
+        else phrase("terms.in_seconds", count=round(seconds))
+    )
 
 
 def format_moment(at: float) -> str:
-    return datetime.fromtimestamp(at, VIETNAM).strftime("%H:%M %d/%m/%Y")
+    return moment_at(at).strftime("%H:%M %d/%m/%Y")
 
 
 def _touching(spans: Sequence[Span], begin: float, end: float) -> Iterable[Span]:

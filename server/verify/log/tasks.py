@@ -3,10 +3,11 @@
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import asdict
-from datetime import date, datetime, timedelta, timezone
+from datetime import date, datetime, timedelta
 from typing import Any
 
-from server.verify.chain import VerifiedEntry
+from server.verify.catalogue import phrase
+from server.verify.chain import VIETNAM, VerifiedEntry
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.vacancy import ChairVacancyChecker, parse_log_time
 from server.verify.log.working_time import WorkingTime
@@ -14,7 +15,6 @@ from voting.electorate import not_expected
 from voting.kinds import least_minutes
 from voting.score import Measure, grade, score_lines
 
-VIETNAM = timezone(timedelta(hours=7))
 WORK_ENTRY_TYPES = frozenset(
     """task-given task-withdrawn task-reviewed petition-made petition-withdrawn score-claimed
     score-agreed step-begun note-corrected""".split()  # noqa: SIM905
@@ -45,24 +45,26 @@ class WorkChecker:
         """Returns how an entry on a task, petition, note or score contradicts the log, or ""."""
         letter = _LETTERS.get(line.type)
         if letter and data["id"] != f"{letter}{self.entered[line.type] + 1}":
-            return "đánh số không liên tục"
+            return phrase("drafts.number")
         match line.type:
             case "task-given" if data["motion"] not in (None, *self.passed):
-                return "giao việc theo một nội dung chưa được thông qua"
+                return phrase("course.task_not_passed")
             case "task-given" if data["motion"] in self.drafted:
                 return ""  # a deadline may pass between the opening of the vote and its result
             case "task-given" | "task-reviewed" if _past(data["due"], line):
-                return "đặt thời hạn vào một ngày đã qua"
+                return phrase("course.due_in_past")
             case "task-shown" | "task-reviewed" if data["task"] not in self.brought:
-                return "kiểm điểm một việc không có khi triệu tập"
+                return phrase("course.task_unknown")
             case "task-withdrawn" | "petition-withdrawn" | "note-corrected":
-                return "" if _about(line, data) in self.standing else "sửa điều không được sửa"
+                return (
+                    "" if _about(line, data) in self.standing else phrase("course.not_correctable")
+                )
             case "step-begun" if data["item"] != current:
-                return "chuyển bước ở một mục không đang bàn"
+                return phrase("course.step_elsewhere")
             case "score-claimed" if not self._adds_up(line, data):
-                return "ghi điểm khác với tính lại từ nhật ký"
+                return phrase("course.wrong_score")
             case "score-agreed" if data["total"] != self.total:
-                return "thông qua số điểm không phải số đã chấm"
+                return phrase("course.other_score")
             case _:
                 return ""
 

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from voting.kinds import ONE_ROOM
 from voting.rules import Confidence, RuleSet, rules_of_log
@@ -127,17 +128,17 @@ class CallChecker:
         match line.type:
             case "call-arrived":
                 self.calls[person] = Call(data["call"])
-                return "" if self._allowed() else "chưa có văn bản cho phép"
+                return "" if self._allowed() else phrase("check_ins.calls_not_allowed")
             case "telephones-held":
                 self.held_by_chair = bool(data["held"])
             case kind if kind in _ABOUT_A_CALL:
                 call = self.calls.get(person)
                 if call is None or call.id != data["call"]:
-                    return "không có cuộc gọi ấy"
+                    return phrase("check_ins.call_unknown")
                 return self._change(line, data, person, call)
             case kind if kind == "telephone-ballot" or data.get("how") == "telephone":
                 if person not in self.counted:
-                    return "chưa được xác nhận, đã kết thúc hoặc đang tạm ngắt tiếng"
+                    return phrase("check_ins.call_not_counted")
             case "left" | "removed":
                 self.calls.pop(person, None)
             case "standing-noted" if data["standing"] != "as_convened":
@@ -162,12 +163,12 @@ class CallChecker:
         elif line.type == "call-interrupted":
             call.interrupted = bool(data["interrupted"])
         elif self.held:
-            return "cho vào hoặc xác nhận khi đang tạm ngắt tiếng"
+            return phrase("check_ins.call_on_hold")
         elif line.type == "call-admitted":
             call.admitted = True
             self.unidentified += 1
         elif not call.admitted or call.interrupted:
-            return "xác nhận khi chưa nghe được tiếng"
+            return phrase("check_ins.call_unheard")
         else:
             call.vouchers.add(line.actor)
             if data["identified"] and not call.identified:

@@ -5,7 +5,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding, finding
 from server.verify.log.box_reader import LoggedBox
 from server.verify.log.box_votes import BOX_ENTRY_TYPES, BoxVoteChecker
 from server.verify.log.paper_ballots import PAPER_ENTRY_TYPES, PaperVoteChecker, slip_of
@@ -68,8 +70,15 @@ class RecountLedger:
         return self.heads[seq - 1] if 1 <= seq <= len(self.heads) else None
 
 
+def _refusal(verdict: Rejected) -> Text:
+    """Returns the refusal as `voting` words it. In English it is the refusal's code."""
+    text = Text(verdict.code.text_vi)
+    text.english = f"{verdict.code.value.replace('_', ' ')}."
+    return text
+
+
 class VoteChecker:
-    """Checks every entry about votes, and collects faults as sentences."""
+    """Checks every entry about votes, and collects its faults."""
 
     def __init__(
         self, rules: RuleSet, roll: AttendanceChecker, session: str, heads: list[str]
@@ -79,14 +88,14 @@ class VoteChecker:
         self.session = session
         self.ledger = RecountLedger(heads)
         self.motions: dict[str, MotionState] = {}
-        self.faults: list[str] = []
+        self.faults: list[Finding] = []
         self.ballots = 0
         self.announced = 0
         self.mode = "online"
         self.congress: tuple[str, ...] = ()  # a content of every item of a congress
         self.contents: dict[str, tuple[str, ...]] = {}  # declared for each agenda item
         self.board: list[str] = []  # as elected last
-        self.notes: list[str] = []
+        self.notes: list[Finding] = []
 
     def read(self, line: VerifiedEntry) -> None:
         data = line.data or {}
@@ -125,20 +134,18 @@ class VoteChecker:
             case _:
                 pass
         if why := data.get("why_ordinary"):
-            self.notes.append(
-                f"Dòng {line.seq} có thể thuộc loại việc khác; chủ trì nêu lý do “{why}”."
-            )
+            self.notes.append(finding("ballots.other_matter", line.seq, seq=line.seq, reason=why))
 
     def end(self) -> None:
         """Checks, after the last entry, that each member's chain of ballots is unbroken."""
         for link in chain_breaks(self.ledger.known.values()):
             name = self.roll.people[link.member].name
-            self.faults.append(f"Chuỗi phiếu của đồng chí {name} bị đứt tại phiếu {link.at[:16]}.")
+            self.faults.append(finding("ballots.chain_broken", person=name, ballot=link.at[:16]))
 
     def _proposed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         covered = f"{data['text']}\n{data['draft']['hash']}" if data.get("draft") else data["text"]
         if hashlib.sha256(covered.encode()).hexdigest() != data["hash"]:
-            self.faults.append(f"Nội dung biểu quyết ở dòng {line.seq} không khớp với mã của nó.")
+            self.faults.append(finding("ballots.motion_hash", line.seq, seq=line.seq))
         self.motions[data["motion"]] = MotionState(
             data["hash"], data["decision"], data.get("matter") or {}, data["item"]
         )
@@ -148,19 +155,19 @@ class VoteChecker:
         attempt = put.box.box.request["attempt"] if put.box else 0
         logged = LoggedBox(self.roll.installation, self.session, put.text_hash, data)
         put.box = BoxVoteChecker(logged, self.rules, self.roll)
-        late = "lập hòm phiếu khi đã bắt đầu biểu quyết" if put.opened else ""
+        late = phrase("ballots.box_late") if put.opened else ""
         self._box_fault(line, late or put.box.requested(attempt, self.board))
 
     def _of_box(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
-        self._box_fault(line, put.box.read(line, data) if put.box else "không có hòm phiếu")
+        self._box_fault(line, put.box.read(line, data) if put.box else phrase("ballots.no_box"))
         if put.box and put.box.result and not put.result:
             put.result = put.box.result
             self.announced += 1
 
     def _box_fault(self, line: VerifiedEntry, fault: str) -> None:
         if fault:
-            self.faults.append(f"Bỏ phiếu kín ở dòng {line.seq}: {fault}.")
+            self.faults.append(finding("ballots.box_invalid", line.seq, seq=line.seq, why=fault))
 
     def _opened(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
@@ -172,20 +179,18 @@ class VoteChecker:
         base = voting_base(standings, here, self.rules, rule.base, roll.excused, roll.came)
         logged_base = Base(tuple(data["base"]), (), base.if_voting)
         if logged_base.members != base.members:
-            self.faults.append(
-                f"Số được biểu quyết ghi ở dòng {line.seq} khác với tính lại từ nhật ký."
-            )
+            self.faults.append(finding("ballots.wrong_base", line.seq, seq=line.seq))
         needed = rule.threshold.needed(base.size)
         if (data["needed"], data["threshold"]) != (needed, rule.threshold.value):
-            self.faults.append(f"Mức cần đạt ghi ở dòng {line.seq} khác với quy định.")
+            self.faults.append(finding("ballots.wrong_majority", line.seq, seq=line.seq))
         if not quorum(base, here, self.rules).can_pass(rule.threshold):
-            self.faults.append(f"Biểu quyết ở dòng {line.seq} mở khi chưa đủ người.")
+            self.faults.append(finding("ballots.no_quorum", line.seq, seq=line.seq))
         secret = rule.ballot is BallotForm.SECRET
         if data.get("box"):
             if device_bars(kind, [*map(Content, self.contents.get(put.item, ()))], self.rules):
-                self._box_fault(line, "cấp trên chưa cho phép bỏ phiếu kín trên máy về việc này")
+                self._box_fault(line, phrase("ballots.box_not_allowed"))
         elif bars_in(self.mode, kind, (), self.rules) or (secret and not data.get("slip")):
-            self.faults.append(f"Nội dung ở dòng {line.seq} không được biểu quyết trực tuyến.")
+            self.faults.append(finding("ballots.not_online", line.seq, seq=line.seq))
         put.opened = Motion(
             self.roll.installation,
             self.session,
@@ -207,9 +212,9 @@ class VoteChecker:
             put.paper = PaperVoteChecker(method, put.opened, data["board"], roll, self.ledger.heads)
             put.paper.note_voters_in_room()
             if len(put.paper.voters) < needed:
-                self.faults.append(f"Phát phiếu ở dòng {line.seq} khi phòng họp chưa đủ người.")
+                self.faults.append(finding("ballots.no_quorum_in_room", line.seq, seq=line.seq))
             if not set(data["board"]) <= set(self.board):
-                self.faults.append(f"Ban kiểm phiếu ở dòng {line.seq} không do chi bộ bầu.")
+                self.faults.append(finding("ballots.board_not_elected", line.seq, seq=line.seq))
         put.open = put.paper is None
 
     def _closed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
@@ -225,44 +230,41 @@ class VoteChecker:
 
     def _counted(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
-        if fault := put.paper.read(line, data) if put.paper else "không phải phiếu giấy":
-            self.faults.append(f"Kiểm phiếu ở dòng {line.seq}: {fault}.")
+        if fault := put.paper.read(line, data) if put.paper else phrase("ballots.not_on_paper"):
+            self.faults.append(finding("ballots.count_invalid", line.seq, seq=line.seq, why=fault))
         elif put.paper and put.paper.result:
             put.result = put.paper.result
             self.announced += 1
-            self.notes.append(
-                f"Kết quả ở dòng {line.seq} tính từ số liệu mà ban kiểm phiếu đã ký trên máy; "
-                "phiếu giấy và ảnh biên bản kiểm phiếu phải do người đối chiếu."
-            )
+            self.notes.append(finding("ballots.paper_count", line.seq, seq=line.seq))
 
     def _cast(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         try:
             ballot = Ballot.from_statement(data["ballot"])
         except VotingError:
-            self.faults.append(f"Phiếu ở dòng {line.seq} không đúng mẫu.")
+            self.faults.append(finding("ballots.malformed", line.seq, seq=line.seq))
             return
         put = self.motions.get(ballot.motion)
         person = self.roll.people.get(ballot.member)
         if put is None or put.opened is None or not put.open or person is None:
-            self.faults.append(f"Phiếu ở dòng {line.seq} nằm ngoài lúc biểu quyết.")
+            self.faults.append(finding("ballots.outside_vote", line.seq, seq=line.seq))
             return
         if (line.type == "box-ballot") != bool(put.box):
-            self.faults.append(f"Phiếu ở dòng {line.seq} không theo hình thức của lần biểu quyết.")
+            self.faults.append(finding("ballots.wrong_form", line.seq, seq=line.seq))
             return
         if data.get("motion", ballot.motion) != ballot.motion:
-            self.faults.append(f"Phiếu ở dòng {line.seq} thuộc một nội dung biểu quyết khác.")
+            self.faults.append(finding("ballots.other_motion", line.seq, seq=line.seq))
             return
         if line.actor != ballot.member or ballot.ballot_hash != data["hash"]:
-            self.faults.append(f"Phiếu ở dòng {line.seq} không khớp với mã của nó.")
+            self.faults.append(finding("ballots.wrong_hash", line.seq, seq=line.seq))
             return
         if ballot.device in person.revoked:
             revoked = person.revoked[ballot.device]
             self.faults.append(
-                f"Phiếu ở dòng {line.seq} ký bằng khóa máy đã thu hồi ở dòng {revoked}."
+                finding("ballots.key_revoked", line.seq, seq=line.seq, revoked=revoked)
             )
             return
         if person.by_telephone:
-            self.faults.append(f"Phiếu ở dòng {line.seq} ký khi chỉ điểm danh qua cuộc gọi.")
+            self.faults.append(finding("ballots.signed_by_caller", line.seq, seq=line.seq))
             return
         key = person.keys.get(ballot.device)
         verdict = (accept_encrypted if put.box else accept)(
@@ -273,9 +275,11 @@ class VoteChecker:
             line.time,
         )
         if isinstance(verdict, Rejected) or verdict.repeated:
-            why = verdict.code.text_vi if isinstance(verdict, Rejected) else "lặp lại"
-            whose = f" của đồng chí {person.name}" if put.box else ""
-            self.faults.append(f"Phiếu{whose} ở dòng {line.seq}: {why}")
+            why = _refusal(verdict) if isinstance(verdict, Rejected) else phrase("ballots.repeated")
+            whose = phrase("ballots.whose", person=person.name) if put.box else ""
+            self.faults.append(
+                finding("ballots.refused", line.seq, whose=whose, seq=line.seq, why=why)
+            )
             return
         if put.box:
             self._box_fault(line, put.box.cast(ballot, data["credential"]))
@@ -289,9 +293,9 @@ class VoteChecker:
     def _by_telephone(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put, person = self.motions[data["motion"]], data["person"]
         if put.box or put.paper:
-            self.faults.append(f"Dòng {line.seq} ghi phiếu qua cuộc gọi trong lần bỏ phiếu kín.")
+            self.faults.append(finding("ballots.call_in_secret_vote", line.seq, seq=line.seq))
         elif put.opened is None or not put.open or person not in put.opened.base:
-            self.faults.append(f"Phiếu qua cuộc gọi ở dòng {line.seq} không hợp lệ.")
+            self.faults.append(finding("ballots.call_invalid", line.seq, seq=line.seq))
         else:
             put.ballots[person] = Vote(person, Choice(data["choice"]), Origin.TELEPHONE, line.seq)
 
@@ -300,7 +304,7 @@ class VoteChecker:
         person = self.roll.people.get(data["person"])
         in_room = person is not None and person.here and person.in_room
         if put is None or not put.open or put.box or not in_room:
-            self.faults.append(f"Giơ tay ghi ở dòng {line.seq} không hợp lệ.")
+            self.faults.append(finding("ballots.hand_invalid", line.seq, seq=line.seq))
             return
         vote = Vote(data["person"], Choice(data["choice"]), Origin.HAND, line.seq)
         put.hands[data["person"]] = vote
@@ -308,13 +312,13 @@ class VoteChecker:
     def _struck(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions.get(data["motion"])
         if put is None or not put.open or put.hands.pop(data["person"], None) is None:
-            self.faults.append(f"Việc xóa ý kiến giơ tay ở dòng {line.seq} không hợp lệ.")
+            self.faults.append(finding("ballots.strike_invalid", line.seq, seq=line.seq))
 
     def _announced(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         motion = data["motion"]
         put = self.motions.get(motion)
         if put is None or put.opened is None or put.open or put.paper or put.box:
-            self.faults.append(f"Kết quả ở dòng {line.seq} công bố khi biểu quyết chưa kết thúc.")
+            self.faults.append(finding("ballots.announced_early", line.seq, seq=line.seq))
             return
         count = tally(
             put.opened.base, [*put.ballots.values(), *put.hands.values()], put.opened.threshold
@@ -332,8 +336,13 @@ class VoteChecker:
         }
         if claimed != data:
             self.faults.append(
-                f"Kết quả công bố ở dòng {line.seq} là “{data.get('sentence')}”, "
-                f"kiểm lại từng phiếu là “{count.sentence_vi}”."
+                finding(
+                    "ballots.wrong_result",
+                    line.seq,
+                    seq=line.seq,
+                    stated=data.get("sentence"),
+                    actual=count.sentence_vi,
+                )
             )
         put.result = count.sentence_vi
         if count.passed and put.matter.get("purpose") == "board":

@@ -10,14 +10,17 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
 
+from server.verify.catalogue import join, phrase
 from server.verify.chain import VerifiedEntry
-from server.verify.findings import Finding
+from server.verify.findings import Finding, finding
 from server.verify.log.session_times import (
     SessionTimeline,
     Span,
     clip_spans,
     format_clock,
+    format_span,
     merge_spans,
+    moment_at,
     span_of,
     subtract_spans,
     total_seconds,
@@ -32,12 +35,12 @@ STILL = 2000  # bytes a second; silence takes a quarter of it
 SEAL = 400  # bytes that encryption adds to a small file, at most
 MAX_NAMED = 5
 _ABSENCE_TEXTS = {
-    "disconnected": "mất kết nối",
-    "left": "đã rời buổi họp",
-    "removed": "đã bị mời ra",
-    "standing-noted": "không được dự họp",
-    "marked-absent": "vắng mặt",
-    "check-in-struck": "vắng mặt",
+    "disconnected": phrase("contradictions.disconnected"),
+    "left": phrase("contradictions.left"),
+    "removed": phrase("contradictions.removed"),
+    "standing-noted": phrase("contradictions.barred"),
+    "marked-absent": phrase("contradictions.absent"),
+    "check-in-struck": phrase("contradictions.absent"),
 }
 # The absence that each entry ends. A check-in ends any.
 _ENDS = {"connected": _ABSENCE_TEXTS["disconnected"], "readmitted": _ABSENCE_TEXTS["removed"]}
@@ -54,17 +57,10 @@ def find_contradictions(
     if (log[0].data or {}).get("mode") == "online":
         strangers = {person_of(record) for record in segments} - timeline.names.keys()
         if strangers:
-            yield Finding(
-                "broken",
-                "Bản ghi có hình, tiếng của người không có trong danh sách triệu tập, trong khi "
-                "nhật ký ghi là không có phòng họp chung.",
-            )
+            yield finding("contradictions.stranger")
     long = total_seconds(timeline.working) > 5 * LONG
     if segments and long and all(record["kind"] != "audio" for record in segments):
-        yield Finding(
-            "unchecked",
-            "Bản ghi không có tiếng của ai trong cả buổi họp: chưa kiểm được đã nói gì.",
-        )
+        yield finding("contradictions.no_sound")
 
 
 def _recorded_while_absent(
@@ -93,27 +89,28 @@ def _recorded_while_absent(
                 else:
                     cases.append((not matters, person, begin, end, why))
     if harmless:
-        yield Finding(
-            "note",
-            f"Có {harmless} lần một máy mất kết nối với trang họp mà vẫn gửi hình, tiếng. Trong "
-            "lúc ấy không có biểu quyết nào kết thúc.",
-        )
+        yield finding("contradictions.page_lost", count=harmless)
     for minor, person, begin, end, why in sorted(cases)[:MAX_NAMED]:
-        span = f"từ {format_clock(begin)} đến {format_clock(end)}"
+        span = format_span(begin, end)
         if why == _ABSENCE_TEXTS["disconnected"]:
-            message = f"Một máy mất kết nối với trang họp {span} mà vẫn gửi hình, tiếng"
-            message += ", như khi mạng yếu."
+            message = phrase("contradictions.sent_while_disconnected", span=span)
         else:
-            message = f"Nhật ký ghi {timeline.name(person)} {why} {span}"
-            message += ", trong khi máy của đồng chí ấy vẫn gửi hình hoặc tiếng."
+            message = phrase(
+                "contradictions.sent_while_absent",
+                person=timeline.name(person),
+                state=why,
+                span=span,
+            )
         if minor:
-            yield Finding("note", message)
+            yield finding("contradictions.still_sending", moment_at(begin), what=message)
         else:
-            ask = "Chưa kiểm được người dùng máy ấy có bị lỡ biểu quyết không."
-            yield Finding("unchecked", f"{message} {ask}")
+            yield finding("contradictions.still_sending_at_vote", moment_at(begin), what=message)
     if len(cases) > MAX_NAMED:
-        more = f"Còn {len(cases) - MAX_NAMED} chỗ khác như vậy."
-        yield Finding("note" if all(case[0] for case in cases) else "unchecked", more)
+        minor = all(case[0] for case in cases)
+        yield finding(
+            "contradictions.more" if minor else "contradictions.more_at_vote",
+            count=len(cases) - MAX_NAMED,
+        )
 
 
 def _absences(log: Sequence[VerifiedEntry], times: SessionTimeline) -> Mapping[str, Sequence[Away]]:
@@ -166,24 +163,21 @@ def _tracks(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterator[F
     for records in tracks.values():
         people = list(dict.fromkeys(person_of(segment) for segment in records))
         if len(people) > 1:
-            names = ", ".join(timeline.name(person) for person in people)
-            yield Finding("broken", f"Một đường hình hoặc tiếng của bản ghi mang tên {names}.")
+            names = join(map(timeline.name, people), ", ")
+            yield finding("contradictions.shared_track", people=names)
         spans = sorted(map(span_of, records))
         over = [after[0] for before, after in pairwise(spans) if before[1] - after[0] > OVERLAP]
         if over and _longer_than_it_ran(records):
-            yield Finding(
-                "broken",
-                f"Một đường hình hoặc tiếng của bản ghi dài hơn thời gian máy ghi đã chạy: có "
-                f"{len(over)} chỗ hai đoạn mang cùng một giờ, từ {format_clock(over[0])}.",
+            yield finding(
+                "contradictions.track_too_long",
+                moment_at(over[0]),
+                count=len(over),
+                time=format_clock(over[0]),
             )
         else:
             touching += len(over)
     if touching:
-        yield Finding(
-            "note",
-            f"Giờ của {touching} đoạn ghi chờm lên đoạn liền kề. Máy ghi ước giờ theo lúc tín hiệu "
-            "đến, nên có chênh khi một máy kết nối lại, đường truyền chậm hoặc đồng hồ đổi giờ.",
-        )
+        yield finding("contradictions.overlaps", count=touching)
 
 
 def _longer_than_it_ran(track: Sequence[Record]) -> bool:
@@ -212,9 +206,5 @@ def _duplicates(timeline: SessionTimeline, segments: Iterable[Record]) -> Iterat
     times = Counter(_content(seg)[0] for seg in segments)
     again = [seg for seg in segments if times[_content(seg)[0]] > 1]
     if again:
-        names = ", ".join(dict.fromkeys(timeline.name(person_of(seg)) for seg in again))
-        yield Finding(
-            "broken",
-            f"{len(again)} tệp của bản ghi giống hệt nhau ({names}): hình, tiếng thật không lặp "
-            "lại như vậy.",
-        )
+        names = join(dict.fromkeys(timeline.name(person_of(seg)) for seg in again), ", ")
+        yield finding("contradictions.duplicates", count=len(again), people=names)

@@ -14,7 +14,8 @@ from datetime import datetime, timedelta
 from itertools import pairwise
 from typing import Any
 
-from server.verify.findings import Finding, Level
+from server.verify.catalogue import join, phrase
+from server.verify.findings import Finding, finding
 from server.verify.log.session_times import (
     SessionTimeline,
     Span,
@@ -22,7 +23,9 @@ from server.verify.log.session_times import (
     format_clock,
     format_duration,
     format_moment,
+    format_span,
     merge_spans,
+    moment_at,
     span_containing,
     span_of,
     subtract_spans,
@@ -60,7 +63,9 @@ def interruption_findings(times: SessionTimeline, records: Sequence[Record]) -> 
     yield from _empty(times, segments, whole)
     for begin, end in subtract_spans(times.stops, whole)[:MAX_NAMED]:
         if end - begin > SLACK:
-            yield Finding("note", f"Nhật ký không có tin của máy ghi {_from_to(begin, end)}.")
+            yield finding(
+                "coverage.recorder_silent", moment_at(begin), span=format_span(begin, end)
+            )
 
 
 def late_manifest_findings(
@@ -69,12 +74,11 @@ def late_manifest_findings(
     """Reports if the recording's manifest reached another party too long after the session."""
     if arrived is not None and (arrived - excused).timestamp() > times.ended + SOON:
         last = max((at for at in times.heads if at <= times.ended), default=times.opened)
-        yield Finding(
-            "unchecked",
-            f"Đoạn ghi từ {format_clock(last)} đến khi họp xong mãi lúc "
-            f"{format_moment(arrived.timestamp())} mới "
-            "được xác nhận, như khi một máy chủ tắt hoặc mất mạng: không có gì sớm hơn để đối "
-            "chiếu.",
+        yield finding(
+            "coverage.confirmed_late",
+            moment_at(last),
+            begin=format_clock(last),
+            arrived=format_moment(arrived.timestamp()),
         )
 
 
@@ -100,20 +104,19 @@ def silent_turn_findings(times: SessionTimeline, records: Iterable[Record]) -> I
             silent.append((turn, audio_seconds))
     silent.sort(key=lambda pair: pair[0].begin - pair[0].end)
     for turn, audio_seconds in silent[:MAX_NAMED]:
-        when = _from_to(turn.begin, turn.end)
-        message = f"Có một lượt phát biểu {when} mà bản ghi"
+        when = format_span(turn.begin, turn.end)
+        at = moment_at(turn.begin)
         gaps = merge_spans(span for track in microphones[turn.person] for span in lost[track])
         if 2 * total_seconds(clip_spans(gaps, turn.begin, turn.end)) > turn.end - turn.begin:
-            yield Finding("note", f"Tiếng của lượt phát biểu {when} không đến được máy ghi.")
+            yield finding("coverage.turn_lost", at, span=when)
         elif audio_seconds:
-            yield Finding("note", f"{message} chỉ có {format_duration(audio_seconds)} tiếng.")
-        elif turn.end - turn.begin < LONG_TURN or turn.in_room:
-            yield Finding("note", f"{message} không có tiếng.")
-        else:
-            cause = "Thường do micrô tắt hoặc hỏng."
-            yield Finding(
-                "unchecked", f"{message} không có tiếng: chưa kiểm được đã nói gì. {cause}"
+            yield finding(
+                "coverage.turn_faint", at, span=when, length=format_duration(audio_seconds)
             )
+        elif turn.end - turn.begin < LONG_TURN or turn.in_room:
+            yield finding("coverage.turn_silent", at, span=when)
+        else:
+            yield finding("coverage.long_turn_silent", at, span=when)
 
 
 def _while_people_were_there(times: SessionTimeline, segments: Sequence[Record]) -> SessionTimeline:
@@ -143,20 +146,12 @@ def _outside(times: SessionTimeline, segments: Sequence[Record]) -> Iterator[Fin
         else:
             foreign.append(begin)
     if foreign:
-        yield Finding(
-            "broken",
-            f"{len(foreign)} tệp hình, tiếng không phải của buổi họp này: mang thời gian ngoài "
-            f"buổi họp, sớm nhất {format_moment(min(foreign))}.",
-        )
+        yield finding("coverage.foreign", count=len(foreign), time=format_moment(min(foreign)))
     if misdated:
-        yield Finding(
-            "note",
-            f"{misdated} tệp hình, tiếng được ghi trong buổi họp nhưng mang giờ lệch, như khi "
-            "đồng hồ của một máy được chỉnh lại.",
-        )
+        yield finding("coverage.misdated", count=misdated)
     if run and afterwards:
         until = format_clock(run[1])
-        yield Finding("note", f"Máy ghi nhận tin họp xong muộn nên còn ghi tiếp đến {until}.")
+        yield finding("coverage.ran_on", time=until)
 
 
 def _ended_early(times: SessionTimeline, records: Sequence[Record]) -> Iterator[Finding]:
@@ -167,11 +162,11 @@ def _ended_early(times: SessionTimeline, records: Sequence[Record]) -> Iterator[
     early = [times.stopped_for_good] if times.stopped_for_good < times.ended - SLACK else []
     early += [closed] if closed is not None and closed < times.ended - SOON else []
     if early:
-        yield Finding(
-            "broken",
-            f"Việc ghi đã kết thúc lúc {format_clock(min(early))}, "
-            "trong khi nhật ký ghi buổi họp còn đến "
-            f"{format_clock(times.ended)}.",
+        yield finding(
+            "coverage.ended_early",
+            moment_at(min(early)),
+            time=format_clock(min(early)),
+            end=format_clock(times.ended),
         )
 
 
@@ -189,11 +184,7 @@ def _unreported_heads(times: SessionTimeline, whole: Sequence[Span]) -> Iterator
             hidden.append((before, min(after, until)))
     hidden = merge_spans(hidden)
     for begin, end in hidden[:MAX_NAMED]:
-        yield Finding(
-            "broken",
-            f"Máy ghi không báo vào nhật ký lần nào {_from_to(begin, end)}, dù nhật ký không ghi "
-            "là việc ghi đã dừng.",
-        )
+        yield finding("coverage.unreported", moment_at(begin), span=format_span(begin, end))
     # Where the log has no entry either, the application itself was down.
     ends = [*(at for at in heads if at < until), until]
     intervals = [pair for pair in pairwise(ends) if pair[1] - pair[0] > HEADS_APART]
@@ -202,9 +193,11 @@ def _unreported_heads(times: SessionTimeline, whole: Sequence[Span]) -> Iterator
     )
     intervals = [span for span in intervals if span[1] - span[0] > HEADS_APART]
     for begin, end in intervals[:MAX_NAMED]:
-        level: Level = "note" if end - begin <= A_WHILE else "unchecked"
-        message = f"Nhật ký không có dòng nào {_from_to(begin, end)}"
-        yield Finding(level, f"{message}: đoạn ghi lúc ấy về sau mới được xác nhận.")
+        yield finding(
+            "coverage.log_paused" if end - begin <= A_WHILE else "coverage.log_paused_long",
+            moment_at(begin),
+            span=format_span(begin, end),
+        )
 
 
 def _hidden_gaps(
@@ -231,20 +224,23 @@ def _hidden_gaps(
         else:
             hidden.append((begin, end, gap))
     for begin, end, gap in sorted(hidden, key=lambda row: row[0] - row[1])[:MAX_NAMED]:
-        what = "hình, tiếng"
+        what = phrase("terms.media")
         if gap["track"]:
             row = tracks.get(gap["track"], gap)
-            kind = {"audio": "tiếng", "video": "hình"}.get(str(row.get("kind")), what)
-            what = f"{kind} của {times.name(person_of(row))}"
-        message = f"Bản ghi thiếu {what} {_from_to(begin, end)}, mà nhật ký không ghi là gián đoạn"
-        yield Finding("broken", message + ".")
+            kind = {"audio": phrase("terms.audio"), "video": phrase("terms.video")}.get(
+                str(row.get("kind")), what
+            )
+            what = phrase("coverage.track", kind=kind, person=times.name(person_of(row)))
+        yield finding(
+            "coverage.hidden_gap", moment_at(begin), what=what, span=format_span(begin, end)
+        )
     causes = (
-        (unplayable, "máy ghi nhận được tín hiệu hỏng, không làm thành tệp được"),
-        (forgotten, "máy ghi dừng hoặc mất kết nối trước khi kịp báo vào nhật ký"),
+        (unplayable, phrase("coverage.unplayable")),
+        (forgotten, phrase("coverage.forgotten")),
     )
     for spans, cause in causes:
         for begin, end in merge_spans(spans)[:MAX_NAMED]:
-            yield Finding("note", f"Bản ghi thiếu một đoạn {_from_to(begin, end)}: {cause}.")
+            yield finding("coverage.gap", moment_at(begin), span=format_span(begin, end), why=cause)
 
 
 def _could_report(times: SessionTimeline, gap: Record, restarts: Sequence[float]) -> bool:
@@ -271,17 +267,18 @@ def _votes_unrecorded(times: SessionTimeline, whole: Sequence[Span]) -> Iterator
         recent = bisect_right(times.heads, at) > bisect_left(times.heads, at - HEADS_APART)
         stopped_later = any(at - SLACK / 2 <= begin <= gap[1] for begin, _ in times.stops)
         if recent and stopped_later:
-            yield Finding(
-                "note",
-                f"Máy ghi dừng sau khi công bố kết quả lúc {format_clock(at)}; từ "
-                f"{format_clock(gap[0])} bản ghi đã không có hình, tiếng nào.",
+            yield finding(
+                "coverage.stopped_after_result",
+                moment_at(at),
+                time=format_clock(at),
+                begin=format_clock(gap[0]),
             )
         else:
-            yield Finding(
-                "broken",
-                f"Kết quả biểu quyết được công bố lúc {format_clock(at)}, "
-                "khi bản ghi không ghi được gì "
-                f"({_from_to(*gap)}).",
+            yield finding(
+                "coverage.result_unrecorded",
+                moment_at(at),
+                time=format_clock(at),
+                span=format_span(*gap),
             )
 
 
@@ -298,22 +295,27 @@ def _empty(
         if span[1] - span[0] >= QUIET
     ]
     total, lacking = total_seconds(times.working), total_seconds(missing)
-    spans = ", ".join(_from_to(*span) for span in empty[:MAX_NAMED])
+    spans = join((format_span(*span) for span in empty[:MAX_NAMED]), ", ")
     if lacking > A_WHILE / 3 and lacking > total / 2:
         there, of = format_duration(total - lacking), format_duration(total)
-        rest = f", không có gì {spans}" if spans else ""
-        message = f"Chưa kiểm được phần lớn buổi họp: bản ghi chỉ có {there} trong {of}{rest}."
-        yield Finding("unchecked", message)
+        rest = phrase("coverage.nothing", spans=spans) if spans else ""
+        yield finding(
+            "coverage.mostly_unrecorded",
+            moment_at(missing[0][0]),
+            recorded=there,
+            length=of,
+            gaps=rest,
+        )
         return
     if empty:
-        yield Finding("note", f"Bản ghi không có hình, tiếng nào {spans}.")
+        yield finding("coverage.empty", moment_at(empty[0][0]), spans=spans)
     # Minutes are read out before the close, and not in silence.
     if media and empty and empty[-1][1] == times.ended and empty[-1][1] - empty[-1][0] > LONG_TURN:
-        last = f"Hình, tiếng cuối cùng của bản ghi là lúc {format_clock(empty[-1][0])}"
-        yield Finding(
-            "unchecked",
-            f"{last}, còn nhật ký ghi họp đến {format_clock(times.ended)}: "
-            "chưa kiểm được đoạn cuối.",
+        yield finding(
+            "coverage.end_unrecorded",
+            moment_at(empty[-1][0]),
+            time=format_clock(empty[-1][0]),
+            end=format_clock(times.ended),
         )
 
 
@@ -330,7 +332,3 @@ def _possible_spans(segment: Record) -> list[Span]:
 
 def _span(gap: Record) -> Span:
     return gap["from_ms"] / 1000, gap["to_ms"] / 1000
-
-
-def _from_to(begin: float, end: float) -> str:
-    return f"từ {format_clock(begin)} đến {format_clock(end)}"

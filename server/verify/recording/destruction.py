@@ -13,6 +13,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime, timedelta, timezone
 from typing import Any
 
+from server.verify.catalogue import Text, join, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings, fingerprint
 from server.verify.log.session import ENDS, VIETNAM
@@ -25,7 +26,7 @@ PURPOSE = "recording-destruction"
 Certificate = Mapping[str, Any]
 _VIETNAM = timezone(timedelta(hours=7))
 _OF_COMMITTEE = ("head-witnessed", "report-received", "report-reviewed")
-_SIDES = {"cell": "chi bộ", "committee": "cấp trên"}
+_SIDES = {"cell": phrase("terms.cell"), "committee": phrase("terms.committee")}
 _ACTION: Shape = dict.fromkeys(("account", "name", "time", "reason"), str)
 _SIGNATURE: dict[str, Shape] = {"spki": str, "signature": str, "rotations": [dict]}
 _CONSENT: Shape = {"consent": {"time": str, "lost": [int], **_SIGNATURE}}
@@ -67,7 +68,7 @@ def consent_statement(certificate: Certificate) -> dict[str, Any]:
 def signed_certificate_fault(certificate: Any) -> str:
     """Returns a destruction certificate's fault in form, signature or two-person rule, or ""."""
     if shape_mismatch(certificate, _CERTIFICATE) is not None:
-        return "không đúng mẫu"
+        return phrase("destruction.malformed")
     statement = certificate["statement"]
     fits = (
         statement["purpose"] == PURPOSE
@@ -75,11 +76,11 @@ def signed_certificate_fault(certificate: Any) -> str:
         and statement["rule"]["months"] >= 0
     )
     if not fits or _day(certificate) == date.min:
-        return "không đúng mẫu"
+        return phrase("destruction.malformed")
     if not _signs(certificate["seal"], statement):
-        return "có chữ ký không đúng"
+        return phrase("destruction.wrong_signature")
     if statement["asked"]["account"] == statement["approved"]["account"]:
-        return "không do hai người quyết định"
+        return phrase("destruction.one_person")
     return ""
 
 
@@ -92,7 +93,7 @@ def certificate_fault(certificate: Any) -> str:
     has_consent = shape_mismatch(certificate, _CONSENT) is None
     if has_consent and _signs(certificate["consent"], consent_statement(certificate)):
         return ""
-    return "không có chữ ký đồng ý của cấp trên"
+    return phrase("destruction.no_consent")
 
 
 def check_certificate(
@@ -107,31 +108,41 @@ def check_certificate(
     `heads` are the manifest's hashes; `known` are committee keys from outside the evidence.
     """
     if fault := certificate_fault(certificate) or _not_of(certificate, log, heads):
-        findings.broken(f"Chứng nhận hủy bản ghi {fault}.")
+        findings.add("destruction.invalid", why=fault)
         return False
     upper = certificate["consent" if certificate["statement"]["side"] == "cell" else "seal"]
     key = PublicKey.from_text(upper["spki"])
-    compare = f"Mã đối chiếu: {fingerprint(key)}."
     trusted = key in known or _is_committee_key(key, upper["rotations"], log)
     if trusted:
-        findings.erased(f"{describe_certificate(certificate)} {compare}")
+        findings.add(
+            "destruction.destroyed",
+            what=describe_certificate(certificate),
+            fingerprint=fingerprint(key),
+        )
     else:
-        other = "Chứng nhận hủy bản ghi ký bằng khóa mà nhật ký không cho thấy là của cấp trên"
-        findings.unchecked(f"{other}, nên chưa coi là đã hủy. {compare}")
+        findings.add("destruction.unknown_key", fingerprint=fingerprint(key))
     for sentence in loss_sentences(certificate):
-        findings.broken(sentence)
+        findings.add("destruction.lost_before", what=sentence)
     return trusted
 
 
 def describe_certificate(certificate: Certificate) -> str:
     body = certificate["statement"]
     months = body["rule"]["months"]
-    term = f"lưu {months} tháng" if months else "lưu đến khi báo cáo được chấp nhận"
-    return (
-        f"Bản ghi ở máy của {_SIDES[body['side']]} đã hủy theo quy định ngày "
-        f"{_day(certificate):%d/%m/%Y}: {body['files']} tệp, {term} ({body['rule']['source']}). "
-        f"Đồng chí {body['asked']['name']} đề nghị, đồng chí {body['approved']['name']} duyệt, "
-        "máy chủ của cấp trên ký xác nhận."
+    term = (
+        phrase("destruction.months", months=months)
+        if months
+        else phrase("destruction.until_accepted")
+    )
+    return phrase(
+        "destruction.certificate",
+        keeper=_SIDES[body["side"]],
+        day=f"{_day(certificate):%d/%m/%Y}",
+        count=body["files"],
+        term=term,
+        rule=body["rule"]["source"],
+        asked=body["asked"]["name"],
+        approved=body["approved"]["name"],
     )
 
 
@@ -140,24 +151,26 @@ def loss_sentences(certificate: Certificate) -> list[str]:
     body = certificate["statement"]
     seen = certificate["consent"]["lost"] if body["side"] == "cell" else ()
     lost = [str(seq + 1) for seq in sorted({*body["lost"], *seen})]
-    sentence = (
-        f"{len(lost)} tệp ở máy của {_SIDES[body['side']]} đã thiếu hoặc hỏng từ trước khi hủy, "
-        f"không phải hủy theo quy định (bản kê, dòng {abbreviate_list(lost)})."
+    sentence = phrase(
+        "destruction.lost",
+        count=len(lost),
+        keeper=_SIDES[body["side"]],
+        lines=abbreviate_list(lost),
     )
     return [sentence] if lost else []
 
 
-def abbreviate_list(names: Sequence[str], most: int = 8) -> str:
-    return ", ".join(names[:most]) + (", …" if len(names) > most else "")
+def abbreviate_list(names: Sequence[str], most: int = 8) -> Text:
+    return join([*names[:most], "…" if len(names) > most else ""], ", ")
 
 
 def _not_of(certificate: Certificate, log: Sequence[VerifiedEntry], heads: Collection[str]) -> str:
     statement = certificate["statement"]
     if statement["session"] != log[0].session or statement["head"] not in heads:
-        return "là của bản ghi khác"
+        return phrase("destruction.other_recording")
     ended = next((entry.time for entry in log if entry.type in ENDS), None)
     if ended is None or _day(certificate) < months_after(ended, statement["rule"]["months"]):
-        return "được lập khi chưa hết thời hạn lưu"
+        return phrase("destruction.too_early")
     return ""
 
 
@@ -207,11 +220,15 @@ def retention_violation(
     part = absent["part"]
     kind = next((kind for kind, names in _KINDS.items() if re.fullmatch(names, part)), None)
     if kind is None:
-        return "phần này của hồ sơ không được hủy"
+        return phrase("destruction.permanent")
     until = {row["kind"]: row["until"] for row in metadata.get("retention", ())}.get(kind)
     until = absent.get("until", until)  # the term of that day: a body may have lengthened it since
     if until is None:
-        return "phiếu thông tin không ghi ngày hết hạn lưu"
+        return phrase("destruction.no_term")
     # Whatever the dossier's maker states, a term does not begin before the year is out.
     last = max(date.fromisoformat(until), date(convened.astimezone(VIETNAM).year, 12, 31))
-    return "" if last < by.astimezone(VIETNAM).date() else f"phải lưu đến hết ngày {last:%d/%m/%Y}"
+    return (
+        ""
+        if last < by.astimezone(VIETNAM).date()
+        else phrase("destruction.keep_until", day=f"{last:%d/%m/%Y}")
+    )

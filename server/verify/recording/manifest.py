@@ -8,9 +8,12 @@ from dataclasses import dataclass
 from itertools import takewhile
 from typing import Any
 
+from server.verify.catalogue import phrase
 from server.verify.chain import FIRST_PREV, VerifiedEntry
-from server.verify.findings import Findings
+from server.verify.findings import Finding, Findings, finding
+from server.verify.log.amendments import names_of
 from server.verify.log.session import ENDS
+from server.verify.log.session_times import format_clock, moment_at, span_of
 from server.verify.recording import supplement
 from server.verify.recording.destruction import abbreviate_list, check_certificate
 from server.verify.schema import SAID, STATEMENT, shape_mismatch
@@ -139,20 +142,20 @@ def check_recording(
         return None
     manifest = read_manifest(lines)
     if isinstance(manifest, int):
-        findings.broken(f"Bản kê bản ghi bị sửa tại dòng {manifest}.")
+        findings.add("manifest.altered", line=manifest)
         return None
-    logged = [(f"nhật ký đã xác nhận ở dòng {line.seq}", head) for line, head in wanted]
-    logged += [(f"máy ghi đã ký trong báo cáo thứ {number}", head) for number, head in signed]
+    logged = [(phrase("manifest.logged", seq=line.seq), head) for line, head in wanted]
+    logged += [(phrase("manifest.signed", number=number), head) for number, head in signed]
     for where, head in logged:
         if head not in manifest.heads:
-            findings.broken(f"Bản ghi không có đoạn mà {where}: bản kê bị sửa hoặc bị cắt.")
+            findings.add("manifest.head_missing", where=where)
             return manifest
     if logged:
-        findings.ok(f"Bản kê bản ghi khớp với {len(wanted)} lần máy ghi báo vào nhật ký.")
+        findings.add("manifest.matches", count=len(wanted))
     vouched = max((manifest.heads[head] for _, head in logged), default=0)
     gone = _destroyed(source, log, manifest, findings, part, home)
     late = _late_pieces(source, log, manifest, findings, home)
-    _files(source, [*manifest.segments, *late], vouched, findings, part, home, gone)
+    _files(source, log, [*manifest.segments, *late], vouched, findings, part, home, gone)
     _tail(manifest, vouched, log, findings)
     if home is None:  # a verdict has its own sentence, beside a timeline that shows them
         _gaps(manifest, findings)
@@ -174,9 +177,9 @@ def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings
         if not name.startswith(FOLDER) or name in listed:
             continue
         if name.rpartition("/")[2].startswith("."):  # put there by the system that unpacked it
-            findings.note(f"Tệp {name} không thuộc bản xuất nên không được kiểm.")
+            findings.add("export.extra_file", file=name)
         else:
-            findings.broken(f"Tệp {name} không có trong bản kê của máy ghi.")
+            findings.add("manifest.unlisted", file=name)
 
 
 def _supplement_in(source: Source) -> Supplement:
@@ -194,11 +197,11 @@ def _late_pieces(
     late, names = _supplement_in(source), set(source.names())
     valid = False
     if late.broken_line:
-        findings.broken(f"Bản kê lời gửi sau bị sửa tại dòng {late.broken_line}.")
+        findings.add("manifest.supplement_altered", line=late.broken_line)
     elif late.pieces:
         valid = supplement.check_pieces(late.pieces, log, manifest.records, findings)
     if home is None and any(FOLDER + piece["file"] in names for piece in late.pieces):
-        findings.unchecked("Có tệp lời gửi sau còn mã hóa nên chưa so được với chữ ký thiết bị.")
+        findings.add("manifest.supplement_encrypted")
     return [{**piece, "valid": valid} for piece in late.pieces]
 
 
@@ -212,12 +215,12 @@ def _statements(
     for number, raw in enumerate(read_lines(source, STATEMENTS), 1):
         row, statement = _read(raw)
         if row is None or statement is None:
-            findings.broken(f"Báo cáo thứ {number} của máy ghi không đúng mẫu.")
+            findings.add("manifest.statement_malformed", number=number)
             return signed
         body = row["body"].encode()
         if key is not None and row["key_id"] == key.key_id:
             if not key.verify_bytes(body, row["signature"]):
-                findings.broken(f"Báo cáo thứ {number} của máy ghi có chữ ký không đúng.")
+                findings.add("manifest.statement_forged", number=number)
                 return signed
             good += 1
             if statement.get("head"):
@@ -230,24 +233,21 @@ def _statements(
     for entry, data in points if posted else ():
         claimed = (data["key_id"], entry.session, data["manifest_seq"], data["manifest_head"])
         if data["hash"] not in posted:
-            findings.broken(
-                f"Báo cáo của máy ghi nêu ở dòng {entry.seq} của nhật ký không còn hoặc bị sửa."
-            )
+            findings.add("manifest.statement_missing", entry.seq, seq=entry.seq)
             return signed
         if posted[data["hash"]] != claimed:
-            findings.broken(f"Dòng {entry.seq} của nhật ký ghi khác với báo cáo mà máy ghi đã ký.")
+            findings.add("manifest.statement_differs", entry.seq, seq=entry.seq)
             return signed
     if not posted:
-        missing = "Bản xuất không kèm báo cáo của máy ghi"
         if points:
-            findings.unchecked(f"{missing} mà nhật ký nêu ở dòng {points[0][0].seq}.")
+            findings.add("manifest.statements_absent", points[0][0].seq, seq=points[0][0].seq)
         else:
-            findings.note(f"{missing}.")
+            findings.add("manifest.no_statements")
     elif good:
-        findings.ok(f"{good} báo cáo của máy ghi có chữ ký đúng.")
+        findings.add("manifest.statements_signed", count=good)
     if posted and good < len(posted):
         left = len(posted) - good
-        findings.note(f"{left} báo cáo của máy ghi không có khóa để kiểm chữ ký.")
+        findings.add("manifest.statements_without_key", count=left)
         findings.caveats.append(findings.found[-1].sentence)
     return signed
 
@@ -267,11 +267,11 @@ def _read(raw: bytes) -> tuple[Any, Any]:
 def _no_manifest(source: Source, log: Sequence[VerifiedEntry], findings: Findings) -> None:
     named = next((entry.seq for entry in log if entry.type in _NAMED), 0)
     if any(name.startswith(FOLDER) and name != MANIFEST for name in source.names()):
-        findings.broken("Có tệp bản ghi mà không có bản kê của máy ghi.")
+        findings.add("manifest.missing")
     elif named:
-        findings.unchecked(f"Bản xuất không kèm bản ghi mà nhật ký nêu ở dòng {named}.")
+        findings.add("manifest.recording_absent", named, seq=named)
     else:
-        findings.note("Bản xuất không kèm bản ghi âm, ghi hình.")
+        findings.add("manifest.no_recording")
 
 
 def _destroyed(
@@ -292,6 +292,7 @@ def _destroyed(
 
 def _files(
     source: Source,
+    log: Sequence[VerifiedEntry],
     records: Sequence[Mapping[str, Any]],
     vouched: int,
     findings: Findings,
@@ -307,7 +308,7 @@ def _files(
     for record in records:
         name = record["file"]
         if name in seen:
-            findings.broken(f"Bản kê bản ghi nêu tệp {name} hai lần.")
+            findings.add("manifest.listed_twice", file=name)
             return
         seen.add(name)
         digests = {
@@ -320,22 +321,37 @@ def _files(
             continue
         for form, digest in digests.items():
             if source.sha256(FOLDER + form) != digest:
-                findings.broken(f"Tệp bản ghi {form} bị sửa.")
+                findings.found.append(_altered(form, record, log))
                 return
         checked += 1
         good += record["valid"] if supplement.is_late(record) else record["seq"] < vouched
     if destroyed or not missing:
         if good or not seen:
-            findings.ok(f"{good} tệp bản ghi nguyên vẹn.")
+            findings.add("manifest.files_intact", count=good)
     elif checked == 0 and home is None:
-        findings.note(f"Bản xuất chỉ kèm bản kê, không kèm {len(seen)} tệp bản ghi.")
+        findings.add("manifest.files_absent", count=len(seen))
     elif part:
-        findings.ok(f"{good} tệp bản ghi nguyên vẹn.")
-        findings.gap(f"{len(missing)} tệp bản ghi không kèm theo bản xuất.", "unchecked")
+        findings.add("manifest.files_intact", count=good)
+        findings.gap("manifest.files_partly_absent", count=len(missing))
     else:
-        findings.broken(
-            f"Thiếu {len(missing)} tệp bản ghi mà bản kê có nêu: {abbreviate_list(missing)}."
+        findings.add("manifest.files_missing", count=len(missing), files=abbreviate_list(missing))
+
+
+def _altered(form: str, record: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> Finding:
+    """Reports an altered file, with whose it is and when, if its record says so."""
+    try:
+        (begin, end), name = span_of(record), names_of(log).get(person_of(record))
+        return finding(
+            "manifest.segment_altered",
+            moment_at(begin),
+            file=form,
+            kind=phrase("terms.audio" if record["kind"] == "audio" else "terms.video"),
+            person=name or phrase("terms.room"),
+            begin=format_clock(begin),
+            end=format_clock(end),
         )
+    except (LookupError, TypeError, ValueError, OverflowError, OSError):
+        return finding("manifest.file_altered", file=form)
 
 
 def _gaps(manifest: Manifest, findings: Findings) -> None:
@@ -347,9 +363,11 @@ def _gaps(manifest: Manifest, findings: Findings) -> None:
     gaps = [
         record for record in manifest.records if record["type"] == "gap" and not record["track"]
     ]
-    spans = [f"từ {clock(gap['from_ms'])} đến {clock(gap['to_ms'])}" for gap in gaps]
+    spans = [
+        phrase("terms.span", begin=clock(gap["from_ms"]), end=clock(gap["to_ms"])) for gap in gaps
+    ]
     if spans:
-        findings.note(f"Việc ghi gián đoạn {len(spans)} lần: {abbreviate_list(spans)}.")
+        findings.add("manifest.interrupted", count=len(spans), spans=abbreviate_list(spans))
 
 
 def _tail(
@@ -360,12 +378,11 @@ def _tail(
     files = sum(record["type"] == "segment" for record in tail)
     if any(entry.type == "recording-finished" and entry.data for entry in log):
         if recording_continues(tail):
-            findings.broken(
-                f"Bản kê bản ghi bị viết thêm từ dòng {vouched + 1}, sau khi máy ghi đã báo xong."
-            )
+            findings.add("manifest.appended", line=vouched + 1)
     elif files:
         destroyed = [str(entry.seq) for entry in log if entry.type in _NAMED and entry.data is None]
-        why = f" Nội dung dòng {', '.join(destroyed)} của nhật ký đã hủy." if destroyed else ""
-        message = f"{files} tệp cuối của bản ghi chưa được máy ghi báo vào nhật ký.{why}"
+        why = phrase("manifest.entries_erased", entries=", ".join(destroyed)) if destroyed else ""
         ended = any(entry.type in ENDS for entry in log)
-        findings.unchecked(message) if ended else findings.note(message)
+        findings.add(
+            "manifest.end_unreported" if ended else "manifest.still_recording", count=files, why=why
+        )

@@ -7,8 +7,10 @@ docs/specifications/late-speech.md describes the format. Times are milliseconds 
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from datetime import datetime
 from typing import Any, Literal
 
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings
 from server.verify.log.amendments import names_of
@@ -18,6 +20,7 @@ from server.verify.log.session_times import (
     clip_spans,
     format_clock,
     merge_spans,
+    moment_at,
     subtract_spans,
 )
 from server.verify.recording import speaking_times as times
@@ -50,10 +53,10 @@ _LINE: Shape = {
     },
 }
 _SENTENCES: Mapping[Fault, str] = {
-    "late_signature": "không có chữ ký đúng của thiết bị người nói",
-    "late_closed": "được nhận khi đã hết hạn gửi",
-    "late_not_allowed": "thuộc lúc mà theo nhật ký người gửi không được nói",
-    "late_recorded": "trùng thời gian với một đoạn khác",
+    "late_signature": phrase("supplement.wrong_signature"),
+    "late_closed": phrase("supplement.too_late"),
+    "late_not_allowed": phrase("supplement.out_of_turn"),
+    "late_recorded": phrase("supplement.overlaps"),
 }
 
 
@@ -201,27 +204,22 @@ def check_pieces(
     faults = list(rule.faults(pieces))
     for piece, fault in faults:
         if not rule.erasure_explains(piece, fault):
-            findings.broken(f"Tệp lời gửi sau thứ {piece['seq'] + 1} {_SENTENCES[fault]}.")
+            findings.add(
+                "supplement.invalid", _start(piece), number=piece["seq"] + 1, why=_SENTENCES[fault]
+            )
             return False
     if faults:
-        findings.erased("Nhật ký có nội dung đã hủy nên không kiểm lại được lời gửi sau.")
+        findings.add("supplement.erased")
         return False
     names = names_of(log)
-    findings.ok(f"{len(pieces)} tệp lời gửi sau có chữ ký của thiết bị và đúng lượt nói.")
-    findings.note(
-        f"Lời do người nói gửi sau, không do máy ghi thu: {_describe(pieces, names)}. "
-        "Không kiểm được có đoạn nào đã gửi mà bị bỏ đi hay không."
+    findings.add("supplement.valid", count=len(pieces))
+    findings.add(
+        "supplement.listed", _start(pieces[0]) if pieces else None, pieces=_describe(pieces, names)
     )
     if newer := [piece for piece in pieces if rule.has_newer_key(piece)]:
-        findings.note(
-            f"Lời gửi sau ký bằng khóa mới được đăng ký sau lúc nói: {_describe(newer, names)}. "
-            "Có thể do người nói đổi máy; nên hỏi lại."
-        )
+        findings.add("supplement.newer_key", _start(newer[0]), pieces=_describe(newer, names))
     if doubled := [late for late in late_segments(pieces, manifest) if _overlaps_live_sound(late)]:
-        findings.note(
-            f"Lời gửi sau có phần trùng lúc máy ghi đã thu được: {_describe(doubled, names)}. "
-            "Ở phần đó chỉ tiếng do máy ghi thu có giá trị."
-        )
+        findings.add("supplement.doubled", _start(doubled[0]), pieces=_describe(doubled, names))
     return True
 
 
@@ -229,14 +227,22 @@ def _overlaps_live_sound(segment: Piece) -> bool:
     return bool(sum(b - a for a, b in segment["silenced"]) > MAX_OVERLAP_MS)
 
 
+def _start(piece: Piece) -> datetime:
+    return moment_at(piece["start_utc_ms"] / 1000)
+
+
 def _when(from_ms: float, to_ms: float) -> str:
     begin, end = format_clock(from_ms / 1000), format_clock(to_ms / 1000)
-    return f"lúc {begin}" if begin == end else f"từ {begin} đến {end}"
+    return (
+        phrase("supplement.at", time=begin)
+        if begin == end
+        else phrase("terms.span", begin=begin, end=end)
+    )
 
 
 def _describe(pieces: Sequence[Piece], names: Mapping[str, str]) -> str:
     spans = [
-        f"đồng chí {names.get(person, person)} {_when(a, b)}"
+        phrase("supplement.piece", person=names.get(person, person), when=_when(a, b))
         for person in dict.fromkeys(piece["statement"]["person"] for piece in pieces)
         for a, b in supplied_times(pieces, person)
     ]

@@ -110,7 +110,8 @@ def test_report_misquoting_adopted_text_is_detected() -> None:
         with zipfile.ZipFile(io.BytesIO(), "w") as package:
             for name, data in (files | changed).items():
                 package.writestr(name, data)
-            return wording_faults(ZipSource(package), log, m.state.minutes_hash)
+            faults = wording_faults(ZipSource(package), log, m.state.minutes_hash)
+        return [fault.sentence for fault in faults]
 
     assert faults_with({}) == []
     [fault] = faults_with({"minutes.html": files["minutes.html"].replace(b"400 m", b"40 m")})
