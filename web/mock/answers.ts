@@ -31,6 +31,7 @@ import { boxStatus } from './box-console.ts';
 import { board, copy, dossier, rules } from './officer.ts';
 import { brokenVerdict, disputedVerdict, openVerdict, verdict } from './verdicts.ts';
 import { disputedWitnesses, linkedStatement, witnesses } from './witnesses.ts';
+import { attendance } from './attendance.ts';
 import { chapters, recording } from './recording.ts';
 import { listedPaper, paperText, showing, showings } from './papers.ts';
 import * as review from './review.ts';
@@ -236,6 +237,7 @@ const bySession: Record<string, (id: string) => unknown> = {
     id in verdicts
       ? { ...recording(), marks: [] }
       : { ...recording(), showings: id === 'da-chieu' ? showings : [] },
+  attendance,
   chapters,
   films,
   archive,

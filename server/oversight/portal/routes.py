@@ -4,11 +4,12 @@ from server.documents.papers.limits import MAX_PDF
 from server.documents.signatures.messages import MAX_SIGNED_BYTES
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE, PLAYBACK_RATE, PREVIEW_RATE
 from server.http.routing import Route, StepUp, Who
-from server.oversight.portal import api, attachments, documents, leaders_api
+from server.oversight.portal import api, attachments, attendance_api, documents, leaders_api
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 
 ROUTES = [
     Route("GET", "/api/sessions/{session_id}/answers", Who.SESSION_LEADER, leaders_api.show_answers, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/attendance", Who.SESSION_LEADER, attendance_api.show_own_attendance, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/explanations", Who.SESSION_LEADER, leaders_api.list_explanations),
     Route("POST", "/api/sessions/{session_id}/explanations", Who.SESSION_LEADER, leaders_api.explain, rate=HEAVY_RATE),
     Route("GET", "/api/peer/papers", Who.PEER, attachments.list_stored_attachments, rate=PEER_RATE),
@@ -19,6 +20,7 @@ ROUTES = [
     Route("GET", "/api/officer/sessions/{session_id}/papers/{name}/pages/{page}", Who.READER, attachments.show_reported_page, rate=HEAVY_RATE),
     Route("POST", "/api/peer/issued", Who.PEER, documents.take_issued, max_body=2 * MAX_SIGNED_BYTES, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/chapters", Who.READER, documents.list_chapters, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/attendance", Who.READER, attendance_api.show_reported_attendance, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/resolutions", Who.READER, documents.list_resolutions, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/issued", Who.READER, documents.list_received, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf", Who.READER, documents.read_received, rate=HEAVY_RATE),

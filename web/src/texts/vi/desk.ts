@@ -92,6 +92,7 @@ export const desk = {
   'player.watch': 'Xem',
   'player.open': 'Mở bản ghi',
   'player.locked': 'Bấm một dòng ở Diễn biến để nghe.',
+  'player.closed': 'Bản ghi chưa mở. Mỗi lần mở đều được ghi vào nhật ký truy cập.',
   'player.locked.why': 'Nhật ký truy cập ghi ai đã mở và lúc nào.',
   'player.failed': 'Không tải được một đoạn hình hoặc tiếng.',
   'player.unable': 'Máy này không phát được bản ghi. Mời đồng chí xem dưới dạng phim.',

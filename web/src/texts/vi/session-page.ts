@@ -8,6 +8,7 @@ export const sessionPage = {
   'own.over': 'Kết quả',
   after: 'Sau họp',
   documents: 'Văn bản và chữ ký',
+  attendance: 'Có mặt',
   recording: 'Bản ghi',
   assessment: 'Cấp trên sẽ thấy',
   readers: 'Ai đã xem',

@@ -86,6 +86,11 @@
   <Lazy of={() => import('$features/documents/issuing/Issued.svelte')} given={{ id, name }} />
 {:else if shown === 'recording'}
   <Lazy of={() => import('../closed/RecordingPage.svelte')} given={{ id }} />
+{:else if shown === 'attendance'}
+  <Lazy
+    of={() => import('../closed/AttendancePage.svelte')}
+    given={{ id, unrecorded: session?.mode === 'in_room' }}
+  />
 {:else if shown === 'readers'}
   <Lazy of={() => import('$features/accounts/access/AccessLogPage.svelte')} given={{ id }} />
 {:else if shown === 'summons'}

@@ -9,6 +9,7 @@ export const SECTIONS = {
   after: 'sau-hop',
   documents: 'van-ban',
   recording: 'ban-ghi',
+  attendance: 'co-mat',
   assessment: 'cap-tren',
   readers: 'truy-cap',
 } as const;
@@ -26,7 +27,7 @@ export function sectionsOf(session: Session): [Section, ...Section[]] {
   if (held) {
     // The recording's section also lists who has seen it.
     const seen = session.mode === 'in_room' ? 'readers' : 'recording';
-    return ['after', 'documents', 'assessment', 'own', seen, 'summons'];
+    return ['after', 'documents', 'assessment', 'own', 'attendance', seen, 'summons'];
   }
   if (session.stage === 'draft') return ['summons'];
   const ahead = session.cancelled || ['convened', 'waiting'].includes(session.stage);

@@ -21,17 +21,19 @@
     viewing: Viewing;
     /** The panel takes the whole width. The player is paused and keeps its position. */
     panelOnly?: boolean;
+    /** A small player. The children fill the grid areas `panel`, beside it, and `detail`, below it. */
+    compact?: boolean;
     /** Another way to open the recording. */
     offer?: Snippet;
     children: Snippet;
   }
-  let { viewing, panelOnly = false, offer, children }: Props = $props();
+  let { viewing, panelOnly = false, compact = false, offer, children }: Props = $props();
   const t = texts(desk);
   setContext(Viewing, () => viewing);
   const { player, opening } = $derived(viewing);
   const base = $derived(viewing.base());
-  /** An officer's opening is itself an act that is written down: wait for a press. */
-  const ask = $derived(isOfficerUrl(base));
+  /** Opening is logged, so it waits for a press, except on the leaders' page of the recording. */
+  const ask = $derived(compact || isOfficerUrl(base));
 
   /** The player's tries when a proof was asked for and not given: it is not asked for again. */
   let declined = $state(-1);
@@ -81,10 +83,17 @@
   });
 </script>
 
-<div class={['viewer', { open: player, split: !panelOnly }]}>
+<div class={['viewer', { open: player, split: !panelOnly, compact }]}>
   <div class="player" hidden={panelOnly}>
     {#if player}
       {#key player}<Players {player} {base} />{/key}
+    {:else if compact}
+      <div class="closed on-stage">
+        <LockKeyhole size={24} />
+        <p role="status">
+          {opening.error || t(opening.busy ? 'player.loading' : 'player.closed')}
+        </p>
+      </div>
     {:else}
       <div class="closed on-stage">
         <LockKeyhole size={36} />
@@ -161,6 +170,38 @@
     color: var(--on-stage-2);
     font-size: 1rem;
   }
+  .compact {
+    grid-template-areas: 'panel' 'detail' 'player';
+  }
+  .compact > .side {
+    display: contents;
+  }
+  .compact > .player {
+    grid-area: player;
+    font-size: 1rem;
+  }
+  .compact .player > :global(section.player) {
+    grid-template: 'pictures' minmax(0, 1fr) 'controls' / minmax(0, 1fr);
+    gap: 6px;
+    padding: 8px;
+  }
+  .compact .player :global(.pictures) {
+    min-height: 8.5rem;
+  }
+  .compact
+    .player
+    :global(
+      :is(
+        .ways,
+        p.item,
+        .scale,
+        .buttons.more,
+        .pictures > :not(.main),
+        .controls button:last-child
+      )
+    ) {
+    display: none;
+  }
   /* It fills the rest of the screen, and only the panel scrolls. */
   @media (min-width: 1100px) {
     .viewer {
@@ -170,6 +211,12 @@
     }
     .split {
       grid-template-columns: minmax(0, 1.27fr) minmax(0, 1fr);
+    }
+    .compact {
+      grid-template: 'panel detail' minmax(0, 1fr) / minmax(0, 1fr) 20rem;
+    }
+    .compact.split {
+      grid-template: 'panel player' auto 'panel detail' minmax(0, 1fr) / minmax(0, 1fr) 20rem;
     }
   }
   @media (max-width: 599px) {

@@ -1,0 +1,210 @@
+"""The attendance chart of an ended session, from its record. Pure.
+
+Times are milliseconds since the opening.
+"""
+
+from collections.abc import Iterable, Iterator
+from datetime import datetime, timedelta
+from typing import Literal, TypedDict
+
+from server.base.model import Model
+from server.base.texts import say
+from server.recordings.timeline import gap_reason, section_title, sections
+from server.session.log.state import Attendance, Motion
+from server.session.minutes.current.sentences import vote_names
+from server.session.record.people import Cause, Person, all_absences
+from server.session.record.periods import Period, within
+from server.session.record.record import SessionRecord, Vote
+from server.verify.log.vote_history import short_title
+from voting.tally import Tally
+
+NeverCame = Literal["excused", "unexcused", "turned_away", "uncalled", "not_counted"]
+Standing = Literal["official", "probationary", "exempt", "visitor"]
+Outcome = Literal["", "passed", "rejected", "void"]
+
+_NEVER_CAME: dict[Attendance, NeverCame] = {
+    Attendance.ABSENT_REASON: "excused",
+    Attendance.ABSENT: "unexcused",
+    Attendance.REMOVED: "turned_away",
+}
+_MEDIA_LOGGED_FROM_LAW = 4
+
+
+class ChartSpan(Model):
+    start_ms: int
+    end_ms: int
+
+
+class ChartSection(ChartSpan):
+    text: str
+
+
+class ChartHeadcount(Model):
+    present: int
+    base: int
+    needed: int
+
+
+class ChartCount(ChartSpan, ChartHeadcount):
+    pass
+
+
+class ChartVote(ChartSpan):
+    name: str  # its item, as the minutes cite it
+    text: str
+    outcome: Outcome  # none for an election
+    figures: str
+
+
+class ChartAbsence(ChartSpan):
+    cause: Cause | NeverCame
+    reason: str = ""
+    missed: str = ""  # names of votes
+    brief: bool = False  # the minutes do not list it, but the headcount shows it
+
+
+class ChartMember(Model):
+    name: str
+    standing: Standing
+    attended: bool
+    minutes: int
+    absences: list[ChartAbsence]
+
+
+class AttendanceChart(Model):
+    opened_at: datetime
+    length_ms: int
+    minutes: int
+    roll_ms: int | None  # the end of the roll call
+    items: list[ChartSection]
+    pauses: list[ChartSpan]  # recesses and idle hours
+    counts: list[ChartCount]  # in working time, from the roll call on
+    lowest: ChartHeadcount | None  # before the approval of the minutes
+    without_quorum: list[ChartSpan]
+    hall_outages: list[ChartSpan]
+    sound: list[ChartSpan] | None  # None if the log's law does not state it
+    picture: list[ChartSpan] | None
+    gaps: list[ChartSection]  # the recorder's outages, with their reasons
+    votes: list[ChartVote]
+    members: list[ChartMember]  # absences first
+
+
+class _Times(TypedDict):
+    start_ms: int
+    end_ms: int
+
+
+def attendance_chart(record: SessionRecord) -> AttendanceChart:
+    state, lowest = record.state, record.lowest_count
+    media_logged = state.convened.law >= _MEDIA_LOGGED_FROM_LAW
+    items = ((s.start, s.end, section_title(item)) for s, item in sections(state) if item)
+    gaps = ((gap.start, gap.end, gap_reason(gap.reason)) for gap in state.recorder.gaps)
+    people = sorted(record.people.values(), key=lambda person: _rank(record, person))
+    return AttendanceChart(
+        opened_at=record.opened_at,
+        length_ms=_ms(record, record.ended_at),
+        minutes=record.minutes,
+        roll_ms=_ms(record, state.roll_at) if state.roll_at else None,
+        items=list(_sections(record, items)),
+        pauses=_spans(record, [*record.recesses, *record.idle]),
+        counts=list(_counts(record)),
+        lowest=ChartHeadcount.from_row(lowest) if lowest else None,
+        without_quorum=_spans(record, record.without_quorum),
+        hall_outages=_spans(record, record.hall_outages),
+        sound=_spans(record, record.recorded("sound")) if media_logged else None,
+        picture=_spans(record, record.recorded("picture")) if media_logged else None,
+        gaps=list(_sections(record, gaps)),
+        votes=[_vote(record, vote) for vote in record.votes.values()],
+        members=[_member(record, person) for person in people],
+    )
+
+
+def _ms(record: SessionRecord, at: datetime) -> int:
+    return max(0, (min(at, record.ended_at) - record.opened_at) // timedelta(milliseconds=1))
+
+
+def _times(record: SessionRecord, period: Period) -> _Times:
+    return {"start_ms": _ms(record, period.start), "end_ms": _ms(record, period.end)}
+
+
+def _spans(record: SessionRecord, periods: Iterable[Period]) -> list[ChartSpan]:
+    return [ChartSpan(**_times(record, period)) for period in periods]
+
+
+def _sections(
+    record: SessionRecord, parts: Iterable[tuple[datetime, datetime | None, str]]
+) -> Iterator[ChartSection]:
+    for start, end, text in parts:
+        times = _times(record, Period(start, end or record.ended_at))
+        if times["start_ms"] < times["end_ms"]:
+            yield ChartSection(**times, text=short_title(text))
+
+
+def _counts(record: SessionRecord) -> Iterator[ChartCount]:
+    counts = [record.corrected(count, count.at) for count in record.state.history.counts]
+    ends = [*(count.at for count in counts), record.ended_at][1:]
+    for count, end in zip(counts, ends, strict=True):
+        if count.at < end:
+            for period in within([Period(count.at, end)], record.working):
+                yield ChartCount.from_row(count, **_times(record, period))
+
+
+def _vote(record: SessionRecord, vote: Vote) -> ChartVote:
+    outcome, figures = _result(vote.motion)
+    return ChartVote(
+        **_times(record, vote.period),
+        name=vote_names(record, [vote.motion.id]),
+        text=short_title(vote.motion.text),
+        outcome=outcome,
+        figures=figures,
+    )
+
+
+def _result(motion: Motion) -> tuple[Outcome, str]:
+    if (result := motion.result) is None:
+        return "void", ""
+    if not isinstance(result, Tally) and result.slip.form != "question":
+        return "", result.sentence_vi
+    in_favour = result.approve if isinstance(result, Tally) else result.sheet.marks[0][0]
+    figures = say("chapters.count", in_favour=in_favour, base=result.base, needed=result.needed)
+    return "passed" if result.passed else "rejected", figures
+
+
+def _rank(record: SessionRecord, person: Person) -> tuple[int, datetime]:
+    if not person.attended:
+        return 0 if person.expected else 3, record.opened_at
+    away = [*(absence.period for absence in person.absences), *person.reconnects]
+    return (1, away[0].start) if away else (2, record.opened_at)
+
+
+def _member(record: SessionRecord, person: Person) -> ChartMember:
+    absences = sorted(_absences(record, person), key=lambda absence: absence.start_ms)
+    return ChartMember.from_row(person, standing=_standing(person), absences=absences)
+
+
+def _standing(person: Person) -> Standing:
+    line = person.member.line
+    if line.temporary == "here":
+        return "visitor"
+    if not line.official:
+        return "probationary"
+    return "exempt" if line.exempt else "official"
+
+
+def _absences(record: SessionRecord, person: Person) -> Iterator[ChartAbsence]:
+    member = person.member
+    if not person.attended:
+        cause = _NEVER_CAME.get(member.attendance, "uncalled")
+        yield ChartAbsence(
+            **_times(record, Period(record.opened_at, record.ended_at)),
+            cause=cause if person.expected else "not_counted",
+            reason=member.reason,
+        )
+        return
+    for absence in person.absences:
+        missed = vote_names(record, absence.missed)
+        yield ChartAbsence.from_row(absence, **_times(record, absence.period), missed=missed)
+    listed = {absence.period for absence in person.absences}
+    for absence in all_absences(record.state, member, record.ended_at):
+        if absence.period not in listed:
+            yield ChartAbsence(**_times(record, absence.period), cause=absence.cause, brief=True)
