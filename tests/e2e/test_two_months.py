@@ -250,7 +250,7 @@ async def januarys_session(months: Months, link: str) -> None:
 
 async def the_officer_reads_both(months: Months) -> None:
     officer = await months.arrive(OFFICER, DESKTOP)
-    await expect(officer.page.get_by_role("tab", name="Chờ xét")).to_have_text("Chờ xét 2")
+    await expect(officer.page.locator("[data-status=received]")).to_have_count(2)
     await months.photograph(OFFICER, "can-bo-cac-chi-bo")
     await officer.press("Mở hồ sơ")
     await expect(officer.page.locator(".answer .headline")).to_have_count(3)

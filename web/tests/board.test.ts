@@ -44,8 +44,8 @@ test('sixty cells get one row each, urgent first, under three cards of different
 test('a cell counts as reported, also while its next session is late to begin', () => {
   const overdue = tile({ state: 'due', overdue: true, has_reported: true });
   expect(monthRows(boardOf([overdue]), [], MONTH)).toMatchObject({
-    reported: 1,
-    cells: [{ status: 'overdue' }],
+    cells: [{ status: 'accepted' }],
+    others: [{ status: 'overdue' }],
   });
 });
 
@@ -64,12 +64,28 @@ test('an earlier dossier awaits review without hiding that the cell has not met'
     meets_at: '2026-11-30T16:59:00Z',
   });
   const month = monthRows(boardOf([idle], [earlier]), [], MONTH);
-  expect(month).toMatchObject({ reported: 0, cells: [{ status: 'idle', othersPending: 1 }] });
-  expect(month.sessions.filter(FILTERS.pending).map(rowPage)).toEqual(['/ho-so/s1']);
-  expect(monthRows(boardOf([idle], [earlier]), [], '11/2026').reported).toBe(1);
+  expect(month).toMatchObject({ cells: [{ status: 'idle', othersPending: 1 }] });
+  expect(month.others.map(rowPage)).toEqual(['/ho-so/s1']);
+  expect(monthRows(boardOf([idle], [earlier]), [], '11/2026').cells).toMatchObject([
+    { status: 'received' },
+  ]);
   expect(monthRows(boardOf([idle], [earlier]), [], '10/2026').cells).toMatchObject([
     { status: 'unreported' },
   ]);
+});
+
+test('a cell with many sessions is counted under one filter and gets one card', () => {
+  const report = (session_id: string, month: string, to_review: boolean) =>
+    tile({ state: 'reported', session_id, month, to_review, signatures: 'missing' });
+  const running = tile({ state: 'in_session', has_reported: true });
+  const waiting = [report('a', '2026-12', true), report('b', '2026-12', true)];
+  const busy = { ...boardOf([running], waiting), unsigned: [report('c', '2026-11', false)] };
+  const { cells, others, sessions } = monthRows(busy, [], MONTH);
+  expect(Object.values(FILTERS).map((passes) => cells.filter(passes).length)).toEqual([
+    1, 0, 0, 0, 0,
+  ]);
+  expect(others.map((row) => row.session_id)).toEqual(['s1', 'b', 'c']);
+  expect(cardRows(sessions)).toHaveLength(1);
 });
 
 test("another officer's cell gets no card, and its report is not called accepted", () => {

@@ -25,10 +25,10 @@
   import MonthChoice from './MonthChoice.svelte';
   import NextStep from './NextStep.svelte';
   import OthersCell from './OthersCell.svelte';
-  import { cardRows, FILTERS, monthRows, nextRow } from './rows';
+  import { cardRows, FILTERS, hasDossier, monthRows, nextRow, type Row } from './rows';
   import SessionTable from './SessionTable.svelte';
 
-  const TABS = ['all', 'pending', 'missing', 'returned', 'accepted'] as const;
+  const TABS = ['all', 'pending', 'missing', 'returned', 'accepted', 'reported'] as const;
   type Tab = (typeof TABS)[number];
   const say = texts(desk);
   const inbox = useInbox();
@@ -48,10 +48,10 @@
   });
   // Without its reports, an earlier month would read as one in which no cell met.
   const known = $derived(month === latest || !!period.value);
-  const { sessions, cells, reported } = $derived(
+  const { sessions, cells, others } = $derived(
     board && known
       ? monthRows(board, period.value?.sessions ?? [], written(month))
-      : { sessions: [], cells: [], reported: 0 },
+      : { sessions: [], cells: [], others: [] },
   );
   // A report's figures are computed shortly after it arrives.
   period.poll(() =>
@@ -59,12 +59,13 @@
   );
 
   let wanted = $state('');
-  const rowsOf = (tab: Tab) => (tab === 'all' ? cells : sessions.filter(FILTERS[tab]));
-  const rows = $derived(
-    rowsOf(tab).filter(({ name, tile }) =>
-      matchesText([name, tile?.title, tile?.item, tile?.number].join(' '), wanted),
-    ),
+  const rowsOf = (tab: Tab) => (tab === 'all' ? cells : cells.filter(FILTERS[tab]));
+  const tabs = $derived(
+    TABS.filter((one) => one !== 'reported' || one === tab || rowsOf(one).length),
   );
+  const matches = ({ name, tile }: Row) =>
+    matchesText([name, tile?.title, tile?.item, tile?.number].join(' '), wanted);
+  const rows = $derived(rowsOf(tab).filter(matches));
   const next = $derived(nextRow(sessions));
   const ofOthers = $derived(
     new Map(board?.tiles.filter((tile) => !tile.followed).map((tile) => [cellPath(tile), tile])),
@@ -79,7 +80,11 @@
   <WorkPage
     title={t('month', { month: written(month) })}
     detail={cells.length
-      ? t('month.sum', { committee: board.committee, n: reported, of: cells.length })
+      ? t('month.sum', {
+          committee: board.committee,
+          n: cells.filter(hasDossier).length,
+          of: cells.length,
+        })
       : board.committee}
   >
     {#snippet afterTitle()}<MonthChoice
@@ -96,12 +101,23 @@
     <Notices />
     <ErrorText text={known ? period.outage : period.error} />
     <Cards rows={cardRows(sessions)} {next} />
+    {#if others.length}
+      <Card rows>
+        <details>
+          <summary>{t('otherSessions', { n: others.length })}</summary>
+          <SessionTable
+            rows={others.filter(matches)}
+            empty={say('board.search.none', { text: wanted })}
+          />
+        </details>
+      </Card>
+    {/if}
     <Card rows>
       <div class="filters">
         <Tabs
           label={t('status')}
           panel="cells"
-          tabs={TABS.map((value) => ({
+          tabs={tabs.map((value) => ({
             value,
             label: t(`filter.${value}`),
             count: rowsOf(value).length,
@@ -141,6 +157,12 @@
 {/if}
 
 <style>
+  summary {
+    padding: 12px 20px;
+    font-size: 1rem;
+    font-weight: 600;
+    cursor: pointer;
+  }
   .filters {
     display: flex;
     flex-wrap: wrap;

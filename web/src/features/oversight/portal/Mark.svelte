@@ -10,11 +10,15 @@
 
   let { row, question }: { row: Row; question: Question } = $props();
   const say = texts(desk);
-  const { tone, headline } = $derived.by(() => {
+  const { tone, headline, pending } = $derived.by(() => {
     const stored = row.verdict?.answers[QUESTIONS.indexOf(question)];
     if (question === 'witnesses' && row.disputes && stored?.tone !== 'bad')
-      return { tone: 'doubt' as const, headline: t('disputes', { n: row.disputes }) };
-    return stored ?? { tone: 'open' as const, headline: say('board.unchecked') };
+      return {
+        tone: 'doubt' as const,
+        headline: t('disputes', { n: row.disputes }),
+        pending: false,
+      };
+    return stored ?? { tone: 'open' as const, headline: say('board.unchecked'), pending: true };
   });
   const count = $derived(/^\d+\/\d+/.exec(headline)?.[0]);
   // A good headline states its reservation, if any, after a comma or a semicolon.
@@ -25,7 +29,7 @@
 </script>
 
 <span class="mark {tone}" title={checked && `${headline}. ${checked}`}>
-  <ToneIcon {tone} /><span class={{ sr: plain }}>{count ?? headline}</span>
+  <ToneIcon {tone} {pending} /><span class={{ sr: plain }}>{count ?? headline}</span>
 </span>
 
 <style>

@@ -33,12 +33,8 @@
 
   const titleOf = ({ tile, summary }: Row) => tile?.title || summary?.title || t('session');
 
-  function attendanceOf({ tile, summary }: Row): string {
-    if (summary?.figures) return `${summary.figures.attended}/${summary.figures.expected}`;
-    return tile?.present == null
-      ? ''
-      : t('presentNow', { present: tile.present, base: tile.base ?? '' });
-  }
+  const attendanceOf = ({ summary }: Row) =>
+    summary?.figures ? `${summary.figures.attended}/${summary.figures.expected}` : '';
 </script>
 
 {#snippet column(label: string)}
@@ -76,6 +72,14 @@
             <span class="row">
               <span class="name">
                 <b>{ofCell ? titleOf(row) : shortName(row.name)}</b>
+                {#if row.tile?.present != null}
+                  <span class="meta"
+                    >{t('presentNow', {
+                      present: row.tile.present,
+                      base: row.tile.base ?? '',
+                    })}</span
+                  >
+                {/if}
                 {#each remarks(row) as remark (remark)}<span class="remark">{remark}</span>{/each}
                 {#if partly}<span class="remark">{texts(figures)('partly.n', { n: partly })}</span
                   >{/if}

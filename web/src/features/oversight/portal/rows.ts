@@ -99,18 +99,16 @@ const isUnsigned = (row: Row) => row.status === 'accepted' && !!row.tile?.signat
 export const hasDossier = (row: Row): boolean =>
   isPending(row) || ['returned', 'reported', 'accepted'].includes(row.status);
 
+/** Each row passes exactly one. */
 export const FILTERS = {
   pending: isPending,
   missing: (row: Row) => !hasDossier(row),
   returned: (row: Row) => row.status === 'returned',
   accepted: (row: Row) => row.status === 'accepted',
+  reported: (row: Row) => row.status === 'reported',
 };
 
-function rank(row: Row): number {
-  // A cell that has reported is shown with its report, and not with its next session.
-  if (row.status === 'due' && row.tile?.has_reported) return STATUSES.length;
-  return STATUSES.indexOf(isUnsigned(row) ? 'unreported' : row.status);
-}
+const rank = (row: Row) => STATUSES.indexOf(isUnsigned(row) ? 'unreported' : row.status);
 
 function concern({ verdict, tile }: Row): number {
   const tones = verdict?.answers.map((answer) => answer.tone) ?? [];
@@ -126,9 +124,26 @@ export const byUrgency = (a: Row, b: Row): number =>
   concern(b) - concern(a) ||
   (hasDossier(a) ? newestFirst(a, b) : newestFirst(b, a));
 
+const needsAttention = (row: Row) =>
+  !isRestricted(row.tile) && (rank(row) <= STATUSES.indexOf('received') || isUnsigned(row));
+
+/** The row that stands for a cell: its most urgent report of the month, if it has one. */
+function cellRow(sorted: [Row, ...Row[]], month: string, current: boolean): Row {
+  const report = sorted.find(
+    (row) => hasDossier(row) && (isIn(row, month) || isRestricted(row.tile)),
+  );
+  if (report) return report;
+  const blank = (status: Status) =>
+    rowOf({ ...sorted[0], session_id: null, meets_at: null }, sorted[0].name, status);
+  // The board lists every report that this officer has yet to accept.
+  const tile = current && sorted.find((row) => row.tile?.has_reported)?.tile;
+  if (tile) return blank(tile.followed ? 'accepted' : 'reported');
+  return sorted.find((row) => !hasDossier(row)) ?? blank('unreported');
+}
+
 /**
- * A month (`12/2026`), urgent first: all its sessions, and the one that stands for each cell.
- * The current month's sessions include earlier ones that still wait for somebody.
+ * A month (`12/2026`), urgent first: all its sessions, a row for each cell, and the other sessions
+ * that wait for somebody. In the current month, these include earlier ones.
  */
 export function monthRows(board: CellBoard, summaries: SessionSummary[], month: string) {
   let sessions = sessionRows(board, summaries).sort(byUrgency);
@@ -140,29 +155,37 @@ export function monthRows(board: CellBoard, summaries: SessionSummary[], month: 
       .map((tile) => rowOf({ ...tile, session_id: null, meets_at: null }, tile.name, 'unreported'));
     sessions = [...sessions, ...silent].sort(byUrgency);
   }
-  const cells = new Map<string, Row>();
-  for (const row of sessions) {
-    const earlier = ['received', 'accepted'].includes(row.status) && !isIn(row, month);
-    const onBoard = !earlier || (row.tile && board.tiles.includes(row.tile));
-    if (onBoard && !cells.has(cellPath(row))) cells.set(cellPath(row), { ...row });
-  }
-  for (const row of sessions.filter(isPending)) {
-    const shown = cells.get(cellPath(row));
-    if (shown && shown.key !== row.key) shown.othersPending = (shown.othersPending ?? 0) + 1;
-  }
-  const reported = sessions.filter(
-    (row) =>
-      (hasDossier(row) && isIn(row, month)) || (month === board.month && row.tile?.has_reported),
+  const onBoard = new Set(board.tiles.map(cellPath));
+  const cells = byCell(sessions)
+    .filter((rows) => onBoard.has(cellPath(rows[0])) || rows.some((row) => isIn(row, month)))
+    .map((rows): Row => {
+      const shown = cellRow(rows, month, month === board.month);
+      return {
+        ...shown,
+        othersPending: rows.filter((row) => row !== shown && isPending(row)).length,
+      };
+    })
+    .sort(byUrgency);
+  const shown = new Set(cells.map(({ key }) => key));
+  const others = sessions.filter(
+    (row) => !shown.has(row.key) && (needsAttention(row) || row.status === 'returned'),
   );
-  return { sessions, cells: [...cells.values()], reported: new Set(reported.map(cellPath)).size };
+  return { sessions, cells, others };
 }
 
-const needsAttention = (row: Row) =>
-  !isRestricted(row.tile) && (rank(row) <= STATUSES.indexOf('received') || isUnsigned(row));
+function byCell(rows: Row[]): [Row, ...Row[]][] {
+  const cells = new Map<string, [Row, ...Row[]]>();
+  for (const row of rows) {
+    const known = cells.get(cellPath(row));
+    if (known) known.push(row);
+    else cells.set(cellPath(row), [row]);
+  }
+  return [...cells.values()];
+}
 
-/** At most three of the sorted rows. Each urgent status gets a card before any gets a second. */
+/** At most three cells of the sorted rows. Each urgent status gets a card before any gets a second. */
 export function cardRows(sorted: Row[]): Row[] {
-  const urgent = sorted.filter(needsAttention);
+  const urgent = byCell(sorted.filter(needsAttention)).map(([first]) => first);
   const firsts = urgent.filter((row, i) => row.status !== urgent[i - 1]?.status);
   return [...new Set([...firsts, ...urgent])].slice(0, 3).sort(byUrgency);
 }
@@ -174,6 +197,8 @@ export const nextRow = (sorted: Row[]): Row | undefined =>
 
 /** Where a press on the row leads: its dossier, or else its cell if the officer may open that. */
 export function rowPage(row: Row): string | undefined {
-  if (hasDossier(row)) return `/ho-so/${row.session_id}${row.disputes ? '?phan=xac-nhan' : ''}`;
-  return row.cell_id && row.tile?.followed !== false ? cellPage(row) : undefined;
+  if (hasDossier(row) && row.session_id)
+    return `/ho-so/${row.session_id}${row.disputes ? '?phan=xac-nhan' : ''}`;
+  const followed = row.tile?.followed ?? row.status !== 'reported';
+  return row.cell_id && followed ? cellPage(row) : undefined;
 }
