@@ -117,7 +117,7 @@ class VoteWitnesses:
     by_hand: int  # of those in favour: entered by the secretary
     replaced: int  # ballots whose choice a new key changed
     unseen: int  # of those in favour: by somebody never seen or heard
-    confirmed: int  # direct witnesses who carry the result: in favour if it passed, else the others
+    confirmed: int  # direct witnesses: in favour if it passed, else the others; on paper, counters
     missing: int  # further direct witnesses that the result needs
     stands_without_doubtful: bool
     stands_on_confirmed: bool
@@ -126,6 +126,8 @@ class VoteWitnesses:
     box: SecretVote | None = None
     by_telephone: int = 0  # of those in favour: keyed in during a call, so not `signed`
     telephone_ballots: int = 0  # of any choice
+    unable: int = 0  # direct witnesses who say that they could not vote
+    confirmable: bool = True  # false if no further answers can supply what is `missing`
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,6 +149,10 @@ class Presence:
     heard: bool | None
 
 
+# What a member says of their part in a vote: their ballot, their not voting, or their count.
+Vouching = Literal["confirmed", "unable", "not_shown"]
+
+
 @dataclass(frozen=True, slots=True)
 class Statement:
     """A member's confirmation or dispute of a session's record, and how it was sent."""
@@ -154,6 +160,12 @@ class Statement:
     answer: Literal["confirmed", "disputed"]
     way: Literal["device", "verified_contact", "cell_contact", "call"]
     upheld: bool = False  # an officer concluded that the dispute is founded
+    votes: Mapping[datetime, Vouching] = field(default_factory=dict, hash=False)  # by opening
+    other_votes: Vouching = "confirmed"
+
+    @property
+    def is_direct(self) -> bool:
+        return (self.answer, self.way) == ("confirmed", "device")
 
 
 @dataclass(frozen=True, slots=True)
@@ -173,6 +185,7 @@ class Outside:
     asked: bool = False
     other_disputes: Sequence[Statement] = ()
     grounds: Sequence[Ground] = ()
+    facts: Sequence[Fact] = ()  # of the first answer
 
     def __or__(self, other: "Outside") -> "Outside":
         return Outside(
@@ -184,6 +197,7 @@ class Outside:
             self.asked or other.asked,
             (*self.other_disputes, *other.other_disputes),
             (*self.grounds, *other.grounds),
+            (*self.facts, *other.facts),
         )
 
 

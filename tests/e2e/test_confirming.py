@@ -66,6 +66,7 @@ async def test_members_confirm_and_dispute_session_from_emailed_links(
         await own.page.goto(links["4"])
         for text in ("Thông qua Nghị quyết tháng 12", "Đồng chí không tán thành", "3/5 tán thành"):
             await own.sees(text)
+        await own.sees("Có mặt 31/31 phút")
         await own.look("confirm-device")
         await own.page.set_viewport_size({"width": 360, "height": 400})  # less than the statement
         for answer in ("Đúng như vậy", "Có chỗ không đúng"):

@@ -1,13 +1,13 @@
 """Records a member's confirmation or dispute of a session, from any channel."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from server.base.user_text import paragraphs
 from server.http.call import Call
 from server.oversight.confirmations import queries
-from server.oversight.confirmations.models import Testimony
+from server.oversight.confirmations.models import DeviceAnswerBody, Testimony
 from server.oversight.confirmations.statement import MemberStatement
-from server.oversight.confirmations.tables import ConfirmationRow, Way
+from server.oversight.confirmations.tables import ConfirmationAnswerRow, ConfirmationRow, Way
 from server.store.database import Connection
 from server.store.federation import peers, verdicts
 
@@ -40,13 +40,21 @@ def record_answer(
         device = (proof or {}).get("device")
         standing = (old for old in earlier if not old.contact_changed_at)
         same = [old for old in standing if (old.proof or {}).get("device") == device]
-        if same and (same[-1].answer, same[-1].shown) == ("confirmed", stated):
+        repeated = same and (same[-1].answer, same[-1].shown) == ("confirmed", stated)
+        unable = body.unable if isinstance(body, DeviceAnswerBody) else None
+        if repeated and not _says_more(unable, [old for old in same if old.shown == stated]):
             return
     reply = {"answer": body.answer, "about": about, "words": words, "shown": stated, "outcome": ""}
     origin = {"way": way, "proof": proof, "entered_by": entered_by, "at": call.now}
     ids = {"id": call.services.new_id(), "confirmation_id": confirmation.id}
     queries.add_answer(conn, {**ids, **reply, **origin})
     refresh_verdict(conn, confirmation.session_id)
+
+
+def _says_more(unable: Sequence[str] | None, before: Sequence[ConfirmationAnswerRow]) -> bool:
+    """Whether a repeated confirmation is the first to answer on missed votes, or names another."""
+    lists = [old.unable for old in before if old.answer == "confirmed" and old.unable is not None]
+    return unable is not None and (not lists or bool(set(unable).difference(*lists)))
 
 
 def refresh_verdict(conn: Connection, session_id: str) -> None:

@@ -31,6 +31,7 @@ from server.oversight.enrolment.devices import devices_of, independent_devices
 from server.oversight.register.roster_grounds import SINCE_LAST_MONTH
 from server.session.log.state import State
 from server.session.minutes.facts import fold_ended_log
+from server.session.record.record import SessionRecord
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import verdicts
@@ -70,8 +71,9 @@ def _statements(
         state = fold_ended_log(session_id, [row.logged() for row in entries_of(package)]).whole
         if state.opened_at is None or state.opened_at.year not in YEARS:
             raise ValueError("a day that no message can name")
+        record = SessionRecord(state)
         summoned = {
-            member.line.member_id: (person, statement_of(state, person))
+            member.line.member_id: (person, statement_of(state, person, record))
             for person, member in state.members.items()
             if LOG_ID.fullmatch(person) and CELL_ID.fullmatch(member.line.member_id)
         }
@@ -108,7 +110,7 @@ def _ask(
         if old is None and not person and known and before and before.with_register:
             continue  # joined the cell between the report and its correction
         stated, member_id = statement.model_dump(mode="json"), member_ids.get(person_id)
-        if old and old.statement == statement.without_details().model_dump(mode="json"):
+        if old and statement.only_adds_to(MemberStatement.model_validate(old.statement)):
             stated = old.statement  # an earlier release asked, and its answers still count
         if old and (old.statement, old.member_id) == (stated, member_id):
             continue

@@ -3,7 +3,7 @@
 import hmac
 from datetime import datetime
 
-from server.base.errors import Conflict, Forbidden, NotFound
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.keys import token_hash
 from server.base.model import Done
 from server.federation.queries import register
@@ -117,7 +117,7 @@ async def answer_on_device(call: Call[models.DeviceAnswerBody]) -> Done:
     stored = await database.read(queries.get, body.id)
     if stored is None or stored.member_id is None:
         raise Forbidden("device_unknown")
-    signed = body.model_dump(exclude={"proof"})
+    signed = body.model_dump(exclude={"proof"}, exclude_none=True)
     device = await verify_proof(call, stored.member_id, "answer", signed, body.proof)
 
     def write(conn: Connection) -> None:
@@ -128,6 +128,8 @@ async def answer_on_device(call: Call[models.DeviceAnswerBody]) -> Done:
             raise Forbidden("device_unknown")
         shown = MemberStatement.model_validate(confirmation.statement)
         _require_unchanged(shown, body.shown)
+        if not shown.questions.issuperset(body.unable or ()):
+            raise BadInput("confirmation_page_old")
         proof = {"device": device.id, "signed": signed, **body.proof.model_dump()}
         record_answer(conn, call, confirmation, "device", shown, proof)
 

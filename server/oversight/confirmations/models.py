@@ -62,10 +62,13 @@ class LinkAnswerBody(Testimony, ConfirmationToken):
 
 
 class DeviceAnswerBody(Testimony):
-    """The device signs all the other fields."""
+    """The device signs all the other fields, but `unable` only if it is given."""
 
     id: Ident
     shown: str = Field(max_length=64)
+    # The `at` of each vote that the member was unable to vote in, or "session" if unable to attend.
+    # A page that sends it, even empty, has shown the statement's `record`, `missed` and `count`.
+    unable: list[Ident] | None = Field(default=None, max_length=1000)
     proof: DeviceProof
 
 

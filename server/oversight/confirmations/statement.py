@@ -1,5 +1,6 @@
 """Builds the statement of attendance and votes that a member is asked to confirm. Pure."""
 
+from collections.abc import Iterator
 from datetime import datetime
 from operator import not_
 from typing import Literal
@@ -9,10 +10,11 @@ from pydantic import Field
 from server.base.model import Model
 from server.base.times import to_text
 from server.base.user_text import one_line, paragraphs, shorten
-from server.session.log.decided import adopted_texts
 from server.session.log.resolution import MAX_CHARACTERS, PartKind, labels
 from server.session.log.state import Attendance, Member, Motion, MotionStage, Place, State
-from server.verify.verdict.vote_witnesses import choice_is_shown
+from server.session.record.record import SessionRecord, left_out
+from server.verify.verdict.vote_witnesses import STATE_SECRET
+from voting.electorate import Exclusion
 from voting.paper import PaperResult
 from voting.signing import statement_hash
 from voting.tally import Tally
@@ -25,6 +27,11 @@ Part = Literal["attended", "put_out", "absent", "excused", "barred", "not_summon
 # secret: cast a secret ballot on a device.
 OwnVote = Literal["approve", "disapprove", "abstain", "voted", "paper", "secret", "none"]
 CHOICES = ("approve", "disapprove", "abstain")
+# Why a voter cast no ballot, as far as the log tells. The member may say otherwise.
+Missed = Literal["by_choice", "unable"]
+_NOT_BY_CHOICE = ("disconnected", "on_hold", "call_ended", "removed", "barred")
+WHOLE_SESSION = "session"
+MAX_NOTE = 8000  # characters; no lawful log has longer words
 
 
 class StatedPart(Model):
@@ -40,7 +47,7 @@ class StatedTask(Model):
 
 
 class StatedText(Model):
-    """The whole text of an adopted resolution."""
+    """The whole text of a draft resolution, as it was put to the vote."""
 
     title: str
     parts: tuple[StatedPart, ...]
@@ -55,6 +62,42 @@ class StatedPerson(Model):
     votes: int | None  # only in an election
 
 
+class StatedRow(Model):
+    name: str  # empty for a single question, and for a state secret
+    marks: tuple[int, ...]
+
+
+class StatedCount(Model):
+    """The tally sheet that the member signed as a counter."""
+
+    issued: int
+    returned: int
+    valid: int
+    invalid: int
+    columns: tuple[str, ...]
+    rows: tuple[StatedRow, ...]
+
+
+class StatedWords(Model):
+    kind: str  # a kind of note, or "petition"
+    text: str  # empty for a state secret
+
+
+class StatedAbsence(Model):
+    start: str
+    end: str
+
+
+class StatedRecord(Model):
+    """What the session's record says of the member, besides votes."""
+
+    minutes: int  # present, of `session_minutes`
+    session_minutes: int
+    absences: tuple[StatedAbsence, ...]
+    circumstance: str  # why they could not meet in one place; empty if no reason is claimed
+    words: tuple[StatedWords, ...]
+
+
 class StatedVote(Model):
     at: str
     title: str  # empty where it is not shown
@@ -66,6 +109,17 @@ class StatedVote(Model):
     adopted: StatedText | None = Field(default=None, exclude_if=not_)
     people: tuple[StatedPerson, ...] | None = Field(default=None, exclude_if=not_)
     by_telephone: bool | None = Field(default=None, exclude_if=not_)
+    rejected: StatedText | None = Field(default=None, exclude_if=not_)
+    missed: Missed | None = Field(default=None, exclude_if=not_)
+    count: StatedCount | None = Field(default=None, exclude_if=not_)
+
+    def without(self, *names: str, choice: bool) -> "StatedVote":
+        """Returns a copy without these optional fields and, if asked, without the choice."""
+        own = "voted" if choice and self.own in CHOICES else self.own
+        return self.model_copy(update={**dict.fromkeys(names), "own": own})
+
+
+_DETAILS = ("adopted", "people", "rejected", "missed", "count")
 
 
 class MemberStatement(Model):
@@ -83,25 +137,35 @@ class MemberStatement(Model):
     left_at: str | None
     votes: tuple[StatedVote, ...]
     by_telephone: bool | None = Field(default=None, exclude_if=not_)  # at any time
+    # None in a link, for somebody who was not summoned, and from a release without it.
+    record: StatedRecord | None = Field(default=None, exclude_if=not_)
 
     @property
     def digest(self) -> str:
         return statement_hash(self.model_dump(mode="json"))
 
-    def without_details(self) -> "MemberStatement":
-        """Returns a copy without adopted texts and results by name."""
-        hidden = {"adopted": None, "people": None}
-        votes = tuple(vote.model_copy(update=hidden) for vote in self.votes)
-        return self.model_copy(update={"votes": votes})
+    @property
+    def questions(self) -> set[str]:
+        """What the member may say that they were unable to take part in."""
+        absent = self.record and self.part in ("absent", "excused")
+        return {WHOLE_SESSION} if absent else {vote.at for vote in self.votes if vote.missed}
+
+    def only_adds_to(self, old: "MemberStatement") -> bool:
+        """Whether `old` states the same, as far as the earlier release that made it went."""
+        if old.record or len(old.votes) != len(self.votes):
+            return False
+        votes = tuple(
+            new.without(*(n for n in _DETAILS if not getattr(was, n)), choice=was.own == "voted")
+            for new, was in zip(self.votes, old.votes, strict=True)
+        )
+        return old == self.model_copy(update={"votes": votes, "record": None})
 
     def for_link(self) -> "MemberStatement":
-        """Returns a copy without subjects, choices or counts, which could reveal a vote."""
+        """Returns a copy without subjects, choices, counts or words, which could reveal a vote."""
         hidden = {"title": "", "in_favour": None, "base": None}
-        votes = tuple(
-            vote.model_copy(update=hidden | {"own": "voted" if vote.own in CHOICES else vote.own})
-            for vote in self.without_details().votes
-        )
-        return self.model_copy(update={"votes": votes})
+        bare = (vote.without(*_DETAILS, choice=True) for vote in self.votes)
+        votes = tuple(vote.model_copy(update=hidden) for vote in bare)
+        return self.model_copy(update={"votes": votes, "record": None})
 
 
 def statement_of_outsider(state: State, name: str) -> MemberStatement:
@@ -123,17 +187,19 @@ def statement_of_outsider(state: State, name: str) -> MemberStatement:
     )
 
 
-def statement_of(state: State, person: str) -> MemberStatement:
+def statement_of(state: State, person: str, record: SessionRecord | None = None) -> MemberStatement:
     """Builds the statement of a member's attendance and votes, for them to confirm.
 
     Absent members learn nothing of the votes, and removed members nothing of later ones.
+    Pass the state's `record` to share it between members.
     """
-    member = state.members[person]
+    member, record = state.members[person], record or SessionRecord(state)
     frame = statement_of_outsider(state, member.line.name)
+    frame = frame.model_copy(update={"record": _record(record, person)})
     opened = [motion for motion in state.motions.values() if motion.opened_at is not None]
     opened.sort(key=lambda motion: motion.opened_seq)
     if not member.attended:
-        counted = tuple(_vote(state, vote, person) for vote in opened if vote.has_voted(person))
+        counted = tuple(_vote(record, vote, person) for vote in opened if vote.has_voted(person))
         return frame.model_copy(update={"part": _absence(member), "votes": counted})
     left_at = min(member.intervals[-1].end or state.time, state.ended_at or state.time)
     places = {arrival.place for arrival in member.arrivals} or {Place.REMOTE}
@@ -149,7 +215,7 @@ def statement_of(state: State, person: str) -> MemberStatement:
             "by_telephone": state.attended_by_telephone(person) or None,
             "came_at": to_text(member.intervals[0].start),
             "left_at": to_text(left_at),
-            "votes": tuple(_vote(state, motion, person) for motion in visible),
+            "votes": tuple(_vote(record, motion, person) for motion in visible),
         }
     )
 
@@ -166,43 +232,98 @@ def _absence(member: Member) -> Part:
     return "excused" if member.attendance is Attendance.ABSENT_REASON else "absent"
 
 
-def _vote(state: State, motion: Motion, person: str) -> StatedVote:
+def _is_secret(state: State, item: str | None) -> bool:
+    row = state.items.get(item or "")
+    return row is not None and STATE_SECRET in row.line.contents
+
+
+def _record(record: SessionRecord, person: str) -> StatedRecord:
+    state, own = record.logged, record.people[person]
+    circumstance = own.member.line.circumstance
+    claimed = circumstance != "none" and not state.convened.one_room
+    return StatedRecord(
+        minutes=own.minutes,
+        session_minutes=record.minutes,
+        absences=tuple(
+            StatedAbsence(start=to_text(away.period.start), end=to_text(away.period.end))
+            for away in own.absences
+        ),
+        circumstance=_short(circumstance) if claimed else "",
+        words=tuple(_words(state, person)),
+    )
+
+
+def _words(state: State, person: str) -> Iterator[StatedWords]:
+    def stated(kind: str, item: str | None, text: str) -> StatedWords:
+        shown = "" if _is_secret(state, item) else paragraphs(text[:MAX_NOTE])
+        return StatedWords(kind=kind, text=shown)
+
+    for note in state.notes:
+        if note.person == person and note.kind not in ("task", "conclusion"):
+            yield stated(note.kind, note.item, note.text)
+    for petition in state.work.petitions.values():
+        if petition.person == person:
+            yield stated("petition", None, petition.text)
+
+
+def _vote(record: SessionRecord, motion: Motion, person: str) -> StatedVote:
     assert motion.opened_at is not None
-    item, result = state.items.get(motion.item), motion.result
-    contents = item.line.contents if item else ()
+    state, result = record.logged, motion.result
+    secret, announced = _is_secret(state, motion.item), motion.stage is MotionStage.ANNOUNCED
     cast, on_paper = motion.cast_of(person), motion.on_paper
     own = "paper" if on_paper and person in motion.counting.voters else "none"
     if motion.box and motion.has_voted(person):
         own = "secret"
     elif cast is not None:
-        shown = choice_is_shown(on_paper, motion.matter is not None, motion.kind, contents)
-        own = cast.choice.value if shown else "voted"
+        own = "voted" if secret or on_paper else cast.choice.value
     in_favour, outcome = None, "void" if motion.stage is MotionStage.VOID else "unfinished"
-    if result is not None and motion.stage is MotionStage.ANNOUNCED:
+    if result is not None and announced:
         outcome = "passed" if result.passed else "rejected"
         if isinstance(result, Tally):
             in_favour = result.approve
         elif result.slip.form == "question":
             in_favour = result.sheet.marks[0][0]
-    detailed = motion.stage is MotionStage.ANNOUNCED and "state_secret" not in contents
+    detailed = announced and not secret
+    text = _draft(state, motion) if detailed else None
     return StatedVote.model_validate(
         {
             "at": to_text(motion.opened_at),
-            "title": "" if "state_secret" in contents else _short(motion.text, MAX_MOTION),
+            "title": "" if secret else _short(motion.text, MAX_MOTION),
             "own": own,
             "by_telephone": (cast and cast.by_telephone) or None,
             "outcome": outcome,
             "in_favour": in_favour,
             "base": None if result is None or in_favour is None else result.base,
-            "adopted": _adopted(state, motion) if detailed else None,
+            "adopted" if outcome == "passed" else "rejected": text,
             "people": _people(state, motion) if detailed else None,
+            "missed": _missed(record, motion, person) if announced else None,
+            "count": _count(state, motion, secret) if person in motion.counting.confirmed else None,
         }
     )
 
 
-def _adopted(state: State, motion: Motion) -> StatedText | None:
-    text = next((row.text for row in adopted_texts(state) if row.motion == motion.id), None)
-    if text is None or text.characters > MAX_CHARACTERS:  # no lawful log has a longer one
+def _missed(record: SessionRecord, motion: Motion, person: str) -> Missed | None:
+    excused = left_out(motion, Exclusion.EXCUSED_THROUGHOUT)  # and came after all
+    if motion.on_paper or person not in (*record.votes[motion.id].not_cast, *excused):
+        return None
+    causes = (away.cause for away in record.people[person].absences if motion.id in away.missed)
+    return "unable" if any(cause in _NOT_BY_CHOICE for cause in causes) else "by_choice"
+
+
+def _count(state: State, motion: Motion, secret: bool) -> StatedCount | None:
+    if not motion.on_paper or not isinstance(result := motion.result, PaperResult):
+        return None
+    names = ["" if secret else _short(state.name(person)) for person in result.slip.names] or [""]
+    marks = zip(names, result.sheet.marks, strict=False)
+    rows = tuple(StatedRow(name=name, marks=row) for name, row in marks)
+    return StatedCount.from_row(result.sheet, columns=result.slip.columns, rows=rows)
+
+
+def _draft(state: State, motion: Motion) -> StatedText | None:
+    if motion.draft is None or not motion.draft.whole:
+        return None
+    text = state.drafts[motion.item].text_of(motion.draft.version)
+    if text.characters > MAX_CHARACTERS:  # no lawful log has a longer one
         return None
     numbers = labels(text.parts)
     return StatedText(

@@ -80,6 +80,12 @@ class ConfirmationAnswerRow:
     contact_changed_at: dt.datetime | None = None
 
     @property
+    def unable(self) -> list[str] | None:
+        """What the member could not take part in, as signed. None if their page did not ask."""
+        unable: list[str] | None = (self.proof or {}).get("signed", {}).get("unable")
+        return unable
+
+    @property
     def is_open_dispute(self) -> bool:
         return self.answer == "disputed" and not self.outcome
 

@@ -1,11 +1,18 @@
 """Decides if a member confirmed or disputed a session, and whom to telephone. Pure."""
 
 from collections.abc import Callable, Collection, Sequence
+from datetime import datetime
 from math import ceil
 
-from server.oversight.confirmations.statement import MemberStatement
+from server.base.times import from_text
+from server.oversight.confirmations.statement import (
+    CHOICES,
+    WHOLE_SESSION,
+    MemberStatement,
+    StatedVote,
+)
 from server.oversight.confirmations.tables import ConfirmationAnswerRow, ConfirmationRow, Way
-from server.verify.answers import Statement
+from server.verify.answers import Statement, Vouching
 
 STRONGEST_FIRST: tuple[Way, ...] = ("device", "call", "verified_contact", "cell_contact")
 SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members with only a cell-supplied contact
@@ -49,7 +56,32 @@ def testimony(
         disputed.discard("cell_contact")
     if disputed:
         return Statement("disputed", min(disputed, key=STRONGEST_FIRST.index))
+    if "device" in confirmed:
+        own = (row for way, row in ways if way == "device" and row.shown == asked.statement)
+        lists = [row.unable for row in own if row.answer == "confirmed" and row.unable is not None]
+        unable = {name for names in lists for name in names} if lists else None
+        return direct_confirmation(MemberStatement.model_validate(asked.statement), unable)
     return Statement("confirmed", min(confirmed, key=STRONGEST_FIRST.index)) if confirmed else None
+
+
+def direct_confirmation(shown: MemberStatement, unable: Collection[str] | None) -> Statement:
+    """Returns what a device's confirmation vouches for. `unable` is None from an earlier page."""
+
+    def on_missed(name: str) -> Vouching:
+        return "not_shown" if unable is None else "unable" if name in unable else "confirmed"
+
+    def on(vote: StatedVote) -> Vouching:
+        if vote.own in CHOICES or (vote.count and unable is not None):
+            return "confirmed"
+        return on_missed(vote.at) if vote.missed else "not_shown"
+
+    decided = (vote for vote in shown.votes if vote.outcome in ("passed", "rejected"))
+    votes: dict[datetime, Vouching] = {}
+    for vote in decided:  # a forged log may open several at one time: the weakest word counts
+        if votes.get(from_text(vote.at), "confirmed") == "confirmed":
+            votes[from_text(vote.at)] = on(vote)
+    others = on_missed(WHOLE_SESSION) if WHOLE_SESSION in shown.questions else "not_shown"
+    return Statement("confirmed", "device", votes=votes, other_votes=others)
 
 
 def draw_sample(unreached: Sequence[ConfirmationRow], lot: Callable[[str], str]) -> set[str]:

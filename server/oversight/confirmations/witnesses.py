@@ -3,9 +3,9 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 
 from server.accounts.messages import direct
-from server.base.texts import say
 from server.config import Config
 from server.oversight.confirmations import queries
 from server.oversight.confirmations.links import Contact, contact_of
@@ -22,7 +22,7 @@ from server.store.accounts import assignments
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation.peers import ReceivedReport
-from server.verify.answers import Ground, Outside, Statement, Tone
+from server.verify.answers import Ground, Outside, Statement, ground
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,11 +95,12 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
     """Returns the members' confirmations and disputes, for the witness part of the verdict."""
     hearing = await services.database.read(load_hearing, report.session_id)
     return Outside(
-        witnesses=(
+        grounds=(
             *obstacles(hearing, services.config),
             *_dispute_notes(hearing),
             *_by_card(hearing),
             *_nobody_enrolled(hearing),
+            *_limits(hearing, services.clock()),
         ),
         statements={
             member.row.person: member.counted
@@ -111,8 +112,13 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
     )
 
 
-def _ground(tone: Tone, code: str, **params: object) -> Ground:
-    return Ground(tone, f"confirmation_{code}", say(f"confirmation.ground.{code}", **params))
+def _limits(hearing: Hearing, now: datetime) -> Iterator[Ground]:
+    """Yields notes on what further answers can no longer confirm."""
+    summoned = [member.row for member in hearing.members if member.row.person]
+    if summoned and all("record" not in row.statement for row in summoned):
+        yield ground("confirmations.earlier")
+    if summoned and all(row.expires_at <= now for row in summoned):
+        yield ground("confirmations.over")
 
 
 def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
@@ -123,7 +129,7 @@ def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
     if hearing.round is None:
         return
     if hearing.round.asked_at is None:
-        yield _ground("info", "never_asked")
+        yield ground("confirmations.never_asked")
         return
     silent = [member for member in hearing.members if member.counted is None]
     channels, unlinked = direct.channels(config), [row for row in silent if not row.links]
@@ -131,38 +137,40 @@ def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
     unsent = len(unlinked) - held_back
     failed = sum(bool(row.links) and all(x.state == "failed" for x in row.links) for row in silent)
     if not hearing.round.with_register:
-        yield _ground("info", "no_register")
+        yield ground("confirmations.no_register")
     elif unsent:
-        yield _ground("info", "no_contact" if channels else "no_channel", n=unsent)
+        key = "confirmations.no_contact" if channels else "confirmations.no_channel"
+        yield ground(key, n=unsent)
     if held_back:
-        yield _ground("info", "held_back", n=held_back)
+        yield ground("confirmations.held_back", n=held_back)
     if failed:
-        yield _ground("info", "not_delivered", n=failed)
+        yield ground("confirmations.not_delivered", n=failed)
     if renamed := sum(
         member.row.member_id in hearing.renamed
         and not (member.counted and member.counted.way == "device")
         for member in hearing.members
     ):
-        yield _ground("doubt" if renamed > 1 else "open", "renamed", n=renamed)
+        key = "confirmations.renamed_several" if renamed > 1 else "confirmations.renamed"
+        yield ground(key, n=renamed)
     if to_call := sum(member.to_call for member in hearing.members):
-        yield _ground("info", "to_call", n=to_call)
+        yield ground("confirmations.to_call", n=to_call)
 
 
 def _nobody_enrolled(hearing: Hearing) -> Iterator[Ground]:
     """Notes in the verdict that no member has an enrolled device on which to confirm."""
     if any(member.row.member_id for member in hearing.members) and not hearing.anybody_enrolled:
-        yield _ground("info", "nobody_enrolled")
+        yield ground("confirmations.nobody_enrolled")
 
 
 def _by_card(hearing: Hearing) -> Iterator[Ground]:
     """Yields a note on devices enrolled with a printed code, which the cell could have misused."""
     seen = hearing.independent - hearing.by_card
     if count := sum(
-        member.counted == Statement("confirmed", "device")
+        bool(member.counted and member.counted.is_direct)
         and not any((answer.proof or {}).get("device") in seen for answer in member.answers)
         for member in hearing.members
     ):
-        yield _ground("info", "by_card", n=count)
+        yield ground("confirmations.by_card", n=count)
 
 
 def _other_disputes(hearing: Hearing) -> Iterator[Statement]:
@@ -177,9 +185,9 @@ def _dispute_notes(hearing: Hearing) -> Iterator[Ground]:
     """Yields verdict notes on disputes: unfounded, contradicted, or by uninvited members."""
     for member in hearing.members:
         if member.disputes_unsummoned:
-            yield _ground("doubt", "left_out_disputes", name=member.row.statement["name"])
+            yield ground("confirmations.left_out_disputes", name=member.row.statement["name"])
         elif member.answered_both_ways:
-            yield _ground("doubt", "two_answers", name=member.row.statement["name"])
+            yield ground("confirmations.two_answers", name=member.row.statement["name"])
     unfounded = (answer.outcome == "unfounded" for row in hearing.members for answer in row.answers)
     if count := sum(unfounded):
-        yield _ground("info", "unfounded", n=count)
+        yield ground("confirmations.unfounded", n=count)

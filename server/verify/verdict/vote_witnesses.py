@@ -1,27 +1,34 @@
-"""Where the ballots of one vote came from, and whether its result needs the doubtful ones."""
+"""Where the ballots of one vote came from, and whether its result needs unconfirmed ones."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from server.verify.answers import Ground, Presence, Tone, VoteWitnesses
+from server.verify.answers import Ground, Presence, Statement, Tone, VoteWitnesses, ground
+from server.verify.catalogue import phrase
 from server.verify.log.session_times import Span, clip_spans, merge_spans, span_of
 from server.verify.log.vote_history import HeldVote, History
 from server.verify.recording.manifest import person_of
 from voting.ballot import Choice
 from voting.decision import DecisionKind
+from voting.electorate import Exclusion
 from voting.kinds import ONE_ROOM
-from voting.threshold import Threshold
+from voting.paper import CONFIRMATIONS
 
 ROOM = "room"  # the meeting room's own device
 AROUND_A_VOTE = 120  # seconds
+STATE_SECRET = "state_secret"  # among an item's declared contents
+_FOR_ABSENCE = (Exclusion.ABSENT, Exclusion.EXCUSED_THROUGHOUT)
 
 
 @dataclass(frozen=True, slots=True)
 class WeighedVote:
     figures: VoteWitnesses
     grounds: tuple[Ground, ...]
+    vote: HeldVote
+    carriers: int  # the members among whom `figures.confirmed` counts
+    wanted: int  # of them
 
 
 class Recorded:
@@ -56,22 +63,21 @@ class Recorded:
 
 
 def weigh_vote(
-    history: History, vote: HeldVote, recorded: Recorded, direct: Collection[str]
+    history: History,
+    vote: HeldVote,
+    recorded: Recorded,
+    direct: Mapping[str, Statement],
+    earlier: bool,
 ) -> WeighedVote:
-    """Assesses whether enough voters (`direct`) vouched for a result on their own devices."""
-    ballots = _Ballots(history, vote, recorded, set(direct))
-    grounds = tuple(ballots.grounds())
-    confirmed, wanted = ballots.confirmations()
-    missing = max(0, wanted - confirmed)
+    """Assesses a result by its `direct` witnesses. `earlier`: an earlier release asked them."""
+    support = _Support(history, vote, direct, earlier)
+    ballots = _Ballots(history, vote, recorded, set(direct), support.vouched)
+    grounds = (*ballots.grounds(), *support.grounds())
+    missing, in_favour = support.missing, ballots.in_favour
     tone: Tone = "open" if missing else "good"
-    label = "Vẫn thông qua" if ballots.passed else "Vẫn không thông qua"
-    if vote.on_devices and vote.for_names:
-        label = "Đủ xác nhận"
+    label = "counted" if vote.secret else "passed" if ballots.passed else "rejected"
     if missing:
-        label = f"Còn thiếu {missing}"
-    if any(ground.tone == "doubt" for ground in grounds):
-        tone = "doubt"
-    in_favour = ballots.in_favour
+        label = "missing" if support.confirmable else "unconfirmable"
     figures = VoteWitnesses(
         motion=vote.proposal["motion"],
         seq=vote.last.seq,
@@ -88,44 +94,131 @@ def weigh_vote(
         by_hand=len(in_favour & ballots.hands),
         replaced=len(vote.replaced),
         unseen=len(in_favour & ballots.unseen),
-        confirmed=confirmed,
+        confirmed=len(support.carriers & support.vouched),
         missing=missing,
+        unable=len(support.unable),
+        confirmable=support.confirmable,
         stands_without_doubtful=not ballots.decided_by(ballots.doubtful),
         stands_on_confirmed=not missing,
-        tone=tone,
-        label=label,
+        tone="doubt" if any(row.tone == "doubt" for row in grounds) else tone,
+        label=phrase(f"vote_witnesses.label_{label}", missing=missing),
     )
-    return WeighedVote(figures, grounds)
+    wanted = support.wanted(support.vouched)
+    return WeighedVote(figures, grounds, vote, len(support.carriers), wanted)
 
 
-def _choice_shown(history: History, vote: HeldVote) -> bool:
-    proposal = vote.proposal
-    declared = {item["id"]: item.get("contents", ()) for item in history.terms["items"]}
-    about = bool(proposal.get("matter")), proposal["decision"], declared.get(proposal["item"], ())
-    return choice_is_shown(vote.secret, *about)
+def _about(vote: HeldVote, name: str, seq: int = 0, **params: object) -> Ground:
+    return ground(f"vote_witnesses.{name}", seq or vote.last.seq, title=vote.title, **params)
+
+
+def _in_favour(vote: HeldVote) -> set[str]:
+    return {who for who, cast in vote.counted.items() if cast.choice is Choice.APPROVE}
+
+
+def _counters(history: History, vote: HeldVote) -> set[str]:
+    """Returns those who signed the final figures of a paper count."""
+    signers = set[str]()
+    for entry in history.log[vote.opening.seq : vote.last.seq]:
+        if entry.type == "count-confirmed":
+            signers.add(entry.actor)
+        elif entry.type in ("count-entered", "sheet-photographed"):
+            signers.clear()
+    return signers
+
+
+class _Support:
+    """Whether a result survives every unconfirmed ballot going the other way."""
+
+    def __init__(
+        self, history: History, vote: HeldVote, direct: Mapping[str, Statement], earlier: bool
+    ) -> None:
+        self.vote, base, cast = vote, set(vote.base.members), set(vote.counted)
+        declared = {item["id"]: item.get("contents", ()) for item in history.terms["items"]}
+        self.contents = declared.get(vote.proposal["item"], ())
+        excluded = (vote.opening.data or {})["excluded"]
+        away = {who for who, why in excluded if why in _FOR_ABSENCE}
+        # Their ballots would have enlarged the base.
+        self.uncounted = set() if vote.secret else away | (set(vote.base.if_voting) - cast)
+        if vote.secret:
+            self.carriers = set(vote.box_voters) if vote.on_devices else _counters(history, vote)
+        elif vote.result["passed"]:
+            self.carriers = _in_favour(vote)
+        else:
+            self.carriers = base - self.uncounted - _in_favour(vote)
+        silent = (base | away) - cast - vote.secret_voters
+        said = {who: s.votes.get(vote.opening.time, s.other_votes) for who, s in direct.items()}
+        asked = self._asked(cast, silent, earlier)
+        self.unable = {who for who in silent if said.get(who) == "unable"}
+        self.vouched = {who for who in asked if said.get(who) == "confirmed"}
+        awaited = asked - said.keys()
+        self.confirmable = not self._shortfall(self.vouched | awaited)
+        self.missing = self._fewest(awaited) if self.confirmable else self._shortfall(self.vouched)
+
+    def _asked(self, cast: set[str], silent: set[str], earlier: bool) -> set[str]:
+        """Returns the members whose statement shows their part in this vote."""
+        vote = self.vote
+        if vote.secret:
+            return set() if vote.on_devices or earlier else self.carriers
+        if earlier:
+            things = vote.proposal["decision"] in (DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
+            return cast if things and not (vote.proposal.get("matter") or self.contents) else set()
+        return (silent - vote.put_out) | (set() if STATE_SECRET in self.contents else cast)
+
+    def wanted(self, vouched: set[str]) -> int:
+        """Returns how many of those who carry the result must confirm their part."""
+        vote = self.vote
+        if vote.secret and not vote.on_devices:
+            return CONFIRMATIONS
+        base = int(vote.result["base"]) + len(self.uncounted - vouched)
+        needed = vote.threshold.needed(base)
+        return max(1, needed if vote.result["passed"] else base - needed + 1)
+
+    def _shortfall(self, vouched: set[str]) -> int:
+        return max(0, self.wanted(vouched) - len(self.carriers & vouched))
+
+    def _fewest(self, awaited: set[str]) -> int:
+        """Returns the fewest further confirmations that settle it. A carrier's weighs most."""
+        order = [*awaited & self.carriers, *awaited & self.uncounted]
+        sizes = range(len(order) + 1)
+        return next(n for n in sizes if not self._shortfall(self.vouched.union(order[:n])))
+
+    def grounds(self) -> Iterator[Ground]:
+        vote = self.vote
+        if self.unable:
+            # The first answer already reports those whom the chair or a rule kept out.
+            known = vote.put_out | vote.callers_kept_out | vote.callers_barred
+            decides = not self.unable <= known and vote.could_change(self.unable)
+            yield _about(vote, "unable_decided" if decides else "unable", count=len(self.unable))
+            if decides:
+                return
+        if vote.on_devices:
+            yield _about(vote, "box_unconfirmable")
+        elif not self.confirmable:
+            hidden = STATE_SECRET in self.contents and not vote.secret
+            yield _about(vote, "state_secret" if hidden else "not_shown")
 
 
 class _Ballots:
+    """The ballots that the log and the recording leave in doubt."""
+
     def __init__(
-        self, history: History, vote: HeldVote, recorded: Recorded, direct: set[str]
+        self,
+        history: History,
+        vote: HeldVote,
+        recorded: Recorded,
+        direct: set[str],
+        vouched: set[str],
     ) -> None:
         self.history, self.vote, self.direct = history, vote, direct
         self.passed = bool(vote.result["passed"])
         self.base, self.needed = int(vote.result["base"]), int(vote.result["needed"])
-        self.one_room = history.terms["mode"] == ONE_ROOM
-        self.choice_shown = _choice_shown(history, vote)
-        # Whoever was not shown their choice again has not vouched for it.
-        self.changed = {
-            who: cast
-            for who, cast in vote.replaced.items()
-            if not (self.choice_shown and who in direct)
-        }
+        self.changed = {who: cast for who, cast in vote.replaced.items() if who not in vouched}
         counted = vote.counted
-        self.in_favour = {who for who, cast in counted.items() if cast.choice is Choice.APPROVE}
+        self.cast, self.in_favour = len(counted), _in_favour(vote)
         self.hands = {who for who, cast in counted.items() if cast.by_hand}
         self.callers = {who for who, cast in counted.items() if cast.by_telephone}
         self.room_recorded = recorded.shows_room(vote.opening.time, vote.last.time)
-        self.room_unknown = not recorded.known and not self.one_room
+        self.room_expected = recorded.known and history.terms["mode"] != ONE_ROOM
         covered = vote.in_room | self.hands if self.room_recorded else frozenset()
         self.unseen = {
             who for who in counted if recorded.known and not recorded.shows(who)
@@ -143,111 +236,54 @@ class _Ballots:
             return len(self.in_favour - people) < self.needed
         return len(self.in_favour | people) >= self.needed
 
-    def confirmations(self) -> tuple[int, int]:
-        """Returns how many voters vouched for the result by device, and how many must."""
-        if self.vote.secret:  # nobody's choice is known, so a majority must vouch for the count
-            voters = self.vote.secret_voters & set(self.vote.base.members)
-            majority = Threshold.MORE_THAN_HALF.needed(self.base)
-            return len(voters & self.direct), max(1, min(majority, len(voters)))
-        if self.passed:
-            return len(self.in_favour & self.direct), self.needed
-        others = {vote.member for vote in self.vote.count().by_member} - self.in_favour
-        return len(others & self.direct), self.base - self.needed + 1
-
     def grounds(self) -> Iterator[Ground]:
-        if self.vote.on_devices:
-            yield from self._in_box()
-            return
-        if self.vote.secret:
-            yield self._ground("info", "secret", "bỏ phiếu kín, số liệu do ban kiểm phiếu ký.")
-            return
-        if self.direct and not self.choice_shown:
-            sentence = "đảng viên chỉ xác nhận việc dự và kết quả, không xem lại phiếu của mình."
-            yield self._ground("info", "result_only", sentence)
-        if self.vote.replaced:
+        vote = self.vote
+        if vote.on_devices:
+            yield _about(vote, "box", count=len(vote.box_voters), base=self.base)
+        elif vote.secret:
+            yield _about(vote, "paper")
+        if new := sorted(vote.box_new_keys - self.direct):
+            yield _about(vote, "box_new_key", count=len(new), names=self.history.names(new))
+        if vote.replaced:
             yield self._replaced()
         if self.new_keys and self.decided_by(self.new_keys):
-            sentence = (
-                f"{len(self.new_keys)} phiếu đến từ máy mới vào trong lúc biểu quyết, như khi đổi "
-                f"máy hoặc vào muộn; {self._without(True)}."
-            )
-            yield self._ground("open", "new_key", sentence)
+            yield self._share("new_key", self.new_keys, True)
         if self.hands:
             yield self._hands()
         if self.callers:
             yield self._by_telephone()
         if unseen := self.unseen - self.hands - self.direct:
             decides = self.decided_by(self.unseen - self.direct)
-            sentence = (
-                f"{len(unseen)}/{len(self.vote.counted)} phiếu là của người không có hình, tiếng "
-                f"trong bản ghi; {self._without(decides)}."
-            )
-            yield self._ground("open" if decides else "info", "unseen", sentence)
+            yield self._share("unseen_decided" if decides else "unseen", unseen, decides)
 
     def _by_telephone(self) -> Ground:
+        if self.decided_by(self.callers - self.direct):
+            return self._share("telephone_decided", self.callers, True)
         decides = self.decided_by(self.callers)
-        sentence = (
-            f"{len(self.callers)}/{len(self.vote.counted)} phiếu qua cuộc gọi điện thoại, không ký "
-            f"trên máy riêng; {self._without(decides)}."
-        )
-        tone: Tone = "open" if self.decided_by(self.callers - self.direct) else "info"
-        return self._ground(tone, "telephone_decided" if decides else "telephone", sentence)
-
-    def _in_box(self) -> Iterator[Ground]:
-        voters = self.vote.box_voters
-        sentence = f"bỏ phiếu kín trên máy, {len(voters)}/{self.base} đồng chí bỏ phiếu."
-        yield self._ground("info", "secret", sentence)
-        if new := self.vote.box_new_keys - self.direct:
-            sentence = (
-                f"{len(new)} phiếu kín đến từ máy mới vào trong lúc bỏ phiếu, như khi đổi máy hoặc "
-                f"vào muộn ({self.history.names(sorted(new))}); nên hỏi trực tiếp."
-            )
-            yield self._ground("open", "new_key", sentence)
+        return self._share("telephone_confirmed" if decides else "telephone", self.callers, decides)
 
     def _replaced(self) -> Ground:
         vote, unconfirmed = self.vote, self.changed
         if vote.count(unconfirmed).passed == self.passed:
-            why = "kết quả không vì thế mà đổi" if unconfirmed else "chính người đó đã xác nhận"
-            sentence = f"{len(vote.replaced)} phiếu được chọn lại từ máy khác; {why}."
-            return self._ground("info", "replaced", sentence)
+            name = "replaced" if unconfirmed else "replaced_confirmed"
+            return _about(vote, name, count=len(vote.replaced))
         counted = [vote.counted[who] for who in unconfirmed]
         new = all(cast.new_key for cast in counted)
-        sentence = (
-            f"{'khóa máy tạo trong lúc biểu quyết' if new else 'một máy khác'} đã đảo phiếu của "
-            f"đồng chí {self.history.names(sorted(unconfirmed))} và làm đổi kết quả. "
-            "Có thể chính người đó đổi máy rồi chọn lại; nên hỏi trực tiếp."
-        )
-        return self._ground("doubt", "replaced_decided", sentence, counted[0].seq)
+        device = phrase("vote_witnesses.key_made_in_vote" if new else "vote_witnesses.other_device")
+        names = self.history.names(sorted(unconfirmed))
+        return _about(vote, "replaced_decided", counted[0].seq, device=device, names=names)
 
     def _hands(self) -> Ground:
-        share = f"{len(self.hands)}/{len(self.vote.counted)} ý kiến do thư ký ghi"
-        if self.room_recorded:
-            return self._ground("info", "hands", f"{share}; có bản ghi phòng họp.")
         decides = self.decided_by(self.bare_hands - self.direct)
-        if self.one_room or self.room_unknown:
-            sentence = f"{share}; {self._without(decides)}." if decides else f"{share}."
-            return self._ground("open" if decides else "info", "hands", sentence)
-        sentence = f"{share}, phòng họp không được ghi lại"
-        if decides:
-            return self._ground("doubt", "hands_decided", f"{sentence}; {self._without(True)}.")
-        return self._ground("info", "hands", f"{sentence}; kết quả không chỉ dựa vào đó.")
+        if self.room_recorded:
+            name = "hands_recorded"
+        elif self.room_expected:
+            name = "hands_decided" if decides else "hands_unrecorded"
+        else:
+            name = "hands_unconfirmed" if decides else "hands"
+        return self._share(name, self.hands, decides)
 
-    def _without(self, decides: bool) -> str:
-        if not decides:
-            return "bỏ số này kết quả vẫn vậy"
-        return "bỏ số này thì không đủ để thông qua" if self.passed else "số này quyết định kết quả"
-
-    def _ground(self, tone: Tone, code: str, sentence: str, seq: int = 0) -> Ground:
-        return Ground(tone, code, f"“{self.vote.title}”: {sentence}", seq or self.vote.last.seq)
-
-
-def choice_is_shown(
-    secret_ballot: bool, has_matter: bool, decision: str, contents: Collection[str]
-) -> bool:
-    """Whether a member who confirms the session is shown their own choice in this vote.
-
-    Not for secret ballots, state secrets or matters about people: a confirmation then covers only
-    taking part and the announced result. `contents` is the agenda item's declared content.
-    """
-    about_things = decision in (DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
-    return about_things and not (secret_ballot or has_matter or contents)
+    def _share(self, name: str, people: set[str], decides: bool) -> Ground:
+        deciding = "fails_without" if self.passed else "decisive"
+        effect = phrase(f"vote_witnesses.{deciding if decides else 'stands_without'}")
+        return _about(self.vote, name, count=len(people), cast=self.cast, effect=effect)

@@ -1,96 +1,98 @@
 """Assesses whether enough members confirm that a session happened as logged."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
-from server.verify.answers import Answer, Ground, Outside, VoteWitnesses, worst_first
+from server.verify.answers import Answer, Fact, Ground, Outside, VoteWitnesses, ground, worst_first
+from server.verify.catalogue import Text, join, phrase
 from server.verify.log.vote_history import History
 from server.verify.verdict.box_grounds import pause_grounds
-from server.verify.verdict.vote_witnesses import ROOM, Recorded, weigh_vote
+from server.verify.verdict.vote_witnesses import ROOM, Recorded, WeighedVote, weigh_vote
 from voting.kinds import ONE_ROOM
 
-NOT_CONFIRMED = "Chưa xác nhận"
-_OFFLINE = "Ở đây không hỏi được đảng viên: lời xác nhận chỉ có ở máy chủ của cấp trên."
-_NOT_ASKED = "Cấp trên chưa hỏi được đảng viên; hiện chỉ có lời của máy chủ chi bộ."
-_HEADLINES = {
-    "disputed": "Báo sai, chờ xét",
-    "dispute_upheld": "Báo sai có cơ sở",
-    "alone": "Chỉ có lời của chi bộ",
-    "replaced_decided": "Có phiếu bị đảo",
-    "hands_decided": "Chỉ có lời thư ký",
-}
+MAX_NAMED = 2  # members in a fact
+VOTE_FACTS = 2  # of the four
+_OWN_HEADLINE = (
+    "disputed",
+    "dispute_upheld",
+    "alone",
+    "replaced_decided",
+    "hands_decided",
+    "unable_decided",
+)
+# The codes of the grounds that an answer's sentence repeats.
 _UNFOLDED = {
     "open": (
+        "result_only",
         "new_key",
         "telephone_decided",
         "confirmed_cell_contact",
         "confirmation_held_back",
         "confirmation_nobody_enrolled",
+        "confirmation_over",
     ),
     "good": ("confirmation_by_card",),
 }
-_INDIRECT: Mapping[str, str] = {
-    "verified_contact": "qua số hoặc địa chỉ mà cấp trên đã kiểm",
-    "cell_contact": "qua số hoặc địa chỉ chỉ do chi bộ cung cấp",
-    "call": "khi cán bộ gọi điện",
+_NOBODY_CAN_ANSWER = {
+    "confirmations.nobody_enrolled",
+    "confirmations.no_register",
+    "confirmations.over",
 }
+
+
+def _words(name: str, **params: object) -> Text:
+    return phrase(f"witnesses.{name}", **params)
 
 
 def witnesses_answer(
     history: History, recorded: Recorded, outside: Outside | None, more: Sequence[Ground]
 ) -> tuple[Answer, tuple[VoteWitnesses, ...]]:
     """Judges whether enough members confirmed the session's record, overall and for each vote."""
-    statements = outside.statements if outside else {}
-    direct = {
-        person
-        for person, statement in statements.items()
-        if (statement.answer, statement.way) == ("confirmed", "device")
-    }
-    weighed = [weigh_vote(history, vote, recorded, direct) for vote in history.announced]
+    statements, keys = outside.statements if outside else {}, {row.key for row in more}
+    direct = {person: said for person, said in statements.items() if said.is_direct}
+    earlier = "confirmations.earlier" in keys
+    weighed = [weigh_vote(history, vote, recorded, direct, earlier) for vote in history.announced]
     votes = tuple(vote.figures for vote in weighed)
-    attended = history.attended
-    confirmed = len(direct.intersection(attended))
-    if votes:
-        missing = max(vote.missing for vote in votes)
-    else:  # a majority of those who attended must vouch that it was held
-        missing = max(0, len(attended) // 2 + 1 - confirmed)
-    state = _state(outside, votes, missing)
+    attended, confirmed = len(history.attended), len(direct.keys() & history.attended)
+    missing = [vote.missing for vote in votes if vote.confirmable]
+    if all(vote.outcome != "passed" for vote in votes):  # nothing else shows that it was held
+        missing.append(attended // 2 + 1 - confirmed)
+    states = list(_states(outside, votes, max([0, *missing]), keys))
+    of_votes = [row for vote in weighed for row in vote.grounds]
+    explained = {("not_voted", row.seq) for row in of_votes if row.code == "unable_decided"}
     grounds = worst_first(
         [
             *disputes(outside),
             *_presence(history, recorded, direct),
-            *(ground for vote in weighed for ground in vote.grounds),
+            *of_votes,
             *pause_grounds(history),
-            *more,
-            state,
+            *(row for row in more if (row.code, row.seq) not in explained),
+            *states,
             *_indirect(outside),
         ]
     )
     if grounds[0].tone in ("bad", "doubt"):
-        return alarmed(grounds), votes
-    headline = f"{confirmed}/{len(attended)} người dự họp" if confirmed else NOT_CONFIRMED
-    sentence = state.sentence
-    if state.tone == "open" and any((row.code, row.tone) == ("unseen", "open") for row in grounds):
-        shown = sum(recorded.shows(person) for person in attended)
-        sentence += f" Bản ghi chỉ có hình hoặc tiếng của {shown}/{len(attended)} người."
-    sentence = " ".join([sentence, *_limits(state, grounds)])
-    return Answer(state.tone, headline, sentence, grounds), votes
-
-
-def _limits(state: Ground, grounds: Sequence[Ground]) -> Iterator[str]:
-    """Yields the caveats to show in the summary of how far members confirmed a session."""
-    for code in _UNFOLDED[state.tone]:
-        yield from [ground.sentence for ground in grounds if ground.code == code][:1]
-    count = sum(ground.code in ("result_only", "secret") for ground in grounds)
-    if count and state.tone == "good":
-        yield f"Ở {count} nội dung, họ chỉ xác nhận kết quả đã công bố, không xác nhận từng phiếu."
+        tone, sentence, why = grounds[0].tone, grounds[0].sentence, alarmed(grounds).headline
+        headline = _words("headline_alarmed", why=why, confirmed=confirmed, attended=attended)
+    else:
+        tone, why = states[0].tone, _words("headline_offline")
+        sentence = join(_sentences(history, recorded, states, grounds))
+        headline = _words("headline", confirmed=confirmed, attended=attended)
+    if outside is None:  # confirmations are not known here, so no count is stated
+        return Answer(tone, why, sentence, grounds), votes
+    facts = (
+        *_result_facts(history, recorded, weighed, confirmed),
+        Fact(_words("fact_silent"), _silent(history, direct)),
+        Fact(_words("fact_disputes"), _disputed(outside, keys) or _words("none")),
+    )
+    return Answer(tone, headline, sentence, grounds, facts), votes
 
 
 def alarmed(grounds: tuple[Ground, ...]) -> Answer:
     """Builds the verdict on members' confirmation of a session that is disputed or suspicious."""
     first = grounds[0]
-    usual = "Có sai sót" if first.tone == "bad" else "Cần hỏi lại"
-    return Answer(first.tone, _HEADLINES.get(first.code, usual), first.sentence, grounds)
+    headline = _words(f"headline_{first.code if first.code in _OWN_HEADLINE else first.tone}")
+    return Answer(first.tone, headline, first.sentence, grounds)
 
 
 def disputes(outside: Outside | None) -> Iterator[Ground]:
@@ -98,59 +100,112 @@ def disputes(outside: Outside | None) -> Iterator[Ground]:
     statements = (*outside.statements.values(), *outside.other_disputes) if outside else ()
     disputed = [statement for statement in statements if statement.answer == "disputed"]
     if upheld := sum(statement.upheld for statement in disputed):
-        sentence = f"{upheld} đồng chí báo hồ sơ ghi không đúng; cán bộ kết luận là có cơ sở."
-        yield Ground("bad", "dispute_upheld", sentence)
+        yield ground("witnesses.dispute_upheld", count=upheld)
     if waiting := len(disputed) - upheld:
-        sentence = f"{waiting} đồng chí báo hồ sơ ghi không đúng; chờ xét, chưa tính là sai sót."
-        yield Ground("doubt", "disputed", sentence)
+        yield ground("witnesses.disputed", count=waiting)
 
 
-def _state(outside: Outside | None, votes: Sequence[VoteWitnesses], missing: int) -> Ground:
-    if outside is None:
-        return Ground("open", "offline", _OFFLINE)
-    if not missing:
-        sentence = (
-            "Chỉ tính người đã xác nhận trực tiếp với cấp trên, mọi kết quả vẫn giữ nguyên."
-            if votes
-            else "Quá nửa số người dự họp đã xác nhận trực tiếp với cấp trên."
-        )
-        return Ground("good", "confirmed", sentence)
-    if not outside.asked and not outside.statements:
-        return Ground("open", "not_asked", _NOT_ASKED)
-    waiting = sum(not vote.stands_on_confirmed for vote in votes)
-    what = f"{waiting} kết quả còn chờ" if votes else "còn chờ"
-    dismissed = any(ground.code == "confirmation_unfounded" for ground in outside.witnesses)
-    calm = "" if dismissed or any(disputes(outside)) else "Chưa ai báo sai; "
-    sentence = f"{calm}{what} thêm {missing} đồng chí xác nhận trực tiếp."
-    return Ground("open", "waiting", sentence[0].upper() + sentence[1:])
+def _states(
+    outside: Outside | None, votes: Sequence[VoteWitnesses], missing: int, keys: set[str]
+) -> Iterator[Ground]:
+    """Yields how far the session is confirmed: one ground, or two if both are open."""
+    if outside is None or not (outside.asked or outside.statements):
+        yield ground("witnesses.not_asked" if outside else "witnesses.offline")
+        return
+    calm = "" if _disputed(outside, keys) else _words("calm")
+    unconfirmable = sum(not vote.confirmable for vote in votes)
+    if missing:
+        may_settle = not unconfirmable and keys.isdisjoint(_NOBODY_CAN_ANSWER)
+        key = "witnesses.waiting" if may_settle else "witnesses.lacking"
+        yield ground(key, missing=missing, calm=calm)
+    if unconfirmable:
+        yield ground("witnesses.unconfirmable", count=unconfirmable, calm="" if missing else calm)
+    elif not missing:
+        key = "witnesses.confirmed" if votes else "witnesses.confirmed_held"
+        yield ground(key, count=len(votes), calm=calm)
+
+
+def _sentences(
+    history: History, recorded: Recorded, states: Sequence[Ground], grounds: Sequence[Ground]
+) -> Iterator[str]:
+    yield from (state.sentence for state in states)
+    if states[0].tone == "open" and any(r.key == "vote_witnesses.unseen_decided" for r in grounds):
+        shown = sum(map(recorded.shows, history.attended))
+        yield _words("few_recorded", shown=shown, attended=len(history.attended))
+    for code in _UNFOLDED[states[0].tone]:
+        yield from [row.sentence for row in grounds if row.code == code][:1]
 
 
 def _indirect(outside: Outside | None) -> Iterator[Ground]:
     statements = outside.statements.values() if outside else ()
     ways = Counter[str](reply.way for reply in statements if reply.answer == "confirmed")
-    for way, words in _INDIRECT.items():
-        if count := ways[way]:
-            sentence = f"{count} đồng chí xác nhận {words}; chưa tính là xác nhận trực tiếp."
-            yield Ground("info", f"confirmed_{way}", sentence)
+    for way in ("verified_contact", "cell_contact", "call"):
+        if ways[way]:
+            yield ground(f"witnesses.confirmed_{way}", count=ways[way])
 
 
-def _presence(history: History, recorded: Recorded, direct: set[str]) -> Iterator[Ground]:
+def _presence(history: History, recorded: Recorded, direct: Collection[str]) -> Iterator[Ground]:
     """Reports how many attendees the recording shows; warns if one person could have faked it."""
     attended = history.attended
     if history.terms["mode"] == ONE_ROOM or not attended:
         return
     if not recorded.known:
-        yield Ground("info", "no_recording", "Ở đây chưa có bản ghi để biết ai có hình, có tiếng.")
+        yield ground("witnesses.no_recording")
         return
-    seen, heard = (len(who.intersection(attended)) for who in (recorded.seen, recorded.heard))
-    sentence = f"{seen}/{len(attended)} người có hình, {heard}/{len(attended)} có tiếng"
-    if recorded.shows(ROOM):
-        sentence += ", chưa kể máy phòng họp"
     witnesses = {who for who in attended if recorded.shows(who) or who in direct}
     alone = len(witnesses) <= 1 < len(attended) and not recorded.shows(ROOM)
-    if not direct:
-        sentence += "; mọi khóa máy chỉ do chi bộ chứng nhận"
-    yield Ground("doubt" if alone else "info", "alone" if alone else "presence", f"{sentence}.")
+    yield ground(
+        "witnesses.alone" if alone else "witnesses.presence",
+        seen=len(recorded.seen.intersection(attended)),
+        heard=len(recorded.heard.intersection(attended)),
+        attended=len(attended),
+        room=_words("besides_room") if recorded.shows(ROOM) else "",
+        keys="" if direct else _words("cells_keys"),
+    )
     if not recorded.examined:
-        sentence = "Số người có hình, có tiếng lấy theo bản kê của máy ghi, chưa xét nội dung tệp."
-        yield Ground("info", "manifest_only", sentence)
+        yield ground("witnesses.manifest_only")
+
+
+def _result_facts(
+    history: History, recorded: Recorded, votes: Sequence[WeighedVote], confirmed: int
+) -> list[Fact]:
+    """States two votes, or the sum and the weakest of many. Attendance fills what is left."""
+    if len(votes) > VOTE_FACTS:
+        settled = sum(vote.figures.stands_on_confirmed for vote in votes)
+        weakest = max(votes, key=lambda vote: vote.wanted - vote.figures.confirmed)
+        total = Fact(_words("fact_results"), f"{settled}/{len(votes)}")
+        return [total, _vote_fact(history, weakest)]
+    count, shown = len(history.attended), sum(map(recorded.shows, history.attended))
+    held = _words("share", confirmed=confirmed, of=count, needed=count // 2 + 1)
+    facts = [_vote_fact(history, vote) for vote in votes] or [Fact(_words("fact_attended"), held)]
+    room = _words("besides_room") if recorded.shows(ROOM) else ""
+    seen = join([f"{shown}/{count}", room], "") if recorded.known else _words("not_recorded")
+    return [*facts, Fact(_words("fact_recorded"), seen)][:VOTE_FACTS]
+
+
+def _vote_fact(history: History, weighed: WeighedVote) -> Fact:
+    vote, figures = weighed.vote, weighed.figures
+    item, announced = vote.proposal["item"], history.announced
+    numbers = {line["id"]: line["number"] for line in history.terms["items"]}
+    if item in numbers and sum(other.proposal["item"] == item for other in announced) == 1:
+        where = _words("item", number=numbers[item])
+    else:
+        where = _words("vote", number=announced.index(vote) + 1)
+    kind = "box" if vote.on_devices else "paper" if vote.secret else figures.outcome
+    share = _words("share", confirmed=figures.confirmed, of=weighed.carriers, needed=weighed.wanted)
+    value = share if figures.confirmable or figures.confirmed else figures.label
+    return Fact(_words(f"fact_{kind}", where=where), value)
+
+
+def _silent(history: History, direct: Collection[str]) -> str:
+    silent = [person for person in history.attended if person not in direct]
+    if len(silent) > MAX_NAMED:
+        return _words("members", count=len(silent))
+    return history.names(silent) or _words("none")
+
+
+def _disputed(outside: Outside, keys: set[str]) -> str:
+    """Sums up the disputes in a few words; empty if there never was one."""
+    if count := sum(int(row.params["count"]) for row in disputes(outside)):
+        return _words("members", count=count)
+    return _words("dismissed") if "confirmations.unfounded" in keys else ""

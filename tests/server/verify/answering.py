@@ -16,11 +16,12 @@ from tests.support.meeting import START, Meeting, convened
 
 ALL = people(1, 7)
 YES, NO = "approve", "disapprove"
+FULL_LENGTH = 90 * 60  # seconds that a monthly session must last
 ASKED = Outside(asked=True)
 
 
 def manifest(seen: Iterable[str] = (), heard: Iterable[str] = ()) -> list[dict[str, Any]]:
-    span = {"start_utc_ms": START.timestamp() * 1000 - 600_000, "duration_ms": 600_000}
+    span = {"start_utc_ms": START.timestamp() * 1000 - 600_000, "duration_ms": 6_000_000}
     tracks = [(who, {"kind": "video", "source": "camera"}) for who in seen]
     tracks += [(who, {"kind": "audio", "source": "microphone"}) for who in heard]
     return [
@@ -65,7 +66,7 @@ def seven(in_room: Iterable[str] = (), hindered: int = 7, **settings: Any) -> Me
         m.check_in(person)
     for person in in_room:
         m.give("p03", "mark-in-room", person=person)
-    return m.give("p01", "finish-roll-call").to_items().to_vote()
+    return m.give("p01", "finish-roll-call").to_items().wait(FULL_LENGTH).to_vote()
 
 
 def split(yes: int, of: int = 7) -> dict[str, str]:

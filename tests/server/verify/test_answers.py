@@ -20,6 +20,7 @@ from tests.releases.sessions import RELEASES
 from tests.server.session.amending import amendment
 from tests.server.verify.answering import (
     ALL,
+    FULL_LENGTH,
     NO,
     YES,
     announced,
@@ -53,7 +54,7 @@ def test_verdict_on_ordinary_session_is_lawful_intact_but_awaiting_witnesses(fiv
     assert three == [
         ("good", "Đúng, chưa kiểm giấy phép"),
         ("good", "Nguyên vẹn"),
-        ("open", "Chưa xác nhận"),
+        ("open", "0/7 đảng viên dự họp"),
     ]
     assert verdict.lawful.sentence == ("Có nêu giấy phép; 7/7 dự họp.")
     (vote,) = verdict.votes
@@ -94,7 +95,7 @@ def test_cameras_off_silent_listeners_or_missing_manifest_are_not_flagged(
 def test_witness_summary_states_confirmations_missing_and_members_recorded(five_to_two: Meeting):
     witnesses = answers(five_to_two, recording=manifest(heard=ALL[:2])).witnesses
     assert witnesses.sentence == (
-        "Chưa ai báo sai; 1 kết quả còn chờ thêm 4 đồng chí xác nhận trực tiếp. "
+        "Còn chờ ít nhất 4 đồng chí xác nhận trực tiếp; chưa ai báo sai. "
         "Bản ghi chỉ có hình hoặc tiếng của 2/7 người."
     )
 
@@ -111,7 +112,7 @@ def test_witness_summary_states_confirmations_missing_and_members_recorded(five_
 def test_result_is_confirmed_only_by_enough_voters_on_winning_side(yes, witnesses, tone, label):
     verdict = answers(seven().voted(**split(yes)).to_close(), confirmed(*witnesses))
     assert (verdict.witnesses.tone, verdict.votes[0].label) == (tone, label)
-    assert verdict.witnesses.headline == f"{len(witnesses)}/7 người dự họp"
+    assert verdict.witnesses.headline == f"{len(witnesses)}/7 đảng viên dự họp"
 
 
 @pytest.mark.parametrize("way", ["cell_contact", "verified_contact", "call"])
@@ -137,14 +138,6 @@ def test_session_without_votes_needs_confirmation_by_most_attendees():
     assert (verdict.witnesses.tone, verdict.lawful.headline) == ("good", "Họp chưa xong")
 
 
-def test_only_voters_in_room_count_towards_confirming_paper_vote():
-    m = hall("elect_committee", afar=("p09",)).propose("committee", *people(1, 4), seats=3).board()
-    m.on_paper([8], [6], [5], [2])
-    vote = answers(m, confirmed(*people(1, 4), "p09")).votes[-1]
-    assert (vote.secret, vote.signed, vote.confirmed, vote.missing) == (True, 0, 4, 1)
-    assert answers(m, confirmed(*people(1, 5))).votes[-1].stands_on_confirmed
-
-
 def voted_again(yes: int, choice: str, new_key: bool = True, **settings: Any) -> Meeting:
     m = cast(seven(**settings).open_vote(), split(yes))
     return announced((m.certify("p07") if new_key else m).cast("p07", choice))
@@ -153,7 +146,10 @@ def voted_again(yes: int, choice: str, new_key: bool = True, **settings: Any) ->
 def test_decisive_ballot_change_by_new_device_key_is_flagged():
     m = voted_again(3, YES)
     verdict = answers(m)
-    assert (verdict.witnesses.tone, verdict.witnesses.headline) == ("doubt", "Có phiếu bị đảo")
+    assert (verdict.witnesses.tone, verdict.witnesses.headline) == (
+        "doubt",
+        "Có phiếu bị đảo; 0/7 xác nhận",
+    )
     assert "tạo trong lúc biểu quyết đã đảo phiếu của đồng chí Đảng viên 07 và làm đổi kết quả" in (
         verdict.witnesses.sentence
     )
@@ -162,10 +158,12 @@ def test_decisive_ballot_change_by_new_device_key_is_flagged():
     assert answers(m, confirmed(*ALL)).witnesses.tone == "good"
 
 
-def test_changed_ballot_on_admission_stays_doubtful_although_all_confirm():
+def test_changed_ballot_on_admission_is_cleared_only_by_a_member_who_saw_it():
     first, second, third = convened().items
     m = voted_again(4, YES, items=(first, replace(second, decision="admit_member"), third))
-    assert answers(m, confirmed(*ALL)).witnesses.tone == "doubt"
+    unseen = Outside(statements={"p07": Statement("confirmed", "device", other_votes="not_shown")})
+    assert answers(m, confirmed(*ALL) | unseen).witnesses.tone == "doubt"
+    assert answers(m, confirmed(*ALL)).witnesses.tone == "good"
 
 
 @pytest.mark.parametrize(
@@ -256,7 +254,7 @@ def without(out: Iterable[str], yes: int) -> Answer:
 @pytest.mark.parametrize(
     ("out", "yes", "tone", "effect"),
     [
-        (people(5, 7), 4, "doubt", "không đủ làm đổi"),
+        (people(5, 7), 4, "good", "không đủ làm đổi"),
         (["p07"], 3, "doubt", "có thể làm đổi"),
         (["p07"], 5, "good", "không đủ làm đổi"),
     ],
@@ -295,14 +293,15 @@ def test_member_added_just_before_session_leaves_verdict_lawful_with_remark():
     m = Meeting(convened())
     added = amendment(m.state, {"p07": {"name": "Vi Văn Mới"}, "p04": None})
     m.append(amend_summons(m.state, "p01", added), "p01")
-    m.gather().open().roll_call().to_items().to_vote().voted(p01=YES, p02=YES, p07=YES)
+    m.gather().open().roll_call().to_items().wait(FULL_LENGTH).to_vote()
+    m.voted(p01=YES, p02=YES, p07=YES)
     lawful = answers(m.to_close()).lawful
     assert lawful.tone == "good"
     assert [ground.tone for ground in lawful.grounds if "Vi Văn Mới" in ground.sentence] == ["info"]
 
 
 def test_committees_permit_check_replaces_unverified_permit_caveat(five_to_two: Meeting):
-    checked = Outside(lawful=[Ground("good", "permit_ours", "Đúng văn bản của cấp trên.")])
+    checked = Outside(grounds=[Ground("good", "permit_ours", "Đúng văn bản.", question="lawful")])
     lawful = answers(five_to_two, checked).lawful
     assert lawful.headline == "Đúng"
     assert lawful.sentence.startswith("Được phép họp trực tuyến; 7/7")
@@ -374,7 +373,7 @@ def test_reports_from_earlier_releases_verify_as_intact_with_known_doubts_only(r
     doubts = [
         ground.code for ground in verdict.lawful.grounds if ground.tone not in ("good", "info")
     ]
-    assert doubts == (["eligibility_contradicted"] if release.name == "0.2.0" else [])
+    assert doubts == ["eligibility_contradicted"] * (release.name == "0.2.0") + ["short"]
     with zipfile.ZipFile(release / "report.zip") as file:
         assert len(verdict.votes) == file.read("log.jsonl").count(b'-announced"') > 0
 

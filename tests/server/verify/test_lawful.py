@@ -155,16 +155,6 @@ def test_decisive_ballot_from_new_device_keeps_verdict_open_until_confirmed():
     assert answers(m, confirmed(*people(1, 4))).witnesses.tone == "good"
 
 
-def test_verdict_says_witnesses_of_admission_vote_confirmed_only_the_result():
-    first, second, third = convened().items
-    m = seven(items=(first, replace(second, decision="admit_member"), third))
-    witnesses = answers(m.voted(**split(5)).to_close(), confirmed(*ALL)).witnesses
-    assert witnesses.tone == "good"
-    assert witnesses.sentence.endswith(
-        "chỉ xác nhận kết quả đã công bố, không xác nhận từng phiếu."
-    )
-
-
 @pytest.mark.parametrize(
     ("marks", "tone"), [((7, 7, 6, 1), "good"), ((7, 6, 5, 3), "doubt"), ((7, 7, 4, 0), "doubt")]
 )

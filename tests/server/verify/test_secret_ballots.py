@@ -113,13 +113,13 @@ def test_motion_about_namesake_includes_roster_number() -> None:
     ]
 
 
-def test_only_voters_confirmations_count_for_secret_vote() -> None:
-    def missing(*who: str) -> int:
-        statements = dict.fromkeys(who, Statement("confirmed", "device"))
-        return answers(elected(), Outside(statements=statements)).votes[-1].missing
-
-    assert missing("p01", "p02", "p03") == 0
-    assert missing("p01", "p02", "p05") == 1
+def test_no_confirmation_settles_a_secret_vote_on_devices() -> None:
+    m = elected()
+    statements = dict.fromkeys(m.state.members, Statement("confirmed", "device"))
+    verdict = answers(m, Outside(statements=statements))
+    assert (verdict.witnesses.tone, verdict.witnesses.pending) == ("open", False)
+    assert verdict.witnesses.sentence.startswith("1 kết quả không thể kiểm bằng lời xác nhận")
+    assert (verdict.votes[-1].confirmed, verdict.votes[-1].confirmable) == (0, False)
 
 
 @pytest.mark.parametrize(

@@ -28,7 +28,7 @@ MEMBERS = "/api/officer/cells/installation1/cell1/members"
 def held(cell_side: Installation) -> Meeting:
     """Returns a closed session of six: member 5 is removed, 6 is absent, 4 votes against."""
     m = meeting_of(cell_side).gather("p02", "p03", "p04", "p05").open().roll_call().to_items()
-    m.wait(31 * 60)  # a shorter session is a doubt
+    m.wait(31 * 60)
     m.to_vote().give("p01", "remove", person="p05", reason="Gây mất trật tự").wait(2)
     return m.voted(p01="approve", p02="approve", p03="approve", p04="disapprove").to_close()
 
@@ -117,7 +117,7 @@ class Phone:
     async def waiting(self) -> dict[str, Any]:
         return ok(await self.reads())["statements"][0]
 
-    async def answers(self, answer: str, **change: str) -> httpx.Response:
+    async def answers(self, answer: str, **change: Any) -> httpx.Response:
         own = await self.waiting()
         reply = {"id": own["id"], "shown": statement_hash(own["statement"]), "answer": answer}
         reply |= {"about": "", "words": ""} | change

@@ -9,6 +9,7 @@ import pytest
 from server.base.keys import Keyring
 from server.http.peer_signatures import signed_headers
 from server.http.routing import Who
+from server.oversight.confirmations.asking import ask_members
 from server.routes import ROUTES
 from tests.server.oversight.confirmations.members import (
     DOSSIER,
@@ -25,7 +26,15 @@ from tests.server.oversight.confirmations.members import (
     visitor,
 )
 from tests.support.correspondence import exchange, of_cell
-from tests.support.installations import SESSION, Pair, officers_board, ok, review, signed_post
+from tests.support.installations import (
+    SESSION,
+    Pair,
+    meeting_of,
+    officers_board,
+    ok,
+    review,
+    signed_post,
+)
 from tests.support.post_office import PostOffice
 from tests.support.reported import delivered
 
@@ -80,6 +89,26 @@ async def test_device_confirmations_outrank_links_sent_to_cell_supplied_contacts
         for n in range(12):
             ok(await by_link(http, links["1"], "disputed", words=str(n)))
         assert (await on_board(pair), ok(await officer.get(WITNESSES))["open_disputes"]) == (2, 11)
+
+
+async def test_non_voter_counts_only_once_asked_and_cannot_take_back_being_unable(
+    pair: Pair,
+) -> None:
+    committee, m = pair[1], meeting_of(pair[0]).gather().open().roll_call().to_items().to_vote()
+    m.voted(p01="approve", p02="approve", p03="disapprove", p04="disapprove").to_close()
+    await delivered(pair, m)
+    await registered(committee)
+    await ask_members(committee.services)
+    async with await committee.officer() as officer, visitor(committee) as http:
+        for n in (2, 3, 4, 5):
+            phone = await Phone(http, n).enrolled(officer)
+            ok(await phone.answers("confirmed"))  # as a released page signs it
+        assert (await third_answer(officer))["tone"] == "open"
+        assert (await phone.answers("confirmed", unable=["session"])).is_client_error
+        at = (await phone.waiting())["statement"]["votes"][0]["at"]
+        for unable, tone in (([], "good"), ([at], "doubt"), ([], "doubt")):
+            ok(await phone.answers("confirmed", unable=unable))
+            assert (await third_answer(officer))["tone"] == tone
 
 
 def without_fresh(value: Any) -> Any:
@@ -174,7 +203,7 @@ async def test_dispute_awaits_review_and_is_a_fault_only_once_upheld(
         before = await third_answer(officer)
         ok(await by_link(http, links[str(number)], "disputed"))
         waiting = await third_answer(officer)
-        assert (waiting["tone"], waiting["headline"]) == ("doubt", "Báo sai, chờ xét")
+        assert (waiting["tone"], waiting["headline"]) == ("doubt", "Báo sai, chờ xét; 1/5 xác nhận")
 
         (dispute,) = (await listed(officer))[number]["disputes"]
         conclusion = {"id": dispute["id"], "outcome": outcome, "note": "Đã nghe lại bản ghi."}

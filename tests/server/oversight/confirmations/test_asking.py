@@ -229,9 +229,8 @@ async def test_statement_stored_without_adopted_text_keeps_its_hash_and_confirma
     def store_as_released(conn: Connection) -> None:
         for row in confirmations_queries.of_session(conn, SESSION):
             votes = [{key: vote[key] for key in released_fields} for vote in row.statement["votes"]]
-            confirmations_queries.put(
-                conn, replace(row, statement=row.statement | {"votes": votes})
-            )
+            released = {key: value for key, value in row.statement.items() if key != "record"}
+            confirmations_queries.put(conn, replace(row, statement=released | {"votes": votes}))
 
     async with await committee.officer() as officer, visitor(committee) as http:
         phone = await Phone(http, 1).enrolled(officer)

@@ -4,10 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from server.oversight.confirmations.statement import statement_of
+from server.oversight.confirmations.statement import MemberStatement, statement_of
 from tests.support.drafting import LABOUR, LEVY, adopt, at_draft, edited
 from tests.support.hall import classified, hall
 from tests.support.meeting import AGENDA, at_vote
+from voting.signing import statement_hash
 
 
 def test_confirmation_link_hides_vote_subject_choice_and_counts() -> None:
@@ -38,7 +39,7 @@ def test_removed_members_statement_lists_earlier_voided_vote_but_no_later_ones()
 
 def test_statement_of_secret_ballot_shows_only_participation() -> None:
     state = classified().closed().state
-    assert [vote.own for vote in statement_of(state, "p03").votes] == ["voted", "paper"]
+    assert [vote.own for vote in statement_of(state, "p03").votes] == ["approve", "paper"]
     assert statement_of(state, "p05").votes[1].own == "none"  # attended from afar
 
 
@@ -46,12 +47,12 @@ def test_statement_of_secret_ballot_shows_only_participation() -> None:
     ("decision", "contents", "own", "titled"),
     [
         ("ordinary", (), "approve", True),
-        ("admit_member", (), "voted", True),
-        ("ordinary", ("personnel",), "voted", True),
+        ("admit_member", (), "approve", True),
+        ("ordinary", ("personnel",), "approve", True),
         ("ordinary", ("state_secret",), "voted", False),
     ],
 )
-def test_statement_hides_choice_on_personnel_and_secret_matters(
+def test_statement_hides_choice_only_on_a_state_secret(
     decision: str, contents: tuple[str, ...], own: str, titled: bool
 ) -> None:
     m = hall(decision, 5, absent=("p05",), contents=contents, mode="in_room")
@@ -91,3 +92,27 @@ def test_statement_names_the_winners_and_a_link_hides_them() -> None:
     shown = [(row.name, row.result, row.votes) for row in statement.votes[-1].people]
     assert shown == [("Đảng viên 03", "not_elected", 2), ("Đảng viên 04", "elected", 5)]
     assert statement.for_link().votes[-1].people is None
+
+
+def test_device_shows_time_present_reason_and_words_and_a_link_only_the_released_fields() -> None:
+    m = at_vote().give("p03", "note", item="i2", person="p04", text="Nên lùi một tháng.")
+    m.wait(20 * 60).drop("p04").wait(10 * 60).voted(p01="approve", p02="approve").to_close()
+    statement = statement_of(m.state, "p04")
+    record = statement.record
+    assert (record.minutes, record.session_minutes, len(record.absences)) == (20, 30, 1)
+    assert record.circumstance == "work_far_from_home"
+    assert [(row.kind, row.text) for row in record.words] == [("opinion", "Nên lùi một tháng.")]
+    missed = [statement_of(m.state, f"p0{n}").votes[0].missed for n in (2, 3, 4, 6)]
+    assert missed == [None, "by_choice", "unable", None]  # p06 has no vote
+
+    link = statement.for_link().model_dump(mode="json")
+    assert "record" not in link
+    assert link["votes"][0].keys() == {"at", "title", "own", "outcome", "in_favour", "base"}
+    assert MemberStatement.model_validate(link).digest == statement_hash(link)
+
+
+def test_only_counters_are_shown_the_tally_sheet() -> None:
+    state = classified().closed().state
+    counter, voter = statement_of(state, "p06"), statement_of(state, "p03")
+    assert [row.marks for row in counter.votes[1].count.rows] == [(4, 2, 0, 0), (1, 4, 1, 0)]
+    assert voter.votes[1].count is counter.for_link().votes[1].count is None

@@ -16,7 +16,7 @@
   import ConfirmDispute from './ConfirmDispute.svelte';
   import ConfirmStatement from './ConfirmStatement.svelte';
   import LeaveApp from '../enrolment/LeaveApp.svelte';
-  import { open, send, type Asked } from './confirm';
+  import { missedIn, open, send, type Asked, type Missed } from './confirm';
   import type { Device } from '../enrolment/device';
 
   let { token = '' }: { token?: string } = $props();
@@ -35,6 +35,7 @@
   const asked = $derived(all.find((one) => one.id === chosen) ?? all[0]);
   const answerOf = (one: Asked) => given[one.id] ?? one.answer;
   const answer = $derived(asked && answerOf(asked));
+  let missed: Missed = $derived(asked && !answer ? missedIn(asked.statement) : {});
   const locked = $derived(opened.value?.locked);
 
   const unlock = (device: Device) =>
@@ -42,7 +43,7 @@
 
   const give = (one: Asked, testimony: Required<Testimony>) =>
     action.run(async () => {
-      await send(one, token, testimony);
+      await send(one, token, testimony, missed);
       given[one.id] = testimony.answer;
       show(one);
     }, 'answer');
@@ -84,7 +85,7 @@
         <p class="done" role="status">
           {#if answer}<CircleCheck size={28} /><b>{t(`done.${answer}`)}</b>{/if}
         </p>
-        <ConfirmStatement statement={asked.statement} page />
+        <ConfirmStatement statement={asked.statement} page bind:missed />
         {#if !asked.device && !answer}
           {#if asked.statement.votes.length}<p class="note">{t('bare')}</p>{/if}
           <LeaveApp />

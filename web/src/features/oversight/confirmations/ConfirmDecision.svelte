@@ -1,4 +1,4 @@
-<!-- What a vote decided: the adopted text, or the result for each name, winners first. -->
+<!-- What a vote decided: the voted text, the result for each name, and a counter's figures. -->
 <script lang="ts">
   import type { MemberStatement } from '$lib/api/types';
   import { lookUp, texts } from '$lib/i18n';
@@ -8,14 +8,20 @@
   let { vote }: { vote: MemberStatement['votes'][number] } = $props();
   const t = texts(confirm);
   const people = $derived((vote.people ?? []).toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0)));
+  const draft = $derived(vote.adopted ?? vote.rejected);
+
+  function figure(n: number, column: number) {
+    const name = vote.count?.columns[column] ?? '';
+    return `${n} ${lookUp(confirm, `column.${name}`) ?? lookUp(confirm, `result.${name}`) ?? name}`;
+  }
 </script>
 
-{#if vote.adopted}
+{#if draft}
   <blockquote>
-    {#each vote.adopted.parts as part, index (index)}
+    {#each draft.parts as part, index (index)}
       <p class={['part', { strong: part.kind === 'section' }]}>{`${part.label} ${part.text}`}</p>
     {/each}
-    {#each vote.adopted.tasks as { name, text, due }, index (index)}
+    {#each draft.tasks as { name, text, due }, index (index)}
       <p>
         {t(name ? 'task' : 'task.unassigned', { name, text })}
         {#if due}{t('task.due', { day: formatDate(due) })}{/if}
@@ -32,6 +38,17 @@
     })}
   </p>
 {/each}
+{#if vote.count}
+  {@const { issued, returned, valid, invalid, rows } = vote.count}
+  <blockquote>
+    <p class="strong">{t('count')}</p>
+    <p>{t('count.papers', { issued, returned, valid, invalid })}</p>
+    {#each rows as { name, marks }, index (index)}
+      {@const result = marks.map(figure).join(', ')}
+      <p>{name ? t('person', { name, result }) : result}</p>
+    {/each}
+  </blockquote>
+{/if}
 
 <style>
   blockquote {

@@ -1,13 +1,22 @@
-<!-- What the session's log says of one member: attendance, votes and results. -->
+<!-- What the session's log says of one member: attendance, votes, results and words. -->
 <script lang="ts">
   import type { MemberStatement } from '$lib/api/types';
-  import { texts } from '$lib/i18n';
+  import { lookUp, texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
+  import Radios from '$lib/ui/Radios.svelte';
+  import { circumstances } from '$texts/vi/circumstances';
   import { confirm } from '$texts/vi/confirm';
   import ConfirmDecision from './ConfirmDecision.svelte';
+  import type { Missed } from './confirm';
 
-  /** `page`: its first lines are the page's heading. */
-  let { statement, page = false }: { statement: MemberStatement; page?: boolean } = $props();
+  interface Props {
+    statement: MemberStatement;
+    /** Its first lines are the page's heading. */
+    page?: boolean;
+    missed?: Missed;
+  }
+  let { statement, page = false, missed = $bindable({}) }: Props = $props();
+  const record = $derived(statement.record);
   const t = texts(confirm);
   const part = $derived(t(`part.${statement.part}`));
   const times = $derived({
@@ -30,23 +39,65 @@
 
 {#snippet heading()}{part}{#if statement.came_at}{' '}<span>{t('when', times)}</span>{/if}{/snippet}
 
+{#snippet why(name: string, of: 'vote' | 'session')}
+  {#if missed[name]}
+    <Radios
+      label={t(`missed.${of}`)}
+      options={(['by_choice', 'unable'] as const).map((value) => ({
+        value,
+        label: t(`missed.${of}.${value}`),
+      }))}
+      bind:value={() => missed[name] ?? '', (value) => (missed = { ...missed, [name]: value })}
+    />
+  {/if}
+{/snippet}
+
 <div>
   {#if page}<h1>{@render heading()}</h1>{:else}<b>{@render heading()}</b>{/if}
   {#if !statement.came_at}<p>{t('when.session', times)}</p>{/if}
   <p>{statement.cell_name}{place}</p>
   {#if !statement.completed}<p>{t('unfinished')}</p>{/if}
+  {#if record && statement.came_at}
+    {@const periods = record.absences.map(({ start, end }) => `${clock(start)}–${clock(end)}`)}
+    <p>
+      {t('present', { n: record.minutes, of: record.session_minutes })}
+      {#if periods.length}{t('away', { periods: periods.join(', ') })}{/if}
+    </p>
+  {/if}
+  {#if record?.circumstance}
+    {@const reason = lookUp(circumstances, `circumstance.${record.circumstance}`)}
+    <p>{t('afar', { reason: reason ?? record.circumstance })}</p>
+  {/if}
+  {@render why('session', 'session')}
 </div>
 {#if statement.votes.length}
   <ul>
     {#each statement.votes as vote, index (index)}
       <li>
-        <p>{vote.adopted?.title || vote.title || t('untitled', { time: clock(vote.at) })}</p>
+        <p>
+          {(vote.adopted ?? vote.rejected)?.title ||
+            vote.title ||
+            t('untitled', { time: clock(vote.at) })}
+        </p>
         <b>{t(`own.${vote.own}`)}{call(vote)}</b>
+        {@render why(vote.at, 'vote')}
         {#if !vote.people}<p>{result(vote)}</p>{/if}
         <ConfirmDecision {vote} />
       </li>
     {/each}
   </ul>
+{/if}
+{#if record?.words.length}
+  <ul>
+    {#each record.words as { kind, text }, index (index)}
+      <li>
+        <b>{t('words.minuted', { act: lookUp(confirm, `words.${kind}`) ?? t('words.opinion') })}</b>
+        <p class="words">{text || t('words.secret')}</p>
+      </li>
+    {/each}
+  </ul>
+{:else if record && statement.came_at}
+  <p>{t('words.none')}</p>
 {/if}
 
 <style>
@@ -60,6 +111,9 @@
     font-size: 1rem;
     color: var(--ink-2);
     overflow-wrap: anywhere;
+  }
+  .words {
+    white-space: pre-line;
   }
   ul {
     padding: 0 16px;

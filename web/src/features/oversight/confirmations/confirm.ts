@@ -75,11 +75,28 @@ export async function open(token: string, unlocked?: Device): Promise<Opened> {
 
 const hashOf = (statement: MemberStatement) => statementHash(statement as unknown as Json);
 
+/** Why the member took no part: by a vote's `at`, or under `session` if they were absent. */
+export type Missed = Record<string, 'by_choice' | 'unable' | ''>;
+
+/** The answers that the log suggests. */
+export function missedIn({ record, part, votes }: MemberStatement): Missed {
+  if (record && (part === 'absent' || part === 'excused')) return { session: 'by_choice' };
+  return Object.fromEntries(
+    votes.flatMap(({ at, missed }) => (missed ? [[at, missed] as const] : [])),
+  );
+}
+
 /** The hash is computed here, from what the page has shown. */
-export async function send(asked: Asked, token: string, testimony: Required<Testimony>) {
+export async function send(
+  asked: Asked,
+  token: string,
+  testimony: Required<Testimony>,
+  missed: Missed,
+) {
   const said = { ...testimony, shown: await hashOf(asked.statement) };
   if (!asked.device) return post('/api/confirmations/by-link', { ...said, token });
-  const signed = { ...said, id: asked.id };
+  const unable = Object.keys(missed).filter((name) => missed[name] === 'unable');
+  const signed = { ...said, id: asked.id, unable };
   const proof = await prove(asked.device, 'answer', signed);
   return post('/api/confirmations/by-device', { ...signed, proof });
 }

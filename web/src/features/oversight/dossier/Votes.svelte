@@ -7,6 +7,7 @@
   import Button from '$lib/ui/Button.svelte';
   import { t as say } from '$texts/vi/chapters';
   import { answers } from '$texts/vi/answers';
+  import { witnesses } from '$texts/vi/witnesses';
   import SecretVote from './SecretVote.svelte';
   import ToneIcon from '$features/verify/ToneIcon.svelte';
 
@@ -17,12 +18,13 @@
   }
   let { votes, onplay }: Props = $props();
   const t = texts(answers);
+  const remark = texts(witnesses);
   const COUNTS = ['in_favour', 'signed', 'by_hand', 'confirmed'] as const;
   const thresholds = $derived([...new Set(votes.map((one) => `${one.needed}/${one.base}`))]);
 
   function count(vote: VoteWitnesses, name: (typeof COUNTS)[number]) {
     if (name === 'in_favour') return vote.box?.rows[0]?.name ? '–' : vote.in_favour;
-    return vote.secret && name !== 'confirmed' ? '–' : vote[name];
+    return vote.box || (vote.secret && name !== 'confirmed') ? '–' : vote[name];
   }
 
   const about = (vote: VoteWitnesses) =>
@@ -48,6 +50,8 @@
       vote.unseen && t('votes.unseen', { n: vote.unseen }),
       (vote.replaced || vote.unseen || !vote.stands_without_doubtful) && t(`votes.${weight(vote)}`),
       vote.outcome === 'rejected' && vote.confirmed && !vote.secret && t('votes.others'),
+      vote.secret && remark(vote.box ? 'votes.box' : 'votes.counters'),
+      vote.unable && remark('votes.unable', { n: vote.unable }),
     ]
       .filter(Boolean)
       .join(' ');
