@@ -7,6 +7,12 @@ const ground = (tone: Ground['tone'], sentence: string): Ground => ({
   code: tone,
   sentence,
   seq: 0,
+  question: 'intact',
+  key: '',
+  english: '',
+  at: null,
+  affects: '',
+  part: '',
 });
 
 const answer = (
@@ -14,7 +20,12 @@ const answer = (
   headline: string,
   sentence: string,
   ...grounds: Ground[]
-): Answer => ({ tone, headline, sentence, grounds });
+): Answer => ({ tone, headline, sentence, grounds, facts: [], pending: tone === 'open' });
+
+const withFacts = (plain: Answer, facts: Record<string, string>): Answer => ({
+  ...plain,
+  facts: Object.entries(facts).map(([label, value]) => ({ label, value })),
+});
 
 function vote(
   title: string,
@@ -38,6 +49,8 @@ function vote(
     by_hand,
     by_telephone: 0,
     telephone_ballots: 0,
+    unable: 0,
+    confirmable: true,
     replaced: 0,
     unseen: 0,
     confirmed,
@@ -82,20 +95,34 @@ const CHECKED = [
 const LEVELS = { good: 'ok', info: 'note', doubt: 'note', open: 'unchecked', bad: 'broken' };
 
 const usual = (): Answers => ({
-  lawful: answer(
-    'good',
-    'Đúng',
-    'Được phép họp trực tuyến; 27/30 dự họp.',
-    ground('good', 'Văn bản cho phép số 12-CV/ĐU có trong sổ của cấp ủy.'),
-    ground('good', '3 kết quả tính theo đúng mức cần đạt.'),
+  lawful: withFacts(
+    answer(
+      'good',
+      'Đúng',
+      'Được phép họp trực tuyến; 27/30 dự họp.',
+      ground('good', 'Văn bản cho phép số 12-CV/ĐU có trong sổ của cấp ủy.'),
+      ground('good', '3 kết quả tính theo đúng mức cần đạt.'),
+    ),
+    {
+      'Cho phép, triệu tập': '12-CV/ĐU',
+      'Chính thức có mặt': 'Thấp nhất 26/30, cần 16',
+      'Thời gian làm việc': '100 phút, cần 90',
+      'Ghi âm, theo nhật ký': '99 phút 20 giây',
+    },
   ),
-  intact: answer('good', 'Nguyên vẹn', 'Không có gì bị sửa sau khi đã ghi.', ...CHECKED),
+  intact: withFacts(
+    answer('good', 'Nguyên vẹn', 'Không có gì bị sửa sau khi đã ghi.', ...CHECKED),
+    { 'Nhật ký, phiếu biểu quyết': 'Khớp', 'Bản ghi': 'Khớp', 'Văn bản đã nhận': 'Khớp' },
+  ),
   witnesses: answer(
     'open',
     '22/27 người dự họp',
     'Chưa ai báo sai, nhưng 1 kết quả còn phải chờ thêm 2 đồng chí xác nhận.',
     ground('good', '22 đồng chí đã xác nhận trên máy đăng ký với cấp trên.'),
   ),
+  points: [
+    { ...ground('info', 'Mời đồng chí Quý rời phòng họp'), question: 'lawful', at: at('20:01:00') },
+  ],
   votes: [
     vote('Ưu tiên kinh phí nước sạch', '20:24:00', 9, 8, 14),
     vote('Nghị quyết tháng 12', '20:39:00', 12, 12, 20),
@@ -135,6 +162,7 @@ export function brokenVerdict(): Verdict {
     lawful: answer('open', 'Chưa kết luận được', 'Hồ sơ có chỗ sai lệch nên chưa dựa vào đó được.'),
     intact: answer('bad', 'Có chỗ sai lệch', `${sound} Còn 1 điểm khác.`, ...grounds),
     witnesses: answer('doubt', 'Cần hỏi lại', 'Một kết quả phụ thuộc vào phiếu đổi bằng khóa mới.'),
+    points: grounds.slice(0, 2),
     votes: [{ ...first!, replaced: 2, stands_without_doubtful: false, tone: 'doubt' }, ...others],
   });
 }

@@ -10,6 +10,9 @@ const vote = (time: string): MemberStatement['votes'][number] => ({
   in_favour: null,
   base: null,
   adopted: null,
+  rejected: null,
+  missed: null,
+  count: null,
   people: null,
   by_telephone: null,
 });
@@ -26,6 +29,7 @@ const statement = (name: string): MemberStatement => ({
   by_telephone: null,
   came_at: '2026-12-03T12:30:00.000Z',
   left_at: '2026-12-03T14:05:00.000Z',
+  record: null,
   votes: [vote('13:24'), { ...vote('13:39'), own: 'secret' }],
 });
 
