@@ -86,7 +86,7 @@ async def examine_recording(
     sample = await decryption_check.check_decryption(services, row, log, evidence)
     late = await check_supplement(services, row, log, evidence)
     if evidence.copies:
-        late += await check_lost_speech(services, row)
+        late += await check_lost_speech(services, row, log, evidence)
     if evidence.held:  # decrypting reads files, and may have found one damaged
         evidence = await reload_recording_evidence(services, row, evidence)
     return replace(evidence, unsealing=sample, late=late)

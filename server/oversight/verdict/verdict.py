@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from functools import lru_cache
 from typing import Any
 
 from server.base.keys import fingerprint
@@ -52,7 +53,6 @@ from server.recordings.committee.evidence import (
     LONGEST_WAIT,
     MALFORMED_DATA_ERRORS,
     RECORDING_FINISH_DELAY,
-    lines_of,
 )
 from server.recordings.models import CheckProgress, Verdict
 from server.secret_ballots.queries import ballots
@@ -270,9 +270,15 @@ async def _earlier_logs(
 def log_of_package(data: bytes) -> list[VerifiedEntry]:
     """Returns the log entries of a report package that verify. Other checks report the faults."""
     try:
-        return read_log(lines_of(unpack_report(data).files.get(LOG, b"")), Findings())
+        return list(_read_chain(unpack_report(data).files.get(LOG, b""))[0])
     except PackageUnusable:
         return []
+
+
+@lru_cache(maxsize=3)  # a verdict reads its log twice, and usually two earlier logs in between
+def _read_chain(data: bytes) -> tuple[Sequence[VerifiedEntry], Sequence[Finding]]:
+    findings, lines = Findings(), data.split(b"\n")
+    return read_log(lines if lines[-1] else lines[:-1], findings), findings.found
 
 
 def _erased(levels: set[Level]) -> bool:
@@ -371,10 +377,11 @@ def verify_source(
     source: Source, findings: Findings, own_keys: Sequence[PublicKey], later: Collection[str]
 ) -> list[VerifiedEntry]:
     """Runs the independent verifier on a report and returns the log entries that verify."""
-    lines = source.read(LOG).split(b"\n")
+    data = source.read(LOG)
     try:
-        log = read_log(lines[:-1] if not lines[-1] else lines, findings)
-        if not log:
+        entries, of_chain = _read_chain(data)
+        findings.found += of_chain
+        if not (log := list(entries)):
             return []
         account = read_session(log, findings)
         check_report(source, log, account, findings, _successor_key_ids(source, log, later))

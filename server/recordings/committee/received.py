@@ -4,6 +4,7 @@ import asyncio
 import json
 from collections import OrderedDict
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 from urllib.parse import quote
@@ -16,10 +17,12 @@ from recording.manifest import NAME as MANIFEST
 from recording.playback import Timeline
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.threads import in_thread_pool
+from server.documents.issuing.kinds import UNUSABLE_LOG_ERRORS
 from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.recordings.committee.assessment import (
+    ManifestCopy,
     Record,
     RecordingEvidence,
     segment_basename,
@@ -48,10 +51,11 @@ from server.recordings.timeline import segment_name
 from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog, apply, initial_state
 from server.session.log.state import State
+from server.session.minutes.facts import fold_ended_entries
 from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
-from server.verify.chain import read_log
+from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
 from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import late_segments
@@ -89,9 +93,15 @@ _index_locks = WeakValueDictionary[tuple[str, ...], asyncio.Lock]()
 
 
 async def load_recording_index(
-    services: CoreServices, row: ReceivedReport
+    services: CoreServices,
+    row: ReceivedReport,
+    entries: Sequence[VerifiedEntry] = (),
+    parsed: Sequence[ManifestCopy] = (),
 ) -> RecordingIndex | None:
-    """Returns a received recording's cached index, or None without a readable manifest."""
+    """Returns a received recording's cached index, or None without a readable manifest.
+
+    A caller that has the log's `entries` and `parsed` manifests spares reading them again.
+    """
     rows = await services.database.read(queries.files, row.peer_id, row.session_id, MANIFEST)
     end, _ = await last_head(services, row)
     late = await supplement_digests(services, row)
@@ -102,10 +112,11 @@ async def load_recording_index(
             return _index_cache[key]
         package = await load_received_package(services, row.blob)
         copies = await load_manifest_copies(services, row.session_id, list(rows))
+        copies = [parsed[parsed.index(copy)] if copy in parsed else copy for copy in copies]
         received = RecordingEvidence("given", copies, last_head=end)
         late_lines = await load_supplement_copy(services, row)
         index = await in_thread_pool(
-            _build_index, row.session_id, package.files.get(LOG, b""), received, late_lines
+            _build_index, row.session_id, package.files.get(LOG, b""), entries, received, late_lines
         )
         if index is None:
             return None
@@ -116,9 +127,13 @@ async def load_recording_index(
 
 
 def _build_index(
-    session_id: str, data: bytes, received: RecordingEvidence, late_lines: bytes
+    session_id: str,
+    data: bytes,
+    entries: Sequence[VerifiedEntry],
+    received: RecordingEvidence,
+    late_lines: bytes,
 ) -> RecordingIndex | None:
-    log = read_log(lines_of(data), Findings())
+    log = entries or read_log(lines_of(data), Findings())
     copy = trusted_manifest(log, received) if log else None
     manifest = copy.parsed if copy else 0
     state = _fold_readable_log(session_id, lines_of(data))
@@ -133,6 +148,10 @@ def _build_index(
 
 def _fold_readable_log(session_id: str, lines: list[bytes]) -> State | None:
     """Replays the log up to its first unreadable entry and returns the session's state."""
+    with suppress(*UNUSABLE_LOG_ERRORS, *MALFORMED_DATA_ERRORS):  # cached for the verdict's checks
+        return fold_ended_entries(
+            session_id, tuple(Entry(**json.loads(raw)) for raw in lines)
+        ).whole
     state: State | None = None
     for raw in lines:
         try:

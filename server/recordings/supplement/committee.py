@@ -105,10 +105,15 @@ async def check_supplement(
     ]
 
 
-async def check_lost_speech(services: CoreServices, row: ReceivedReport) -> list[Finding]:
+async def check_lost_speech(
+    services: CoreServices,
+    row: ReceivedReport,
+    log: Sequence[VerifiedEntry],
+    received: RecordingEvidence,
+) -> list[Finding]:
     """Returns a verdict note with the total speech lost in dropouts and never uploaded."""
     try:
-        index = await load_recording_index(services, row)
+        index = await load_recording_index(services, row, log, received.copies)
         if index is None or not index.whole:
             return []
         lost = await in_thread_pool(lambda: list(lost_marks(index.timeline, index.state)))
