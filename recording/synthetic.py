@@ -4,7 +4,7 @@ import io
 import math
 import subprocess
 from array import array
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from fractions import Fraction
 from pathlib import Path
 from typing import TypeAlias
@@ -25,11 +25,25 @@ SPOKEN = "Kính thưa các đồng chí, tôi xin phát biểu ý kiến về n�
 
 
 Samples: TypeAlias = "array[int]"
+Offset = tuple[float, float]  # from the centre of the picture
 
 
 def portrait(path: Path, name: str, hue: int, seconds: int = 8) -> None:
     """Writes a video loop of a drawn person who sways slightly."""
-    write(path, _encode_video(list(_sitting(name, hue, seconds)), 90_000))
+    angles = (2 * math.pi * n / (seconds * FPS) for n in range(seconds * FPS))
+    offsets = ((14 * math.sin(angle), 5 * math.cos(2 * angle)) for angle in angles)
+    write(path, _encode_video(list(_sitting(name, hue, offsets)), 90_000))
+
+
+def movements(name: str, hue: int, moves: Iterable[tuple[Offset, Offset]]) -> Asset:
+    """Encodes a clip for each move of a drawn person. Each begins with a keyframe."""
+    shares = [n / KEYFRAME_EVERY for n in range(KEYFRAME_EVERY)]
+    offsets = (
+        (x + (to_x - x) * share, y + (to_y - y) * share)
+        for (x, y), (to_x, to_y) in moves
+        for share in shares
+    )
+    return _encode_video(list(_sitting(name, hue, offsets)), 90_000)
 
 
 def speech(path: Path, text: str = SPOKEN, seconds: int = 8) -> None:
@@ -73,14 +87,13 @@ def flash_and_beep(video: Path, audio: Path, seconds: int = 10) -> None:
     write(audio, _encode_audio(samples, seconds, 32_000))
 
 
-def _sitting(name: str, hue: int, seconds: int) -> Iterator[Image.Image]:
+def _sitting(name: str, hue: int, offsets: Iterable[Offset]) -> Iterator[Image.Image]:
     """Yields the frames of a seated person, drawn at double size to smooth the edges."""
     hair = HAIR[hue % len(HAIR)]
-    for n in range(seconds * FPS):
+    for sideways, y in offsets:
         image = Image.new("RGB", (2 * WIDTH, 2 * HEIGHT), f"hsl({hue}, 16%, 44%)")
         draw = ImageDraw.Draw(image)
-        angle = 2 * math.pi * n / (seconds * FPS)
-        x, y = WIDTH + 14 * math.sin(angle), 5 * math.cos(2 * angle)
+        x = WIDTH + sideways
         if " Thị " in name:  # a common part of women's names
             draw.rounded_rectangle((x - 80, y + 60, x + 80, y + 300), 76, fill=hair)
         draw.rounded_rectangle(

@@ -1,4 +1,4 @@
-"""Handlers of the demo's start page. A real installation answers each with 404."""
+"""Handlers of the demo's pages. A real installation answers each with 404."""
 
 from typing import Annotated
 
@@ -9,8 +9,11 @@ from server.accounts.identity.me import describe_device, with_cookie
 from server.base.errors import NotFound
 from server.base.keys import new_id, token_hash
 from server.base.model import Done
+from server.base.threads import in_long_task_pool
 from server.demo import models, tours
+from server.demo.alterations import alterations_of
 from server.demo.people import PEOPLE, VISITORS, demo_people_now
+from server.demo.verification import verdict_on
 from server.http.call import Call
 from server.http.services import Services
 from server.store.accounts import people
@@ -57,3 +60,34 @@ async def show_tour(call: Call) -> models.DemoTour:
     if (tour := await call.services.database.read(tours.current)) is None:
         raise NotFound
     return tour
+
+
+async def list_changes(call: Call) -> models.DemoChanges:
+    """Lists the ways to alter a copy of the dossier of the officer's tour."""
+    dossier = await in_long_task_pool(_copy, call.services, "original")
+    possible = await in_long_task_pool(alterations_of, dossier)
+    return models.DemoChanges(changes=[alteration.change for alteration in possible.values()])
+
+
+async def download_copy(call: Call) -> Response:
+    """Downloads that dossier. `kind` is an alteration, or `original`."""
+    dossier = await in_long_task_pool(_copy, call.services, call.path["kind"])
+    return Response(dossier, media_type="application/zip", headers={"Cache-Control": "no-store"})
+
+
+async def verify_copy(call: Call) -> models.DemoVerdict:
+    """Gives the same bytes, and nothing else, to the verifier."""
+    dossier = await in_long_task_pool(_copy, call.services, call.path["kind"])
+    return await in_long_task_pool(verdict_on, dossier)
+
+
+def _copy(services: Services, kind: str) -> bytes:
+    _require_demo(services)
+    if not (file := tours.dossier_file(services.config)).exists():
+        raise NotFound
+    dossier = file.read_bytes()
+    if kind == "original":
+        return dossier
+    if (alteration := alterations_of(dossier).get(kind)) is None:
+        raise NotFound
+    return alteration.applied_to(dossier)

@@ -4,7 +4,8 @@ It runs in the process of `chibo demo`. It watches the two databases, and acts o
 """
 
 import asyncio
-from collections.abc import AsyncIterator, Collection, Coroutine, Sequence
+from collections import defaultdict
+from collections.abc import AsyncIterator, Callable, Collection, Coroutine, Sequence
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 from typing import Any, TypeVar
@@ -29,7 +30,7 @@ from server.store.database import Connection, Database
 from server.store.meeting import convening, events
 from signaling.shared.tasks import spawn
 
-SAMPLE_KEY = "demo/sample"  # the id of the session that the officer's tour shows
+SAMPLE_KEY = "demo/sample"  # the id of the session that was held without a visitor
 STUCK_MINUTES = 20  # twenty times what the sample session takes: by then it is stuck, not slow
 DISSENTER = TOUR_CAST[-1]
 T = TypeVar("T")
@@ -89,6 +90,8 @@ class Director:
         self.cell, self.committee = cell, committee
         self._tasks: set[asyncio.Task[Any]] = set()
         self._one_short_session = asyncio.Lock()
+        self._one_follow_up = defaultdict[str, asyncio.Lock](asyncio.Lock)  # by session
+        self._tours: list[asyncio.Task[None]] = []  # the last one, of either installation
         self._sample: asyncio.Task[SessionWatch] | None = None
 
     def start(self, work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
@@ -102,7 +105,7 @@ class Director:
         await _cancel(list(self._tasks))
 
     async def recover(self) -> None:
-        """Ends a guided tour's session that the demo's last run left open."""
+        """Ends a guided tour's session that a visitor, or the demo's last run, left open."""
         if short_session.TITLE in (await self.cell.database.read(_open_sessions)).values():
             async with self._one_short_session:
                 await self._end_unfinished()
@@ -114,19 +117,20 @@ class Director:
     async def _sign_and_accept(self, session_id: str) -> None:
         """Signs and accepts an abandoned tour's documents, so that it leaves no open tasks."""
         await follow_up.sign_documents(self.cell.config, session_id, TOUR_CAST)
-        await follow_up.accept_dossiers(self.committee.config, [session_id])
+        await follow_up.review_dossiers(self.committee.config, [session_id])
 
     async def serve_tours(self, installation: CoreServices) -> None:
         """Starts each tour that is requested at this installation, and ends the one before."""
         running: list[asyncio.Task[None]] = []
         while True:
+            idle = all(task.done() for task in running)
             tour = await installation.database.read(tours.current)
             if tour and tour.state == "requested":
-                await _cancel(running)
+                await _cancel(self._tours)
                 await installation.database.write(tours.update, tour.id, state="preparing")
-                running = [self.start(self._run_tour(installation, tour))]
-            elif tour and tour.state == "preparing" and not running:
-                lost = {"state": "failed", "error": "the demo was restarted"}
+                running = self._tours = [self.start(self._run_tour(installation, tour))]
+            elif tour and tour.state == "preparing" and idle:
+                lost = {"state": "failed", "error": "it was interrupted"}
                 await installation.database.write(tours.update, tour.id, **lost)
             await asyncio.sleep(POLL_SECONDS)
 
@@ -134,14 +138,34 @@ class Director:
         write = installation.database.write
         try:
             if tour.role == "officer":
-                sample = await self.sample_session()
-                target = {"session_id": sample.id, "vote_at": sample.first_vote_at}
-                await write(tours.update, tour.id, state="ready", **target)
+                await self._prepare_audit(tour)
             else:
                 await self._hold_with_visitor(tour)
         except Exception as error:
             await write(tours.update, tour.id, state="failed", error=str(error))
             raise
+
+    async def _prepare_audit(self, tour: DemoTour) -> None:
+        """Takes the visitor's last session, or else the sample, and downloads its dossier."""
+        config = self.committee.config
+        await self.recover()
+        if own := await self.cell.database.read(_last_visited):
+            session = SessionWatch(self.cell.database, own, TOUR_CAST)
+            await session.is_open()
+            await asyncio.shield(self.start(_unless_stuck(self._deliver(session, lambda _: None))))
+        else:
+            session = await self.sample_session()
+        async with acting_as(config, OFFICER) as officer:
+            path = f"/api/officer/sessions/{session.id}/dossier?recording=1"
+            await follow_up.download(officer, path, tours.dossier_file(config))
+        await self.committee.database.write(
+            tours.update,
+            tour.id,
+            state="ready",
+            session_id=session.id,
+            vote_at=session.first_vote_at,
+            own=bool(own),
+        )
 
     async def _hold_with_visitor(self, tour: DemoTour) -> None:
         config, visitor = self.cell.config, VISITORS[tour.role]
@@ -186,8 +210,9 @@ class Director:
 
     async def _follow_up(self, session: SessionWatch, cast: Collection[FictionalPerson]) -> None:
         if session.stage is Stage.CLOSED:
-            await follow_up.sign_documents(self.cell.config, session.id, cast)
-            await follow_up.confirm(self.committee.config, session.id, cast)
+            async with self._one_follow_up[session.id]:
+                await follow_up.sign_documents(self.cell.config, session.id, cast)
+                await follow_up.confirm(self.committee.config, session.id, cast)
 
     async def sample_session(self) -> SessionWatch:
         """Holds the fully simulated sample session once; returns it after the committee's check."""
@@ -198,16 +223,20 @@ class Director:
     async def _complete_sample(self) -> SessionWatch:
         """Runs the demo's sample session up to the committee's verdict, skipping done steps."""
         session = await self._closed_sample() or await self._hold_sample()
+        terminal.show_verdict(await self._deliver(session, terminal.step))
+        return session
+
+    async def _deliver(self, session: SessionWatch, report: Callable[[str], None]) -> Any:
+        """Completes a closed session's signatures and confirmations; returns its verdict."""
         async with acting_as(self.committee.config, OFFICER) as officer:
             dossier = await follow_up.wait_for_dossier(officer, session.id)
-            terminal.step(f"Receipt: the committee has the report, {dossier['receipt_number']}")
+            report(f"Receipt: the committee has the report, {dossier['receipt_number']}")
             files, _ = await asyncio.gather(
                 follow_up.fetch_recording(officer, session.id), self._follow_up(session, TOUR_CAST)
             )
-            terminal.step(f"Recording: {files} files of sound and picture are at the committee")
-            terminal.step(f"Signatures: documents signed; {len(TOUR_CAST)} members have confirmed")
-            terminal.show_verdict(await follow_up.final_verdict(officer, session.id))
-        return session
+            report(f"Recording: {files} files of sound and picture are at the committee")
+            report(f"Signatures: documents signed; {len(TOUR_CAST)} members have confirmed")
+            return await follow_up.final_verdict(officer, session.id)
 
     async def _closed_sample(self) -> SessionWatch | None:
         if stored := await self.cell.database.read(key_values.get, SAMPLE_KEY):
@@ -267,6 +296,16 @@ def _open_sessions(conn: Connection) -> dict[str, str]:
         for session in convening.sessions_for(conn, "", cells)
         if session.stage in (Stage.WAITING, *RUNNING) and session.mode != "in_room"
     }
+
+
+def _last_visited(conn: Connection) -> str | None:
+    """Returns the id of the last session that a visitor's tour took to its close."""
+    sample = key_values.get(conn, SAMPLE_KEY)
+    for session in convening.sessions_for(conn, "", [cell.id for cell in people.cells(conn)]):
+        is_sample = sample is not None and session.id == sample[0]
+        if (session.title, session.stage) == (short_session.TITLE, Stage.CLOSED) and not is_sample:
+            return session.id
+    return None
 
 
 async def _unless_stuck(work: Coroutine[Any, Any, T]) -> T:

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Collection, Sequence
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from server.base.keys import write_secret
@@ -105,7 +106,7 @@ class WitnessDevice:
         for request in own["statements"]:
             if request["statement"]["session_id"] == session_id and not request["answer"]:
                 answer = {"id": request["id"], "shown": statement_hash(request["statement"])}
-                answer |= {"answer": "confirmed", "about": "", "words": ""}
+                answer |= {"answer": "confirmed", "about": "", "words": "", "unable": []}
                 proof = self._proof("answer", answer)
                 await self.api.post("/api/confirmations/by-device", **answer, proof=proof)
 
@@ -136,11 +137,20 @@ async def final_verdict(officer: Account, session_id: str) -> Any:
     return await poll(partial(officer.get, f"{path}/verdict"), is_final)
 
 
-async def accept_dossiers(committee: Config, session_ids: Sequence[str]) -> None:
-    """Accepts these sessions' unreviewed dossiers as the demo's officer."""
+async def download(officer: Account, path: str, file: Path) -> None:
+    response, unfinished = await officer.http.get(path), file.with_suffix(".tmp")
+    await asyncio.to_thread(unfinished.write_bytes, response.raise_for_status().content)
+    await asyncio.to_thread(unfinished.replace, file)
+
+
+async def review_dossiers(
+    committee: Config, session_ids: Sequence[str], returned_for: str = ""
+) -> None:
+    """Accepts these sessions' unreviewed dossiers as the officer, or returns them for a reason."""
     async with acting_as(committee, OFFICER) as officer:
         for session_id in session_ids:
             dossier = await wait_for_dossier(officer, session_id)
             if dossier["state"] == "received":
                 path = f"/api/officer/sessions/{session_id}/review"
-                await officer.post(path, sha256=dossier["sha256"], accept=True)
+                decision = {"accept": not returned_for, "note": returned_for}
+                await officer.post(path, sha256=dossier["sha256"], **decision)

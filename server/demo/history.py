@@ -2,7 +2,7 @@
 
 import asyncio
 import random
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from server.base.keys import Keyring, new_id
@@ -23,10 +23,10 @@ from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import convening
-from voting.rules import rules_at
+from voting.rules import RuleSet, rules_at
 from voting.signing import to_base64url
 
-NEIGHBOUR = {**CELL, "name": "Chi bộ bản Pá Có (hư cấu)", "code": "MT-08"}
+NEIGHBOUR = "Chi bộ bản Pá Có (hư cấu)"
 NAMES = [
     f"{family} {given}"
     for family in ("Lò", "Cà", "Vì")
@@ -50,6 +50,14 @@ MONTHS = 12
 POLL_SECONDS = 1.0
 
 
+@dataclass(frozen=True, slots=True)
+class Cell:
+    id: str
+    name: str
+    members: dict[str, str]  # names by id
+    rules: RuleSet | None = None  # if a ruling applies
+
+
 async def seed_history(config: Config) -> None:
     """Stores the neighbouring cell's past sessions once, and adds any missing signatures."""
     async with opened(config) as services:
@@ -59,15 +67,15 @@ async def seed_history(config: Config) -> None:
 
 def _stored_sessions(services: CoreServices) -> list[str]:
     write = services.database.write_blocking
-    if write(people.cell_named, NEIGHBOUR["name"]) is None:
+    if write(people.cell_named, NEIGHBOUR) is None:
         pages = Bundle.load(services.config.web_dist).hash
         now = datetime.now(VIETNAM)
         write(store_sessions, simulate_sessions(services.keys, now, MONTHS, pages))
-    return write(_session_ids)
+    return write(session_ids, NEIGHBOUR)
 
 
-def _session_ids(conn: Connection) -> list[str]:
-    cell_id = people.cell_named(conn, NEIGHBOUR["name"]) or ""
+def session_ids(conn: Connection, cell_name: str) -> list[str]:
+    cell_id = people.cell_named(conn, cell_name) or ""
     return [session.id for session in convening.sessions_for(conn, "", [cell_id])]
 
 
@@ -75,7 +83,8 @@ def simulate_sessions(
     keys: Keyring, now: datetime, months: int, pages: str
 ) -> list[SimulatedSession]:
     """Simulates one session for each past month. `pages` is the web bundle's hash."""
-    cell_id, sessions = new_id(), list[SimulatedSession]()
+    cell = Cell(new_id(), NEIGHBOUR, {f"p{n:02}": name for n, name in enumerate(NAMES, 1)})
+    sessions = list[SimulatedSession]()
     for months_ago in range(months, 0, -1):
         year, month = divmod(now.year * 12 + now.month - 1 - months_ago, 12)
         at, matter = (
@@ -83,20 +92,22 @@ def simulate_sessions(
             MATTERS[months_ago % len(MATTERS)],
         )
         tasks = _assigned_tasks(sessions[-1]) if sessions else ()
-        session = SimulatedSession(_convened(keys, cell_id, at, matter, tasks, pages), at)
-        _hold(session, matter, random.Random(months_ago))
+        session = SimulatedSession(convened(keys, cell, at, matter, tasks, pages), at)
+        hold(session, matter, random.Random(months_ago))
         sessions.append(session)
     return sessions
 
 
-def store_sessions(conn: Connection, sessions: list[SimulatedSession]) -> None:
-    cell_id = sessions[0].state.convened.cell_id
-    people.create_cell(conn, {**NEIGHBOUR, "id": cell_id, "created_at": sessions[0].now})
-    for n, line in enumerate(sessions[0].state.convened.roster):
+def store_sessions(conn: Connection, sessions: list[SimulatedSession], number: int = 8) -> None:
+    """Stores a cell with its members and sessions. `number` gives its code and phone numbers."""
+    first = sessions[0].state.convened
+    cell_id, cell = first.cell_id, CELL | {"name": first.cell_name, "code": f"MT-{number:02}"}
+    people.create_cell(conn, {**cell, "id": cell_id, "created_at": sessions[0].now})
+    for n, line in enumerate(first.roster, 1):
         member = {
             "id": line.member_id,
             "name": line.name,
-            "phone": str(800_001 + n),
+            "phone": str(100_000 * number + n),
             "kind": "official",
         }
         people.create_member(conn, {**member, "cell_id": cell_id, "created_at": sessions[0].now})
@@ -127,25 +138,25 @@ def _assigned_tasks(before: SimulatedSession) -> tuple[events.TaskLine, ...]:
     )
 
 
-def _convened(
+def convened(
     keys: Keyring,
-    cell_id: str,
+    cell: Cell,
     at: datetime,
     matter: str,
     tasks: tuple[events.TaskLine, ...],
     pages: str,
 ) -> events.Convened:
-    rules, count = rules_at(at.date()), len(NAMES)
+    rules, count = cell.rules or rules_at(at.date()), len(cell.members)
     roster = tuple(
         events.RosterLine(
             id=f"p{n:02}",
-            member_id=f"p{n:02}",
+            member_id=member_id,
             name=name,
             title="Bí thư" if n == 1 else "",
             honour="",
             official=True,
         )
-        for n, name in enumerate(NAMES, 1)
+        for n, (member_id, name) in enumerate(cell.members.items(), 1)
     )
     item = events.AgendaLine(
         id="i1",
@@ -160,9 +171,9 @@ def _convened(
         installation=keys.installation_id,
         seal_key=keys.seal.key_id,
         seal_spki=to_base64url(keys.seal.public.spki),
-        cell_id=cell_id,
-        cell_name=NEIGHBOUR["name"],
-        committee=NEIGHBOUR["committee"],
+        cell_id=cell.id,
+        cell_name=cell.name,
+        committee=CELL["committee"],
         title=f"Sinh hoạt thường kỳ tháng {at.month}",
         starts_at=to_text(at),
         place="Nhà văn hóa bản",
@@ -190,15 +201,16 @@ def _convened(
     )
 
 
-def _hold(session: SimulatedSession, matter: str, rng: random.Random) -> None:
+def hold(session: SimulatedSession, matter: str, rng: random.Random) -> None:
     present = list(session.state.members)[: rng.choice((9, 11, 11, 12, 12, 12))]
     session.open(present)
     session.run_command(CHAIR, "start-item", item="i1")
+    session.now += timedelta(minutes=15)
     for task in session.state.convened.tasks:
         outcome, result = ("done", "") if rng.random() < 0.85 else ("dropped", "Thiếu kinh phí")
         session.run_command(SECRETARY, "review-task", task=task.id, outcome=outcome, result=result)
-    for person in rng.sample(present, rng.randint(4, 8)):
-        session.now += timedelta(minutes=rng.randint(14, 22))
+    for person in rng.sample(present, rng.randint(5, 8)):
+        session.now += timedelta(minutes=rng.randint(15, 22))
         text = rng.choice(OPINIONS).format(matter)
         session.run_command(SECRETARY, "note", item="i1", person=person, text=text)
     session.run_command(CHAIR, "open-vote", motion="m1")
@@ -220,9 +232,10 @@ async def sign_documents(services: CoreServices, session_id: str) -> None:
         folder = await load_session_documents(services, session_id)
     ended_at = folder.course.state.ended_at
     assert ended_at is not None
-    next_morning = replace(services, clock=lambda: ended_at + timedelta(hours=11))
+    signed_at = min(ended_at + timedelta(hours=11), services.clock())
+    later = replace(services, clock=lambda: signed_at)
     for name in REQUIRED_DOCUMENTS:
-        while name in folder.versions and await _next_step(next_morning, session_id, name):
+        while name in folder.versions and await _next_step(later, session_id, name):
             pass
 
 

@@ -14,7 +14,7 @@ from server.config import Config
 from server.demo.box_phone import BoxPhone, agreed_marks
 from server.demo.client import acting_as
 from server.demo.headless import HeadlessMember, ServerRefused
-from server.demo.media import VOICE_SECONDS, portrait_of, voice_of
+from server.demo.media import VOICE_SECONDS, portrait_of
 from server.demo.people import EXTRAS, MINUTE_TAKER, FictionalPerson
 from server.session.log.stages import ENDED
 from signaling.client.errors import ConnectionLost
@@ -22,7 +22,7 @@ from signaling.client.errors import ConnectionLost
 RETRY_SECONDS = 2.0
 SPEAKER = EXTRAS[0]  # asks for the floor in every discussion
 LISTENERS = (EXTRAS[5], EXTRAS[7])  # have no camera
-_portraits = ThreadPoolExecutor(1)  # one at a time, so that no two threads write the same file
+_portraits = ThreadPoolExecutor(1)  # one at a time, to leave processor time for the servers
 log = structlog.get_logger()
 
 
@@ -46,26 +46,23 @@ class SimulatedMember:
     async def _attend(self, session_id: str) -> None:
         video = None
         if self.person not in LISTENERS:
-            drawn = _portraits.submit(portrait_of, self.person, self.config.data_dir)
+            drawn = _portraits.submit(portrait_of, self.person)
             video = await asyncio.wrap_future(drawn)
-        from signaling.client.member import SyntheticMember  # large, and unused until a session
+        from server.demo.devices import Devices  # large, and unused until a session
 
         async with acting_as(self.config, self.person) as account, AsyncExitStack() as cleanup:
             member = HeadlessMember(account, session_id)
             member.camera = video is not None
             cleanup.push_async_callback(member.leave)
             url = (await account.post(f"{member.path}/media-token"))["url"]
-            media = SyntheticMember(
-                url, fresh_token(member), video=video, audio=voice_of(self.person)
-            )
+            media = Devices(url, fresh_token(member), self.person)
             cleanup.push_async_callback(media.stop)
-            await media.start()
+            await media.start(video)
             await member.join()
             phone = BoxPhone(member)
             while member.view["stage"] not in ENDED:
-                if (speaks := self.speaks(member)) == media.muted:
-                    media.mute(not speaks)
-                    member.microphone = speaks
+                member.microphone = self.speaks(member)
+                media.set_speaking(member.microphone)
                 try:
                     await self.act(phone)
                 except ServerRefused as refusal:

@@ -5,8 +5,10 @@ from typing import Literal
 from pydantic import Field
 
 from server.base.model import Model
+from server.verify.catalogue import Part, Tone
 
 TourRole = Literal["chair", "member", "officer"]
+AlterationKind = Literal["ballot", "speech", "minutes"]
 
 
 class DemoPerson(Model):
@@ -44,3 +46,44 @@ class DemoTour(Model):
     session_id: str = ""
     vote_at: str = ""  # when the vote opened; the officer's playback starts there
     error: str = ""
+    own: bool = False  # the officer audits a session that the visitor has held
+
+
+class DemoChange(Model):
+    """What an alteration does to a copy of the dossier."""
+
+    kind: AlterationKind
+    name: str  # whose ballot or speech it is
+    before: str
+    after: str
+
+
+class DemoChanges(Model):
+    changes: list[DemoChange]
+
+
+class DemoWords(Model):
+    vi: str
+    en: str
+
+
+class DemoFinding(Model):
+    tone: Tone
+    words: DemoWords
+
+
+class DemoPart(Model):
+    tone: Tone
+    label: DemoWords
+    value: DemoWords
+
+
+class DemoVerdict(Model):
+    """The verifier's answer to whether a dossier is unchanged."""
+
+    tone: Tone
+    headline: DemoWords
+    altered: Part  # where it found the first fault
+    sentence: DemoWords
+    parts: list[DemoPart]
+    findings: list[DemoFinding]

@@ -7,10 +7,12 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from server.config import Config
-from server.demo import terminal
+from server.demo import follow_up, terminal
+from server.demo.alterations import alterations_of
 from server.demo.client import acting_as, poll
 from server.demo.headless import Account
 from server.demo.people import OFFICER
+from server.demo.verification import verdict_on
 from server.ops.supervisor import CHIBO
 
 
@@ -30,8 +32,8 @@ async def download(committee: Config, session_id: str, folder: Path) -> Results:
     async with acting_as(committee, OFFICER) as officer:
         answers = (await officer.get(f"{path}/verdict"))["answers"]
         await officer.post(f"{path}/purpose", purpose="Xem thử")
-        await _download(officer, f"{path}/issued/report/1.pdf", report)
-        await _download(officer, f"{path}/dossier?recording=1", dossier)
+        await follow_up.download(officer, f"{path}/issued/report/1.pdf", report)
+        await follow_up.download(officer, f"{path}/dossier?recording=1", dossier)
         recording = folder / "recording.mp4"
         if not (shutil.which("ffmpeg") and await _download_film(officer, path, recording)):
             recording = await asyncio.to_thread(_extract_recording, dossier, folder / "recording")
@@ -42,7 +44,8 @@ async def download(committee: Config, session_id: str, folder: Path) -> Results:
 async def verify(results: Results) -> bool:
     """Runs `chibo verify` on the demo's dossier, with the servers stopped.
 
-    Returns True if it passes and the committee found the session lawful and its records intact.
+    Returns True if it passes, the committee found the session lawful and its records intact, and
+    an altered copy fails.
     """
     terminal.say(f"\nReport:    {results.report}")
     terminal.say(f"Recording: {results.recording}")
@@ -57,12 +60,23 @@ async def verify(results: Results) -> bool:
     terminal.say("chibo verify: the dossier passed.")
     if not results.lawful_and_intact:
         terminal.say("FAILED: the first two answers of the verdict above are not both yes.")
-    return results.lawful_and_intact
+        return False
+    return await asyncio.to_thread(_show_alteration, results.dossier)
 
 
-async def _download(officer: Account, path: str, file: Path) -> None:
-    response = await officer.http.get(path)
-    await asyncio.to_thread(file.write_bytes, response.raise_for_status().content)
+def _show_alteration(dossier: Path) -> bool:
+    """Changes a ballot in a copy of the dossier. Returns whether the verifier finds it."""
+    original, copy = dossier.read_bytes(), dossier.with_name("altered.zip")
+    alteration = alterations_of(original)["ballot"]
+    copy.write_bytes(alteration.applied_to(original))
+    line = '\nNow the ballot of {name} is changed from "{before}" to "{after}" in a copy.'
+    terminal.say(line.format(**alteration.change.model_dump()))
+    terminal.say(f"Copy:      {copy}")
+    verdict = verdict_on(copy.read_bytes())
+    terminal.say(f"Verifier:  {verdict.headline.en}. {verdict.sentence.en}")
+    if verdict.tone != "bad":
+        terminal.say("FAILED: the change was not found.")
+    return verdict.tone == "bad"
 
 
 async def _download_film(officer: Account, path: str, file: Path) -> bool:
@@ -75,7 +89,7 @@ async def _download_film(officer: Account, path: str, file: Path) -> bool:
     await officer.post(f"{path}/films/video")
     if await poll(state, lambda state: state != "making") != "done":
         return False
-    await _download(officer, f"{path}/films/video", file)
+    await follow_up.download(officer, f"{path}/films/video", file)
     return True
 
 

@@ -16,9 +16,10 @@ from server.base.settings.transcription import fetched_model_folder
 from server.base.texts import say
 from server.demo import folder, once, seed, sip, terminal
 from server.demo.director import Director, directing
-from server.demo.follow_up import accept_dossiers
+from server.demo.follow_up import review_dossiers
 from server.demo.history import seed_history, sign_documents
 from server.demo.lan import LanAddress, prepare_lan
+from server.demo.neighbours import seed_neighbours
 from server.demo.year import past_sessions
 from server.ops.forking import Forker
 from server.ops.launch import (
@@ -165,15 +166,16 @@ def _start_background_work(director: Director, options: Options) -> None:
 
 
 async def _complete_year(director: Director, with_sample: bool) -> None:
-    """Accepts and signs the documents of the demo's past sessions.
+    """Accepts and signs the documents of the demo's past sessions, and adds other cells.
 
     Signing is slow, so the live sample session runs first.
     """
     past = await director.cell.database.read(past_sessions)
-    director.start(accept_dossiers(director.committee.config, past))
+    director.start(review_dossiers(director.committee.config, past))
     if with_sample:
         await director.sample_session()
         terminal.say(f"\nReady. Open {director.cell.config.public_url} and choose a role.")
+        director.start(seed_neighbours(director.cell, director.committee.config))
     for session_id in past:
         await sign_documents(director.cell, session_id)
 

@@ -68,6 +68,7 @@ RULING = {
     "online.paper_only": "",
     "factor.passkey_alone": "true",
 }
+SHORT_MONTHLY = {"session.min_minutes": "5"}  # no visitor stays for the usual 90
 TITLE = "Bầu đại biểu dự hội nghị đảng bộ xã"
 ELECTION: dict[str, Any] = {
     "kind": "vote",
@@ -127,13 +128,14 @@ async def seed_over_http(
     """Creates the demo's cell, members, pairing, authorisation and today's session if missing.
 
     With `year`, a cell without sessions first gets its past twelve months, and today's session
-    has replies and an election. Without `monthly`, today's session is left out.
+    has replies and an election, and may be short. Without `monthly`, it is left out.
     """
     async with acting_as(cell, BY_SLUG["van"]) as administrator:
         cell_id = await _cell_with_members(cell, administrator)
         await asyncio.to_thread(_give_accounts, cell, [p for p in PEOPLE if p.kind != "outside"])
         try:
-            await _pair(administrator, cell, committee, cell_id)
+            rules = RULING | SHORT_MONTHLY if year else RULING
+            await _pair(administrator, cell, committee, cell_id, rules)
         except (ServerRefused, httpx.HTTPError) as error:
             # The cell can be tried alone, and the next start tries again.
             log.error("enrolment_failed", why=str(error))
@@ -164,7 +166,7 @@ async def _cell_with_members(config: Config, administrator: Account) -> str:
     cells = (await administrator.get("/api/cells"))["cells"]
     if not cells:
         cells = [await administrator.post("/api/cells", **CELL)]
-    cell_id = str(cells[0]["id"])
+    cell_id = str(min(cells, key=lambda cell: cell["code"] != CELL["code"])["id"])
     path = f"/api/cells/{cell_id}/members"
     phones = {member["phone"] for member in (await administrator.get(path))["members"]}
     for person in PEOPLE:
@@ -184,13 +186,15 @@ async def _cell_with_members(config: Config, administrator: Account) -> str:
     return cell_id
 
 
-async def _pair(administrator: Account, cell: Config, committee: Config, cell_id: str) -> None:
+async def _pair(
+    administrator: Account, cell: Config, committee: Config, cell_id: str, rules: dict[str, str]
+) -> None:
     """Pairs the two installations, and lets the cell meet and vote secretly online."""
     if (await administrator.get("/api/admin/peers"))["peers"]:
         return
     async with acting_as(committee, BY_SLUG["phong"]) as other:
         for account in (administrator, other):
-            await enter_ruling(account, CELL["committee"])
+            await enter_ruling(account, CELL["committee"], rules)
         code = (await other.post("/api/admin/peers/code"))["code"]
         pairing = await administrator.post("/api/admin/peers", url=committee.public_url, code=code)
         for peer in (await other.get("/api/admin/peers"))["peers"]:

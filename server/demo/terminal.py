@@ -10,12 +10,6 @@ QUESTIONS = {
     "witnesses": "Members confirm",
 }
 ANSWERS = {"good": "yes", "open": "not fully checked", "doubt": "ask again", "bad": "no"}
-# Warnings that the demo itself causes, by the code of the verdict's ground.
-EXPECTED = {
-    "sample_camera": "The check rightly notices that the simulated pictures repeat.",
-    "sample_microphone": "The check rightly notices that the simulated voices repeat.",
-    "same_day": "The check rightly notices that a tour held another session on the same day.",
-}
 
 
 def say(line: str) -> None:
@@ -37,9 +31,5 @@ def show_verdict(verdict: dict[str, Any]) -> None:
         warnings = (
             ground for ground in answer["grounds"] if ground["tone"] not in ("good", "info")
         )
-        for reason in dict.fromkeys(map(_reason, warnings)):
-            step(f"    {reason}")
-
-
-def _reason(ground: dict[str, str]) -> str:
-    return EXPECTED.get(ground["code"], ground["sentence"])
+        for ground in warnings:
+            step(f"    {ground['english'] or ground['sentence']}")

@@ -210,7 +210,7 @@ def _hold(session: SimulatedSession, theme: Theme, rng: random.Random) -> None:
                 )
         if item == discussion:
             for person, opinion in zip(rng.sample(present, len(OPINIONS)), OPINIONS, strict=True):
-                session.now += timedelta(minutes=rng.randint(14, 18))
+                session.now += timedelta(minutes=rng.randint(15, 18))
                 text = opinion.format(theme.matter)
                 session.run_command(
                     simulation.SECRETARY, "note", item=item, person=person, text=text

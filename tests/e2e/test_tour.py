@@ -17,11 +17,17 @@ from tests.support.waiting import until
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.needs("an idle machine")]
 
 PICTURES = Path("artifacts/tour")
+ALTERATIONS = {
+    "Change a ballot": "log",
+    "Cut a speech": "recording",
+    "Edit the minutes": "document",
+}
 STRIP = """() => {
   const strip = document.querySelector('aside[data-step]');
   const ringed = document.querySelector('[data-tour-target]');
   const named = strip?.querySelector('.named')?.innerText;
-  const pressable = named && named === ringed?.innerText.trim() && !ringed.ariaDisabled;
+  const label = ringed?.innerText.trim().split('\\n')[0];
+  const pressable = named && named === label && !ringed.ariaDisabled;
   return [strip?.dataset.step, pressable ? named : ''];
 }"""
 # The loudest sample of the recording that plays, within a few seconds.
@@ -56,6 +62,10 @@ class Visitor:
             async with asyncio.timeout(180):
                 while (shown := await self.page.evaluate(STRIP))[0] != goal:
                     await asyncio.sleep(0.4)  # reads the sentence
+                    if shown[0] == "choose" and shown != self.presses[-1]:
+                        await expect(self.page.locator("[data-tour-target]")).to_have_count(0)
+                        await self.page.locator("dialog[open] .option").first.click()
+                        self.presses.append(shown)
                     is_new = shown[1] and shown != self.presses[-1]
                     if is_new and shown == await self.page.evaluate(STRIP):
                         await self.page.locator("[data-tour-target]").click()
@@ -76,15 +86,12 @@ async def visitor(demo: Stack) -> AsyncIterator[Visitor]:
         assert errors == []
 
 
-async def test_officer_tour_plays_recorded_vote_within_three_presses(visitor: Visitor, demo: Stack):
+async def test_officer_tour_plays_the_vote_and_catches_three_alterations(visitor: Visitor) -> None:
     page = visitor.page
     await visitor.start("officer")
     await visitor.follow_to("verdict")
-    await expect(page.locator(".answer .headline")).to_have_text(
-        ["Đúng", "Nguyên vẹn", "Cần hỏi lại"]
-    )
+    await expect(page.locator(".answer.tone-good")).to_have_count(3)
     await expect(visitor.strip).to_contain_text("Record unchanged? Yes.")
-    await expect(visitor.strip).to_contain_text("simulated faces or voices repeat")
     assert await barriers(page) == []
 
     await visitor.follow_to("playback")
@@ -92,15 +99,31 @@ async def test_officer_tour_plays_recorded_vote_within_three_presses(visitor: Vi
     await page.wait_for_function(
         "() => [...document.querySelectorAll('audio')].some(e => !e.paused && e.readyState > 2)"
     )
-    assert await page.evaluate(PLAYED_LOUDNESS) > 0.01
-    await visitor.follow_to("audited")
+    # The first try may meet only the silent end of the report.
+    assert max([await page.evaluate(PLAYED_LOUDNESS) for _ in range(2)]) > 0.01
 
-    async def only_the_sample_waits() -> bool:
+    await visitor.follow_to("alter")
+    original, copy = page.locator(".original h3"), page.locator(".copy h3")
+    await expect(copy).to_have_text("Unchanged")
+    for button, named in ALTERATIONS.items():
+        await page.locator("main").get_by_role("button", name=button).click()
+        await expect(copy).to_contain_text(named, timeout=PATIENCE)
+        await expect(original).to_have_text("Unchanged")
+        await page.screenshot(path=PICTURES / f"{named}.png")
+    await visitor.follow_to("audited")
+    assert await barriers(page) == []
+    await page.get_by_role("button", name="Tiếng Việt").click()
+    await page.get_by_role("button", name="Khôi phục bản sao").click()
+    await expect(copy).to_have_text("Nguyên vẹn")
+
+    async def month_is_filled() -> bool:
         await asyncio.sleep(1)
         board = await page.evaluate("fetch('/api/officer/board').then(answer => answer.json())")
-        return len(board["waiting"]) == 1
+        states = {tile["state"] for tile in board["tiles"]}
+        to_review = sum(tile["to_review"] for tile in board["waiting"])
+        return states == {"late", "returned", "due", "reported"} and to_review == 1
 
-    await until(only_the_sample_waits, 60)
+    await until(month_is_filled, 90)
 
 
 async def test_member_tour_votes_within_six_presses_on_phone(visitor: Visitor) -> None:
@@ -134,3 +157,9 @@ async def test_chair_tour_reaches_vote_result_in_twelve_clicks_and_signs(visitor
     await expect(visitor.strip).to_contain_text("13 for and 1 against; 11 needed")
     await visitor.follow_to("signed")
     await expect(page.get_by_text("Đã ký").first).to_contain_text("Nghị quyết")
+
+    session_id = page.url.split("/")[-2]
+    await page.locator("[data-tour-target]").click()
+    await page.wait_for_url(f"**/ho-so/{session_id}", timeout=5 * PATIENCE)
+    await visitor.follow_to("ownVerdict")
+    await expect(page.locator(".answer.tone-good")).to_have_count(3)

@@ -32,6 +32,7 @@ export const laterPages: readonly Page[] = [
     open: true,
   },
   { path: '/trinh-dien', load: () => import('$features/demo/StartPage.svelte'), open: true },
+  { path: '/thu-sua-ho-so', load: () => import('$features/demo/Alter.svelte'), open: true },
   { path: '/trinh-dien/:phone', load: () => import('$features/demo/Enter.svelte'), open: true },
   { path: '/tai-khoan', load: () => import('$features/home/Account.svelte'), place: 'any' },
   {

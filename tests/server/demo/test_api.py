@@ -14,11 +14,15 @@ async def test_demo_routes_return_404_outside_demo_mode(tmp_path: Path) -> None:
     async with Site(tmp_path).running() as site:
         await site.person(CHAIR.phone, CHAIR.name, "administrator")
         browser = site.browser()
+        dossier = tours.dossier_file(site.services.config)
+        dossier.parent.mkdir()
+        dossier.touch()
         routes = [route for route in ROUTES if route.path.startswith("/api/demo/")]
         assert BODIES.keys() <= {route.path for route in routes}
         for route in routes:
             body = BODIES[route.path] if route.method == "POST" else None
-            assert (await browser(route.method, route.path, body)).status_code == 404, route.path
+            path = route.path.format(kind="original")
+            assert (await browser(route.method, path, body)).status_code == 404, route.path
         assert (await browser("GET", "/api/me")).status_code == 401
 
 

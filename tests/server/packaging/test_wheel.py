@@ -104,6 +104,9 @@ def test_demo_once_holds_and_verifies_a_session_from_a_wheel(python: Path, tmp_p
     printed = dict(re.findall(r"^ *([\w ]+): +(.+)$", done.stdout, re.MULTILINE))
     assert printed["Quorum"].startswith("14 of 20")
     assert "adopted; 13 for" in printed["Result"]
+    for question in ("Procedure followed", "Record unchanged", "Members confirm"):
+        assert printed[question].startswith("yes"), done.stdout
+    assert printed["Verifier"].startswith("Altered")
     assert b"/ByteRange" in Path(printed["Report"]).read_bytes(), "the report is not signed"
     with av.open(printed["Recording"]) as film:
         assert film.streams.video

@@ -5,13 +5,9 @@
   import Button from '$lib/ui/Button.svelte';
   import Header from '$lib/ui/Header.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
+  import Languages from './Languages.svelte';
   import RoleCard from './RoleCard.svelte';
   import { entryLink, language, ROLES, t } from './tour';
-
-  const LANGUAGES = [
-    ['en', 'English'],
-    ['vi', 'Tiếng Việt'],
-  ] as const;
 
   // The one-time codes change, and at the first start the people appear one by one.
   const demo = resource(() => get('/api/demo/people')).poll(10_000);
@@ -20,17 +16,7 @@
 <main lang={language.value}>
   <Header>
     {#snippet end()}
-      <div class="languages" role="group" aria-label={t('language')}>
-        {#each LANGUAGES as [code, name] (code)}
-          <button
-            lang={code}
-            aria-pressed={language.value === code}
-            onclick={() => (language.value = code)}
-          >
-            {name}
-          </button>
-        {/each}
-      </div>
+      <Languages />
     {/snippet}
   </Header>
   <div>
@@ -89,27 +75,6 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(17rem, 100%), 1fr));
     gap: 20px;
-  }
-  .languages {
-    display: flex;
-    flex-wrap: wrap;
-    overflow: hidden;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-control);
-  }
-  button {
-    flex: auto;
-    min-height: 48px;
-    padding: 0 12px;
-    border: 0;
-    background: var(--surface);
-    color: var(--ink);
-    font-size: 1rem;
-    outline-offset: -4px;
-  }
-  button[aria-pressed='true'] {
-    background: var(--ink);
-    color: var(--surface);
   }
   .people {
     padding: 0 20px;

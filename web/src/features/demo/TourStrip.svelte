@@ -5,17 +5,11 @@
   import { openSessions } from '$features/session/protocol/open-sessions';
   import { resource } from '$lib/state/resource.svelte';
   import { router } from '$lib/browser/router.svelte';
-  import { START_PAGE } from './current-tour';
+  import { ALTER_PAGE, START_PAGE } from './current-tour';
   import * as steps from './steps';
-  import { entryLink, language, pageOf, ROLES, t, type TextKey } from './tour';
+  import { entryLink, language, pageOf, ROLES, t } from './tour';
 
   const REFRESH_MS = 150;
-  /** Warnings that the demo itself causes, by the code of the verdict's ground. */
-  const NOTES: Partial<Record<string, TextKey>> = {
-    same_day: 'note.sameDay',
-    sample_camera: 'note.simulated',
-    sample_microphone: 'note.simulated',
-  };
 
   let { tour, onend }: { tour: DemoTour; onend: () => void } = $props();
   let step = $state.raw<steps.Step>({ name: 'loading', number: 0 });
@@ -24,32 +18,34 @@
   let label = $state('');
   let height = $state(0);
   let strip: HTMLElement;
-  let furthest = 0;
 
   const name = $derived(step.name);
   const total = $derived(steps.STEP_COUNT[tour.role]);
   const headingEnd = $derived(sentence.indexOf(':') + 1);
   const demo = resource(() => get('/api/demo/people'));
+  const showsAnswers = $derived(name === 'verdict' || name === 'ownVerdict');
   const verdict = resource(() =>
-    tour.role === 'officer' ? get(`/api/officer/sessions/${tour.session_id}/verdict`) : null,
-  );
+    showsAnswers ? get(`/api/officer/sessions/${tour.session_id}/verdict`) : null,
+  ).poll(15_000);
   const notes = $derived.by(() => {
     const answers = verdict.value?.answers;
-    if (!answers || name !== 'verdict') return [];
-    const warnings = [...answers.intact.grounds, ...answers.witnesses.grounds].filter(
-      ({ tone }) => tone !== 'good' && tone !== 'info',
-    );
-    const causes = new Set(warnings.flatMap(({ code }) => NOTES[code] ?? []));
-    const translated = (['lawful', 'intact', 'witnesses'] as const).map(
+    if (!answers || !showsAnswers) return [];
+    return (['lawful', 'intact', 'witnesses'] as const).map(
       (question) => `${t(question)} ${t(`answer.${answers[question].tone}`)}`,
     );
-    return [translated.join(' '), ...[...causes].map((cause) => t(cause))];
+  });
+  /** Where the screen has no button for the next step, the strip has a link. */
+  const link = $derived.by(() => {
+    if (name === 'documents') return { to: ALTER_PAGE, text: t('alter.title') };
+    const moment = tour.vote_at ? `&luc=${Date.parse(tour.vote_at)}&nghe` : '';
+    return showsAnswers && { to: `${pageOf(tour)}?phan=ban-ghi${moment}`, text: t('hear') };
   });
 
   function currentStep(view?: SessionView | null): steps.Step {
     if (router.path === `/phien/${tour.session_id}/ky`) return steps.signingStep();
-    if (router.path !== pageOf(tour).split('?')[0]) return { name: 'away', number: 0 };
-    if (tour.role === 'officer') return steps.officerStep(furthest);
+    if (router.path === ALTER_PAGE && tour.role === 'officer') return steps.alterStep();
+    if (router.path !== pageOf(tour)) return { name: 'away', number: 0 };
+    if (tour.role === 'officer') return steps.officerStep(!!tour.own);
     if (!view) return { name: 'loading', number: 0 };
     if (['abandoned', 'adjourned'].includes(view.stage)) return { name: 'stopped', number: 0 };
     return tour.role === 'chair' ? steps.chairStep(view) : steps.memberStep(view);
@@ -62,10 +58,9 @@
       if (steps.findVisible('.bar .busy')) return; // one press can give several commands
       const view = [...openSessions].find((live) => live.session === tour.session_id)?.view;
       step = steps.factorStep() ?? currentStep(view);
-      furthest = Math.max(furthest, step.number);
       sentence = t(`step.${step.name}`, view ? steps.factsOf(view) : {});
       button = step.button ? steps.findVisible(step.button) : undefined;
-      label = button && !button.ariaDisabled ? button.innerText.trim() : '';
+      label = button && !button.ariaDisabled ? button.innerText.trim().replace(/\n.*/s, '') : '';
     });
     return () => clearTimeout(timer);
   });
@@ -116,7 +111,9 @@
       {sentence.slice(0, headingEnd)}
     </b>
     {sentence.slice(headingEnd)}
-    {#if label}
+    {#if link}
+      {t('press')} <a class="named" href={link.to}>{link.text}</a>.
+    {:else if label}
       {t('press')} <button class="named" onclick={() => button?.click()}>{label}</button>.
     {:else if name === 'away'}
       <a href={pageOf(tour)}>{t('return')}</a>
@@ -175,6 +172,10 @@
     color: var(--red-ink);
     text-decoration: underline;
     font-weight: 600;
+  }
+  p a.named {
+    padding-inline: 6px;
+    outline-offset: -2px;
   }
   nav {
     display: flex;

@@ -3,4 +3,5 @@ import type { DemoTour } from '$lib/api/types';
 import { Remembered } from '$lib/state/remembered.svelte';
 
 export const START_PAGE = '/trinh-dien';
+export const ALTER_PAGE = '/thu-sua-ho-so';
 export const tour = new Remembered<DemoTour | null>('demo-tour', null, 'tab');

@@ -12,7 +12,7 @@ export interface Step {
   name: StepName;
   /** Its place among the role's steps; 0 for a detour. */
   number: number;
-  /** The CSS selector of the button to press. Without it, the visitor waits. */
+  /** The CSS selector of the button to press. Without it, the visitor waits or chooses. */
   button?: string;
 }
 
@@ -20,6 +20,7 @@ export const STEP_COUNT: Record<Role, number> = { chair: 8, member: 6, officer: 
 
 const DIALOG = 'dialog[open]';
 const BAR_BUTTON = '.bar .acts .primary';
+const STRIP_LINK = '[data-step] a.named';
 const ROOM_BUTTON = '.room .foot .primary';
 
 const step = (number: number, name: StepName, button?: string): Step => ({ number, name, button });
@@ -39,14 +40,17 @@ export function factorStep(): Step | null {
     : step(0, 'code', `${DIALOG} form .quiet`);
 }
 
-function ballotStep(number: number): Step | null {
+function ballotStep(number: number, view: SessionView): Step | null {
   const [begin, choice] = [`${DIALOG} .begin .primary`, `${DIALOG} .option`];
   if (shows(begin)) return step(number, 'readBallot', begin);
   if (shows(`${choice}.on`)) return step(number, 'send', `${DIALOG} .send .primary`);
-  if (shows(choice)) return step(number, 'choose', choice);
+  if (shows(choice)) return step(number, 'choose');
   if (shows(`${DIALOG} .vote`)) return step(number, 'loading');
   const back = `${DIALOG} .foot .gap ~ .primary`;
-  return shows(back) ? step(number, 'receipt', back) : null;
+  if (shows(back)) return step(number, 'receipt', back);
+  const isBallot =
+    view.motion?.state === 'open' && findVisible(DIALOG)?.ariaLabel === view.motion.text;
+  return isBallot ? step(number, 'loading') : null;
 }
 
 const itemKind = (view: SessionView) =>
@@ -75,7 +79,7 @@ export function chairStep(view: SessionView): Step {
     if (shows(sign)) return step(8, 'toSigning', sign);
     return step(8, 'closed', roleLink('officer'));
   }
-  if (shows(DIALOG)) return ballotStep(5) ?? chairDialogStep();
+  if (shows(DIALOG)) return ballotStep(5, view) ?? chairDialogStep();
   const { first, act, blocked } = view.next;
   if (view.floor) return step(6, 'speaking');
   if (!first && blocked)
@@ -108,7 +112,7 @@ export function signingStep(): Step {
 
 export function memberStep(view: SessionView): Step {
   if (view.stage === 'closed') return step(6, 'closed', roleLink('officer'));
-  if (shows(DIALOG)) return ballotStep(3) ?? step(0, 'dialog');
+  if (shows(DIALOG)) return ballotStep(3, view) ?? step(0, 'dialog');
   const { me, motion, floor, stage } = view;
   if (view.next.act?.code === 'check_in') return step(1, 'check_in', ROOM_BUTTON);
   if (view.next.act?.code === 'cast_ballot') return step(3, 'cast_ballot', ROOM_BUTTON);
@@ -132,16 +136,24 @@ export function memberStep(view: SessionView): Step {
   }
 }
 
-/** `furthest` is the highest step so far: the page does not show that the documents were seen. */
-export function officerStep(furthest: number): Step {
+export function officerStep(own: boolean): Step {
   const [open, purpose] = ['.player .closed .button', `${DIALOG} .purpose`];
+  const recording = '#dossier-tab-ban-ghi';
   if (shows(purpose)) return step(2, 'purpose', purpose);
   if (shows(DIALOG)) return step(0, 'dialog');
-  if (!shows('.answers .answer')) return step(0, 'loading');
-  if (!shows('.viewer.open')) return step(1, 'verdict', open);
-  if (shows('#dossier-van-ban')) return step(4, 'documents', '#dossier-tab-ban-ghi');
-  if (furthest < 4) return step(3, 'playback', '#dossier-tab-van-ban');
-  return step(5, 'audited', roleLink('chair'));
+  if (shows('.answers .answer')) return step(1, own ? 'ownVerdict' : 'verdict', STRIP_LINK);
+  if (shows('#dossier-van-ban')) return step(4, 'documents', STRIP_LINK);
+  if (shows('#dossier-tong-quan') || !shows(recording)) return step(0, 'loading');
+  if (!shows('#dossier-ban-ghi')) return step(0, 'otherTab', recording);
+  if (!shows('.viewer.open')) return step(2, 'recording', open);
+  return step(3, 'playback', '#dossier-tab-van-ban');
+}
+
+export function alterStep(): Step {
+  const untried = '.alter .untried';
+  if (!shows('.alter .copy') || shows('.copy.checking')) return step(5, 'loading');
+  if (!shows(untried)) return step(5, 'audited', BAR_BUTTON);
+  return step(5, shows('.copy.bad') ? 'found' : 'alter', untried);
 }
 
 /** The numbers and names that the steps' sentences use. */

@@ -1,5 +1,5 @@
 /** The visitor's language, and the addresses between the demo's host names. */
-import type { DemoPerson, DemoTour } from '$lib/api/types';
+import type { DemoChange, DemoPerson, DemoTour } from '$lib/api/types';
 import { interpolate, type Value } from '$lib/i18n';
 import { Remembered } from '$lib/state/remembered.svelte';
 import { demo as en } from '$texts/en/demo';
@@ -18,6 +18,12 @@ export const language = new Remembered<'en' | 'vi'>(
 export const t = (key: TextKey, params?: Record<string, Value>) =>
   interpolate((language.value === 'vi' ? vi : en)[key], params);
 
+/** The parameters of an alteration's sentences. A ballot's choices are translated. */
+export const wordsOf = ({ kind, name, before, after }: DemoChange) =>
+  kind === 'ballot'
+    ? { name, before: t(before as TextKey), after: t(after as TextKey) }
+    : { name, before, after };
+
 /** Each person has a host name of their own, so the link carries the language along. */
 export const entryLink = (person: DemoPerson, role?: Role) =>
   new URL(
@@ -26,7 +32,7 @@ export const entryLink = (person: DemoPerson, role?: Role) =>
   ).href;
 
 /** The page on which a tour takes place. */
-export function pageOf({ role, session_id, vote_at }: DemoTour): string {
-  if (role === 'officer') return `/ho-so/${session_id}?luc=${Date.parse(vote_at ?? '')}`;
+export function pageOf({ role, session_id }: DemoTour): string {
+  if (role === 'officer') return `/ho-so/${session_id}`;
   return `/phien/${session_id}/${role === 'chair' ? 'chu-tri' : 'phong'}`;
 }
