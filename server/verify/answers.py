@@ -172,14 +172,11 @@ class Statement:
 class Outside:
     """Evidence about a session that the upper committee has in addition to the log.
 
-    People are keyed by their id in the log (p01). A reason in `lawful` whose code begins with
+    People are keyed by their id in the log (p01). A ground whose code begins with
     `permit` replaces what the log says of the permit. `asked`: members were asked to confirm.
     `other_disputes` are by members whom the log omits, or whose own device confirmed.
     """
 
-    lawful: Sequence[Ground] = ()
-    intact: Sequence[Ground] = ()
-    witnesses: Sequence[Ground] = ()
     presence: Mapping[str, Presence] = field(default_factory=dict)
     statements: Mapping[str, Statement] = field(default_factory=dict)
     asked: bool = False
@@ -189,9 +186,6 @@ class Outside:
 
     def __or__(self, other: "Outside") -> "Outside":
         return Outside(
-            (*self.lawful, *other.lawful),
-            (*self.intact, *other.intact),
-            (*self.witnesses, *other.witnesses),
             {**self.presence, **other.presence},
             {**self.statements, **other.statements},
             self.asked or other.asked,

@@ -20,9 +20,10 @@ def false_alarms(
         if level in ("broken", "erased") or (level == "unchecked" and not interrupted):
             alarms.append(f"{level}: {sentence}")
     for question in ("lawful", "intact"):
-        answer = verdict["answers"][question]
-        if answer["tone"] in ("bad", "doubt"):
-            alarms.append(f"{question} is {answer['tone']}: {answer['sentence']}")
+        for ground in verdict["answers"][question]["grounds"]:
+            # These sessions really last only minutes.
+            if ground["tone"] in ("bad", "doubt") and not ground["code"].endswith("short"):
+                alarms.append(f"{question} is {ground['tone']}: {ground['sentence']}")
     remarks = list(_remarks(verdict))
     alarms += [
         f"names a member: {remark}" for remark in remarks if any(name in remark for name in names)
@@ -38,4 +39,6 @@ def _remarks(verdict: Verdict) -> Iterator[str]:
     yield from (check["sentence"] for check in verdict["checks"] if check["level"] != "ok")
     for question in ("lawful", "intact"):
         grounds = verdict["answers"][question]["grounds"]
-        yield from (ground["sentence"] for ground in grounds if ground["tone"] != "good")
+        # An absence names the member, as the minutes do.
+        others = (ground for ground in grounds if ground["code"] != "absence")
+        yield from (ground["sentence"] for ground in others if ground["tone"] != "good")

@@ -3,12 +3,10 @@
 import argparse
 
 from server.session.law.refusal import Unlawful
-from tests.stories.check import differences, log_faults
+from tests.stories.check import differences, verdict_differences
 from tests.stories.driver import play
 from tests.stories.generator import story_of
 from tests.support.sealed import sealed_texts
-
-VERIFY_EVERY = 7  # coprime to the number of endings, so that each ending is verified
 
 
 def problems_of(seed: int, show: bool) -> list[object]:
@@ -22,7 +20,7 @@ def problems_of(seed: int, show: bool) -> list[object]:
         return [f"refused: {refusal.code}"]
     if show:
         print(*sealed_texts(m), sep="\n\n")
-    return [*differences(story, m).items(), *(() if seed % VERIFY_EVERY else log_faults(m))]
+    return [*differences(story, m).items(), *verdict_differences(story, m).items()]
 
 
 def main() -> int:

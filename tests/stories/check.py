@@ -1,15 +1,18 @@
 """Compares what chibo states about a session with its story."""
 
+from collections import Counter
 from datetime import datetime
 from typing import Any
 
 from server.base.texts import in_wording
 from server.oversight.desk.figures import compute_figures
-from server.session.law.replay import find_breaches
+from server.oversight.verdict.record_points import record_grounds
+from server.session.record.record import SessionRecord
+from server.verify.answers import Outside
+from tests.server.verify.answering import answers
 from tests.stories.reading import read_minutes, read_report
 from tests.stories.story import VIETNAM, Story
 from tests.stories.truth import Facts, Truth
-from tests.support.evidence import faults
 from tests.support.meeting import Meeting
 from tests.support.sealed import sealed_texts
 
@@ -59,6 +62,24 @@ def differences(story: Story, m: Meeting) -> Differences:
     )
 
 
-def log_faults(m: Meeting) -> list[object]:
-    """Returns what the verifier and the replay object to."""
-    return [*faults(m.entries), *find_breaches(m.session_id, [e.logged() for e in m.entries])]
+def verdict_differences(story: Story, m: Meeting) -> Differences:
+    """Compares the officer's points with the breaches of the story."""
+    record, truth = SessionRecord(m.state), Truth(story)
+    points = answers(m, Outside(grounds=list(record_grounds(record)), asked=True), []).points
+    first = Counter(point.key for point in points if point.question == "lawful")
+    voids = {story.time(vote.end): vote for vote in story.votes if vote.void}
+    voided = [point for point in points if "void" in point.params]
+    founded = [p for p in voided if p.at in voids and truth.voiding_mattered(voids[p.at])]
+    doubts = (p.key for p in points if p.tone in ("doubt", "bad") and p not in founded)
+    compared = "session.short", "votes.put_out", "session.eligibility_contradicted"
+    stated = {
+        "half could come together": first["session.eligibility_contradicted"],
+        "too short": first["session.short"],
+        "unfinished": first["session.abandoned"] + first["session.adjourned"],
+        "voided": len(voided),
+        "removal decided": "votes.put_out" in first,
+        "times without a quorum": first["record.no_quorum"],
+        "fewest above the quorum": record.lowest_count.present - record.lowest_count.needed,
+        "other doubts": [key for key in doubts if key not in compared],
+    }
+    return compare(story, verdict=stated)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.stories.check import differences, log_faults
+from tests.stories.check import differences, verdict_differences
 from tests.stories.driver import play
 from tests.stories.generator import ENDINGS, story_of
 from tests.stories.story import VIETNAM, Member, Story
@@ -22,7 +22,7 @@ def test_generated_story_is_stated_truthfully(seed):
     m = play(story)
     assert differences(story, m) == {}
     if seed % 4 == 2:  # verifying costs as much as playing
-        assert log_faults(m) == []
+        assert verdict_differences(story, m) == {}
 
 
 def test_story_and_truth_import_nothing_of_chibo():

@@ -1,5 +1,6 @@
 """The right figures of a story, by counting its seconds. Imports nothing of chibo."""
 
+from dataclasses import replace
 from itertools import groupby, pairwise
 from typing import Any
 
@@ -120,7 +121,7 @@ class Truth:
         return {self.period(run[0], run[-1] + 1) for run in runs}
 
     def facts(self) -> Facts:
-        return self._attendance() | self._times() | self._proceedings()
+        return self._verdict() | self._attendance() | self._times() | self._proceedings()
 
     def _attendance(self) -> Facts:
         story, members = self.story, self.story.members
@@ -177,3 +178,41 @@ class Truth:
             "speeches": [(self.name(person), words) for person, words in story.speeches],
             "speakers": len({person for person, _ in story.speeches}),
         }
+
+    def _verdict(self) -> Facts:
+        story, closed = self.story, self.story.approval != NEVER
+        changes = {at for a in story.absences for at in (a.start, a.end)}
+        changes |= {story.roll, *(recess.stop for recess in story.recesses)}
+        moments = [at for at in changes & self.working if story.roll <= at < story.approval]
+        spare = (len(story.voters_present(at)) - len(story.voters(at)) // 2 - 1 for at in moments)
+        counted = [member for member in story.members.values() if member.standing != "exempt"]
+        in_hall = sum(member.in_hall and member.came != NEVER for member in counted)
+        return {
+            "half could come together": int(2 * in_hall >= len(counted)),
+            "too short": int(closed and len(self.working) < 90 * 60),
+            "unfinished": int(not closed),
+            "voided": sum(vote.void for vote in story.votes),
+            "removal decided": any(map(self._removal_decided, self.decided)),
+            "times without a quorum": sum(at - 1 not in self.no_quorum for at in self.no_quorum),
+            "fewest above the quorum": min(spare),
+            "other doubts": [],
+        }
+
+    def _removal_decided(self, vote: Vote) -> bool:
+        """Whether a lost motion needed only the ballots of the voters whom the chair kept out."""
+        removals = (a for a in self.story.absences if a.cause == "removed")
+        out = {a.person for a in removals if a.start < vote.end and a.end > vote.start}
+        out = out.intersection(self.story.voters(vote.start)) - {*vote.choices}
+        ayes = [*vote.choices.values()].count("approve")
+        return ayes < self.result(vote)[3] <= ayes + len(out)
+
+    def voiding_mattered(self, void: Vote) -> bool:
+        """Whether the ballots of a voided vote could have given another result than stands."""
+        later = [v for v in self.decided if v.item == void.item and v.start > void.start]
+        if not later:
+            return self.result(void)[4]
+        kept = replace(later[0], choices=later[0].choices | void.choices)
+        return self._passes(later[0]) != self._passes(kept)
+
+    def _passes(self, vote: Vote) -> bool:
+        return 2 * [*vote.choices.values()].count("approve") > len(self.story.voters(vote.start))

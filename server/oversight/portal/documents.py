@@ -34,6 +34,7 @@ from server.federation.committee.document_check import entries_of, verify_receiv
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
 from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
+from server.oversight.verdict.stored import current_verdict
 from server.recordings.chapters import Chapters, chapters_of
 from server.session.log.state import State
 from server.session.view.draft_models import DraftShown, DraftTextShown
@@ -143,9 +144,11 @@ async def list_chapters(call: Call) -> Chapters:
     """Lists the roll call, agenda items, votes and incidents of a reported session."""
     report = await dossiers.access_dossier(call)
     package = await load_received_package(call.services, report.blob)
+    answers = (await current_verdict(call.services, report, call.services.web_bundle)).answers
+    points = answers.points if answers else ()
     try:
         log = await in_thread_pool(lambda: [entry.logged() for entry in entries_of(package)])
-        return Chapters(chapters=await in_thread_pool(chapters_of, report.session_id, log))
+        return Chapters(chapters=await in_thread_pool(chapters_of, report.session_id, log, points))
     except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
         raise Conflict("chapters_unreadable") from None
 

@@ -1,20 +1,36 @@
 """Collects the committee's own evidence about a session, beyond its report, for the verdict."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import datetime
 
-from server.base.texts import say
+from server.base.errors import Unavailable
+from server.base.threads import in_long_task_pool
+from server.base.times import vietnam_day
+from server.documents.issuing.kinds import fold_history
+from server.federation.committee.document_check import entries_of
+from server.federation.committee.inbox import load_received_package
 from server.oversight.confirmations.witnesses import members_statements
+from server.oversight.desk.anomalies import BASELINE_PERIOD, AnomalyThresholds, figure_grounds
+from server.oversight.desk.figures import StoredFigures, compute_figures
+from server.oversight.desk.queries import figures_between
 from server.oversight.register.grounds import register_grounds
+from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
 from server.oversight.verdict.own_records import own_record_grounds
+from server.oversight.verdict.record_points import record_facts, record_grounds
 from server.oversight.verdict.restores import restore_grounds
 from server.oversight.verdict.secret_ballots import count_grounds
 from server.recordings.committee.assessment import RecordingEvidence
 from server.recordings.presence.grounds import recorded_presence
+from server.session.record.record import SessionRecord
+from server.store.accounts.rulings import RuleBook
 from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
-from server.verify.answers import Ground, Outside
+from server.verify.answers import Ground, Outside, ground
 from server.verify.chain import VerifiedEntry
+from voting.errors import VotingError
 
 
 async def gather_outside(
@@ -33,7 +49,36 @@ async def gather_outside(
     evidence |= await restore_grounds(services, row)
     evidence |= await own_record_grounds(services, row)
     evidence |= await count_grounds(services, row, log)
+    with suppress(*MALFORMED_LOG_ERRORS, IndexError, VotingError, Unavailable):  # checks report it
+        evidence |= await _from_record(services, row, now)
     return evidence
+
+
+async def _from_record(services: CoreServices, row: ReceivedReport, now: datetime) -> Outside:
+    package = await load_received_package(services, row.blob)
+
+    def read() -> tuple[Outside, StoredFigures]:
+        record = SessionRecord(fold_history(entries_of(package)).state)
+        told = Outside(grounds=list(record_grounds(record)), facts=record_facts(record))
+        return told, compute_figures(record.logged)
+
+    told, figures = await in_long_task_pool(read)
+    return told | Outside(grounds=await services.database.read(_figure_points, row, figures, now))
+
+
+def _figure_points(
+    conn: Connection, row: ReceivedReport, figures: StoredFigures, now: datetime
+) -> list[Ground]:
+    followed = peers.followed_row(conn, row.peer_id, row.session_id)
+    assert followed is not None
+    book, cell, begins = RuleBook(conn), (row.peer_id, followed.cell_id), followed.starts_at
+    earlier = figures_between(conn, cell, begins - BASELINE_PERIOD, begins)
+    grounds = figure_grounds(
+        figures.measured_by(book.of_cell(cell, vietnam_day(begins))),
+        [StoredFigures.model_validate(stored) for stored in earlier],
+        AnomalyThresholds.from_rules(book.of_records(cell, begins, vietnam_day(now))),
+    )
+    return [found for found in grounds if found.weight == "point"]
 
 
 def note_reconnections(log: Sequence[VerifiedEntry]) -> Outside:
@@ -48,4 +93,4 @@ def note_reconnections(log: Sequence[VerifiedEntry]) -> Outside:
             count += 1
     if not count:
         return Outside()
-    return Outside(intact=[Ground("info", "reconnected", say("portal.arrivals.back", count=count))])
+    return Outside(grounds=[ground("record.reconnected", count=count)])

@@ -41,7 +41,9 @@ async def current_verdict(services: CoreServices, row: ReceivedReport, pages: st
     if stored is None or stored.mac != _mac(services, row, data, pages, stored.verdict):
         return await check_and_store(services, row, pages, "opened")
     verdict = Verdict.model_validate_json(stored.verdict)
-    if verdict.expires_at and verdict.expires_at < now:
+    on_board = {"marks": stored.marks, "for_cell": stored.for_cell}
+    edited = verdict.answers and store.summary_of(verdict.answers) != on_board
+    if edited or (verdict.expires_at and verdict.expires_at < now):
         return await check_and_store(services, row, pages, "opened")
     if now - verdict.checked_at >= (ASK_INTERVAL if verdict.intact else LEAST_INTERVAL):
         await database.write(store.recheck_by, row.peer_id, row.session_id, now)

@@ -166,6 +166,16 @@ class SessionRecord:
         changes = ((count.at, not self.corrected(count, count.at).quorate) for count in counts)
         return within(while_true(changes, self.business_ended_at), self.working)
 
+    @property
+    def lowest_count(self) -> Headcount | None:
+        """The fewest voters present at work, from the roll call to the approval of the minutes."""
+        counts, end = self.state.history.counts, self.business_ended_at
+        spans = pairwise((*(min(count.at, end) for count in counts), end))
+        periods = zip(counts, (Period(*span) for span in spans), strict=True)
+        held = [count for count, period in periods if duration(within([period], self.working))]
+        corrected = (self.corrected(count, count.at) for count in held or counts[:1])
+        return min(corrected, key=lambda count: count.present - count.needed, default=None)
+
     @cached_property
     def votes(self) -> dict[str, Vote]:
         """The votes by motion, in the order in which they were opened."""
@@ -285,3 +295,10 @@ class SessionRecord:
         changes = ((at, medium in media) for at, media in self.state.history.media)
         gaps = [Period(gap.start, gap.end or end) for gap in self.state.recorder.gaps]
         return without(within(while_true(changes, end), self.working), gaps)
+
+    @property
+    def unrecorded_votes(self) -> list[str]:
+        """The motions at whose vote neither sound nor picture was confirmed, if that was due."""
+        recorded = [*self.recorded("sound"), *self.recorded("picture")]
+        lacking = [key for key, vote in self.votes.items() if not within(recorded, [vote.period])]
+        return [] if self.state.convened.one_room else lacking

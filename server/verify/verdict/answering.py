@@ -5,18 +5,22 @@ Pure. The committee, the cell's own check, `chibo verify` and the verifier page 
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, get_args
 
 from server.verify.answers import (
     Answer,
     Answers,
+    Fact,
     Ground,
     Outside,
     Tone,
     VoteWitnesses,
+    ground,
+    ground_from,
     worst,
     worst_first,
 )
+from server.verify.catalogue import WEIGHTS, Part, Question, Text, english, join, phrase, row_of
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import (
     FILES_SAMPLED,
@@ -24,8 +28,6 @@ from server.verify.findings import (
     SIGNATURE_PASSED,
     SPEECH_LOST,
     Finding,
-    Level,
-    Topic,
     box_code,
 )
 from server.verify.log.session import uncounted_types
@@ -34,42 +36,17 @@ from server.verify.verdict.box_grounds import secret_vote
 from server.verify.verdict.corrections import correction_grounds
 from server.verify.verdict.lawful import attendance, session_grounds
 from server.verify.verdict.lawful_votes import vote_grounds
+from server.verify.verdict.points import is_pending, with_points
 from server.verify.verdict.vote_witnesses import Recorded
 from server.verify.verdict.witnesses import alarmed, disputes, witnesses_answer
 from voting.errors import VotingError
 from voting.kinds import ONE_ROOM
 
-QUESTIONS: Mapping[Topic, str] = {
-    "lawful": "Đúng thủ tục?",
-    "intact": "Còn nguyên vẹn?",
-    "witnesses": "Ai xác nhận?",
-}
-_TONES: Mapping[Level, Tone] = {
-    "ok": "good",
-    "note": "info",
-    "unchecked": "open",
-    "erased": "open",
-    "broken": "bad",
-}
+QUESTIONS: Mapping[Question, str] = {name: phrase(f"answers.{name}") for name in get_args(Question)}
 _MALFORMED = (LookupError, TypeError, ValueError, AttributeError, OverflowError, VotingError)
-_UNKNOWN, _IN_PART = "Chưa kết luận được", "Chưa kiểm được hết"
-_UNCHANGED = "Không có gì bị sửa sau khi đã ghi."
-_SAMPLED = "Không thấy gì bị sửa; hình phụ kiểm theo mẫu."
-_UNREADABLE = Ground("open", "unreadable", "Không đọc được nhật ký nên chưa trả lời được.")
-_ERASED = Ground("open", "erased", "Nội dung nhật ký đã hủy nên không tính lại được.")
-_ALTERED = Ground("open", "altered", "Hồ sơ có chỗ sai lệch nên chưa dựa vào đó được.")
-_NO_LAW = Ground("open", "law_unchecked", "Chưa kiểm được từng thao tác có đúng điều kiện không.")
-_DOUBT_HEADLINES = {
-    "reversed": "Kết quả bị đảo khi làm lại",
-    "chosen_anew": "Làm lại thì có người chọn khác",
-    "voided_passed": "Có kết quả bị hủy",
-    "put_out": "Có người không được dự",
-    "callers_kept_out": "Có cuộc gọi không được vào",
-    "marked_away": "Có người bị ghi là vắng",
-    "closed_early": "Biểu quyết đóng sớm",
-    "eligibility_contradicted": "Cần xem điều kiện họp",
-    "permit_unchecked": "Cần kiểm giấy phép",
-}
+_UNKNOWN = phrase("answers.unknown")
+_UNREADABLE, _ERASED = ground("answers.unreadable"), ground("answers.erased")
+_ALTERED, _NO_LAW = ground("answers.altered"), ground("answers.law_unchecked")
 
 
 def answer(
@@ -83,29 +60,51 @@ def answer(
     `outside` is given only at the committee. `manifest` holds the recorder's records.
     """
     checks, known = list(findings), outside or Outside()
-    of = {q: [row for row in known.grounds if row.question == q] for q in QUESTIONS}
-    intact = _intact(checks, [*known.intact, *of["intact"]])
-    lawful = [*_grounds(checks, "lawful"), *known.lawful, *of["lawful"]]
-    witnesses = [*_grounds(checks, "witnesses"), *known.witnesses, *of["witnesses"]]
+    grounds = [*map(_as_ground, checks), *known.grounds]
+    intact = _intact(_of(grounds, "intact"))
     if {entry.type for entry in log if entry.data is None} - uncounted_types(log):
-        return _without_history(_ERASED, lawful, intact, witnesses, outside)
+        return with_points(_without_history(_ERASED, grounds, intact, outside), log)
     try:
         history = read_history(log)
-        first = _lawful(history, lawful, altered=intact.tone == "bad")
-        recorded = _recorded(manifest, known)
-        third, votes = witnesses_answer(history, recorded, outside, witnesses)
+        own = [*vote_grounds(history), *session_grounds(history), *correction_grounds(history)]
+        own = _not_replaced(own, grounds)
+        first = _lawful(history, _of(own, "lawful"), _of(grounds, "lawful"), intact.tone == "bad")
+        more = _of([*grounds, *own], "witnesses")
+        third, votes = witnesses_answer(history, _recorded(manifest, known), outside, more)
         votes = tuple(_with_box(history, vote, intact) for vote in votes)
     except _MALFORMED:
-        return _without_history(_UNREADABLE, lawful, intact, witnesses, outside)
-    if third.tone == "good" and intact.tone == "bad":
-        third = Answer("open", third.headline, _ALTERED.sentence, (_ALTERED, *third.grounds))
-    return Answers(first, intact, third, votes)
+        return with_points(_without_history(_UNREADABLE, grounds, intact, outside), log)
+    broken = intact.tone == "bad" or any(check.level == "broken" for check in checks)
+    if third.tone == "good" and broken:
+        reasons = (_ALTERED, *third.grounds)
+        third = replace(third, tone="open", sentence=_ALTERED.sentence, grounds=reasons)
+    return with_points(Answers(replace(first, facts=tuple(known.facts)), intact, third, votes), log)
+
+
+def _as_ground(check: Finding) -> Ground:
+    code, words = check.code or check.level, check.sentence
+    if isinstance(words, Text) and words.key and row_of(words.key).weight:
+        return replace(ground_from(words, check.moment), code=code)
+    tone = "doubt" if check.doubt and check.level != "broken" else WEIGHTS[check.level][1]
+    return Ground(tone, code, words, question=check.topic, english=english(words))
+
+
+def _of(grounds: Iterable[Ground], question: Question) -> list[Ground]:
+    return [row for row in grounds if row.question == question]
+
+
+def _not_replaced(own: Sequence[Ground], others: Sequence[Ground]) -> list[Ground]:
+    """Leaves out what the committee's evidence states better."""
+    replaced = {row_of(row.key).replaces for row in others if row.key}
+    if any(row.code.startswith("permit") for row in others):
+        replaced.add("session.permit_cited")
+    return [row for row in own if row.key not in replaced]
 
 
 def _with_box(history: History, vote: VoteWitnesses, intact: Answer) -> VoteWitnesses:
-    checks = [ground for ground in intact.grounds if ground.code == box_code(vote.motion)]
+    checks = [row for row in intact.grounds if row.code == box_code(vote.motion)]
     if intact.tone == "bad":  # its proofs may hold, though the log lists other ballots
-        checks = [ground for ground in checks if ground.tone == "bad"] or [_ALTERED]
+        checks = [row for row in checks if row.tone == "bad"] or [_ALTERED]
     return replace(vote, box=secret_vote(history, history.votes[vote.motion], checks))
 
 
@@ -116,26 +115,14 @@ def vote_sentences(answers: Answers) -> list[str]:
 def vote_sentence(vote: VoteWitnesses) -> str:
     """Summarises a vote's counts in one sentence. Not for paper ballots."""
     if box := vote.box:
-        return f"“{vote.title}”: {box.sentence}; bỏ phiếu kín trên máy, {box.voted} phiếu."
-    outcome = "thông qua" if vote.outcome == "passed" else "không thông qua"
-    calls = f", {vote.by_telephone} qua cuộc gọi điện thoại" if vote.by_telephone else ""
-    return (
-        f"“{vote.title}”: {vote.in_favour}/{vote.base} tán thành, cần {vote.needed}, {outcome}; "
-        f"{vote.signed} tự ký trên máy riêng, {vote.by_hand} do thư ký ghi{calls}."
+        return phrase("answers.box_vote", title=vote.title, result=box.sentence, count=box.voted)
+    names = ("title", "in_favour", "base", "needed", "signed", "by_hand")
+    return phrase(
+        "answers.vote",
+        **{name: getattr(vote, name) for name in names},
+        outcome=phrase(f"answers.{vote.outcome}"),
+        calls=phrase("answers.callers", count=vote.by_telephone) if vote.by_telephone else "",
     )
-
-
-def _grounds(findings: Iterable[Finding], topic: Topic) -> list[Ground]:
-    """Turns a topic's check results into reasons for the verdict; `intact` gets all failures."""
-    return [
-        Ground(
-            "doubt" if check.doubt and check.level != "broken" else _TONES[check.level],
-            check.code or check.level,
-            check.sentence,
-        )
-        for check in findings
-        if check.topic == topic or (topic == "intact" and check.level == "broken")
-    ]
 
 
 def _recorded(manifest: Sequence[Mapping[str, Any]], known: Outside) -> Recorded:
@@ -145,103 +132,99 @@ def _recorded(manifest: Sequence[Mapping[str, Any]], known: Outside) -> Recorded
         return Recorded((), known.presence)
 
 
-def _intact(findings: Sequence[Finding], more: Sequence[Ground]) -> Answer:
-    grounds = worst_first([*_grounds(findings, "intact"), *more])
-    erased = _grounds((check for check in findings if check.level == "erased"), "intact")
-    tone = worst(ground.tone for ground in grounds)
-    if not grounds:
+def _intact(found: Sequence[Ground]) -> Answer:
+    if not (grounds := worst_first(found)):
         return Answer("open", _UNKNOWN, _UNREADABLE.sentence, ())
-    if tone == "good":
-        lost = [ground.sentence for ground in grounds if ground.code == SPEECH_LOST]
-        sampled = any(ground.code == FILES_SAMPLED for ground in grounds)
-        sentence = " ".join([_SAMPLED if sampled else _UNCHANGED, *lost])
-        return Answer(tone, "Nguyên vẹn", sentence, grounds)
-    if tone != "open":
-        headline = "Có chỗ sai lệch" if tone == "bad" else "Cần xem lại"
-        return Answer(tone, headline, _leading(grounds), grounds)
-    unchecked = [
-        row for row in grounds if row.tone == "open" and row.code != "erased" and row not in erased
+    tone = worst(row.tone for row in grounds)
+    leading = [
+        row for row in grounds if row.tone == tone and "erased" not in (row.code, row.weight)
     ]
-    if not unchecked:
-        sentence = "Có nội dung đã hủy; phần còn lại không thấy chỗ nào bị sửa."
-        return Answer(tone, "Đã hủy một phần", sentence, grounds)
-    return Answer(tone, _IN_PART, _leading(unchecked), grounds)
+    if tone == "good":
+        lost = [row.sentence for row in grounds if row.code == SPEECH_LOST]
+        sampled = any(row.code == FILES_SAMPLED for row in grounds)
+        result = phrase("answers.sampled" if sampled else "answers.nothing_altered")
+        headline, sentence = "unchanged", join([result, *lost])
+    elif leading:
+        headline = {"bad": "differs", "doubt": "look"}.get(tone, "in_part")
+        sentence = _leading(leading)
+    else:
+        headline, sentence = "destroyed", phrase("answers.rest_unchanged")
+    facts = tuple(_part_fact(part, grounds, tone) for part in get_args(Part) if part)
+    return Answer(tone, phrase(f"answers.{headline}"), sentence, grounds, facts)
 
 
-def _lawful(history: History, others: Sequence[Ground], altered: bool) -> Answer:
-    own = [*vote_grounds(history), *session_grounds(history), *correction_grounds(history)]
-    if any(ground.code.startswith("permit") for ground in others):
-        own = [ground for ground in own if ground.code != "permit_cited"]
+def _part_fact(part: Part, grounds: Sequence[Ground], whole: Tone) -> Fact:
+    checks = [row for row in grounds if row.part == part and row.tone != "info"]
+    state = "none" if whole == "good" else "skipped"
+    if checks:
+        state = "pending" if is_pending(checks) else checks[0].tone
+    return Fact(phrase(f"facts.{part}"), phrase(f"facts.{state}"))
+
+
+def _lawful(history: History, own: list[Ground], others: list[Ground], altered: bool) -> Answer:
     if altered:
-        own = [_ALTERED, *(ground for ground in own if ground.tone != "good")]
+        own = [_ALTERED, *(row for row in own if row.tone != "good")]
     elif count := len(history.announced):
-        own.append(Ground("good", "majorities", f"{count} kết quả tính theo đúng mức cần đạt."))
-    if not altered and all(ground.code != LAW_REPLAYED for ground in others):
+        own.append(ground("votes.majorities", count=count))
+    if not altered and all(row.code != LAW_REPLAYED for row in others):
         own.append(_NO_LAW)
     grounds = worst_first([*own, *others])
-    if worst(ground.tone for ground in grounds) != "good":
+    if worst(row.tone for row in grounds) != "good":
         return _not_plainly_lawful(grounds)
-    return Answer("good", _lawful_headline(history, grounds), _summary(history, grounds), grounds)
+    permit = _permit_state(history, grounds)
+    headline = "answers.yes_permit_unchecked" if permit == "permit_cited" else "answers.yes"
+    if any(row.code == SIGNATURE_PASSED for row in grounds):
+        headline = "answers.yes_other_signer"
+    return Answer("good", phrase(headline), _summary(history, grounds, permit), grounds)
 
 
-def _lawful_headline(history: History, grounds: Sequence[Ground]) -> str:
-    """Returns the "lawful" headline, noting a reassigned signature or an unchecked permit."""
-    if any(ground.code == SIGNATURE_PASSED for ground in grounds):
-        return "Đúng, có đổi người ký"
-    cited = history.terms["mode"] != ONE_ROOM and history.terms["authorisation"]["number"]
-    return "Đúng, chưa kiểm giấy phép" if cited and not _permit_checked(grounds) else "Đúng"
-
-
-def _permit_checked(grounds: Sequence[Ground]) -> bool:
-    return any(ground.code.startswith("permit") and ground.tone == "good" for ground in grounds)
+def _permit_state(history: History, grounds: Sequence[Ground]) -> str:
+    if history.terms["mode"] == ONE_ROOM:
+        return "one_room"
+    if any(row.code.startswith("permit") and row.tone == "good" for row in grounds):
+        return "permitted"
+    return "permit_cited" if history.terms["authorisation"]["number"] else "online"
 
 
 def _not_plainly_lawful(grounds: tuple[Ground, ...]) -> Answer:
     first = grounds[0]
-    if first.tone == "bad":
-        headline = "Sai thủ tục"
-    elif first.tone == "doubt":
-        headline = _DOUBT_HEADLINES.get(first.code, "Cần xem lại")
-    elif first in (_ALTERED, _ERASED, _UNREADABLE):
+    if first in (_ALTERED, _ERASED, _UNREADABLE):
         return Answer("open", _UNKNOWN, first.sentence, grounds)
-    else:
-        headline = "Họp chưa xong" if first.code == "unfinished" else _IN_PART
+    usual = {"bad": "answers.unlawful", "doubt": "answers.look"}.get(first.tone, "answers.in_part")
+    try:
+        headline = phrase(f"answers.on_{first.code}")
+    except KeyError:
+        headline = phrase(usual)
     return Answer(first.tone, headline, _leading(grounds), grounds)
 
 
-def _summary(history: History, grounds: Sequence[Ground]) -> str:
-    if history.terms["mode"] == ONE_ROOM:
-        permit = "Họp tập trung"
-    elif _permit_checked(grounds):
-        permit = "Được phép họp trực tuyến"
-    elif history.terms["authorisation"]["number"]:
-        permit = "Có nêu giấy phép"
-    else:
-        permit = "Họp trực tuyến"
+def _summary(history: History, grounds: Sequence[Ground], permit: str) -> Text:
     attended, expected = attendance(history)
+    needed = any(row.code == "telephone_quorum" for row in grounds)
+    key = "answers.callers_made_quorum" if needed else "answers.callers"
     callers = len(history.roll.telephones.identified)
-    calls = f", {callers} qua cuộc gọi điện thoại" if callers else ""
-    if any(ground.code == "telephone_quorum" for ground in grounds):
-        calls += ", nhờ đó mới đủ người"
-    return f"{permit}; {attended}/{expected} dự họp{calls}."
+    return phrase(
+        "answers.summary",
+        permit=phrase(f"answers.{permit}"),
+        attended=attended,
+        expected=expected,
+        calls=phrase(key, count=callers) if callers else "",
+    )
 
 
-def _leading(grounds: Sequence[Ground]) -> str:
+def _leading(grounds: Sequence[Ground]) -> Text:
     """Returns the text of a verdict's first reason, and how many others are equally severe."""
-    more = sum(ground.tone == grounds[0].tone for ground in grounds) - 1
-    return grounds[0].sentence + (f" Còn {more} điểm khác." if more else "")
+    more = sum(row.tone == grounds[0].tone for row in grounds) - 1
+    return join([grounds[0].sentence, phrase("answers.more", count=more) if more else ""])
 
 
 def _without_history(
-    why: Ground,
-    lawful: Sequence[Ground],
-    intact: Answer,
-    witnesses: Sequence[Ground],
-    outside: Outside | None,
+    why: Ground, known: Sequence[Ground], intact: Answer, outside: Outside | None
 ) -> Answers:
     """Builds the verdict for an unreadable or erased log, still showing members' disputes."""
-    grounds = worst_first([why, *disputes(outside), *witnesses])
+    grounds = worst_first([why, *disputes(outside), *_of(known, "witnesses")])
     third = (
         Answer("open", _UNKNOWN, why.sentence, grounds) if grounds[0] == why else alarmed(grounds)
     )
-    return Answers(_not_plainly_lawful(worst_first([why, *lawful])), intact, third, ())
+    first = _not_plainly_lawful(worst_first([why, *_of(known, "lawful")]))
+    return Answers(first, intact, third, ())

@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from server.verify.answers import BoxRow, Ground, SecretVote, Tone, worst_first
+from server.verify.answers import BoxRow, Ground, SecretVote, ground, worst_first
+from server.verify.catalogue import join, phrase
 from server.verify.log.amendments import listed_names
 from server.verify.log.paper_ballots import VERDICT_WORDS, slip_of
 from server.verify.log.session_times import format_duration, slip_pauses, total_seconds
@@ -11,22 +12,6 @@ from server.verify.log.vote_history import HeldVote, History
 from voting.paper import Slip
 
 LONG_PAUSE = 15 * 60  # seconds: nobody marks a slip for so long
-_COLUMNS = {
-    "approve": "tán thành",
-    "disapprove": "không tán thành",
-    "abstain": "không có ý kiến",
-    "votes": "phiếu",
-    "agree": "đồng ý",
-    "disagree": "không đồng ý",
-    "excellent": "xuất sắc",
-    "good": "tốt",
-    "fulfilled": "hoàn thành",
-    "unfulfilled": "không hoàn thành",
-}
-_ONE_OPERATOR = (
-    "Nếu hai máy chủ thông đồng, hoặc do cùng một người quản trị, thì lựa chọn của từng người có "
-    "thể bị lộ, dù ban kiểm phiếu làm đúng. Hồ sơ không cho biết ai quản trị."
-)
 
 
 def box_grounds(history: History) -> Iterator[Ground]:
@@ -34,35 +19,28 @@ def box_grounds(history: History) -> Iterator[Ground]:
     votes = [vote for vote in history.votes.values() if vote.on_devices]
     for vote in votes:
         if vote.sheet and vote.state not in ("announced", "voided"):
-            sentence = (
-                f"Hòm phiếu của “{vote.title}” đã mở và có kết quả, nhưng kết quả không được công "
-                f"bố. Số phiếu đã kiểm: {_all_figures(history, vote)}."
-            )
-            yield Ground("doubt", "counted_unannounced", sentence, vote.last.seq)
+            count = {"title": vote.title, "figures": _all_figures(history, vote)}
+            yield ground("votes.counted_unannounced", vote.last.seq, **count)
     if votes:
-        yield Ground("info", "one_operator", _ONE_OPERATOR)
+        yield ground("votes.one_operator")
 
 
 def with_count(history: History, vote: HeldVote, void: Ground) -> Ground:
     """Flags a vote voided after its ballots were decrypted as suspicious, adding the counts."""
     if not (vote.on_devices and vote.sheet):
         return void
-    sentence = f"{void.sentence} Khi hủy, hòm phiếu đã mở: {_all_figures(history, vote)}."
-    code = void.code if void.tone == "doubt" else "counted_unannounced"
-    return Ground("doubt", code, sentence, void.seq)
+    figures = _all_figures(history, vote)
+    counted = ground("votes.voided_after_count", void.seq, void=void.sentence, figures=figures)
+    return replace(counted, code=void.code) if void.tone == "doubt" else counted
 
 
 def pause_grounds(history: History) -> Iterator[Ground]:
     """Yields notes on members whose camera and microphone paused while they voted secretly."""
     for motion, by_person in slip_pauses(history.log).items():
         vote, longest = history.votes[motion], max(map(total_seconds, by_person.values()))
-        sentence = (
-            f"“{vote.title}”: hình và tiếng của {len(by_person)} đồng chí tạm dừng trong lúc mở "
-            f"phiếu kín, lâu nhất {format_duration(longest)}. Bản ghi không cho biết lúc ấy có ai "
-            "ở bên cạnh không."
-        )
-        tone: Tone = "doubt" if longest > LONG_PAUSE else "info"
-        yield Ground(tone, "slip_pause", sentence, vote.opening.seq)
+        key = "votes.long_slip_pause" if longest > LONG_PAUSE else "votes.slip_pause"
+        pauses = {"count": len(by_person), "longest": format_duration(longest)}
+        yield ground(key, vote.opening.seq, title=vote.title, **pauses)
 
 
 def secret_vote(history: History, vote: HeldVote, checks: Sequence[Ground]) -> SecretVote | None:
@@ -94,7 +72,7 @@ def _all_figures(history: History, vote: HeldVote) -> str:
     listed = listed_names(history.log)
     names = [f"{listed[person]}: " for person in slip.names] or [""]
     rows = zip(names, vote.sheet["marks"], strict=False)
-    return "; ".join(name + _sums(slip, marks) for name, marks in rows)
+    return join((join((name, _sums(slip, marks)), "") for name, marks in rows), "; ")
 
 
 def _figures(slip: Slip, marks: Sequence[int], verdict: str) -> str:
@@ -103,4 +81,4 @@ def _figures(slip: Slip, marks: Sequence[int], verdict: str) -> str:
 
 def _sums(slip: Slip, marks: Sequence[int]) -> str:
     sums = zip(slip.columns, marks, strict=False)
-    return ", ".join(f"{int(n)} {_COLUMNS[name]}" for name, n in sums)
+    return join((phrase(f"votes.column_{name}", n=int(n)) for name, n in sums), ", ")

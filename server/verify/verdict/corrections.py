@@ -2,25 +2,22 @@
 
 from collections.abc import Iterator
 
-from server.verify.answers import Ground
+from server.verify.answers import Ground, ground
 from server.verify.log.vote_history import History
 
 
 def correction_grounds(history: History) -> Iterator[Ground]:
     numbers = {item["id"]: item["number"] for item in history.terms["items"]}
     for entry in history.corrections:
-        data = entry.data or {}
+        data, key = entry.data or {}, f"session.{entry.type.replace('-', '_')}"
         match entry.type:
-            case "readmitted":
-                what = f"mời đồng chí {history.names([data['person']])} vào họp lại"
-            case "hand-lowered":
-                what = f"hạ tay xin phát biểu của đồng chí {history.names([data['person']])}"
+            case "readmitted" | "hand-lowered":
+                yield ground(key, entry.seq, name=history.names([data["person"]]))
             case "item-added" if history.terms.get("law", 0) >= 4:  # its number is not its label
                 numbers[data["item"]] = f"“{data['title']}”"
-                what = f"bổ sung mục “{data['title']}”, ghi là chi bộ nhất trí"
+                yield ground(key, entry.seq, item=numbers[data["item"]])
             case "item-added":
                 numbers[data["item"]] = data["number"]
-                what = f"bổ sung mục {data['number']} “{data['title']}”, ghi là chi bộ nhất trí"
+                yield ground(key, entry.seq, item=f"{data['number']} “{data['title']}”")
             case _:
-                what = f"quay lại mục {numbers.get(data['item'], '?')}"
-        yield Ground("info", "step_corrected", f"Chủ trì {what}.", entry.seq)
+                yield ground(key, entry.seq, item=numbers.get(data["item"], "?"))

@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from datetime import date, datetime, timedelta
 
-from server.verify.answers import Ground
+from server.verify.answers import Ground, ground
+from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.session import VIETNAM
 from server.verify.log.vote_history import History, read_history
@@ -25,7 +26,7 @@ def session_grounds(history: History) -> Iterator[Ground]:
     terms = history.terms
     rules = held_under(rules_of_log(terms["rules"]), terms.get("kind", "monthly"), terms["mode"])
     if terms["mode"] == ONE_ROOM:
-        yield Ground("good", "permit_unneeded", "Họp tập trung nên không cần văn bản cho phép.")
+        yield ground("session.permit_unneeded")
     else:
         yield _permit(history, rules)
         yield _eligibility(history, rules)
@@ -61,27 +62,20 @@ def _permit(history: History, rules: RuleSet) -> Ground:
     permit = history.terms["authorisation"]
     if not permit["number"]:
         required = rules.flag("online.authorisation_required")
-        sentence = "Nhật ký không nêu văn bản cho phép họp trực tuyến."
-        return Ground("doubt" if required else "info", "permit_missing", sentence, 1)
+        return ground("session.permit_missing" if required else "session.permit_optional", 1)
     opened, until = history.first("opened"), date.fromisoformat(permit["valid_until"])
+    cited = {"number": permit["number"], "until": f"{until:%d/%m/%Y}"}
     if opened and until < opened.time.astimezone(VIETNAM).date():
-        sentence = (
-            f"Văn bản cho phép số {permit['number']} hết hạn ngày {until:%d/%m/%Y}, trước buổi họp."
-        )
-        return Ground("doubt", "permit_expired", sentence, opened.seq)
-    sentence = (
-        f"Chi bộ nêu văn bản cho phép số {permit['number']} của {permit['issuer']}, có hạn đến "
-        f"{until:%d/%m/%Y}; chưa đối chiếu với bản lưu của cấp trên."
-    )
-    return Ground("info", "permit_cited", sentence, 1)
+        return ground("session.permit_expired", opened.seq, **cited)
+    return ground("session.permit_cited", 1, **cited, issuer=permit["issuer"])
 
 
 def _eligibility(history: History, rules: RuleSet) -> Ground:
     claim, people = history.terms["eligibility"], history.roll.people
     claimed, needed = claim["cannot_meet"], claim["needed"]
-    share = f"{claimed}/{claim['denominator']} đồng chí không thể họp tập trung"
+    share = {"claimed": claimed, "members": claim["denominator"], "needed": needed}
     if claimed < needed:
-        return Ground("bad", "ineligible", f"Chỉ {share}, cần {needed} mới được họp trực tuyến.", 1)
+        return ground("session.ineligible", 1, **share)
     roster = (
         MemberCircumstance(history.roll.convened[row["id"]], Circumstance(row["circumstance"]))
         for row in history.terms["roster"]
@@ -89,12 +83,11 @@ def _eligibility(history: History, rules: RuleSet) -> Ground:
     hindered = eligibility(roster, rules).cannot_meet_members
     came = sum(people[person].attended and people[person].in_room for person in hindered)
     if not came:
-        return Ground("good", "eligible", f"{share}, cần {needed}: đủ điều kiện họp trực tuyến.", 1)
-    sentence = f"Chi bộ khai {share}, nhưng {came} người trong số đó dự tại phòng họp"
+        return ground("session.eligible", 1, **share)
     if claimed - came >= needed:
-        return Ground("info", "eligible", f"{sentence}; số còn lại vẫn đủ điều kiện.", 1)
-    left = f"Còn {max(claimed - came, 0)}, trong khi cần {needed} mới được họp trực tuyến."
-    return Ground("doubt", "eligibility_contradicted", f"{sentence}. {left}", 1)
+        return ground("session.still_eligible", 1, **share, came=came)
+    left = max(claimed - came, 0)
+    return ground("session.eligibility_contradicted", 1, **share, came=came, left=left)
 
 
 def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
@@ -102,33 +95,26 @@ def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
     starts_at = _starts_at(history)
     summons = [entry for entry in history.log if entry.type in ("convened", "rescheduled")][-1]
     ahead, lead = starts_at - summons.time, timedelta(days=rules.number("materials.lead_days"))
-    what = "Triệu tập" if summons.type == "convened" else "Báo đổi lịch"
-    when = f"trước giờ họp {_duration(ahead)}" if ahead.total_seconds() >= 60 else "sát giờ họp"
-    yield Ground("good" if ahead >= lead else "info", "notice", f"{what} {when}.", summons.seq)
+    key = "session.notice" if ahead >= lead else "session.short_notice"
+    yield ground(key, summons.seq, what=phrase(f"session.{summons.type}"), when=notice_text(ahead))
     added = (
         row.data["document"] for row in history.log if row.type == "document-added" and row.data
     )
     if late := sum(bool(doc.get("late_reason")) for doc in (*history.terms["documents"], *added)):
-        yield Ground("info", "documents_late", f"{late} tài liệu gửi muộn, có nêu lý do.")
+        yield ground("session.documents_late", count=late)
     opened = history.first("opened")
     missed = sum(
         not (person.attended or person.excused or person.barred or person.standing.exempt)
         for person in history.roll.people.values()
     )
     if opened and missed and starts_at - opened.time > FAR_TOO_EARLY:
-        sentence = (
-            f"Khai mạc sớm hơn giờ triệu tập {_duration(starts_at - opened.time)}; "
-            f"{missed} đồng chí không dự."
-        )
-        yield Ground("doubt", "opened_early", sentence, opened.seq)
+        early = rough_length(starts_at - opened.time)
+        yield ground("session.opened_early", opened.seq, length=early, missed=missed)
     if opened and opened.time - starts_at > A_LITTLE_LATE:
         summoned, met = (at.astimezone(VIETNAM).date() for at in (starts_at, opened.time))
         if met > summoned:
-            sentence = (
-                f"Triệu tập ngày {summoned:%d/%m/%Y} nhưng khai mạc ngày {met:%d/%m/%Y}; "
-                "nhật ký không ghi việc báo đổi sang ngày này."
-            )
-            yield Ground("doubt" if missed else "info", "opened_late", sentence, opened.seq)
+            key = "session.opened_late" if missed else "session.opened_late_with_all"
+            yield ground(key, opened.seq, summoned=f"{summoned:%d/%m/%Y}", met=f"{met:%d/%m/%Y}")
 
 
 def _approval(history: History) -> VerifiedEntry | None:
@@ -147,47 +133,40 @@ def _approval_without_quorum(history: History, rules: RuleSet) -> Ground | None:
     present = len(set(roll.present).intersection(base.members))
     if 2 * present > base.size:
         return None
-    sentence = (
-        f"Khi thông qua biên bản chỉ có mặt {present} trong {base.size} đồng chí được biểu quyết, "
-        "chưa quá nửa."
-    )
-    return Ground("doubt", "minutes_quorum_low", sentence, approval.seq)
+    return ground("session.minutes_quorum_low", approval.seq, present=present, base=base.size)
 
 
 def _quorum(history: History, rules: RuleSet) -> Iterator[Ground]:
     if (counts := _most_voters(history)) is None:
         return
     present, base = counts
-    share = f"{present} trong {base} đồng chí được biểu quyết có mặt cùng lúc"
     if 2 * present > base:
-        good = Ground("good", "quorum", f"{share}, đủ tỷ lệ.")
+        good = ground("session.quorum", present=present, base=base)
         yield _approval_without_quorum(history, rules) or good
-    else:
-        closed = history.first("closed") is not None
-        yield Ground("doubt" if closed else "info", "quorum_low", f"Chỉ {share}, chưa quá nửa.")
+    elif roll := history.first("roll-call-finished"):
+        key = "session.quorum_low" if history.first("closed") else "session.quorum_never"
+        yield ground(key, roll.seq, present=present, base=base)
 
 
 def _ending(history: History, rules: RuleSet) -> Iterator[Ground]:
-    end, opened = history.end, history.first("opened")
-    if end is None:
-        yield Ground("open", "unfinished", "Buổi họp chưa kết thúc.")
+    if (end := history.end) is None:
+        yield ground("session.unfinished")
     elif end.type != "closed":
-        how = "đã hoãn" if end.type == "adjourned" else "dừng giữa chừng"
         reason = str((end.data or {}).get("reason", "")).rstrip(". ")
-        why = f": “{reason}”" if reason else ""
-        yield Ground("open", "unfinished", f"Buổi họp {how}{why}.", end.seq)
-    elif opened:
+        yield ground(f"session.{end.type}", end.seq, reason=reason and f": “{reason}”")
+    elif (length := working_time(history)) is not None:
         if (end.data or {}).get("leaderless_since"):
-            sentence = "Biên bản đã thông qua; buổi họp được đóng sau khi chủ trì rời đi."
-            yield Ground("info", "closed_leaderless", sentence, end.seq)
+            yield ground("session.closed_leaderless", end.seq)
         least = least_minutes(history.terms.get("kind", "monthly"), rules)
-        if (length := _working_time(history, end)) < timedelta(minutes=least):
-            sentence = f"Họp {_duration(length)}, ngắn hơn mức {least} phút."
-            yield Ground("info", "short", sentence, end.seq)
+        if (minutes := length // timedelta(minutes=1)) < least:
+            last = _approval(history) or end
+            yield ground("session.short", last.seq, minutes=minutes, least=least)
 
 
-def _working_time(history: History, end: VerifiedEntry) -> timedelta:
+def working_time(history: History) -> timedelta | None:
     """Returns a closed session's length without recesses and the time it was left open."""
+    if (end := history.first("closed")) is None or history.first("opened") is None:
+        return None
     leaderless, approval = (end.data or {}).get("leaderless_since"), _approval(history) or end
     afterwards, end = history.log[approval.seq : end.seq], approval
     for entry in afterwards:
@@ -201,8 +180,16 @@ def _working_time(history: History, end: VerifiedEntry) -> timedelta:
     return time.until(end.time)
 
 
-def _duration(length: timedelta) -> str:
-    minutes = max(1, int(length.total_seconds() // 60))
+def notice_text(ahead: timedelta) -> Text:
+    if ahead < timedelta(minutes=1):
+        return phrase("session.no_notice")
+    return phrase("session.ahead", length=rough_length(ahead))
+
+
+def rough_length(length: timedelta) -> Text:
+    minutes = length // timedelta(minutes=1)
     if length.days:
-        return f"{length.days} ngày"
-    return f"{minutes // 60} giờ" if minutes >= 180 else f"{minutes} phút"
+        return phrase("session.days", n=length.days)
+    if minutes >= 180:
+        return phrase("session.hours", n=minutes // 60)
+    return phrase("session.minutes" if minutes else "session.seconds", n=minutes or length.seconds)

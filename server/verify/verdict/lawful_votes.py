@@ -4,12 +4,14 @@ import re
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
-from server.verify.answers import Ground
+from server.verify.answers import Ground, ground
+from server.verify.catalogue import Text, join, phrase
+from server.verify.chain import VerifiedEntry
 from server.verify.log.vote_history import HeldVote, History
 from server.verify.verdict.box_grounds import box_grounds, with_count
+from server.verify.verdict.lawful import rough_length
 
-# Removing this share of the voters raises a doubt even if it cannot change the result.
-LARGE_PART = 1 / 4
+LARGE_PART = 1 / 4  # of the voters
 RESEMBLING = 2 / 3  # share of common words from which two motions count as similar
 HASTY = timedelta(seconds=20)  # from opening a vote to closing it
 
@@ -54,37 +56,28 @@ def _settled(vote: HeldVote) -> bool | None:
     return tally.passed if tally.passed or tally.approve + waiting < tally.needed else None
 
 
-def _figures(vote: HeldVote) -> str:
+def _figures(vote: HeldVote) -> Text:
     if not vote.secret:
         tally = vote.count()
-        return (
-            f"{tally.approve}/{tally.base} tán thành, {tally.disapprove} không tán thành, "
-            f"cần {tally.needed}"
-        )
+        counts = {"approve": tally.approve, "disapprove": tally.disapprove}
+        return phrase("votes.figures", **counts, base=tally.base, needed=tally.needed)
     if vote.secret_in_favour is None:
-        return "bỏ phiếu kín"
-    return f"{vote.secret_in_favour}/{vote.base.size} tán thành"
+        return phrase("votes.secret")
+    return phrase("votes.secret_figures", approve=vote.secret_in_favour, base=vote.base.size)
 
 
 def _voided(vote: HeldVote, repeat: HeldVote | None) -> Ground:
     reason = str(vote.result["reason"]).rstrip(". ")
-    sentence = f"Biểu quyết “{vote.title}” bị hủy ({_figures(vote)}), lý do: “{reason}”."
+    void = phrase("votes.void", title=vote.title, figures=_figures(vote), reason=reason)
     passed, seq = _settled(vote), vote.last.seq
     if repeat is None:
-        if passed:
-            return Ground(
-                "doubt", "voided_passed", f"{sentence} Đã đủ phiếu mà không làm lại.", seq
-            )
-        return Ground("info", "voided", f"{sentence} Không biểu quyết lại.", seq)
-    again = repeat.result["sentence"]
+        return ground("votes.voided_passed" if passed else "votes.voided", seq, void=void)
     if passed is None and _turned_by_other_choices(vote, repeat):
-        turned = "Làm lại thì có người chọn khác, và điều đó quyết định kết quả"
-        if vote.cut_off.intersection(vote.base.members) - vote.counted.keys():
-            return Ground("info", "repeated", f"{sentence} {turned}: {again}.", seq)
-        return Ground("doubt", "chosen_anew", f"{sentence} {turned}: {again}.", seq)
-    if passed is None or passed == repeat.result["passed"]:
-        return Ground("info", "repeated", f"{sentence} Biểu quyết lại: {again}.", seq)
-    return Ground("doubt", "reversed", f"{sentence} Làm lại thì kết quả đảo ngược: {again}.", seq)
+        outage = vote.cut_off.intersection(vote.base.members) - vote.counted.keys()
+        key = "votes.repeated_after_outage" if outage else "votes.chosen_anew"
+    else:
+        key = "votes.repeated" if passed in (None, repeat.result["passed"]) else "votes.reversed"
+    return ground(key, seq, void=void, again=repeat.result["sentence"])
 
 
 def _turned_by_other_choices(void: HeldVote, repeat: HeldVote) -> bool:
@@ -119,24 +112,16 @@ def _asked_again(vote: HeldVote, later: Sequence[HeldVote]) -> Iterator[Ground]:
     """Reports a question that was voted on twice. Further election rounds do not count."""
     if vote.proposal.get("matter"):
         return
-    first = vote.result["sentence"]
+    first = {"title": vote.title, "first": vote.result["sentence"]}
     if again := next((other for other in later if _same_question(vote, other)), None):
-        sentence = (
-            f"“{vote.title}” được biểu quyết hai lần. Lần đầu {first}; "
-            f"lần sau {again.result['sentence']}."
-        )
-        if again.result["passed"] != vote.result["passed"]:
-            yield Ground("doubt", "reversed", sentence, again.last.seq)
-        else:
-            yield Ground("info", "repeated", sentence, again.last.seq)
+        same = again.result["passed"] == vote.result["passed"]
+        key = "votes.twice" if same else "votes.twice_reversed"
+        yield ground(key, again.last.seq, **first, again=again.result["sentence"])
     elif _is_plain(vote) and not vote.result["passed"]:
         passed = (other for other in later if other.result["passed"] and _resembles(vote, other))
         if again := next(passed, None):
-            sentence = (
-                f"Sau “{vote.title}” ({first}), chi bộ biểu quyết một nội dung gần giống: "
-                f"“{again.title}” ({again.result['sentence']})."
-            )
-            yield Ground("info", "reworded", sentence, again.last.seq)
+            second = {"other": again.title, "again": again.result["sentence"]}
+            yield ground("votes.reworded", again.last.seq, **first, **second)
 
 
 def _put_out(history: History) -> Iterator[Ground]:
@@ -149,27 +134,34 @@ def _put_out(history: History) -> Iterator[Ground]:
     for people, votes in missed.items():
         yield _missed(history, people, votes)
     named = {person for people in missed for person in people}
-    for person, entry in history.put_out.items():
-        if entry.type == "removed" and person not in named:
-            reason = str((entry.data or {})["reason"]).rstrip(". ")
-            sentence = f"Đồng chí {history.names([person])} bị mời ra khỏi buổi họp: “{reason}”."
-            yield Ground("info", "removed", sentence, entry.seq)
+    yield from (_removed(history, entry) for p, entry in history.put_out.items() if p not in named)
+
+
+def _removed(history: History, entry: VerifiedEntry) -> Ground:
+    data = entry.data or {}
+    name, back = history.names([data["person"]]), ""
+    if entry.type != "removed":
+        return ground("votes.barred", entry.seq, name=name, document=data["document"])
+    for step in (step for step in history.corrections if step.seq > entry.seq):
+        if step.type == "readmitted" and (step.data or {})["person"] == data["person"]:
+            back = phrase("votes.back", length=rough_length(step.time - entry.time))
+    reason = str(data["reason"]).rstrip(". ")
+    return ground("votes.removed", entry.seq, name=name, reason=reason, back=back)
 
 
 def _missed(history: History, people: Sequence[str], votes: Sequence[HeldVote]) -> Ground:
     entries = [history.put_out[person] for person in people]
-    words = {"removed": "bị mời ra", "standing-noted": "bị ghi là không được dự họp"}
-    how = " hoặc ".join(dict.fromkeys(words[entry.type] for entry in entries))
+    ways = {"removed" if entry.type == "removed" else "barred" for entry in entries}
     changed = [vote for vote in votes if vote.could_change(people)]
-    vote = (changed or votes)[0]
-    more = f" và {len(votes) - 1} nội dung khác" if len(votes) > 1 else ""
-    effect = "có thể làm đổi kết quả" if changed else "không đủ làm đổi kết quả"
-    sentence = (
-        f"{len(people)} đồng chí ({history.names(people)}) {how} trước khi biểu quyết "
-        f"“{vote.title}”{more}. Số phiếu ấy {effect}."
+    return ground(
+        "votes.put_out" if changed else "votes.put_out_harmless",
+        entries[0].seq,
+        count=len(people),
+        names=history.names(people),
+        how=phrase(f"votes.how_{'_'.join(sorted(ways, reverse=True))}"),
+        title=(changed or votes)[0].title,
+        more=phrase("votes.more", count=len(votes) - 1) if votes[1:] else "",
     )
-    many = len(people) > 1 and len(people) >= vote.base.size * LARGE_PART
-    return Ground("doubt" if changed or many else "info", "put_out", sentence, entries[0].seq)
 
 
 def missing_ballot_grounds(history: History) -> Iterator[Ground]:
@@ -198,36 +190,28 @@ def _marked_away(history: History, vote: HeldVote, people: list[str]) -> Ground:
     """Reports voters marked as absent during a close vote; named only if there are several."""
     several = len(people) > 1
 
-    def who(these: list[str]) -> str:
-        return f"{len(these)} đồng chí" + (f" ({history.names(these)})" if several else "")
+    def who(these: list[str]) -> dict[str, object]:
+        return {"count": len(these), "names": f" ({history.names(these)})" if several else ""}
 
     parts = []
     if gone := [person for person in people if person in vote.why_gone]:
         reasons = "; ".join(dict.fromkeys(filter(None, (vote.why_gone[person] for person in gone))))
-        parts.append(f"{who(gone)} được ghi là vừa ra về" + (f": “{reasons}”" if reasons else ""))
+        parts.append(phrase("votes.just_gone", **who(gone), reasons=reasons and f": “{reasons}”"))
     if connected := [person for person in people if person not in gone]:
-        parts.append(f"{who(connected)} đang kết nối nhưng chưa điểm danh")
-    sentence = (
-        f"Khi biểu quyết “{vote.title}”, {'; '.join(parts)}. Số phiếu ấy có thể làm đổi kết quả."
-    )
-    return Ground("doubt" if several else "info", "marked_away", sentence, vote.last.seq)
+        parts.append(phrase("votes.not_checked_in", **who(connected)))
+    key = "votes.marked_away" if several else "votes.one_marked_away"
+    return ground(key, vote.last.seq, title=vote.title, who=join(parts, "; "))
 
 
 def _not_voted(vote: HeldVote, silent: frozenset[str]) -> Ground:
     """Reports how many attendees did not vote, without names, and flags a hasty close."""
-    waiting, effect = silent & vote.here, "Số phiếu ấy có thể làm đổi kết quả."
+    waiting, seq = silent & vote.here, vote.last.seq
     if vote.lasted < HASTY and vote.could_change(waiting):
-        sentence = (
-            f"Biểu quyết “{vote.title}” đóng sau {vote.lasted.seconds} giây, khi {len(waiting)} "
-            f"đồng chí có mặt chưa biểu quyết. {effect}"
-        )
-        return Ground("doubt", "closed_early", sentence, vote.last.seq)
-    away = len(silent - waiting)
-    held = ", bị ngắt cuộc gọi" if silent & (vote.callers_barred | vote.callers_kept_out) else ""
-    why = f", trong đó {away} người mất kết nối{held} hoặc đã rời buổi họp" if away else ""
-    outcome = "có kết quả" if vote.for_names else "không được thông qua"
-    sentence = (
-        f"“{vote.title}” {outcome} khi {len(silent)} đồng chí dự họp không biểu "
-        f"quyết{why}. {effect}"
+        figures = {"seconds": vote.lasted.seconds, "count": len(waiting)}
+        return ground("votes.closed_early", seq, title=vote.title, **figures)
+    away, held = len(silent - waiting), silent & (vote.callers_barred | vote.callers_kept_out)
+    why = phrase("votes.away_or_held" if held else "votes.away", count=away) if away else ""
+    outcome = phrase("votes.decided" if vote.for_names else "votes.lost")
+    return ground(
+        "votes.not_voted", seq, title=vote.title, outcome=outcome, count=len(silent), why=why
     )
-    return Ground("info", "not_voted", sentence, vote.last.seq)

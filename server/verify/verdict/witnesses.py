@@ -12,14 +12,7 @@ from voting.kinds import ONE_ROOM
 
 MAX_NAMED = 2  # members in a fact
 VOTE_FACTS = 2  # of the four
-_OWN_HEADLINE = (
-    "disputed",
-    "dispute_upheld",
-    "alone",
-    "replaced_decided",
-    "hands_decided",
-    "unable_decided",
-)
+_OWN_HEADLINE = ("disputed", "dispute_upheld", "alone", "replaced_decided", "hands_decided")
 # The codes of the grounds that an answer's sentence repeats.
 _UNFOLDED = {
     "open": (
@@ -60,6 +53,7 @@ def witnesses_answer(
     states = list(_states(outside, votes, max([0, *missing]), keys))
     of_votes = [row for vote in weighed for row in vote.grounds]
     explained = {("not_voted", row.seq) for row in of_votes if row.code == "unable_decided"}
+    explained |= {("not_voted", vote.seq) for vote in votes if vote.stands_on_confirmed}
     grounds = worst_first(
         [
             *disputes(outside),
@@ -71,8 +65,8 @@ def witnesses_answer(
             *_indirect(outside),
         ]
     )
-    if grounds[0].tone in ("bad", "doubt"):
-        tone, sentence, why = grounds[0].tone, grounds[0].sentence, alarmed(grounds).headline
+    if (tone := grounds[0].tone) in ("bad", "doubt"):
+        sentence, why = grounds[0].sentence, alarmed(grounds).headline
         headline = _words("headline_alarmed", why=why, confirmed=confirmed, attended=attended)
     else:
         tone, why = states[0].tone, _words("headline_offline")

@@ -11,7 +11,8 @@ from tests.support.meeting import Meeting, convened
 
 
 def chapters(meeting: Meeting) -> list[Chapter]:
-    return chapters_of(meeting.state.session, [entry.logged() for entry in meeting.entries])
+    log = [entry.logged() for entry in meeting.entries]
+    return chapters_of(meeting.state.session, log, answers(meeting).points)
 
 
 def at_vote(meeting: Meeting, *present: str) -> Meeting:
@@ -32,15 +33,15 @@ def test_removal_and_voided_vote_are_incidents_before_the_repeated_vote() -> Non
     roll, *items, removal, voided, vote = chapters(meeting)
     assert (roll.kind, {item.kind for item in items}) == ("roll", {"item"})
     assert (removal.kind, voided.kind) == ("incident", "incident")
-    assert removal.title == "Mời đồng chí Đảng viên 07 rời phòng họp"
-    assert (voided.figures, voided.note) == ("Lúc hủy 3/7", "“Lỗi đường truyền”")
+    assert "(Đảng viên 07) bị mời ra" in removal.title
+    assert "(3/7 tán thành, 3 không tán thành, cần 4), lý do: “Lỗi đường truyền”" in voided.title
     assert (vote.outcome, vote.figures) == ("passed", "5/7, cần 4")
     assert (vote.at, vote.until) == (meeting.state.motions["m2"].opened_at, meeting.state.time)
 
 
 def test_recess_is_a_chapter_that_interrupts_its_item() -> None:
     steps = "report, at 19:40, recess, at 19:50, resume, at 20:00, recess, at 20:05, abandon"
-    parts = chapters(after(steps))[1:]
+    parts = [part for part in chapters(after(steps)) if part.kind == "item"]
     assert [part.title.split(".")[0] for part in parts] == ["1", "Nghỉ giải lao"] * 2
     times = [clock(time) for time in ("19:30", "19:40", "19:50", "20:00", "20:05")]
     assert [part.at for part in parts] == times[:-1]
@@ -62,7 +63,7 @@ def test_attendance_counts_members_and_the_roll_call_counts_voters() -> None:
     meeting = Meeting(replace(summons, roster=tuple(roster), eligibility=eligibility))
     cast(at_vote(meeting, *ALL[:5], "p08", "p09", "p10").open_vote(), split(5, 5))
     meeting.cast("p10", "approve").give("p01", "close-vote", motion="m1")
-    meeting.give("p01", "announce", motion="m1").to_agreement().give("p01", "close")
+    meeting.give("p01", "announce", motion="m1").wait(90 * 60).to_agreement().give("p01", "close")
 
     figures = compute_figures(meeting.state).figures
     assert (figures.attended, figures.expected) == (7, 8)

@@ -140,7 +140,7 @@ def opponents_off_the_register(_: bool) -> Meeting:
 ANSWERED: dict[str, tuple[Callable[[bool], Meeting], list[str], str]] = {
     "invented session": (ballot_for_silent_member, [], "open"),
     "link of a member without a device": (ballot_for_silent_member, ALL[:6], "open"),
-    "supporters cut off": (supporters_cut_off, ALL, "doubt"),
+    "supporters cut off": (supporters_cut_off, ALL, "open"),
     "supporters cut off, and silent": (supporters_cut_off, ALL[:5], "open"),
     "false register": (opponents_off_the_register, ALL[:5], "good"),
     "two counters agree": (paper_count, ALL, "good"),

@@ -1,12 +1,12 @@
 """Tests the verdict on lawfulness: permit, opening time, quorum and manipulated votes."""
 
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from datetime import timedelta
 
 import pytest
 
 from server.base.times import to_text
-from server.verify.answers import Answer, Ground
+from server.verify.answers import Answers, Ground
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.log.vote_history import read_history
@@ -66,7 +66,7 @@ def test_missing_or_expired_permit_is_flagged(change, code: str, tone: str):
 @pytest.mark.parametrize(("came", "tone"), [(3, "doubt"), (4, "good")])
 def test_verdict_doubts_quorum_of_exactly_half_even_if_cells_rule_allows_it(came: int, tone: str):
     m = Meeting(convened(official=6, items=AGENDA[:1], rules={"quorum.roll_call_half": False}))
-    m.gather(*people(1, came)).open().roll_call().to_items().item("i1")
+    m.gather(*people(1, came)).open().roll_call().to_items().item("i1").wait(90 * 60)
     m.give("p01", "finish-item", item="i1").give("p01", "conclude", text="Xong.")
     m.give("p01", "read-minutes").give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash)
     lawful = answers(m.give("p01", "close")).lawful
@@ -75,8 +75,8 @@ def test_verdict_doubts_quorum_of_exactly_half_even_if_cells_rule_allows_it(came
     assert f"{came} trong 6 đồng chí được biểu quyết có mặt" in ground.sentence
 
 
-def decided(m: Meeting, choices: dict[str, str], after: float = 60) -> Answer:
-    return answers(announced(cast(m.open_vote(), choices).wait(after))).lawful
+def decided(m: Meeting, choices: dict[str, str], after: float = 60) -> Answers:
+    return answers(announced(cast(m.open_vote(), choices).wait(after)))
 
 
 @pytest.mark.parametrize(
@@ -92,9 +92,9 @@ def test_marking_members_gone_just_before_narrow_vote_is_flagged(gone, yes, minu
     m = seven(in_room=ALL[-gone:])
     for person in ALL[-gone:]:
         m.give("p03", "mark-absent", person=person, with_reason=False, reason="")
-    lawful = decided(m.wait(60 * minutes), split(yes, 7 - gone))
-    assert lawful.tone == tone
-    codes = [ground.code for ground in lawful.grounds if "đổi kết quả" in ground.sentence]
+    verdict = decided(m.wait(60 * minutes), split(yes, 7 - gone))
+    assert verdict.lawful.tone == tone
+    codes = [ground.code for ground in verdict.points if ground.affects == "result"]
     assert codes == ([code] if code else [])
 
 
@@ -104,22 +104,23 @@ def test_connected_members_marked_absent_are_flagged_by_name():
         m.check_in(person)
     for person in ALL[5:]:
         m.give("p03", "mark-absent", person=person, with_reason=False, reason="")
-    lawful = decided(m.give("p01", "finish-roll-call").to_items().to_vote(), split(2, 5))
+    lawful = decided(m.give("p01", "finish-roll-call").to_items().to_vote(), split(2, 5)).lawful
     assert lawful.headline == "Có người bị ghi là vắng"
     assert "Đảng viên 06, Đảng viên 07" in lawful.sentence
 
 
 def test_vote_closed_before_decisive_members_could_vote_is_flagged():
-    lawful = decided(seven(), split(1, 4), after=0)
+    lawful = decided(seven(), split(1, 4), after=0).lawful
     assert (lawful.tone, lawful.headline) == ("doubt", "Biểu quyết đóng sớm")
     assert "sau 5 giây, khi 3 đồng chí có mặt chưa biểu quyết" in lawful.sentence
-    assert decided(seven(), split(1, 4)).tone == decided(seven(), split(4, 4), 0).tone == "good"
+    assert decided(seven(), split(1, 4)).lawful.tone == "good"
+    assert decided(seven(), split(4, 4), 0).lawful.tone == "good"
 
 
 def test_verdict_stays_lawful_and_counts_disconnected_voters_without_names():
-    lawful = decided(seven().drop("p06", "p07"), split(2, 5), after=0)
-    note = ground_of(lawful, "not_voted")
-    assert (lawful.tone, note.tone) == ("good", "info")
+    verdict = decided(seven().drop("p06", "p07"), split(2, 5), after=0)
+    note = ground_of(verdict.witnesses, "not_voted")
+    assert (verdict.lawful.tone, note.tone) == ("good", "info")
     assert "2 người mất kết nối" in note.sentence
     assert "Đảng viên" not in note.sentence
 
@@ -173,7 +174,7 @@ def test_verdict_does_not_name_single_departed_member():
     m = seven(in_room=["p07"]).give(
         "p03", "mark-absent", person="p07", with_reason=False, reason=""
     )
-    assert "Đảng viên" not in ground_of(decided(m, split(3, 6)), "marked_away").sentence
+    assert "Đảng viên" not in ground_of(decided(m, split(3, 6)).witnesses, "marked_away").sentence
 
 
 @pytest.mark.parametrize(("dropped", "tone"), [("p05", "info"), ("p01", "doubt")])
@@ -188,3 +189,13 @@ def test_repeated_vote_is_not_doubted_if_non_voter_had_been_disconnected(dropped
 def test_verdict_omits_signature_counts_of_zero():
     m = Meeting(convened(mode="in_room")).gather().open().roll_call()
     assert not [ground for ground in answers(m).intact.grounds if " 0 " in f" {ground.sentence}"]
+
+
+@pytest.mark.parametrize(("minutes", "points"), [(16, ["session.short"]), (90, [])])
+def test_length_is_a_matter_of_procedure_and_dissent_is_no_point(minutes, points):
+    m = Meeting(convened(official=7, probationary=0)).gather().open().roll_call().to_items()
+    m.wait(60 * minutes).to_vote().voted(**split(4))
+    m.give("p07", "reserve-opinion", item="i2", text="Tôi bảo lưu.")
+    verdict = answers(m.to_close(), confirmed(*ALL))
+    assert [point.key for point in verdict.points] == points
+    assert (verdict.lawful.tone, verdict.witnesses.tone) == ("doubt" if points else "good", "good")

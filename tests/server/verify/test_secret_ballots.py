@@ -80,7 +80,7 @@ def test_an_honest_election_verifies_and_is_recounted(tmp_path: Path, capsys) ->
 
 def test_verdict_shows_secret_votes_turnout_result_and_checks() -> None:
     verdict = answers(elected())
-    assert (verdict.lawful.tone, verdict.intact.tone) == ("good", "good")
+    assert ([point.code for point in verdict.points], verdict.intact.tone) == (["short"], "good")
     box = verdict.votes[-1].box
     assert box
     assert (box.voted, box.invalid, box.opened_by) == (4, 1, "Đảng viên 04, Đảng viên 05")

@@ -100,7 +100,8 @@ def two_in_favour(m: Meeting) -> Meeting:
 
 
 def test_verdict_says_that_result_and_quorum_depend_on_a_caller() -> None:
-    m = announced(press(two_in_favour(with_callers("p04", browsers="p01 p03")), "p04", "approve"))
+    m = with_callers("p04", browsers="p01 p03").wait(90 * 60)
+    m = announced(press(two_in_favour(m), "p04", "approve"))
     verdict = answers(m, recording=manifest(["p01", "p03"], ["p01", "p03", "p04"]))
     (vote,) = verdict.votes
     assert (vote.signed, vote.by_telephone, vote.by_hand, vote.unseen) == (2, 1, 0, 0)
@@ -139,14 +140,14 @@ def test_decisive_caller_held_for_a_barred_matter_is_noted_as_such() -> None:
 def test_ended_call_of_a_member_who_stays_by_browser_is_no_doubt() -> None:
     m = with_callers("p04", browsers="p01 p02 p03 p04")
     m.give("p01", "end-call", **call(m, "p04")).give("p04", "leave")
-    assert answers(announced(two_in_favour(m))).lawful.tone == "good"
+    assert answers(announced(two_in_favour(m.wait(90 * 60)))).lawful.tone == "good"
 
 
 def test_waiting_caller_who_is_taken_off_the_roster_is_no_doubt() -> None:
     m = dial(meeting(rules=TELEPHONE_RULING).gather("p01", "p02", "p03"), "p05")
     m.append([amendment(m.state, {"p05": None})], "p01")
     m.open().roll_call().to_items().to_vote()
-    assert answers(announced(two_in_favour(m))).lawful.tone == "good"
+    assert answers(announced(two_in_favour(m.wait(90 * 60)))).lawful.tone == "good"
 
 
 @pytest.mark.parametrize(("by_chair", "code"), [(False, "repeated"), (True, "chosen_anew")])

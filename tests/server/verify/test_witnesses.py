@@ -66,7 +66,7 @@ def test_many_votes_are_summed_up_with_the_weakest():
     assert [fact.value for fact in facts] == values
 
 
-@pytest.mark.parametrize(("yes", "tone"), [(3, "doubt"), (1, "good"), (4, "good")])
+@pytest.mark.parametrize(("yes", "tone"), [(3, "open"), (1, "good"), (4, "good")])
 def test_members_who_could_not_vote_colour_only_a_result_that_they_could_change(yes, tone):
     m = seven().drop("p06", "p07").voted(**split(yes, 5)).to_close()
     verdict = answers(m, pressed(m))
@@ -74,7 +74,7 @@ def test_members_who_could_not_vote_colour_only_a_result_that_they_could_change(
     assert "not_voted" not in [row.code for row in verdict.points]
 
 
-@pytest.mark.parametrize(("unable", "tone"), [([], "good"), (["session"], "doubt"), (None, "open")])
+@pytest.mark.parametrize(("unable", "tone"), [([], "good"), (["session"], "open"), (None, "open")])
 def test_absent_member_says_whether_they_were_kept_away(unable, tone):
     m = meeting().gather(*people(1, 4)).open().roll_call().to_items().to_vote()
     m.voted(**split(2, 4)).to_close()

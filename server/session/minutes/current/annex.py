@@ -33,7 +33,7 @@ from server.session.minutes.numbers import cited_number
 from server.session.minutes.phrases import group_hex_digits
 from server.session.minutes.table_layout import document_table
 from server.session.record.people import Person
-from server.session.record.periods import Period, duration, within
+from server.session.record.periods import Period, duration
 from server.session.record.record import SessionRecord
 
 _NOT_ATTENDED = {
@@ -123,9 +123,7 @@ def recording_faults(facts: SessionFacts) -> Iterator[str]:
         reason = gap.reason or say("recordings.gap.unknown")
         stopped = text("gap", when=closed_period_text(period), reason=reason)
         yield joined(stopped, during_votes(record, period))
-    recorded = [*record.recorded("sound"), *record.recorded("picture")]
-    lacking = [key for key, vote in record.votes.items() if not within(recorded, [vote.period])]
-    if lacking and not record.state.convened.one_room:
+    if lacking := record.unrecorded_votes:
         yield text("votes_unrecorded", votes=vote_names(record, lacking))
 
 

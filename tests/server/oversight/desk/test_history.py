@@ -12,7 +12,7 @@ from python_calamine import CalamineWorkbook
 
 from server.base.times import VIETNAM
 from server.oversight.desk import sheets
-from server.oversight.desk.api import AnomalyThresholds, find_anomalies
+from server.oversight.desk.anomalies import AnomalyThresholds, find_anomalies
 from server.oversight.desk.figures import StoredFigures, compute_figures
 from server.oversight.desk.models import SessionFigures
 from tests.server.oversight.portal.grants import standing

@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from server.oversight.desk.api import AnomalyThresholds, find_anomalies
+from server.oversight.desk.anomalies import AnomalyThresholds, find_anomalies
 from server.oversight.desk.figures import compute_figures
 from server.oversight.desk.models import SessionSummary
 from server.oversight.desk.sheets import rows_of
