@@ -9,8 +9,8 @@ from tests.support.installations import SESSION
 
 TIMEOUT_MS = 180_000
 VOTES = ".chapters .vote button"
-SECONDS_TO_OPEN = f"""() => document.querySelectorAll('.answer .headline').length === 3
-  && document.querySelector('{VOTES}') && performance.now() / 1000"""
+SECONDS_TO_OPEN = """() => document.querySelectorAll('.answer .headline').length === 3
+  && document.querySelector('[aria-label="Điểm cần lưu ý"]') && performance.now() / 1000"""
 # The player is paused before the press, so any sound is that of the chapter.
 SECONDS_TO_SOUND = """(button, timeout) => new Promise((resolve, reject) => {
   const pressed = performance.now(), positions = new Map();
@@ -50,6 +50,8 @@ async def time_dossier(url: str, cookie: str, runs: int) -> dict[str, list[float
 
 
 async def _hear_votes(page: Page) -> list[float]:
+    await page.get_by_role("tab", name="Bản ghi").click()
+    await page.locator(VOTES).first.wait_for()
     *earlier, last = await page.locator(VOTES).all()
     await last.click()
     seconds = []

@@ -19,14 +19,19 @@ async def test_dossier_verdict_warnings_and_next_step_show_without_scrolling() -
             intact = page.get_by_role("region", name="Còn nguyên vẹn?")
 
             await page.goto("/ho-so/s1")
-            for words in ("Đúng", "Nguyên vẹn", "22/27 người dự họp", "“Có người ngoài”"):
+            for words in ("Đúng", "Nguyên vẹn", "22/27 người dự họp", "1 điểm cần lưu ý"):
                 await expect(page.get_by_text(words, exact=True)).to_be_in_viewport()
             await expect(step).to_have_text("Nghe các điểm chính (3 phút)")
             assert await page.evaluate("document.documentElement.scrollHeight") == 768
             ground = intact.get_by_text("Nhật ký buổi họp liền mạch").last
             await expect(ground).to_be_hidden()
-            await intact.get_by_role("button").click()
+            await intact.get_by_text("Chi tiết kỹ thuật").click()
             await expect(ground).to_be_visible()
+
+            await page.get_by_role("button", name="Nghe lúc").click()
+            await page.get_by_role("button", name="Xét báo cáo của chi bộ").click()
+            position = page.get_by_label("Vị trí trong bản ghi")
+            await expect(position).to_have_attribute("aria-valuetext", re.compile("20:00:"))
 
             await page.goto("/ho-so/khong-toan-ven")
             for words in ("không khớp mã niêm phong", "khác phiếu trong nhật ký"):

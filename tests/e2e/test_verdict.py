@@ -88,7 +88,7 @@ async def officer_reads(pair: Pair, name: str, expected: Mapping[str, list[str]]
         for question, (headline, *sentences) in expected.items():
             card = officer.page.get_by_role("region", name=question)
             await expect(card.get_by_text(headline, exact=True)).to_be_in_viewport()
-            unfolded = card.or_(officer.page.get_by_role("region", name="Điều cần xem"))
+            unfolded = card.or_(officer.page.get_by_role("region", name="Điểm cần lưu ý"))
             for words in sentences:
                 await expect(unfolded.get_by_text(words).first).to_be_visible()
         await officer.look(f"verdict-{name}")
@@ -109,7 +109,7 @@ async def test_officer_is_warned_of_altered_rules_and_only_one_recorded_attendee
         "Lò Văn Sáu thành Đảng viên 06; Vi Thị Bảy thành Đảng viên 07",
         "Có chi bộ khác trùng tên",
     ]
-    alone = ["Chỉ có lời của chi bộ", "0/7 người có hình, 1/7 có tiếng"]
+    alone = ["Chỉ có lời của chi bộ; 0/7 xác nhận", "0/7 người có hình, 1/7 có tiếng"]
     await officer_reads(pair, "alone", {LAWFUL: lawful, **UNCHANGED, WITNESSES: alone})
 
 
@@ -121,7 +121,10 @@ async def test_officer_is_warned_of_replaced_ballot_and_removed_members(pair: Pa
 
     await reported(pair, vote, mode="online")
     lawful = ["Có người không được dự", "(Đảng viên 05, Đảng viên 06, Đảng viên 07) bị mời ra"]
-    replaced = ["Có phiếu bị đảo", "đã đảo phiếu của đồng chí Đảng viên 04 và làm đổi kết quả"]
+    replaced = [
+        "Có phiếu bị đảo; 0/7 xác nhận",
+        "đã đảo phiếu của đồng chí Đảng viên 04 và làm đổi kết quả",
+    ]
     await officer_reads(pair, "replaced", {LAWFUL: lawful, **UNCHANGED, WITNESSES: replaced})
 
 
@@ -135,7 +138,10 @@ async def test_officer_is_warned_of_in_room_hand_votes_of_members_listed_as_far_
 
     await reported(pair, vote, ["p01", "p03"], room)
     lawful = ["Cần xem điều kiện họp", "nhưng 5 người trong số đó dự tại phòng họp"]
-    hands = ["Chỉ có lời thư ký", "5/7 ý kiến do thư ký ghi, phòng họp không được ghi lại"]
+    hands = [
+        "Chỉ có lời thư ký; 0/7 xác nhận",
+        "5/7 ý kiến do thư ký ghi, phòng họp không được ghi lại",
+    ]
     await officer_reads(pair, "hands", {LAWFUL: lawful, **UNCHANGED, WITNESSES: hands})
 
 
@@ -159,6 +165,7 @@ async def test_officer_is_warned_of_result_reversed_by_revote_though_members_con
         "Kết quả bị đảo khi làm lại",
         "3/7 tán thành, 4 không tán thành",
         "(Đảng viên 06, Đảng viên 07) bị ghi là không được dự họp",
+        "trong khi quy định ít nhất 90 phút",
     ]
-    by_cell = ["Cần hỏi lại", "trong khi quy định ít nhất 90 phút. Mời gọi vài đảng viên"]
+    by_cell = ["0/7 đảng viên dự họp"]
     await officer_reads(pair, "repeated", {LAWFUL: lawful, **UNCHANGED, WITNESSES: by_cell})

@@ -289,6 +289,7 @@ async def the_officer_looks(meeting: Meeting) -> None:
     await the_rest_is_fetched(officer)
     await officer.look("15-dossier")
     await expect(officer.page.get_by_text("Có chỗ sai lệch")).to_have_count(0)
+    await officer.page.get_by_role("tab", name="Bản ghi").click()
     await officer.page.locator(".chapters .vote button").first.click()
     await officer.press("Xét báo cáo của chi bộ")  # the recent sign-in is proof enough
     await officer.page.wait_for_function(PLAYING)

@@ -13,7 +13,7 @@ const calm = {
 };
 const act = (more: Partial<Situation>) =>
   nextStep({ ...calm, answers: verdict().answers, ...more }).act;
-const doubt: Answer = { tone: 'doubt', headline: '', sentence: '', grounds: [] };
+const doubt: Answer = { ...verdict().answers!.lawful, tone: 'doubt' };
 
 test('nothing is offered before the verdict is there', () => {
   expect(act({ answers: null, toRemind: 3 })).toBe('wait');

@@ -1,8 +1,9 @@
-<!-- One of the three answers: a headline, a sentence, and its grounds. A warning is never folded. -->
+<!-- One of the three answers: a headline, a sentence, its facts, and its grounds in a fold. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Answer } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import Technical from '$lib/ui/Technical.svelte';
   import { answers } from '$texts/vi/answers';
   import Grounds from './Grounds.svelte';
   import ToneIcon from './ToneIcon.svelte';
@@ -13,23 +14,37 @@
     answer: Answer;
     /** What can be done about it. */
     children?: Snippet;
+    /** Stands in the fold. */
+    details?: Snippet;
   }
-  let { question, answer, children }: Props = $props();
+  let { question, answer, children, details }: Props = $props();
   const t = texts(answers);
   const rest = $derived(answer.grounds.filter((one) => !answer.sentence.includes(one.sentence)));
   const folded = $derived(rest.filter((one) => !warns(one)));
 </script>
 
 <section class="answer tone-{answer.tone}" aria-label={t(question)}>
-  <h2>{t(question)}</h2>
-  <p class="headline"><ToneIcon tone={answer.tone} size={26} />{answer.headline}</p>
-  <p class="sentence">{answer.sentence}</p>
+  <header>
+    <ToneIcon tone={answer.tone} pending={answer.pending} size={26} />
+    <div>
+      <h2>{t(question)}</h2>
+      <b class="headline">{answer.headline}</b>
+      <p class="sentence">{answer.sentence}</p>
+    </div>
+  </header>
   <Grounds grounds={rest.filter(warns)} />
-  {#if folded.length}
-    <details>
-      <summary>{t('grounds', { n: folded.length })}</summary>
-      <Grounds grounds={folded} />
-    </details>
+  {#if answer.facts.length}
+    <dl>
+      {#each answer.facts as { label, value }, i (i)}
+        <div>
+          <dt>{label}</dt>
+          <dd>{value}</dd>
+        </div>
+      {/each}
+    </dl>
+  {/if}
+  {#if folded.length || details}
+    <Technical>{@render details?.()}<Grounds grounds={folded} /></Technical>
   {/if}
   {@render children?.()}
 </section>
@@ -37,39 +52,50 @@
 <style>
   .answer {
     min-width: 0;
-    padding: 12px 20px;
+    padding: 10px 16px;
     border: 1px solid var(--line);
     border-radius: var(--r-card);
     background: var(--surface);
+    font-size: 1rem;
+    line-height: 1.4;
     overflow-wrap: anywhere;
   }
-  h2 {
-    font-size: 1rem;
-    font-weight: 600;
-    color: var(--ink-2);
+  .answer > :global(details:last-child:not([open])) {
+    margin-bottom: -10px;
   }
-  .headline {
+  header {
     display: flex;
     align-items: center;
-    gap: 8px;
-    font-size: 1.4375rem;
-    font-weight: 700;
-    line-height: 1.35;
+    gap: 10px;
   }
-  .sentence {
-    margin-top: 2px;
-    font-size: 1.0625rem;
-    line-height: 1.4;
-  }
-  details:last-child:not([open]) {
-    margin-bottom: -12px;
-  }
-  summary {
-    padding: 10px 0;
+  h2 {
+    display: inline;
     font-size: 1rem;
-    font-weight: 600;
+    font-weight: 400;
+  }
+  .headline {
+    display: inline-block;
+    font-size: 1.1875rem;
+    font-weight: 700;
+  }
+  .sentence,
+  dt {
     color: var(--ink-2);
-    cursor: pointer;
+  }
+  dl {
+    margin: 8px 0 0;
+    padding-top: 6px;
+    border-top: 1px solid var(--line);
+  }
+  dl div {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: 12px;
+    padding: 2px 0;
+  }
+  dd {
+    margin: 0 0 0 auto;
+    text-align: right;
   }
   .tone-good .headline {
     color: var(--ok);

@@ -10,7 +10,12 @@ export const warns = ({ tone }: Pick<Ground, 'tone'>) => tone === 'bad' || tone 
 export function concernsOf(answers: Answers | null): Question[] {
   if (!answers) return [];
   const having = (tone: Answer['tone']) => QUESTIONS.filter((one) => answers[one].tone === tone);
-  return [...having('bad'), ...having('doubt'), ...having('open').filter((q) => q === 'intact')];
+  const matters = (question: Question) =>
+    question === 'intact' ||
+    answers.points.some(
+      (point) => point.question === question && (point.affects || point.tone === 'open'),
+    );
+  return [...having('bad'), ...having('doubt'), ...having('open').filter(matters)];
 }
 
 export interface Situation {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { get } from '$lib/api/client';
-  import type { VoteWitnesses } from '$lib/api/types';
+  import type { Ground, VoteWitnesses } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/state/resource.svelte';
   import { router } from '$lib/browser/router.svelte';
@@ -25,11 +25,12 @@
   import Films from '$features/recordings/playback/Films.svelte';
   import { Viewing } from '$features/recordings/playback/viewing.svelte';
   import { minutesOf } from '$features/recordings/playback/chapters';
-  import Grounds from '$features/verify/Grounds.svelte';
-  import AnswerStrip from './AnswerStrip.svelte';
+  import Attendance from '$features/recordings/attendance/Attendance.svelte';
+  import { momentOf } from '$features/recordings/playback/link';
+  import Answers from './Answers.svelte';
   import DossierHeader from './DossierHeader.svelte';
   import OtherTasks from './OtherTasks.svelte';
-  import { warningsOf } from './summary';
+  import Points from './Points.svelte';
   import { groupDocuments } from './documents';
   import ReportDocuments from './ReportDocuments.svelte';
   import Remind from './Remind.svelte';
@@ -55,16 +56,29 @@
   let reviewing = $state<'accept' | 'return' | null>(null);
   let lacking = $state('');
 
-  const TABS = ['ban-ghi', 'bieu-quyet', 'van-ban', 'nhan-xet', 'viec-khac'] as const;
+  const TABS = [
+    'tong-quan',
+    'ban-ghi',
+    'co-mat',
+    'bieu-quyet',
+    'van-ban',
+    'nhan-xet',
+    'viec-khac',
+  ] as const;
   const part = $derived(new URLSearchParams(router.search).get('phan'));
+  const first = $derived(momentOf(router.search) ? 'ban-ghi' : 'tong-quan');
   const tab = $derived(
-    part === 'xac-nhan' ? 'bieu-quyet' : (TABS.find((name) => name === part) ?? 'ban-ghi'),
+    part === 'xac-nhan' ? 'bieu-quyet' : (TABS.find((name) => name === part) ?? first),
   );
   function show(name: (typeof TABS)[number] | 'xac-nhan') {
     router.go(`${router.path}?phan=${name}`, { replace: true });
   }
 
-  const logged = resource(() => get(`${base}/chapters`));
+  const verified = resource(() => get(`${base}/verdict`));
+  /** The chapters include the verdict's points, so they follow it. */
+  const moments = $derived(verified.value?.answers?.points.flatMap(({ at }) => at ?? []).join());
+  const checked = $derived(!!verified.value || !!verified.error);
+  const logged = resource(() => (moments || checked ? get(`${base}/chapters`) : null));
   const viewing = new Viewing(
     () => base,
     () => logged.value?.chapters ?? [],
@@ -87,7 +101,6 @@
   }
 
   const unrecorded = $derived(dossier?.report.mode === 'in_room');
-  const verified = resource(() => get(`${base}/verdict`));
   const RENEWED_AFTER_MS = 3_600_000; // the server checks an older verdict again once it is opened
   verified.poll(() => {
     const verdict = verified.value;
@@ -100,7 +113,6 @@
     return (verdict.unchecked > 0 || !!sampling || old) && 15_000;
   });
   const answers = $derived(verified.value?.answers ?? null);
-  const warnings = $derived(answers ? warningsOf(answers) : []);
   // Late speech may have arrived since the verdict was made.
   $effect(() => {
     if (player?.recording.marks.some((mark) => mark.kind === 'late')) void verified.reload();
@@ -115,10 +127,12 @@
   const documents = $derived(groupDocuments(dossier?.documents ?? []));
   const addendum = $derived(documents.find((paper) => paper.kind === 'addendum')?.page);
   const tabs = $derived([
+    { value: 'tong-quan', label: say('overview') },
     { value: 'ban-ghi', label: t(unrecorded ? 'dossier.session' : 'dossier.recording') },
+    { value: 'co-mat', label: say('attendance') },
     { value: 'bieu-quyet', label: t('dossier.votes', { n: answers?.votes.length ?? '' }) },
     { value: 'van-ban', label: t('dossier.documents', { n: documents.length }) },
-    { value: 'nhan-xet', label: t('dossier.findings'), mark: findings?.anomalies() },
+    { value: 'nhan-xet', label: t('dossier.findings') },
     { value: 'viec-khac', label: t('dossier.other') },
   ] as const);
 
@@ -163,6 +177,18 @@
     viewing.playFrom(
       viewing.points.find((point) => point.motion === motion)?.from ?? Date.parse(at),
     );
+  }
+
+  function playPoint(at: string) {
+    const time = Date.parse(at);
+    show('ban-ghi');
+    viewing.playFrom(viewing.points.find((point) => point.at === time)?.from ?? time);
+  }
+
+  async function remarkOn({ at, sentence }: Ground) {
+    show('nhan-xet');
+    await tick();
+    findings?.remarkOn({ at: unrecorded ? null : at, sentence });
   }
 
   async function take(act: Step['act']) {
@@ -212,11 +238,39 @@
     <Tabs label={t('dossier.tabs')} tabs={[...tabs]} bind:value={() => tab, show} panel="dossier" />
   </DossierHeader>
   <main class="dossier">
-    <AnswerStrip {base} {verified} onwitnesses={showWitnesses} />
     <div id="dossier-{tab}" role="tabpanel" aria-labelledby="dossier-tab-{tab}">
+      {#if tab === 'tong-quan'}
+        <Answers {base} {verified} onwitnesses={showWitnesses} />
+        {#if answers}
+          <Points
+            points={answers.points}
+            onplay={canListen ? playPoint : undefined}
+            onremark={dossier.read_only ? undefined : remarkOn}
+          >
+            {#if addendum}
+              <Button
+                small
+                onclick={() => (reading = { url: addendum.url, name: t('after.kind.addendum') })}
+              >
+                {t('dossier.addendum')}
+              </Button>
+            {/if}
+            {#if findings?.explained()}
+              <Button small onclick={() => show('nhan-xet')}>{t('dossier.explained')}</Button>
+            {/if}
+            {#if findings?.petitions() && !dossier.read_only}
+              <Button small kind="quiet" onclick={() => show('nhan-xet')}>
+                {say('points.petitions', { n: findings.petitions() })}
+              </Button>
+            {/if}
+          </Points>
+        {/if}
+      {/if}
       <Viewer
         {viewing}
-        panelOnly={unrecorded || !(tab === 'ban-ghi' || (tab === 'nhan-xet' && player))}
+        compact={tab === 'co-mat'}
+        panelOnly={unrecorded ||
+          !(tab === 'ban-ghi' || tab === 'co-mat' || (tab === 'nhan-xet' && player))}
       >
         {#snippet offer()}
           {#if situation.unheard && (step.act !== 'listen' || dossier.state !== 'received' || dossier.read_only)}
@@ -227,30 +281,12 @@
         {/snippet}
         {#if tab === 'ban-ghi'}
           <Contents {viewing} {unrecorded}>
-            {#if warnings.length}
-              <section class="warnings" aria-label={say('warnings')}>
-                <Grounds grounds={warnings} />
-              </section>
-            {/if}
             {#if unrecorded}<p class="hint meta">{course('room.unrecorded')}.</p>{/if}
-            {#if addendum}
-              <p class="hint">
-                <Button
-                  small
-                  onclick={() => (reading = { url: addendum.url, name: t('after.kind.addendum') })}
-                >
-                  {t('dossier.addendum')}
-                </Button>
-              </p>
-            {/if}
-            {#if findings?.explained()}
-              <p class="hint">
-                <Button small onclick={() => show('nhan-xet')}>{t('dossier.explained')}</Button>
-              </p>
-            {/if}
             {#if logged.error}<div class="hint"><ErrorText text={logged.error} /></div>{/if}
             {#if player && !player.able}<Films {base} onplay={() => viewing.pause()} />{/if}
           </Contents>
+        {:else if tab === 'co-mat'}
+          <Attendance {viewing} {unrecorded} />
         {:else if tab === 'bieu-quyet'}
           {#if answers}<Votes
               votes={answers.votes}
@@ -331,13 +367,13 @@
     padding: 16px var(--side);
     border-top: 1px solid var(--line);
   }
-  .warnings,
   .hint {
     padding: 6px 16px;
     border-bottom: 1px solid var(--line);
   }
-  .warnings {
-    background: var(--warn-tint);
+  /* The viewer stays mounted, so that the player keeps its position. */
+  #dossier-tong-quan > :global(.viewer) {
+    display: none;
   }
   .documents {
     padding: 0 20px;

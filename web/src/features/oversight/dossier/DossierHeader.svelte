@@ -60,6 +60,9 @@
     align-self: stretch;
     border: 0;
   }
+  header :global([role='tab']) {
+    padding-inline: 10px;
+  }
   @media (max-width: 599px) {
     header {
       column-gap: 12px;
@@ -73,20 +76,17 @@
       font-size: 0;
     }
     header :global([role='tablist']) {
+      flex-wrap: wrap;
       width: 100%;
     }
     header :global([role='tab']) {
-      flex: 1 1 min-content;
+      flex: 1 1 4.75rem;
+      justify-content: center;
       gap: 2px;
       min-width: 44px;
-      padding: 2px;
+      padding: 2px 0;
       font-size: 1rem;
       line-height: 1.2;
-    }
-    header :global([role='tab'] b) {
-      min-width: 18px;
-      margin-right: 8px;
-      padding: 0 2px;
     }
   }
 </style>

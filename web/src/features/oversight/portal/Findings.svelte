@@ -1,8 +1,8 @@
-<!-- In a dossier: what stands out, the officer's findings, the cell's answers, the conclusion. -->
+<!-- In a dossier: its figures, the officer's findings, the cell's answers, the conclusion. -->
 <script lang="ts">
   import { get, post } from '$lib/api/client';
   import type { DossierUrl } from '$lib/api/routes';
-  import type { RemarkBody } from '$lib/api/types';
+  import type { Ground, RemarkBody } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clockSeconds } from '$lib/i18n/format';
   import { getCredential } from '$lib/browser/passkey';
@@ -32,7 +32,7 @@
   sent.poll(10_000);
   let write: Write;
 
-  export const anomalies = () => figures.value?.sessions[0]?.anomalies.length ?? 0;
+  export const petitions = () => sent.value?.petitions.filter((one) => !one.waits_at).length ?? 0;
 
   const threads = $derived(sent.value?.threads ?? []);
   const moment = $derived(
@@ -58,6 +58,8 @@
   export const asked = () => threads.some((one) => one.dispatch.kind === 'finding');
   export const explained = () => threads.some((one) => one.dispatch.kind === 'explanation');
   export const find = () => ask(finding, { kind: 'finding', moment }, moment ? '' : t('find.how'));
+  export const remarkOn = ({ at, sentence }: Pick<Ground, 'at' | 'sentence'>) =>
+    ask(t('find'), { kind: 'finding', moment: at }, sentence);
 
   async function sign(body: RemarkBody) {
     const { options } = await post(`${base}/signing-question`, body);
@@ -82,8 +84,7 @@
   </header>
   <ErrorText text={sent.error || figures.error} />
   {#each figures.value?.sessions ?? [] as session (session.session_id)}<Summary
-      {session}
-      {player}
+      session={{ ...session, anomalies: [] }}
     />{/each}
   {#if sent.value?.petitions.length}
     {@const title = t('kind.petition_answer')}

@@ -5,10 +5,9 @@
   import { texts } from '$lib/i18n';
   import { figures } from '$texts/vi/figures';
   import Moment from '../dispatches/Moment.svelte';
-  import type { Player } from '$features/recordings/playback/player.svelte';
   import { CHARTS } from '../desk/measures';
 
-  let { session, player }: { session: SessionSummary; player?: Player | null } = $props();
+  let { session }: { session: SessionSummary } = $props();
   const t = texts(figures);
   /** The other anomalies are about the whole session, so there is no moment to listen to. */
   const AUDIBLE = ['left', 'undiscussed', 'gaps'];
@@ -35,7 +34,6 @@
         {#if at && AUDIBLE.includes(kind) && session.readable !== false}<Moment
             {at}
             page="/ho-so/{session.session_id}"
-            {player}
           />{/if}
       </li>
     {/each}

@@ -12,11 +12,8 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { answers as words } from '$texts/vi/answers';
   import { desk } from '$texts/vi/desk';
-  import Checks from '$features/verify/Checks.svelte';
-  import type { Question } from '$features/verify/verdict';
-  import { hourOrDay } from '../portal/board';
-  import ShortAnswer from './ShortAnswer.svelte';
-  import { withoutFileCounts } from './summary';
+  import AnswerCard from '$features/verify/AnswerCard.svelte';
+  import { withoutFileCounts, withoutPoints } from './summary';
 
   interface Props {
     base: DossierUrl;
@@ -27,8 +24,6 @@
   const t = texts(desk);
   const say = texts(words);
   const checking = new Action();
-  let unfolded = $state<Question | null>(null);
-  let strip: HTMLElement;
   const verdict = $derived(verified.value);
 
   const STALLED_MS = 60_000;
@@ -42,19 +37,9 @@
   });
 
   const checkAll = () => checking.run(async () => (verified.value = await post(`${base}/verdict`)));
-
-  function showWitnesses() {
-    unfolded = null;
-    onwitnesses();
-  }
 </script>
 
-<svelte:window
-  onkeydown={(event) => event.key === 'Escape' && (unfolded = null)}
-  onclick={(event) => event.composedPath().includes(strip) || (unfolded = null)}
-/>
-
-<section aria-label={t('verdict.region')} aria-busy={!verdict && !verified.error} bind:this={strip}>
+<section aria-label={t('verdict.region')} aria-busy={!verdict && !verified.error}>
   {#if verified.error}
     <Banner urgent title={t('verdict.none', { why: verified.error })}>
       {#snippet action()}
@@ -64,31 +49,32 @@
   {:else if verdict?.answers}
     {@const { answers, progress, checked_at } = verdict}
     {@const intact = progress ? withoutFileCounts(answers.intact) : answers.intact}
+    {@const points = answers.points}
+    {@const value = say('check.time', { time: clock(checked_at), day: day(checked_at) })}
+    {@const facts = [...intact.facts, { label: say('check.last'), value }]}
     <div class="answers">
-      <ShortAnswer question="lawful" answer={answers.lawful} bind:unfolded />
-      <ShortAnswer question="intact" answer={intact} bind:unfolded>
-        {#snippet status()}
-          {#if progress}
-            <span class="progress">
-              {say('check.progress', { done: progress.files_checked, all: progress.files })}
-              <progress max={progress.files} value={progress.files_checked} aria-hidden="true"
-              ></progress>
-            </span>
-            {#if stalled}{say('check.stalled')}{/if}
-          {:else}
-            <span class="meta">{hourOrDay(checked_at, new Date())}</span>
+      <AnswerCard question="lawful" answer={withoutPoints(answers.lawful, points)} />
+      <AnswerCard question="intact" answer={withoutPoints({ ...intact, facts }, points)}>
+        {#snippet details()}
+          {#if !progress}
+            <Button small busy={checking.busy} onclick={checkAll}>{say('check.all')}</Button>
           {/if}
+          <ErrorText text={checking.error} />
         {/snippet}
-        <p>{say('check.time', { time: clock(checked_at), day: day(checked_at) })}</p>
-        {#if !progress}
-          <Button small busy={checking.busy} onclick={checkAll}>{say('check.all')}</Button>
+        {#if progress}
+          <p class="progress">
+            {say('check.progress', { done: progress.files_checked, all: progress.files })}
+            <progress max={progress.files} value={progress.files_checked} aria-hidden="true"
+            ></progress>
+          </p>
+          {#if stalled}<p>{say('check.stalled')}</p>{/if}
         {/if}
-        <ErrorText text={checking.error} />
-        <Checks {verdict} />
-      </ShortAnswer>
-      <ShortAnswer question="witnesses" answer={answers.witnesses} bind:unfolded>
-        <Button small onclick={showWitnesses}>{say('step.witnesses')}</Button>
-      </ShortAnswer>
+      </AnswerCard>
+      <AnswerCard question="witnesses" answer={withoutPoints(answers.witnesses, points)}>
+        {#snippet details()}
+          <Button small onclick={onwitnesses}>{say('step.witnesses')}</Button>
+        {/snippet}
+      </AnswerCard>
     </div>
   {:else}
     <p class="waiting" role="status">{t('verdict.waiting')}</p>
@@ -98,11 +84,7 @@
 <style>
   .answers {
     display: grid;
-    gap: 1px;
-    overflow: hidden;
-    border: 1px solid var(--line);
-    border-radius: var(--r-card);
-    background: var(--line);
+    gap: 12px;
   }
   .waiting {
     padding: 20px;
@@ -120,13 +102,6 @@
   @media (min-width: 900px) {
     .answers {
       grid-template-columns: repeat(3, minmax(0, 1fr));
-      overflow: visible;
-    }
-    .answers > :global(:first-child) {
-      border-radius: var(--r-card) 0 0 var(--r-card);
-    }
-    .answers > :global(:last-child) {
-      border-radius: 0 var(--r-card) var(--r-card) 0;
     }
   }
 </style>
