@@ -54,9 +54,7 @@
     {#each verdict.value.parts as { label, value, tone }, index (index)}
       <p class="line">
         {label[lang]}
-        {#if index && verdict.value.altered === 'log'}<b>{t('alter.noLog')}</b>{:else}<b
-            class={tone}>{value[lang]}</b
-          >{/if}
+        <b class={tone}>{value[lang]}</b>
       </p>
     {/each}
     <div class="line">

@@ -135,7 +135,6 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'altered.log': 'Altered: the log',
   'altered.recording': 'Altered: the recording',
   'altered.documents': 'Altered: a document',
-  'alter.noLog': 'Cannot be judged by an altered log',
   'alter.details': 'Technical details',
   'alter.download': 'Download',
   'alter.next': 'Next step',

@@ -11,7 +11,7 @@ export const t = texts({
   reload: 'Cập nhật',
   'count.roll': 'Điểm danh',
   'count.vote': '{n} biểu quyết',
-  'count.incident': '{n} điểm cần lưu ý',
+  'count.incident': '{n} sự việc',
   unheard: '{n} điểm chính chưa nghe',
   playAll: 'Nghe các điểm chính ({minutes} phút)',
   playing: 'Đang nghe các điểm chính',

@@ -129,7 +129,6 @@ export const demo = {
   'altered.log': 'Nhật ký đã bị sửa',
   'altered.recording': 'Bản ghi đã bị sửa',
   'altered.documents': 'Văn bản đã bị sửa',
-  'alter.noLog': 'Không xét được vì nhật ký bị sửa',
   'alter.details': 'Chi tiết kỹ thuật',
   'alter.download': 'Tải về',
   'alter.next': 'Bước tiếp theo',
