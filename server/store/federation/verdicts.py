@@ -22,7 +22,8 @@ WHEN_IDLE = AT_ONCE + timedelta(days=1)  # due, but after every other report
 FILES_DELAY = timedelta(seconds=45)  # a recording arrives as thousands of files
 SAME_DAY = timedelta(hours=12)  # a verdict names the cell's other sessions within this time
 IDS_PER_QUERY = 5000
-_NO_MARKS = {"marks": None, "for_cell": None}
+# `for_cell` stays until it is replaced: its absence would tell the cell when a member answers.
+_NO_MARKS = {"marks": None}
 _DISCARDED = {"revision": stored.c.revision + 1, "verdict": "", "mac": "", **_NO_MARKS}
 _ANSWER = TypeAdapter(Answer)
 # A corrected report has a new receipt, and the summary of the one before it no longer counts.
@@ -146,7 +147,7 @@ def get(conn: Connection, report: InboxRow) -> VerdictSummaryRow | None:
 def _prepare(conn: Connection, report: InboxRow) -> ColumnElement[bool]:
     """Gives a new or corrected report an empty row that is due. Returns the row's condition."""
     row = _row(report.peer_id, report.session_id)
-    empty = {"version": report.number, "checked_at": None, **_NO_MARKS}
+    empty = {"version": report.number, "checked_at": None, "for_cell": None, **_NO_MARKS}
     values = {**empty, "verdict": "", "mac": "", "due_at": AT_ONCE}
     conn.execute(update(stored).where(row, stored.c.version < report.number).values(values))
     insert_if_absent(

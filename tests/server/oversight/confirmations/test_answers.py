@@ -1,6 +1,7 @@
 """The weight of members' confirmations, and what the cell can learn of a dispute."""
 
 from datetime import UTC, datetime
+from functools import partial
 from typing import Any
 
 import httpx
@@ -11,6 +12,7 @@ from server.http.peer_signatures import signed_headers
 from server.http.routing import Who
 from server.oversight.confirmations.asking import ask_members
 from server.routes import ROUTES
+from server.store.federation import verdicts
 from tests.server.oversight.confirmations.members import (
     DOSSIER,
     WITNESSES,
@@ -106,8 +108,12 @@ async def test_non_voter_counts_only_once_asked_and_cannot_take_back_being_unabl
         assert (await third_answer(officer))["tone"] == "open"
         assert (await phone.answers("confirmed", unable=["session"])).is_client_error
         at = (await phone.waiting())["statement"]["votes"][0]["at"]
-        for unable, tone in (([], "good"), ([at], "doubt"), ([], "doubt")):
+        read = committee.services.database.read
+        for_cell = partial(read, verdicts.cell_answers, "installation1", SESSION)
+        for unable, tone in (([], "good"), ([at], "open"), ([], "open")):
+            before = await for_cell()
             ok(await phone.answers("confirmed", unable=unable))
+            assert await for_cell() == before, "the cell can tell that a member has answered"
             assert (await third_answer(officer))["tone"] == tone
 
 

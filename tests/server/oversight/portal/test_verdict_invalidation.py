@@ -56,7 +56,6 @@ async def test_ruling_discards_an_accepted_reports_marks_until_the_job_renews_th
     await without_term(pair[1])
     assert (await read(verdicts.get, await read(peers.received, SESSION))).due_at > verdicts.AT_ONCE
     assert not await read(verdicts.marks_of, [SESSION])
-    assert not await read(verdicts.cell_answers, "installation1", SESSION)
     await VerdictChecker(pair[1].services).run()
     assert await read(verdicts.marks_of, [SESSION])
     assert (await get_verdict(pair[1]))["checked_at"] != before["checked_at"]
