@@ -183,6 +183,7 @@ class Outside:
     other_disputes: Sequence[Statement] = ()
     grounds: Sequence[Ground] = ()
     facts: Sequence[Fact] = ()  # of the first answer
+    awaited: int | None = None  # members who have a device, and can still answer on it
 
     def __or__(self, other: "Outside") -> "Outside":
         return Outside(
@@ -192,6 +193,7 @@ class Outside:
             (*self.other_disputes, *other.other_disputes),
             (*self.grounds, *other.grounds),
             (*self.facts, *other.facts),
+            other.awaited if self.awaited is None else self.awaited,
         )
 
 

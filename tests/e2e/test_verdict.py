@@ -167,5 +167,5 @@ async def test_officer_is_warned_of_result_reversed_by_revote_though_members_con
         "(Đảng viên 06, Đảng viên 07) bị ghi là không được dự họp",
         "trong khi quy định ít nhất 90 phút",
     ]
-    by_cell = ["0/7 đảng viên dự họp"]
+    by_cell = ["0/7 đã xác nhận"]
     await officer_reads(pair, "repeated", {LAWFUL: lawful, **UNCHANGED, WITNESSES: by_cell})

@@ -61,6 +61,7 @@ class Hearing:
     renamed: set[str]  # ids of members whose devices stopped working when the cell renamed them
     anybody_enrolled: bool
     by_card: set[str]  # ids of devices whose holder no officer has seen
+    with_device: set[str]  # ids of members
 
 
 def load_hearing(conn: Connection, session_id: str) -> Hearing:
@@ -88,7 +89,7 @@ def load_hearing(conn: Connection, session_id: str) -> Hearing:
     renamed = {member_id for member_id in enrolled if not devices_of(conn, member_id)}
     by_card = {row.id for row in issued if row.way == "card" and row.checked_at is None}
     round_ = queries.round_of(conn, session_id)
-    return Hearing(round_, members, independent, renamed, bool(issued), by_card)
+    return Hearing(round_, members, independent, renamed, bool(issued), by_card, enrolled - renamed)
 
 
 async def members_statements(services: CoreServices, report: ReceivedReport) -> Outside:
@@ -109,6 +110,12 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
         },
         asked=bool(hearing.members),
         other_disputes=tuple(_other_disputes(hearing)),
+        awaited=sum(
+            member.row.member_id in hearing.with_device
+            and services.clock() < member.row.expires_at
+            and not (member.counted and member.counted.way == "device")
+            for member in hearing.members
+        ),
     )
 
 

@@ -63,6 +63,8 @@ async def _from_record(services: CoreServices, row: ReceivedReport, now: datetim
         return told, compute_figures(record.logged)
 
     told, figures = await in_long_task_pool(read)
+    if figures.roll_at is None:  # nobody was counted
+        return told
     return told | Outside(grounds=await services.database.read(_figure_points, row, figures, now))
 
 

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from server.session.log import events
 from server.session.log.state import ItemStage
@@ -12,7 +12,7 @@ from server.session.record.periods import Period, duration, within, without
 from server.session.record.record import SessionRecord
 from server.verify.answers import Fact, Ground, ground
 from server.verify.catalogue import Text, join, phrase
-from server.verify.verdict.lawful import notice_text, rough_length
+from server.verify.verdict.lawful import rough_length
 from voting.kinds import least_minutes
 
 MAX_NAMED = 4  # members in one point, and points on absences that cost no ballot
@@ -62,7 +62,7 @@ def _absences(record: SessionRecord) -> Iterator[Ground]:
     harmless = [group for group in groups.values() if not group[0][1].missed]
     summed = harmless if len(harmless) > MAX_NAMED else []
     if summed:
-        count = len({name for group in summed for name, _ in group})
+        count = sum(map(len, summed))
         first = min(group[0][1].period.start for group in summed)
         yield ground("record.other_absences", first, count=count)
     for group in groups.values():
@@ -103,9 +103,10 @@ def record_facts(record: SessionRecord) -> list[Fact]:
 def _summons(record: SessionRecord) -> Text:
     state = record.state
     sent = max([state.convened_at, *(step.at for step in record.steps(events.Rescheduled))])
+    ahead = max(state.starts_at - sent, timedelta())
     permit = state.authorisation.number or phrase("facts.no_permit")
-    permit = phrase("answers.one_room") if state.convened.one_room else permit
-    return join([permit, notice_text(state.starts_at - sent)], "; ")
+    permit = phrase("facts.not_required") if state.convened.one_room else permit
+    return join([permit, phrase("facts.ahead", length=rough_length(ahead))], "; ")
 
 
 def _lowest_count(record: SessionRecord) -> Text:
@@ -116,7 +117,8 @@ def _lowest_count(record: SessionRecord) -> Text:
 
 def _sound(record: SessionRecord) -> Text:
     if record.state.convened.one_room:
-        return phrase("facts.not_recorded")
+        return phrase("facts.not_required")
     if not record.state.convened.under_law(4):
         return phrase("facts.not_logged")
-    return rough_length(duration(record.recorded("sound")))
+    minutes, seconds = divmod(int(duration(record.recorded("sound")).total_seconds()), 60)
+    return join([phrase("session.minutes", n=minutes), phrase("session.seconds", n=seconds)])

@@ -31,6 +31,7 @@ from server.federation.committee.document_check import entries_of
 from server.federation.committee.key_directory import DeviceKeyEvent, check_device_keys
 from server.federation.queries import key_directory as directory
 from server.federation.tables import KeyDirectoryRow
+from server.oversight.confirmations import queries as confirmations
 from server.oversight.verdict import other_sessions, permits
 from server.oversight.verdict.arrivals import check_arrival_times, classify_arrivals
 from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS, check_documents_against_log
@@ -180,6 +181,8 @@ async def verify_received_report(
     deadlines = [required.due] if required else []
     if any(_overdue(check) is not check for check in checks):
         deadlines.append(row.received_at + LONGEST_WAIT)
+    if answers.witnesses.pending:
+        deadlines += {each.expires_at for each in await read(confirmations.of_session, session[1])}
     if known.recording.copies:
         deadlines += [row.received_at + RECORDING_FINISH_DELAY, row.received_at + LONGEST_WAIT]
         deadlines += {since + LONGEST_WAIT for since in known.recording.queued.values()}

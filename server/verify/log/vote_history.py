@@ -154,7 +154,7 @@ class History:
     roll: AttendanceChecker
     terms: dict[str, Any]  # entry 1, with what was rescheduled or amended since
     votes: dict[str, HeldVote] = field(default_factory=dict)
-    put_out: dict[str, VerifiedEntry] = field(default_factory=dict)  # the last such entry of each
+    put_out: dict[str, list[VerifiedEntry]] = field(default_factory=dict)  # by member
     noted_gone: dict[str, VerifiedEntry] = field(default_factory=dict)  # last, by somebody else
     corrections: list[VerifiedEntry] = field(default_factory=list)
     # The base and who else was present, if voters attended the roll call only by telephone.
@@ -207,7 +207,7 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
             case "device-certified":
                 certified.setdefault(data["key_id"], entry.seq)
             case "removed" | "standing-noted" if data.get("standing") != "as_convened":
-                history.put_out[data["person"]] = entry
+                history.put_out.setdefault(data["person"], []).append(entry)
             case "readmitted" | "item-reopened" | "item-added":
                 history.corrections.append(entry)
             case "hand-lowered" if data["person"] in history.roll.present:

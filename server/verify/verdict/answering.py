@@ -95,7 +95,7 @@ def _of(grounds: Iterable[Ground], question: Question) -> list[Ground]:
 
 def _not_replaced(own: Sequence[Ground], others: Sequence[Ground]) -> list[Ground]:
     """Leaves out what one of the other findings states better."""
-    replaced = {row_of(row.key).replaces for row in others if row.key}
+    replaced = {row_of(row.key).replaces for row in others if row.key} - {""}
     if any(row.code.startswith("permit") for row in others):
         replaced.add("session.permit_cited")
     return [row for row in own if row.key not in replaced]

@@ -96,7 +96,7 @@ def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
     summons = [entry for entry in history.log if entry.type in ("convened", "rescheduled")][-1]
     ahead, lead = starts_at - summons.time, timedelta(days=rules.number("materials.lead_days"))
     key = "session.notice" if ahead >= lead else "session.short_notice"
-    yield ground(key, summons.seq, what=phrase(f"session.{summons.type}"), when=notice_text(ahead))
+    yield ground(key, summons.seq, what=phrase(f"session.{summons.type}"), when=_notice_text(ahead))
     added = (
         row.data["document"] for row in history.log if row.type == "document-added" and row.data
     )
@@ -153,7 +153,8 @@ def _ending(history: History, rules: RuleSet) -> Iterator[Ground]:
         yield ground("session.unfinished")
     elif end.type != "closed":
         reason = str((end.data or {}).get("reason", "")).rstrip(". ")
-        yield ground(f"session.{end.type}", end.seq, reason=reason and f": “{reason}”")
+        how = end.type if history.first("opened") or end.type == "adjourned" else "cancelled"
+        yield ground(f"session.{how}", end.seq, reason=reason and f": “{reason}”")
     elif (length := working_time(history)) is not None:
         if (end.data or {}).get("leaderless_since"):
             yield ground("session.closed_leaderless", end.seq)
@@ -180,7 +181,7 @@ def working_time(history: History) -> timedelta | None:
     return time.until(end.time)
 
 
-def notice_text(ahead: timedelta) -> Text:
+def _notice_text(ahead: timedelta) -> Text:
     if ahead < timedelta(minutes=1):
         return phrase("session.no_notice")
     return phrase("session.ahead", length=rough_length(ahead))

@@ -131,10 +131,13 @@ def _put_out(history: History) -> Iterator[Ground]:
         out = sorted(vote.put_out - vote.counted.keys() - vote.box_voters)
         if voters := tuple(person for person in out if history.could_vote(vote, person)):
             missed.setdefault(voters, []).append(vote)
+    told = set[int]()
     for people, votes in missed.items():
-        yield _missed(history, people, votes)
-    named = {person for people in missed for person in people}
-    yield from (_removed(history, entry) for p, entry in history.put_out.items() if p not in named)
+        finding, entries = _missed(history, people, votes)
+        told.update(entry.seq for entry in entries)
+        yield finding
+    for entries in history.put_out.values():
+        yield from (_removed(history, entry) for entry in entries if entry.seq not in told)
 
 
 def _removed(history: History, entry: VerifiedEntry) -> Ground:
@@ -145,23 +148,32 @@ def _removed(history: History, entry: VerifiedEntry) -> Ground:
     for step in (step for step in history.corrections if step.seq > entry.seq):
         if step.type == "readmitted" and (step.data or {})["person"] == data["person"]:
             back = phrase("votes.back", length=rough_length(step.time - entry.time))
+            break
     reason = str(data["reason"]).rstrip(". ")
     return ground("votes.removed", entry.seq, name=name, reason=reason, back=back)
 
 
-def _missed(history: History, people: Sequence[str], votes: Sequence[HeldVote]) -> Ground:
-    entries = [history.put_out[person] for person in people]
-    ways = {"removed" if entry.type == "removed" else "barred" for entry in entries}
+def _missed(
+    history: History, people: Sequence[str], votes: Sequence[HeldVote]
+) -> tuple[Ground, list[VerifiedEntry]]:
+    """Returns the finding, and the entries that kept these members from the vote that it names."""
     changed = [vote for vote in votes if vote.could_change(people)]
-    return ground(
+    named = (changed or votes)[0]
+    entries = [[e for e in history.put_out[p] if e.seq < named.last.seq][-1] for p in people]
+    ways = {"removed" if entry.type == "removed" else "barred" for entry in entries}
+    noted = (str((entry.data or {}).get("reason", "")).rstrip(". ") for entry in entries)
+    reasons = "; ".join(dict.fromkeys(filter(None, noted)))
+    finding = ground(
         "votes.put_out" if changed else "votes.put_out_harmless",
         entries[0].seq,
         count=len(people),
         names=history.names(people),
         how=phrase(f"votes.how_{'_'.join(sorted(ways, reverse=True))}"),
-        title=(changed or votes)[0].title,
+        title=named.title,
+        why=reasons and phrase("votes.why_removed", reasons=reasons),
         more=phrase("votes.more", count=len(votes) - 1) if votes[1:] else "",
     )
+    return finding, entries
 
 
 def missing_ballot_grounds(history: History) -> Iterator[Ground]:

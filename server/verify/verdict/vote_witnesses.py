@@ -188,9 +188,12 @@ class _Support:
             # The first answer already reports those whom the chair or a rule kept out.
             known = vote.put_out | vote.callers_kept_out | vote.callers_barred
             decides = not self.unable <= known and vote.could_change(self.unable)
-            yield _about(vote, "unable_decided" if decides else "unable", count=len(self.unable))
             if decides:
+                lost = not (vote.result["passed"] or vote.for_names)
+                outcome = phrase("votes.lost" if lost else "votes.decided")
+                yield _about(vote, "unable_decided", count=len(self.unable), outcome=outcome)
                 return
+            yield _about(vote, "unable", count=len(self.unable))
         if vote.on_devices:
             yield _about(vote, "box_unconfirmable")
         elif not self.confirmable:

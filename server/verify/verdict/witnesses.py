@@ -26,11 +26,6 @@ _UNFOLDED = {
     ),
     "good": ("confirmation_by_card",),
 }
-_NOBODY_CAN_ANSWER = {
-    "confirmations.nobody_enrolled",
-    "confirmations.no_register",
-    "confirmations.over",
-}
 
 
 def _words(name: str, **params: object) -> Text:
@@ -51,6 +46,8 @@ def witnesses_answer(
     if all(vote.outcome != "passed" for vote in votes):  # nothing else shows that it was held
         missing.append(attended // 2 + 1 - confirmed)
     states = list(_states(outside, votes, max([0, *missing]), keys))
+    absent = (said for person, said in statements.items() if person not in history.attended)
+    kept_away = sum(said.other_votes == "unable" for said in absent)
     of_votes = [row for vote in weighed for row in vote.grounds]
     explained = {("not_voted", row.seq) for row in of_votes if row.code == "unable_decided"}
     explained |= {("not_voted", vote.seq) for vote in votes if vote.stands_on_confirmed}
@@ -62,6 +59,7 @@ def witnesses_answer(
             *pause_grounds(history),
             *(row for row in more if (row.code, row.seq) not in explained),
             *states,
+            *([ground("witnesses.kept_away", count=kept_away)] if kept_away else ()),
             *_indirect(outside),
         ]
     )
@@ -72,6 +70,9 @@ def witnesses_answer(
         tone, why = states[0].tone, _words("headline_offline")
         sentence = join(_sentences(history, recorded, states, grounds))
         headline = _words("headline", confirmed=confirmed, attended=attended)
+        if tone == "open" and any(row.code == "unable_decided" for row in of_votes):
+            why = _words("headline_unable_decided")
+            headline = _words("headline_alarmed", why=why, confirmed=confirmed, attended=attended)
     if outside is None:  # confirmations are not known here, so no count is stated
         return Answer(tone, why, sentence, grounds), votes
     facts = (
@@ -109,7 +110,7 @@ def _states(
     calm = "" if _disputed(outside, keys) else _words("calm")
     unconfirmable = sum(not vote.confirmable for vote in votes)
     if missing:
-        may_settle = not unconfirmable and keys.isdisjoint(_NOBODY_CAN_ANSWER)
+        may_settle = not unconfirmable and (outside.awaited is None or outside.awaited >= missing)
         key = "witnesses.waiting" if may_settle else "witnesses.lacking"
         yield ground(key, missing=missing, calm=calm)
     if unconfirmable:

@@ -54,7 +54,7 @@ def test_verdict_on_ordinary_session_is_lawful_intact_but_awaiting_witnesses(fiv
     assert three == [
         ("good", "Đúng, chưa kiểm giấy phép"),
         ("good", "Nguyên vẹn"),
-        ("open", "0/7 đảng viên dự họp"),
+        ("open", "0/7 đã xác nhận"),
     ]
     assert verdict.lawful.sentence == ("Có nêu giấy phép; 7/7 dự họp.")
     (vote,) = verdict.votes
@@ -112,7 +112,7 @@ def test_witness_summary_states_confirmations_missing_and_members_recorded(five_
 def test_result_is_confirmed_only_by_enough_voters_on_winning_side(yes, witnesses, tone, label):
     verdict = answers(seven().voted(**split(yes)).to_close(), confirmed(*witnesses))
     assert (verdict.witnesses.tone, verdict.votes[0].label) == (tone, label)
-    assert verdict.witnesses.headline == f"{len(witnesses)}/7 đảng viên dự họp"
+    assert verdict.witnesses.headline == f"{len(witnesses)}/7 đã xác nhận"
 
 
 @pytest.mark.parametrize("way", ["cell_contact", "verified_contact", "call"])

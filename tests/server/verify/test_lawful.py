@@ -199,3 +199,13 @@ def test_length_is_a_matter_of_procedure_and_dissent_is_no_point(minutes, points
     verdict = answers(m.to_close(), confirmed(*ALL))
     assert [point.key for point in verdict.points] == points
     assert (verdict.lawful.tone, verdict.witnesses.tone) == ("doubt" if points else "good", "good")
+
+
+def test_each_removal_of_one_member_is_a_point():
+    m = seven()
+    for reason, seconds in (("Ồn", 130), ("Nhầm", 10)):
+        m.give("p01", "remove", person="p07", reason=reason).wait(seconds)
+        m.give("p01", "readmit", person="p07")
+    first, second = (point.sentence for point in answers(m).points)
+    assert "“Ồn”. Sau 2 phút" in first
+    assert "“Nhầm”. Sau 11 giây" in second

@@ -118,7 +118,7 @@ def test_no_confirmation_settles_a_secret_vote_on_devices() -> None:
     statements = dict.fromkeys(m.state.members, Statement("confirmed", "device"))
     verdict = answers(m, Outside(statements=statements))
     assert (verdict.witnesses.tone, verdict.witnesses.pending) == ("open", False)
-    assert verdict.witnesses.sentence.startswith("1 kết quả không thể kiểm bằng lời xác nhận")
+    assert "vẫn chưa khẳng định được 1 kết quả" in verdict.witnesses.sentence
     assert (verdict.votes[-1].confirmed, verdict.votes[-1].confirmable) == (0, False)
 
 

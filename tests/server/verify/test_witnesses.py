@@ -49,14 +49,14 @@ def test_missing_confirmations_agree_with_trying_every_other_ballot(choices, of_
 def test_four_facts_state_the_support_of_a_result_and_who_is_silent():
     m = seven().voted(**split(5)).to_close()
     third = answers(m, pressed(m, *people(2, 6))).witnesses
-    assert (third.tone, third.headline) == ("good", "5/7 đảng viên dự họp")
+    assert (third.tone, third.headline) == ("good", "5/7 đã xác nhận")
     assert [(fact.label, fact.value) for fact in third.facts] == [
         ("Tán thành ở mục 2", "4/5 đã xác nhận, cần 4"),
         ("Có hình hoặc tiếng", "7/7"),
         ("Chưa xác nhận", "Đảng viên 01, Đảng viên 07"),
         ("Báo sai", "Không có"),
     ]
-    over = Outside(grounds=[ground("confirmations.over")], asked=True)
+    over = Outside(awaited=1, asked=True)
     assert (answers(m).witnesses.pending, answers(m, over).witnesses.pending) == (True, False)
 
 

@@ -24,7 +24,7 @@ export const answers = {
   'points.none': 'Không có điểm nào cần lưu ý',
   'points.harmless': 'Không điểm nào làm thay đổi ba câu trả lời trên.',
   'points.below': 'Do {n} điểm nêu bên dưới.',
-  'points.result': 'Có thể đổi kết quả',
+  'points.result': 'Liên quan kết quả',
   'points.play': 'Nghe lúc',
   'points.remark': 'Nhận xét',
   'points.petitions': 'Trả lời {n} kiến nghị của chi bộ',

@@ -9,7 +9,6 @@
   import Button from '$lib/ui/Button.svelte';
   import { answers } from '$texts/vi/answers';
   import ToneIcon from '$features/verify/ToneIcon.svelte';
-  import { warns } from '$features/verify/verdict';
 
   interface Props {
     points: readonly Ground[];
@@ -32,7 +31,7 @@
   <ul>
     {#each points as point, i (i)}
       {@const { at, tone, affects, question } = point}
-      <li class={{ warns: warns(point) }}>
+      <li class={{ warns: !!affects }}>
         <span class="time">
           {#if at && onplay}
             <Button small aria-describedby="point-{i}" onclick={() => onplay(at)}>
