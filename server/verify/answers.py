@@ -30,6 +30,7 @@ class Ground:
     at: datetime | None = None  # the moment in the session
     affects: Affects = ""
     part: Part = ""
+    point: bool = False  # it stands in the list of points
 
     @property
     def weight(self) -> str:

@@ -18,6 +18,10 @@ pytestmark = pytest.mark.browser
 
 async def write(screen: Screen, act: str, text: str) -> None:
     await screen.press(act)
+    await send(screen, text)
+
+
+async def send(screen: Screen, text: str) -> None:
     await screen.page.get_by_label("Nội dung", exact=True).fill(text)
     await screen.press("Ký và gửi")
     await screen.page.get_by_role("listitem").filter(has_text=text).wait_for()
@@ -34,12 +38,14 @@ async def test_officers_finding_reaches_cell_and_reply_reaches_officer(
         await officer.press(re.compile(r"^Chi bộ bản Thử"))
         await officer.page.get_by_role("tab", name="Tổng quan").click()
         await officer.sees("Dự họp 4/6 = 66,66%")
-        await officer.page.get_by_role("tab", name="Nhận xét").click()
-        await write(officer, "Ghi nhận xét", "Vì sao vắng hai người?")
+        point = officer.page.get_by_role("listitem").filter(has_text="Dự họp 4/6")
+        await point.get_by_role("button", name="Nhận xét").click()
+        await send(officer, "Vì sao vắng hai người?")
         secretary = await of_cell(pair[0], "secretary")
         await exchange(pair[0])
         leader = await seated(browser, secretary, PHONE)
         await leader.page.locator("a[href$='phan=above']").click()
+        await leader.sees("Dự họp 4/6 = 66,66%")
         await write(leader, "Giải trình", "Do mưa lũ.")
         await leader.look("desk-answer")
         await exchange(pair[0])

@@ -120,7 +120,7 @@ async def test_officer_is_warned_of_replaced_ballot_and_removed_members(pair: Pa
         cast(m.open_vote(), split(3, 4)).certify("p04").cast("p04", YES)
 
     await reported(pair, vote, mode="online")
-    lawful = ["Có người không được dự", "(Đảng viên 05, Đảng viên 06, Đảng viên 07) bị mời ra"]
+    lawful = ["Họp quá ngắn", "(Đảng viên 05, Đảng viên 06, Đảng viên 07) bị mời ra"]
     replaced = [
         "Có phiếu bị đảo; 0/7 xác nhận",
         "đã đảo phiếu của đồng chí Đảng viên 04 và làm đổi kết quả",

@@ -13,6 +13,7 @@ const ground = (tone: Ground['tone'], sentence: string): Ground => ({
   at: null,
   affects: '',
   part: '',
+  point: false,
 });
 
 const answer = (

@@ -103,7 +103,7 @@ def record_facts(record: SessionRecord) -> list[Fact]:
 def _summons(record: SessionRecord) -> Text:
     state = record.state
     sent = max([state.convened_at, *(step.at for step in record.steps(events.Rescheduled))])
-    ahead = max(state.starts_at - sent, timedelta())
+    ahead = max(min(state.starts_at, record.opened_at) - sent, timedelta())
     permit = state.authorisation.number or phrase("facts.no_permit")
     permit = phrase("facts.not_required") if state.convened.one_room else permit
     return join([permit, phrase("facts.ahead", length=rough_length(ahead))], "; ")

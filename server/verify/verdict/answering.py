@@ -155,7 +155,7 @@ def _intact(found: Sequence[Ground]) -> Answer:
 
 def _part_fact(part: Part, grounds: Sequence[Ground], whole: Tone) -> Fact:
     checks = [row for row in grounds if row.part == part and row.tone != "info"]
-    state = "none" if whole == "good" else "skipped"
+    state = "skipped" if whole == "bad" else "none"
     if part != "log" and any((row.part, row.tone) == ("log", "bad") for row in grounds):
         state = "log_altered"
     elif checks:

@@ -110,6 +110,8 @@ def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
     if opened and missed and starts_at - opened.time > FAR_TOO_EARLY:
         early = rough_length(starts_at - opened.time)
         yield ground("session.opened_early", opened.seq, length=early, missed=missed)
+    elif opened and missed and history.end and history.end.time < starts_at:
+        yield ground("session.ended_early", opened.seq, missed=missed)
     if opened and opened.time - starts_at > A_LITTLE_LATE:
         summoned, met = (at.astimezone(VIETNAM).date() for at in (starts_at, opened.time))
         if met > summoned:

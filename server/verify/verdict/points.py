@@ -19,12 +19,15 @@ def with_points(answers: Answers, log: Sequence[VerifiedEntry]) -> Answers:
     times = _times_in_session(log)
 
     def timed(answer: Answer) -> Answer:
-        grounds = tuple(replace(row, at=row.at or times.get(row.seq)) for row in answer.grounds)
+        grounds = tuple(
+            replace(row, at=row.at or times.get(row.seq), point=_is_point(row))
+            for row in answer.grounds
+        )
         pending = answer.tone == "open" and is_pending(grounds)
         return replace(answer, grounds=grounds, pending=pending)
 
     first, second, third = map(timed, (answers.lawful, answers.intact, answers.witnesses))
-    points = filter(_is_point, (*first.grounds, *second.grounds, *third.grounds))
+    points = (row for answer in (first, second, third) for row in answer.grounds if row.point)
     return Answers(first, second, third, answers.votes, tuple(sorted(points, key=_rank)))
 
 

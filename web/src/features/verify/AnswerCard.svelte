@@ -20,7 +20,7 @@
   let { question, answer, children, details }: Props = $props();
   const t = texts(answers);
   const rest = $derived(answer.grounds.filter((one) => !answer.sentence.includes(one.sentence)));
-  const folded = $derived(rest.filter((one) => !warns(one)));
+  const folded = $derived(rest.filter((one) => !warns(one) && !one.point));
 </script>
 
 <section class="answer tone-{answer.tone}" aria-label={t(question)}>
@@ -32,7 +32,7 @@
       <p class="sentence">{answer.sentence}</p>
     </div>
   </header>
-  <Grounds grounds={rest.filter(warns)} />
+  <Grounds grounds={rest.filter((one) => !folded.includes(one))} />
   {#if answer.facts.length}
     <dl>
       {#each answer.facts as { label, value }, i (i)}

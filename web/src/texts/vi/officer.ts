@@ -45,7 +45,6 @@ export const t = texts({
   'line.received': 'Hồ sơ ngày {day} đang chờ xét',
   'line.accepted': 'Hồ sơ ngày {day}',
   'step.disputed': 'Chưa tính là sai sót khi đồng chí chưa kết luận.',
-  'step.anomalies': 'Có {n} điểm cần lưu ý.',
   'step.inbox': '{n} việc đang chờ trong hộp thư',
   'open.disputed': 'Xem ý kiến báo sai',
   'open.dossier': 'Mở hồ sơ',

@@ -37,7 +37,7 @@
     {#snippet children({ lawful, intact, from_committee })}
       <AnswerCard question="lawful" answer={lawful} />
       <AnswerCard question="intact" answer={intact} />
-      {#if !from_committee}<p class="meta">{t('here')}</p>{/if}
+      <p class="meta">{t(from_committee ? 'there' : 'here')}</p>
     {/snippet}
   </Loaded>
   <ErrorText text={explanations.error} />

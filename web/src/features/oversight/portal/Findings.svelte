@@ -59,7 +59,17 @@
   export const explained = () => threads.some((one) => one.dispatch.kind === 'explanation');
   export const find = () => ask(finding, { kind: 'finding', moment }, moment ? '' : t('find.how'));
   export const remarkOn = ({ at, sentence }: Pick<Ground, 'at' | 'sentence'>) =>
-    ask(t('find'), { kind: 'finding', moment: at }, sentence);
+    write.open({
+      draft: sentence,
+      title: t('find'),
+      about: sentence,
+      send: (text) =>
+        post(`${base}/dispatches`, {
+          kind: 'finding',
+          moment: at,
+          text: text.trim() && `${sentence}\n\n${text}`,
+        }).finally(sent.reload),
+    });
 
   async function sign(body: RemarkBody) {
     const { options } = await post(`${base}/signing-question`, body);

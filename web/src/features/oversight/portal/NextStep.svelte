@@ -10,11 +10,7 @@
 
   let { row, named = false }: { row: Row; named?: boolean } = $props();
   const title = $derived((named ? `${shortName(row.name)}: ` : '') + reasonText(row));
-  const detail = $derived.by(() => {
-    if (row.disputes) return t('step.disputed');
-    const n = row.summary?.anomalies.length;
-    return [row.tile?.number, n && t('step.anomalies', { n })].filter(Boolean).join('. ');
-  });
+  const detail = $derived(row.disputes ? t('step.disputed') : (row.tile?.number ?? ''));
 </script>
 
 <NextStepBar {title} {detail} brief={row.status !== 'late'}>
