@@ -13,7 +13,6 @@ import uvloop
 from sqlalchemy import func, select
 
 from server.base.keys import Keyring
-from server.jobs.scheduler import STANDBY_POLL_INTERVAL
 from server.store.database import Connection, Database
 from server.store.federation import verdicts
 from server.store.schema import upgrade
@@ -25,7 +24,7 @@ from tests.support.installations import Installation
 from tests.support.postgres import private_cluster
 
 NAME = "verdicts"
-REPEATED = 250  # verdicts that are invalidated to compare one worker with two
+REPEATED = 250  # verdicts that are invalidated and checked again
 
 
 def _valid(conn: Connection) -> int:
@@ -67,20 +66,17 @@ async def _backlog(folder: Path, url: str, reports: int) -> dict[str, Any]:
             for session in sender.sessions:
                 session.written = len(session.headers)
         await asyncio.gather(*(sender.report(Line([site.url])) for sender in senders))
-        worker = await stack.enter_async_context(running_process(env, "worker"))
+        start = stack.enter_async_context
+        workers = [await start(running_process(env, "worker")) for _ in range(2)]
         result = {
             "reports": reports,
             "entries": len(senders[0].sessions[0].headers),
             "seconds": await _seconds_until_valid(database, reports),
-            "processor seconds": round(processor_seconds(worker)),
+            "processor seconds": round(sum(map(processor_seconds, workers))),
             "repeated": min(reports, REPEATED),
         }
         print(result, flush=True)
         await database.read(_require_unaltered)
-        await database.write(_invalidate)
-        result["one worker"] = await _seconds_until_valid(database, reports)
-        await stack.enter_async_context(running_process(env, "worker"))
-        await asyncio.sleep(STANDBY_POLL_INTERVAL)
         await database.write(_invalidate)
         result["two workers"] = await _seconds_until_valid(database, reports)
     return result
@@ -93,8 +89,7 @@ def measure(reports: int = SESSIONS) -> dict[str, Any]:
 
 def as_table(data: Mapping[str, Any]) -> str:
     return (
-        f"One worker had the verdicts of {data['reports']:,} reports, of {data['entries']} log "
+        f"Two workers had the verdicts of {data['reports']:,} reports, of {data['entries']} log "
         f"entries each, after {data['seconds']:,} s and {data['processor seconds']:,} processor "
-        f"seconds. Checking {data['repeated']} of them again took {data['one worker']} s with one "
-        f"worker and {data['two workers']} s with two."
+        f"seconds. Checking {data['repeated']} of them again took {data['two workers']} s."
     )
