@@ -1,11 +1,14 @@
 """Lists a session's chapters: roll call, agenda items, votes and incidents. Pure.
 
-The incidents are the points of the verdict. A dossier shows all before its recording is opened.
+The incidents that are key points come from the verdict.
 """
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
+from operator import not_
 from typing import Literal
+
+from pydantic import Field
 
 from server.base.model import Model
 from server.base.texts import say
@@ -14,6 +17,7 @@ from server.session.log import events
 from server.session.log.events import LoggedEvent
 from server.session.log.fold import fold
 from server.session.log.state import Motion, State
+from server.session.minutes.corrections import correction_title
 from server.session.record.people import with_distinct_names
 from server.session.record.record import SessionRecord
 from server.verify.answers import Ground
@@ -31,6 +35,8 @@ class Chapter(Model):
     figures: str = ""
     note: str = ""  # who was elected
     motion: str = ""
+    # An incident that is no key point: a harmless correction, or a reserved opinion.
+    routine: bool | None = Field(default=None, exclude_if=not_)
 
 
 class Chapters(Model):
@@ -48,6 +54,7 @@ def chapters_of(
     end = state.ended_at or state.time
     logged = (_event_chapter(state, entry) for entry in log if entry.time >= state.opened_at)
     chapters = [*_items(state, end), *filter(None, logged), *_incidents(points)]
+    chapters += (row for row in _routine(state) if row.at >= state.opened_at)
     return sorted(chapters, key=lambda chapter: (chapter.at, chapter.kind != "roll"))
 
 
@@ -96,3 +103,13 @@ def _incidents(points: Sequence[Ground]) -> Iterator[Chapter]:
     for point in points:
         if point.at and not point.key.startswith("figures."):  # a figure cannot be heard
             yield Chapter(kind="incident", at=point.at, until=point.at, title=point.sentence)
+
+
+def _routine(state: State) -> Iterator[Chapter]:
+    steps = (s for s in state.corrected_steps if not isinstance(s.event, events.HandLowered))
+    rows = [(step.at, correction_title(state, step), "") for step in steps]
+    for note in (note for note in state.notes if note.kind == "reserved"):
+        title = say("chapters.reserved", name=state.name(note.person))
+        rows.append((note.at, title, f"“{short_title(note.text)}”"))
+    for at, title, words in rows:
+        yield Chapter(kind="incident", at=at, until=at, title=title, note=words, routine=True)

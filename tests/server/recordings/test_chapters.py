@@ -69,3 +69,8 @@ def test_attendance_counts_members_and_the_roll_call_counts_voters() -> None:
     assert (figures.attended, figures.expected) == (7, 8)
     assert chapters(meeting)[0].figures == "6/7 chính thức có mặt"
     assert answers(meeting).lawful.sentence.endswith("; 7/8 dự họp.")
+
+
+def test_reserved_opinion_stays_in_the_api_and_is_no_key_point() -> None:
+    (reserved,) = (c for c in chapters(after("concluded, p04 reserve-opinion i2")) if c.routine)
+    assert (reserved.kind, reserved.title) == ("incident", "Đồng chí Đảng viên 04 bảo lưu ý kiến")

@@ -81,7 +81,7 @@
   const logged = resource(() => (moments || checked ? get(`${base}/chapters`) : null));
   const viewing = new Viewing(
     () => base,
-    () => logged.value?.chapters ?? [],
+    () => logged.value?.chapters.filter(({ routine }) => !routine) ?? [],
   );
   const player = $derived(viewing.player);
   /** Other requests wait for those of the first screen. */
