@@ -59,4 +59,4 @@ def _says_more(unable: Sequence[str] | None, before: Sequence[ConfirmationAnswer
 
 def refresh_verdict(conn: Connection, session_id: str) -> None:
     if report := peers.received(conn, session_id):
-        verdicts.mark_stale(conn, report.peer_id, session_id)
+        verdicts.mark_answers_changed(conn, report.peer_id, session_id)

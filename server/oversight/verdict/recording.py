@@ -50,7 +50,9 @@ async def collect_recording(
     if stored and asked_at and not stored.mac and trigger == "job" and row.state != "received":
         interval = max(interval, asked_at - row.received_at)  # one ruling discards years of these
     outdated = asked_at is None or not timedelta(0) <= now - asked_at < interval
-    ask = outdated or trigger == "full" or MANIFEST not in evidence.held
+    # A request after a member's answer would tell the cell when it was given.
+    quiet = asked_at is not None and verdicts.only_answers_changed(stored)
+    ask = trigger == "full" or (not quiet and (outdated or MANIFEST not in evidence.held))
     unreachable = services.database.read(verdicts.was_unreachable, row.peer_id, now - AWAY_INTERVAL)
     if await unreachable and ask and trigger == "job":
         ask, response = False, "gone" if response == "gone" else "away"

@@ -26,7 +26,7 @@ from server.store.meeting import sessions
 
 RETRY_DELAY = timedelta(minutes=10)  # after a check that did not end
 LEAST_INTERVAL = timedelta(minutes=1)
-AGE_FACTOR = 3  # recheck at growing intervals, as deadlines pass and copies can be damaged
+AGE_FACTOR = 4  # recheck at growing intervals, as deadlines pass and copies can be damaged
 PAUSE_FACTOR = 2  # times a check's processor time, while a session runs on this installation
 
 
@@ -61,7 +61,7 @@ async def check_and_store(
     retry = now + RETRY_DELAY
     revision = await services.database.write(store.schedule, row, retry)
     verdict = await verify_received_report(services, row, data, log, recording, now, pages)
-    due = now if more else now + max(LEAST_INTERVAL, AGE_FACTOR * (now - row.received_at))
+    due = now if more else _next_check(row.received_at, now)
     text = verdict.model_dump_json()
     mac = _mac(services, row, data, pages, text)
 
@@ -73,6 +73,14 @@ async def check_and_store(
 
     await services.database.write(write)
     return await _with_progress(services, row, verdict)
+
+
+def _next_check(received_at: datetime, now: datetime) -> datetime:
+    """The times follow from the receipt alone, so they tell the cell nothing of other checks."""
+    age = LEAST_INTERVAL
+    while received_at + age <= now:
+        age *= AGE_FACTOR
+    return received_at + age
 
 
 async def _package(services: CoreServices, row: ReceivedReport) -> bytes | None:

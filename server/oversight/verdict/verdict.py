@@ -181,8 +181,7 @@ async def verify_received_report(
     deadlines = [required.due] if required else []
     if any(_overdue(check) is not check for check in checks):
         deadlines.append(row.received_at + LONGEST_WAIT)
-    if answers.witnesses.pending:
-        deadlines += {each.expires_at for each in await read(confirmations.of_session, session[1])}
+    deadlines += {each.expires_at for each in await read(confirmations.of_session, session[1])}
     if known.recording.copies:
         deadlines += [row.received_at + RECORDING_FINISH_DELAY, row.received_at + LONGEST_WAIT]
         deadlines += {since + LONGEST_WAIT for since in known.recording.queued.values()}

@@ -54,6 +54,17 @@ def mark_stale(conn: Connection, peer_id: str, session_id: str) -> None:
         changes.note(conn, STALE)
 
 
+def mark_answers_changed(conn: Connection, peer_id: str, session_id: str) -> None:
+    """Like `mark_stale`, for a member's answer. The text stays, without its MAC, to say so."""
+    invalid = {"due_at": AT_ONCE, **_DISCARDED, "verdict": stored.c.verdict}
+    if conn.execute(update(stored).where(_row(peer_id, session_id)).values(invalid)).rowcount:
+        changes.note(conn, STALE)
+
+
+def only_answers_changed(row: VerdictSummaryRow | None) -> bool:
+    return bool(row and row.verdict and not row.mac)
+
+
 def mark_session_stale(conn: Connection, session_id: str) -> None:
     """Like `mark_stale`, for evidence that does not name the installation."""
     for peer_id in conn.scalars(select(inbox.c.peer_id).filter_by(session_id=session_id)).all():

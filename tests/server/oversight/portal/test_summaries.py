@@ -52,7 +52,7 @@ async def test_board_and_csv_show_same_verdict_as_dossier(pair: Pair, reported: 
 async def test_cached_verdict_is_refreshed_on_new_evidence_or_age(
     pair: Pair, reported: Meeting, monkeypatch: pytest.MonkeyPatch
 ):
-    now = pair[1].services.clock()
+    now = (await pair[1].services.database.read(peers.received, SESSION)).received_at
     services = replace(pair[1].services, clock=lambda: now)
     read, write, job = services.database.read, services.database.write, VerdictChecker(services)
     verify = stored_verdicts.verify_received_report

@@ -4,7 +4,8 @@ from dataclasses import replace
 from datetime import timedelta
 
 from server.documents.reports.bundle import build_signed_report, pack_report
-from server.oversight.verdict.stored import VerdictChecker, current_verdict
+from server.oversight.confirmations.answering import refresh_verdict
+from server.oversight.verdict.stored import VerdictChecker, check_and_store, current_verdict
 from server.store.federation import peers, verdicts
 from server.store.tables.oversight import followed
 from server.verify.answers import Ground
@@ -12,6 +13,7 @@ from tests.server.recordings.retention.destruction import without_term
 from tests.support.countersigning import say, told
 from tests.support.installations import SESSION, Pair, ok, review, signed_post
 from tests.support.meeting import Meeting
+from tests.support.recorded_report import recorded
 from tests.support.reported import delivered, get_verdict
 
 
@@ -59,3 +61,21 @@ async def test_ruling_discards_an_accepted_reports_marks_until_the_job_renews_th
     await VerdictChecker(pair[1].services).run()
     assert await read(verdicts.marks_of, [SESSION])
     assert (await get_verdict(pair[1]))["checked_at"] != before["checked_at"]
+
+
+async def test_members_answer_neither_contacts_the_cell_nor_moves_the_next_check(pair: Pair):
+    await delivered(pair, recorded(pair[0]))
+    database, received = pair[1].services.database, pair[1].services.clock()
+    row = await database.read(peers.received, SESSION)
+
+    async def checked_after(hours: int):
+        services = replace(pair[1].services, clock=lambda: received + timedelta(hours=hours))
+        await check_and_store(services, row, "", "job")
+        stored = await database.read(verdicts.get, row)
+        return stored.cell_asked_at, stored.due_at
+
+    await get_verdict(pair[1])
+    before = await checked_after(5)
+    await database.write(refresh_verdict, SESSION)
+    assert await checked_after(8) == before
+    assert (await checked_after(9))[0] > before[0]
