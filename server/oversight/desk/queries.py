@@ -112,13 +112,6 @@ def cell_summaries(conn: Connection, scope: AccessScope, key: Cell) -> Sequence[
     return fetch_all(conn, SummaryRow, query)
 
 
-def figures_between(conn: Connection, key: Cell, begin: datetime, end: datetime) -> list[Any]:
-    """Returns the stored figures of a cell's sessions, oldest first."""
-    query = select(summary.c.figures).filter_by(peer_id=key[0], cell_id=key[1])
-    query = query.where(summary.c.starts_at >= begin, summary.c.starts_at < end)
-    return list(filter(None, conn.scalars(query.order_by(summary.c.starts_at))))
-
-
 def summaries_between(
     conn: Connection,
     scope: AccessScope,

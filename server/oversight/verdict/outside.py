@@ -11,9 +11,8 @@ from server.documents.issuing.kinds import fold_history
 from server.federation.committee.document_check import entries_of
 from server.federation.committee.inbox import load_received_package
 from server.oversight.confirmations.witnesses import members_statements
-from server.oversight.desk.anomalies import BASELINE_PERIOD, AnomalyThresholds, figure_grounds
+from server.oversight.desk.anomalies import AnomalyThresholds, figure_grounds
 from server.oversight.desk.figures import StoredFigures, compute_figures
-from server.oversight.desk.queries import figures_between
 from server.oversight.register.grounds import register_grounds
 from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
 from server.oversight.verdict.own_records import own_record_grounds
@@ -74,10 +73,9 @@ def _figure_points(
     followed = peers.followed_row(conn, row.peer_id, row.session_id)
     assert followed is not None
     book, cell, begins = RuleBook(conn), (row.peer_id, followed.cell_id), followed.starts_at
-    earlier = figures_between(conn, cell, begins - BASELINE_PERIOD, begins)
     grounds = figure_grounds(
         figures.measured_by(book.of_cell(cell, vietnam_day(begins))),
-        [StoredFigures.model_validate(stored) for stored in earlier],
+        (),  # a reader may have been granted this session alone
         AnomalyThresholds.from_rules(book.of_records(cell, begins, vietnam_day(now))),
     )
     return [found for found in grounds if found.weight == "point"]

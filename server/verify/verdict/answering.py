@@ -67,7 +67,7 @@ def answer(
     try:
         history = read_history(log)
         own = [*vote_grounds(history), *session_grounds(history), *correction_grounds(history)]
-        own, grounds = _not_replaced(own, grounds), _not_replaced(grounds, grounds)
+        own = _not_replaced(own, grounds)
         first = _lawful(history, _of(own, "lawful"), _of(grounds, "lawful"), intact.tone == "bad")
         more = _of([*grounds, *own], "witnesses")
         third, votes = witnesses_answer(history, _recorded(manifest, known), outside, more)
@@ -94,7 +94,7 @@ def _of(grounds: Iterable[Ground], question: Question) -> list[Ground]:
 
 
 def _not_replaced(own: Sequence[Ground], others: Sequence[Ground]) -> list[Ground]:
-    """Leaves out what one of the other findings states better."""
+    """Leaves out what the committee's evidence states better."""
     replaced = {row_of(row.key).replaces for row in others if row.key} - {""}
     if any(row.code.startswith("permit") for row in others):
         replaced.add("session.permit_cited")

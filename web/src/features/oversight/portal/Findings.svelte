@@ -31,6 +31,8 @@
   const sent = resource(() => get(`${base}/dispatches`));
   sent.poll(10_000);
   let write: Write;
+  /** These compare several sessions, so they are not among the verdict's points. */
+  const TRENDS = ['fall', 'absences'];
 
   export const petitions = () => sent.value?.petitions.filter((one) => !one.waits_at).length ?? 0;
 
@@ -94,7 +96,10 @@
   </header>
   <ErrorText text={sent.error || figures.error} />
   {#each figures.value?.sessions ?? [] as session (session.session_id)}<Summary
-      session={{ ...session, anomalies: [] }}
+      session={{
+        ...session,
+        anomalies: session.anomalies.filter(({ kind }) => TRENDS.includes(kind)),
+      }}
     />{/each}
   {#if sent.value?.petitions.length}
     {@const title = t('kind.petition_answer')}
