@@ -58,9 +58,9 @@ async def test_session_is_held_recorded_reported_and_acknowledged(stack: Stack, 
 
     verdict, export = await audited_at_committee(stack, tmp_path, chair.session_id)
     assert verdict["intact"], verdict
-    lawful = verdict["answers"]["lawful"]
-    assert lawful["headline"] == "Đúng", lawful
-    assert lawful["sentence"].startswith("Được phép họp"), "the committee issued it"
+    tones = {(row["code"], row["tone"]) for row in verdict["answers"]["lawful"]["grounds"]}
+    assert {code for code, tone in tones if tone not in ("good", "info")} == {"far_too_short"}
+    assert ("permit", "good") in tones, "the committee issued it"
     assert chair.view["motions"], "nothing was voted on"
     assert check_acknowledged(meeting.everybody, read_log(export)) > len(meeting.everybody)
     await check_verified(export)

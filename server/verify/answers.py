@@ -127,6 +127,7 @@ class VoteWitnesses:
     box: SecretVote | None = None
     by_telephone: int = 0  # of those in favour: keyed in during a call, so not `signed`
     telephone_ballots: int = 0  # of any choice
+    by_name: bool = False  # each name on its slip has a result of its own
     unable: int = 0  # direct witnesses who say that they could not vote
     confirmable: bool = True  # false if no further answers can supply what is `missing`
 
@@ -184,7 +185,7 @@ class Outside:
     other_disputes: Sequence[Statement] = ()
     grounds: Sequence[Ground] = ()
     facts: Sequence[Fact] = ()  # of the first answer
-    awaited: int | None = None  # members who have a device, and can still answer on it
+    awaited: Sequence[str] | None = None  # who has a device, and can still answer on it
 
     def __or__(self, other: "Outside") -> "Outside":
         return Outside(

@@ -43,6 +43,7 @@ function vote(
     at: at(time),
     outcome: 'passed',
     secret: false,
+    by_name: false,
     base: 30,
     needed: 16,
     in_favour: signed + by_hand,
@@ -67,6 +68,7 @@ function vote(
 const election = (): VoteWitnesses => ({
   ...vote('Bầu chi ủy', '20:52:00', 0, 0, 22),
   secret: true,
+  by_name: true,
   label: 'Đủ xác nhận',
   box: {
     voted: 27,

@@ -110,12 +110,13 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
         },
         asked=bool(hearing.members),
         other_disputes=tuple(_other_disputes(hearing)),
-        awaited=sum(
-            member.row.member_id in hearing.with_device
+        awaited=[
+            member.row.person
+            for member in hearing.members
+            if member.row.member_id in hearing.with_device
             and services.clock() < member.row.expires_at
             and not (member.counted and member.counted.way == "device")
-            for member in hearing.members
-        ),
+        ],
     )
 
 

@@ -85,6 +85,7 @@ def weigh_vote(
         at=vote.last.time,
         outcome="passed" if ballots.passed else "rejected",
         secret=vote.secret,
+        by_name=bool(vote.for_names),
         base=ballots.base,
         needed=ballots.needed,
         in_favour=(vote.secret_in_favour or 0) if vote.secret else len(in_favour),

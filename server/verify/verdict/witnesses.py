@@ -3,7 +3,16 @@
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 
-from server.verify.answers import Answer, Fact, Ground, Outside, VoteWitnesses, ground, worst_first
+from server.verify.answers import (
+    Answer,
+    Fact,
+    Ground,
+    Outside,
+    Statement,
+    VoteWitnesses,
+    ground,
+    worst_first,
+)
 from server.verify.catalogue import Text, join, phrase
 from server.verify.log.vote_history import History
 from server.verify.verdict.box_grounds import pause_grounds
@@ -42,12 +51,14 @@ def witnesses_answer(
     weighed = [weigh_vote(history, vote, recorded, direct, earlier) for vote in history.announced]
     votes = tuple(vote.figures for vote in weighed)
     attended, confirmed = len(history.attended), len(direct.keys() & history.attended)
-    missing = [vote.missing for vote in votes if vote.confirmable]
-    if all(vote.outcome != "passed" for vote in votes):  # nothing else shows that it was held
-        missing.append(attended // 2 + 1 - confirmed)
-    states = list(_states(outside, votes, max([0, *missing]), keys))
-    absent = (said for person, said in statements.items() if person not in history.attended)
-    kept_away = sum(said.other_votes == "unable" for said in absent)
+    # As it would be if everybody who still can were to confirm.
+    awaited = outside.awaited if outside and outside.awaited is not None else history.roll.people
+    hoped = dict.fromkeys(awaited, Statement("confirmed", "device")) | direct
+    best = [weigh_vote(history, v, recorded, hoped, earlier).figures for v in history.announced]
+    may_settle = all(vote.confirmable for vote in best) and not _missing(history, best, hoped)
+    states = list(_states(outside, votes, _missing(history, votes, direct), may_settle, keys))
+    absent = (p for p, person in history.roll.people.items() if not person.attended)
+    kept_away = [p for p in absent if p in statements and statements[p].other_votes == "unable"]
     of_votes = [row for vote in weighed for row in vote.grounds]
     explained = {("not_voted", row.seq) for row in of_votes if row.code == "unable_decided"}
     explained |= {("not_voted", vote.seq) for vote in votes if vote.stands_on_confirmed}
@@ -59,7 +70,7 @@ def witnesses_answer(
             *pause_grounds(history),
             *(row for row in more if (row.code, row.seq) not in explained),
             *states,
-            *([ground("witnesses.kept_away", count=kept_away)] if kept_away else ()),
+            *([ground("witnesses.kept_away", names=history.names(kept_away))] if kept_away else ()),
             *_indirect(outside),
         ]
     )
@@ -83,6 +94,14 @@ def witnesses_answer(
     return Answer(tone, headline, sentence, grounds, facts), votes
 
 
+def _missing(history: History, votes: Sequence[VoteWitnesses], direct: Collection[str]) -> int:
+    missing = [vote.missing for vote in votes if vote.confirmable]
+    if all(vote.outcome != "passed" for vote in votes):  # nothing else shows that it was held
+        confirmed = sum(person in direct for person in history.attended)
+        missing.append(len(history.attended) // 2 + 1 - confirmed)
+    return max([0, *missing])
+
+
 def alarmed(grounds: tuple[Ground, ...]) -> Answer:
     """Builds the verdict on members' confirmation of a session that is disputed or suspicious."""
     first = grounds[0]
@@ -101,7 +120,11 @@ def disputes(outside: Outside | None) -> Iterator[Ground]:
 
 
 def _states(
-    outside: Outside | None, votes: Sequence[VoteWitnesses], missing: int, keys: set[str]
+    outside: Outside | None,
+    votes: Sequence[VoteWitnesses],
+    missing: int,
+    may_settle: bool,
+    keys: set[str],
 ) -> Iterator[Ground]:
     """Yields how far the session is confirmed: one ground, or two if both are open."""
     if outside is None or not (outside.asked or outside.statements):
@@ -110,8 +133,7 @@ def _states(
     calm = "" if _disputed(outside, keys) else _words("calm")
     unconfirmable = sum(not vote.confirmable for vote in votes)
     if missing:
-        may_settle = not unconfirmable and (outside.awaited is None or outside.awaited >= missing)
-        key = "witnesses.waiting" if may_settle else "witnesses.lacking"
+        key = "witnesses.waiting" if may_settle and not unconfirmable else "witnesses.lacking"
         yield ground(key, missing=missing, calm=calm)
     if unconfirmable:
         yield ground("witnesses.unconfirmable", count=unconfirmable, calm="" if missing else calm)
@@ -187,7 +209,8 @@ def _vote_fact(history: History, weighed: WeighedVote) -> Fact:
     else:
         where = _words("vote", number=announced.index(vote) + 1)
     kind = "box" if vote.on_devices else "paper" if vote.secret else figures.outcome
-    share = _words("share", confirmed=figures.confirmed, of=weighed.carriers, needed=weighed.wanted)
+    key = "count" if kind == "rejected" else "share"
+    share = _words(key, confirmed=figures.confirmed, of=weighed.carriers, needed=weighed.wanted)
     value = share if figures.confirmable or figures.confirmed else figures.label
     return Fact(_words(f"fact_{kind}", where=where), value)
 

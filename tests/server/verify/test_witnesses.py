@@ -56,7 +56,7 @@ def test_four_facts_state_the_support_of_a_result_and_who_is_silent():
         ("Chưa xác nhận", "Đảng viên 01, Đảng viên 07"),
         ("Báo sai", "Không có"),
     ]
-    over = Outside(awaited=1, asked=True)
+    over = Outside(awaited=ALL[3:], asked=True)  # four with a device, but not all in favour
     assert (answers(m).witnesses.pending, answers(m, over).witnesses.pending) == (True, False)
 
 

@@ -36,6 +36,8 @@
   const answerOf = (one: Asked) => given[one.id] ?? one.answer;
   const answer = $derived(asked && answerOf(asked));
   let missed: Missed = $derived(asked && !answer ? missedIn(asked.statement) : {});
+  /** A tally sheet or a preselected answer is not confirmed from above it. */
+  const mustScroll = $derived(asked?.statement.votes.some((vote) => vote.count || missed[vote.at]));
   const locked = $derived(opened.value?.locked);
 
   const unlock = (device: Device) =>
@@ -71,7 +73,7 @@
 <CommitteePage
   committee={opened.value?.committee ?? self.installation?.name ?? ''}
   member={asked?.statement.name}
-  pinned={Boolean(asked) && !answer && !disputing}
+  pinned={Boolean(asked) && !answer && !disputing && !mustScroll}
 >
   <Loaded of={opened}>
     {#snippet children({ enrolled })}

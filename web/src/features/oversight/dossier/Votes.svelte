@@ -23,13 +23,13 @@
   const thresholds = $derived([...new Set(votes.map((one) => `${one.needed}/${one.base}`))]);
 
   function count(vote: VoteWitnesses, name: (typeof COUNTS)[number]) {
-    if (name === 'in_favour') return vote.box?.rows[0]?.name ? '–' : vote.in_favour;
+    if (name === 'in_favour') return vote.by_name ? '–' : vote.in_favour;
     return vote.box || (vote.secret && name !== 'confirmed') ? '–' : vote[name];
   }
 
   const about = (vote: VoteWitnesses) =>
     [
-      !vote.box?.rows[0]?.name && t(`votes.${vote.outcome}`),
+      !vote.by_name && t(`votes.${vote.outcome}`),
       clock(vote.at),
       vote.secret && t(vote.box ? 'box.method' : 'votes.secret'),
       thresholds.length > 1 && t('votes.needed', { of: `${vote.needed}/${vote.base}` }),
