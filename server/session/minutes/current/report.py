@@ -105,7 +105,7 @@ def session_blocks(facts: SessionFacts) -> Iterator[Block]:
 
 
 def _session(record: SessionRecord) -> str:
-    state, recess = record.state, whole_minutes(record.recesses)
+    state, recess = record.state, round(duration(record.recesses).total_seconds()) // 60
     held = text(
         "held",
         cell=state.convened.cell_name,

@@ -73,5 +73,5 @@ def _ground(facts: SessionFacts, line: ScoreLine) -> str:
     clauses = [text(f"ground.{line.key}", part=line.part, whole=line.whole)]
     same_people = line.key == "present" and line.part == len(facts.record.attendees)
     if same_people and (partly := facts.record.partly_present):
-        clauses.append(text("partly", count=len(partly)))
+        clauses.append(text("partly_in_all", count=len(partly)))
     return ", ".join([*clauses, text("ground.unexcused")] if line.forfeited else clauses)
