@@ -22,9 +22,9 @@ WHEN_IDLE = AT_ONCE + timedelta(days=1)  # due, but after every other report
 FILES_DELAY = timedelta(seconds=45)  # a recording arrives as thousands of files
 SAME_DAY = timedelta(hours=12)  # a verdict names the cell's other sessions within this time
 IDS_PER_QUERY = 5000
-# `for_cell` stays until it is replaced: its absence would tell the cell when a member answers.
-_NO_MARKS = {"marks": None}
-_DISCARDED = {"revision": stored.c.revision + 1, "verdict": "", "mac": "", **_NO_MARKS}
+# The summaries stay until the check that follows. A missing `for_cell` would tell the cell when a
+# member answers, and missing marks would change a monthly summary while it is being signed.
+_DISCARDED = {"revision": stored.c.revision + 1, "verdict": "", "mac": ""}
 _ANSWER = TypeAdapter(Answer)
 # A corrected report has a new receipt, and the summary of the one before it no longer counts.
 _OF_REPORT = and_(
@@ -113,7 +113,7 @@ def _mark_undecided(conn: Connection, *chosen: ColumnElement[bool]) -> None:
         mark_stale(conn, peer_id, session_id)
     affected = tuple_(stored.c.peer_id, stored.c.session_id).in_(query)
     others = update(stored).where(affected, stored.c.due_at.is_distinct_from(AT_ONCE))
-    if conn.execute(others.values(due_at=WHEN_IDLE, **_DISCARDED)).rowcount:
+    if conn.execute(others.values(due_at=WHEN_IDLE, marks=None, **_DISCARDED)).rowcount:
         changes.note(conn, STALE)
 
 
@@ -158,7 +158,7 @@ def get(conn: Connection, report: InboxRow) -> VerdictSummaryRow | None:
 def _prepare(conn: Connection, report: InboxRow) -> ColumnElement[bool]:
     """Gives a new or corrected report an empty row that is due. Returns the row's condition."""
     row = _row(report.peer_id, report.session_id)
-    empty = {"version": report.number, "checked_at": None, "for_cell": None, **_NO_MARKS}
+    empty = {"version": report.number, "checked_at": None, "marks": None, "for_cell": None}
     values = {**empty, "verdict": "", "mac": "", "due_at": AT_ONCE}
     conn.execute(update(stored).where(row, stored.c.version < report.number).values(values))
     insert_if_absent(
@@ -201,11 +201,10 @@ def forget_cell_responses(conn: Connection, peer_id: str) -> None:
 
 
 def put_verdict(conn: Connection, report: InboxRow, revision: int, verdict: str, mac: str) -> None:
-    """Stores a whole verdict, or drops its marks if its evidence changed since that revision."""
+    """Stores a whole verdict, unless its evidence has changed since that revision."""
     unchanged = update(stored).filter_by(version=report.number, revision=revision)
     row = _row(report.peer_id, report.session_id)
-    if not conn.execute(unchanged.where(row).values(verdict=verdict, mac=mac)).rowcount:
-        conn.execute(update(stored).where(row, stored.c.mac == "").values(_NO_MARKS))
+    conn.execute(unchanged.where(row).values(verdict=verdict, mac=mac))
 
 
 def summary_of(answers: Answers) -> dict[str, Any]:

@@ -66,7 +66,7 @@ async def test_cached_verdict_is_refreshed_on_new_evidence_or_age(
         patch.setattr(stored_verdicts, "verify_received_report", with_a_change_meanwhile)
         await job.run()
     assert await read(verdicts.next_to_check, now), "a change during the check was lost"
-    assert not await read(verdicts.marks_of, [SESSION])
+    assert await read(verdicts.marks_of, [SESSION]), "a monthly summary would lose this verdict"
     await job.run()
     assert await job.run() == now + stored_verdicts.LEAST_INTERVAL
     await write(received.put_file, *KEY, "a.webm", "0" * 64, now, expected=True)
