@@ -43,7 +43,7 @@ def _spoken() -> list[bytes]:
 def _movements(name: str) -> list[list[bytes]]:
     """Encodes movements that each begin with a keyframe and end where they began."""
     chance = Random(name)
-    portrait = np.asarray(next(_sitting(name, chance.randrange(360), 1)))
+    portrait = np.asarray(next(_sitting(name, chance.randrange(360), [(0, 5)])))
     encoder = av.CodecContext.create("libvpx", "w")
     encoder.width, encoder.height, encoder.pix_fmt = WIDTH, HEIGHT, "yuv420p"
     encoder.time_base, encoder.framerate = Fraction(1, FPS), Fraction(FPS)
