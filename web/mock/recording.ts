@@ -12,7 +12,7 @@ export function chapters(): { chapters: LoggedChapter[] } {
     ['vote', '20:32', '20:34', 'Nghị quyết', { outcome: 'passed', figures: '24/30, cần 16' }],
     ['item', '20:36', '21:12', '6. Giao việc'],
   ];
-  const blank = { outcome: '', figures: '', note: '', motion: '' } as const;
+  const blank = { routine: null, outcome: '', figures: '', note: '', motion: '' } as const;
   return {
     chapters: rows.map(([kind, from, to, title, more]) => {
       return { kind, at: at(`${from}:00`), until: at(`${to}:00`), title, ...blank, ...more };

@@ -9,7 +9,7 @@ export interface Excerpt {
 }
 
 /** It happened `at`, and is played `from` a little earlier. */
-export type Chapter = Omit<LoggedChapter, 'at' | 'until'> & Excerpt & { at: number };
+export type Chapter = Omit<LoggedChapter, 'at' | 'until' | 'routine'> & Excerpt & { at: number };
 
 /** The chair puts a question, or gives a warning, before the act is logged. */
 const LEAD_MS = { roll: 0, item: 0, vote: 5000, incident: 15_000 };
