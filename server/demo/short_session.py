@@ -1,16 +1,16 @@
 """The short online session of the tours: a report, a vote on a resolution, and a discussion."""
 
 from collections.abc import AsyncIterator
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from server.base.keys import new_id
 from server.config import Config
 from server.demo.chair import id_of
 from server.demo.client import acting_as, poll
-from server.demo.headless import Account
+from server.demo.headless import Account, ServerRefused
 from server.demo.people import CHAIR, MINUTE_TAKER, PEOPLE, TOUR_CAST
-from server.demo.seed import LEAD, attach_document, authorise, put_resolution
+from server.demo.seed import LEAD, attach_document, authorise, put, put_resolution
 from server.session.log.stages import ENDED
 
 TITLE = "Hội nghị bất thường về đường ống nước"
@@ -27,6 +27,8 @@ Về đường ống nước khu Nà Lúa trên
 1. Lắp 400 m ống nước cho khu Nà Lúa trên.
 2. Mỗi đảng viên góp 2 ngày công.
 """
+TERMS = {"title": TITLE, "place": "Trực tuyến", "mode": "online", "kind": "extraordinary"}
+SHORTEST_LEAD = timedelta(seconds=2)
 UNATTENDED = "Lượt xem thử đã dừng."
 
 
@@ -37,18 +39,34 @@ async def convene(config: Config) -> str:
         await authorise(chair, cell_id)
         session = await chair.post(
             f"/api/cells/{cell_id}/sessions",
-            title=TITLE,
+            **TERMS,
             starts_at=(datetime.now(UTC) + LEAD).isoformat(),
-            place="Trực tuyến",
-            mode="online",
-            kind="extraordinary",
             items=[{"minutes": 5, "motion": None} | item for item in AGENDA],
         )
         path = f"/api/sessions/{session['id']}"
         await attach_document(chair, path, PAPER, session["items"][0]["id"])
         await put_resolution(chair, path, RESOLUTION)
-        await chair.post(f"{path}/convene")
+        await _convene_for_now(chair, path, session["items"])
     return str(session["id"])
+
+
+async def _convene_for_now(chair: Account, path: str, items: list[dict[str, Any]]) -> None:
+    """Moves the draft to a moment from now, so that it does not end before its summoned time.
+
+    Only a future time can be convened, so the lead doubles if the server was slower than that.
+    """
+    agenda = [{key: value for key, value in item.items() if key != "number"} for item in items]
+    lead = SHORTEST_LEAD
+    while True:
+        starts_at = datetime.now(UTC) + lead
+        try:
+            await put(chair, path, **TERMS, starts_at=starts_at.isoformat(), items=agenda)
+            await chair.post(f"{path}/convene")
+            return
+        except ServerRefused:
+            if datetime.now(UTC) < starts_at:
+                raise
+        lead *= 2
 
 
 async def open_for_visitor(config: Config, session_id: str) -> None:
