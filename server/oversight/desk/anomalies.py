@@ -98,7 +98,7 @@ def _course(stats: StoredFigures, limits: AnomalyThresholds) -> Iterator[Ground]
             "figures.silent", stats.roll_at or stats.opened_at, share=share, limit=limits.speakers
         )
     if (hours := figures.lead_hours) is not None and hours < stats.least_lead_hours:
-        kind = "papers" if hours >= 0 else "papers_after"
+        kind = "papers" if hours > 0 else "papers_after" if hours < 0 else "papers_last_hour"
         yield ground(f"figures.{kind}", stats.opened_at, hours=hours, least=stats.least_lead_hours)
     for at, item, seconds in stats.undiscussed:
         yield ground("figures.undiscussed", at, item=item, seconds=seconds)

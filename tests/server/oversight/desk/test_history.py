@@ -44,6 +44,7 @@ def kept(**changed: Any) -> StoredFigures:
         ({"minutes": 89}, ["thiếu 1 phút so với mức 90 phút"]),
         ({"speakers": 16}, ["16/85 = 18,82%"]),
         ({"lead_hours": 23}, ["trước 23 giờ, trong khi cần 24"]),
+        ({"lead_hours": 0}, ["trước chưa đầy 1 giờ, trong khi cần 24"]),
         ({"lead_hours": -1}, ["sau giờ triệu tập"]),
         ({"left": [AT] * 18}, ["18/85 = 21,17%"]),
         ({"unexcused": ["a", "b"]}, ["1 đảng viên vắng không lý do ở cả 3 buổi"]),

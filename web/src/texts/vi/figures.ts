@@ -20,6 +20,7 @@ export const figures = {
   minutes: 'Thời lượng',
   speakers: 'Người phát biểu',
   lead: 'Tài liệu gửi trước',
+  'lead.lastHour': 'Chưa đầy 1 giờ',
   'lead.after': 'Không, gửi sau giờ triệu tập',
   score: 'Điểm tự chấm',
   reckoned: 'Điểm tính lại',

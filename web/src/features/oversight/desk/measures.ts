@@ -45,12 +45,17 @@ const partly: Measure = {
 };
 const lead = plain(t('lead'), 'lead_hours', t('unit.hours'));
 
+function describeLead(of: SessionFigures) {
+  if (of.lead_hours === 0) return t('lead.lastHour');
+  return (of.lead_hours ?? 0) < 0 ? t('lead.after') : lead.describe(of);
+}
+
 /** One chart each; a second measure is drawn dashed. */
 export const CHARTS: readonly (readonly [Measure, ...Measure[]])[] = [
   [share(t('attendance'), 'attended', 'expected'), partly],
   [plain(t('minutes'), 'minutes', t('unit.minutes'))],
   [plain(t('speakers'), 'speakers')],
-  [{ ...lead, describe: (of) => ((of.lead_hours ?? 0) < 0 ? t('lead.after') : lead.describe(of)) }],
+  [{ ...lead, describe: describeLead }],
   [plain(t('score'), 'score_claimed', '', 100), plain(t('reckoned'), 'score_reckoned', '', 100)],
   [share(t('tasks'), 'tasks_done', 'tasks_due')],
 ];
