@@ -77,6 +77,7 @@
   });
 
   $effect(() => viewing.advance());
+  $effect(() => viewing.keepHeard());
 
   $effect(() => {
     if (panelOnly) viewing.pause();

@@ -3,11 +3,16 @@ import { get } from '$lib/api/client';
 import { isOfficerUrl, type DossierUrl, type SessionUrl } from '$lib/api/routes';
 import type { LoggedChapter } from '$lib/api/types';
 import { Action } from '$lib/state/action.svelte';
+import { self } from '$lib/state/me.svelte';
+import { Remembered } from '$lib/state/remembered.svelte';
 import { chapterAt, chaptersOf, excerptsOf, type Chapter, type Excerpt } from './chapters';
 import { Player } from './player.svelte';
 
 /** A position this far outside the current excerpt means that the listener has moved away. */
 const MOVED_MS = 15_000;
+
+/** Speech that arrives late changes a point's end or figures, which makes it unheard again. */
+const keyOf = ({ from, to, figures }: Chapter) => `${from}/${to}/${figures}`;
 
 export class Viewing {
   player = $state.raw<Player | null>(null);
@@ -15,6 +20,9 @@ export class Viewing {
   /** The excerpts that are still to play, the current one first. */
   queue = $state.raw<readonly Excerpt[]>([]);
   readonly opening = new Action({ stepUp: true });
+  #kept = $derived.by(
+    () => new Remembered<string[]>(`heard/${self.me?.account_id}${this.base()}`, [], 'tab'),
+  );
   #onOpen: ((player: Player) => void) | undefined;
 
   constructor(
@@ -31,7 +39,15 @@ export class Viewing {
   laterPoints = $derived(this.points.filter(({ from }) => from > this.#now));
 
   heard(chapter: Chapter): boolean {
+    if (this.#kept.value.includes(keyOf(chapter))) return true;
     return this.player?.heard.has(chapter.from - this.start) ?? false;
+  }
+
+  /** Keeps what has been heard across reloads of this tab. Call it from an effect. */
+  keepHeard() {
+    const heard = this.chapters.filter((chapter) => this.heard(chapter)).map(keyOf);
+    const added = heard.filter((key) => !this.#kept.value.includes(key));
+    if (added.length) this.#kept.value = [...this.#kept.value, ...added];
   }
 
   /** Runs `then` once the recording is open. An officer first states a purpose. */
