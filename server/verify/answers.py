@@ -90,6 +90,14 @@ class BoxRow:
 
 
 @dataclass(frozen=True, slots=True)
+class PaperCount:
+    """The announced result of a paper vote on names."""
+
+    sentence: str
+    rows: tuple[BoxRow, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class SecretVote:
     """Turnout and result of a secret vote on devices, and what was checked of it."""
 
@@ -130,6 +138,7 @@ class VoteWitnesses:
     by_name: bool = False  # each name on its slip has a result of its own
     unable: int = 0  # direct witnesses who say that they could not vote
     confirmable: bool = True  # false if no further answers can supply what is `missing`
+    paper: PaperCount | None = None
 
 
 @dataclass(frozen=True, slots=True)

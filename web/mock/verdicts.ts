@@ -62,6 +62,7 @@ function vote(
     tone: missing ? 'open' : 'good',
     label: missing ? `Còn thiếu ${missing}` : 'Vẫn thông qua',
     box: null,
+    paper: null,
   };
 }
 

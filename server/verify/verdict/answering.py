@@ -32,7 +32,7 @@ from server.verify.findings import (
 )
 from server.verify.log.session import uncounted_types
 from server.verify.log.vote_history import History, read_history
-from server.verify.verdict.box_grounds import secret_vote
+from server.verify.verdict.box_grounds import paper_count, secret_vote
 from server.verify.verdict.corrections import correction_grounds
 from server.verify.verdict.lawful import attendance, session_grounds
 from server.verify.verdict.lawful_votes import vote_grounds
@@ -105,7 +105,8 @@ def _with_box(history: History, vote: VoteWitnesses, intact: Answer) -> VoteWitn
     checks = [row for row in intact.grounds if row.code == box_code(vote.motion)]
     if intact.tone == "bad":  # its proofs may hold, though the log lists other ballots
         checks = [row for row in checks if row.tone == "bad"] or [_ALTERED]
-    return replace(vote, box=secret_vote(history, history.votes[vote.motion], checks))
+    held = history.votes[vote.motion]
+    return replace(vote, box=secret_vote(history, held, checks), paper=paper_count(history, held))
 
 
 def vote_sentences(answers: Answers) -> list[str]:

@@ -1,9 +1,9 @@
-"""The remarks and figures on encrypted secret votes in a session's verification result. Pure."""
+"""The remarks and figures on secret votes in a session's verification result. Pure."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from server.verify.answers import BoxRow, Ground, SecretVote, ground, worst_first
+from server.verify.answers import BoxRow, Ground, PaperCount, SecretVote, ground, worst_first
 from server.verify.catalogue import join, phrase
 from server.verify.log.amendments import listed_names
 from server.verify.log.paper_ballots import VERDICT_WORDS, slip_of
@@ -47,18 +47,30 @@ def secret_vote(history: History, vote: HeldVote, checks: Sequence[Ground]) -> S
     """Summarises an encrypted vote's turnout, result and integrity checks; None if uncounted."""
     if not vote.on_devices or not vote.sheet:
         return None
-    slip = slip_of((vote.opening.data or {})["slip"])
     listed = listed_names(history.log)
-    names = [listed[person] for person in slip.names] or [""]
-    rows = zip(names, vote.sheet["marks"], vote.result["verdicts"], strict=False)
     return SecretVote(
         voted=len(vote.box_voters),
         invalid=int(vote.sheet["invalid"]),
         opened_by=", ".join(listed[person] for person in vote.opened_by),
         sentence=str(vote.result["sentence"]),
-        rows=tuple(BoxRow(name, _figures(slip, marks, verdict)) for name, marks, verdict in rows),
+        rows=_rows(history, vote),
         checks=worst_first(_untitled(check, vote) for check in checks),
     )
+
+
+def paper_count(history: History, vote: HeldVote) -> PaperCount | None:
+    """Returns each name's result in a paper vote; None for any other vote."""
+    if vote.on_devices or not vote.for_names:
+        return None
+    return PaperCount(str(vote.result["sentence"]), _rows(history, vote))
+
+
+def _rows(history: History, vote: HeldVote) -> tuple[BoxRow, ...]:
+    slip = slip_of((vote.opening.data or {})["slip"])
+    listed = listed_names(history.log)
+    names = [listed[person] for person in slip.names] or [""]
+    rows = zip(names, vote.sheet["marks"], vote.result["verdicts"], strict=False)
+    return tuple(BoxRow(name, _figures(slip, marks, verdict)) for name, marks, verdict in rows)
 
 
 def _untitled(check: Ground, vote: HeldVote) -> Ground:

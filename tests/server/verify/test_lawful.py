@@ -170,6 +170,19 @@ def test_departures_before_election_are_flagged_only_if_result_is_close(marks, t
     assert all("được ghi là vừa ra về: “Xin về trước”" in doubt for doubt in doubts)
 
 
+def test_paper_election_gives_result_of_each_name():
+    m = hall("elect_committee", mode="in_room").propose("committee", *people(1, 4), seats=3).board()
+    m.on_paper([7], [7], [6], [1])
+    vote = answers(m).votes[-1]
+    assert vote.box is None
+    assert vote.paper
+    assert "3 đồng chí trúng cử" in vote.paper.sentence
+    assert [(row.name, row.figures) for row in vote.paper.rows[2:]] == [
+        ("Đảng viên 03", "6 phiếu: trúng cử"),
+        ("Đảng viên 04", "1 phiếu: không trúng cử"),
+    ]
+
+
 def test_verdict_does_not_name_single_departed_member():
     m = seven(in_room=["p07"]).give(
         "p03", "mark-absent", person="p07", with_reason=False, reason=""

@@ -1,31 +1,36 @@
-<!-- Turnout and result of a secret vote on devices, and what was checked of it. -->
+<!-- Result of a secret vote; on devices, also its turnout and what was checked of it. -->
 <script lang="ts">
   import type { VoteWitnesses } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { answers } from '$texts/vi/answers';
   import Grounds from '$features/verify/Grounds.svelte';
 
-  let { box, base }: { box: NonNullable<VoteWitnesses['box']>; base: number } = $props();
+  interface Props {
+    result: NonNullable<VoteWitnesses['paper']>;
+    box: VoteWitnesses['box'];
+    base: number;
+  }
+  let { result, box, base }: Props = $props();
   const t = texts(answers);
 </script>
 
 <p>
-  <b>{box.sentence}.</b>
-  {t('box.voted', { n: box.voted, base })}
-  {#if box.invalid}{t('box.invalid', { n: box.invalid })}{/if}
+  <b>{result.sentence}.</b>
+  {#if box}{t('box.voted', { n: box.voted, base })}{/if}
+  {#if box?.invalid}{t('box.invalid', { n: box.invalid })}{/if}
 </p>
-<Grounds grounds={box.checks} />
+{#if box}<Grounds grounds={box.checks} />{/if}
 <details>
   <summary>{t('box.figures')}</summary>
   <ul>
-    {#each box.rows as row, at (at)}
+    {#each result.rows as row, at (at)}
       <li>
         {#if row.name}<b>{row.name}</b>{/if}
         {row.figures}
       </li>
     {/each}
   </ul>
-  <p>{t('box.opened', { names: box.opened_by })}</p>
+  {#if box}<p>{t('box.opened', { names: box.opened_by })}</p>{/if}
 </details>
 
 <style>

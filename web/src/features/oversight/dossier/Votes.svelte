@@ -72,6 +72,7 @@
         </tr>
       </thead>
       {#each votes as vote (vote.seq)}
+        {@const result = vote.box ?? vote.paper}
         <tbody>
           <tr>
             <th scope="row"
@@ -95,8 +96,8 @@
               </span>
             </td>
           </tr>
-          {#if vote.box}
-            <tr><td colspan="6"><SecretVote box={vote.box} base={vote.base} /></td></tr>
+          {#if result}
+            <tr><td colspan="6"><SecretVote {result} box={vote.box} base={vote.base} /></td></tr>
           {/if}
           {#if doubts(vote)}
             <tr class={['doubts', { falls: weight(vote) === 'falls' || vote.tone === 'doubt' }]}>
