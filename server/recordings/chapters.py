@@ -22,7 +22,7 @@ from server.session.record.people import with_distinct_names
 from server.session.record.record import SessionRecord
 from server.verify.answers import Ground
 from server.verify.log.vote_history import short_title
-from voting.paper import Verdict
+from voting.paper import PaperResult, Verdict
 from voting.tally import Tally
 
 
@@ -89,14 +89,21 @@ def _vote(state: State, motion: Motion, announced_at: datetime) -> Chapter | Non
     vote = Chapter(
         kind="vote", at=motion.opened_at, until=announced_at, title=title, motion=motion.id
     )
+    outcome, figures = result_summary(result)
+    if outcome or isinstance(result, Tally):
+        return vote.model_copy(update={"outcome": outcome, "figures": figures})
+    elected = ", ".join(map(state.name, result.those(Verdict.ELECTED)))
+    note = say("chapters.elected", names=elected) if elected else figures
+    return vote.model_copy(update={"note": note})
+
+
+def result_summary(result: Tally | PaperResult) -> tuple[Literal["", "passed", "rejected"], str]:
+    """Returns a vote's outcome and figures. A vote on names has no single outcome."""
     if not isinstance(result, Tally) and result.slip.form != "question":
-        elected = ", ".join(map(state.name, result.those(Verdict.ELECTED)))
-        note = say("chapters.elected", names=elected) if elected else result.sentence_vi
-        return vote.model_copy(update={"note": note})
+        return "", result.sentence_vi
     in_favour = result.approve if isinstance(result, Tally) else result.sheet.marks[0][0]
     figures = say("chapters.count", in_favour=in_favour, base=result.base, needed=result.needed)
-    outcome = "passed" if result.passed else "rejected"
-    return vote.model_copy(update={"outcome": outcome, "figures": figures})
+    return "passed" if result.passed else "rejected", figures
 
 
 def _incidents(points: Sequence[Ground]) -> Iterator[Chapter]:

@@ -8,7 +8,6 @@ from server.verify.catalogue import WEIGHTS, Question, phrase, row_of
 from server.verify.catalogue import Level as Level
 from voting.signing import PublicKey
 
-Topic = Question
 # Codes that the answers look for.
 LAW_REPLAYED, SIGNATURE_PASSED, SPEECH_LOST = "law", "signature_passed", "speech_lost"
 FILES_SAMPLED = "files_sampled"  # the files that stay at the cell were checked by a sample
@@ -27,7 +26,7 @@ class Finding:
 
     level: Level
     sentence: str
-    topic: Topic = field(default="intact", compare=False)
+    topic: Question = field(default="intact", compare=False)
     doubt: bool = field(default=False, compare=False)
     code: str = field(default="", compare=False)
     moment: Moment = field(default=None, compare=False)

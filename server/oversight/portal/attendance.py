@@ -8,15 +8,14 @@ from datetime import datetime, timedelta
 from typing import Literal, TypedDict
 
 from server.base.model import Model
-from server.base.texts import say
+from server.recordings.chapters import result_summary
 from server.recordings.timeline import gap_reason, section_title, sections
-from server.session.log.state import Attendance, Motion
+from server.session.log.state import Attendance
 from server.session.minutes.current.sentences import vote_names
 from server.session.record.people import Cause, Person, all_absences
 from server.session.record.periods import Period, within
 from server.session.record.record import SessionRecord, Vote
 from server.verify.log.vote_history import short_title
-from voting.tally import Tally
 
 NeverCame = Literal["excused", "unexcused", "turned_away", "uncalled", "not_counted"]
 Standing = Literal["official", "probationary", "exempt", "visitor"]
@@ -27,7 +26,6 @@ _NEVER_CAME: dict[Attendance, NeverCame] = {
     Attendance.ABSENT: "unexcused",
     Attendance.REMOVED: "turned_away",
 }
-_MEDIA_LOGGED_FROM_LAW = 4
 
 
 class ChartSpan(Model):
@@ -96,7 +94,7 @@ class _Times(TypedDict):
 
 def attendance_chart(record: SessionRecord) -> AttendanceChart:
     state, lowest = record.state, record.lowest_count
-    media_logged = state.convened.law >= _MEDIA_LOGGED_FROM_LAW
+    media_logged = state.convened.under_law(4)
     items = ((s.start, s.end, section_title(item)) for s, item in sections(state) if item)
     gaps = ((gap.start, gap.end, gap_reason(gap.reason)) for gap in state.recorder.gaps)
     people = sorted(record.people.values(), key=lambda person: _rank(record, person))
@@ -150,24 +148,15 @@ def _counts(record: SessionRecord) -> Iterator[ChartCount]:
 
 
 def _vote(record: SessionRecord, vote: Vote) -> ChartVote:
-    outcome, figures = _result(vote.motion)
+    result = vote.motion.result
+    outcome, figures = result_summary(result) if result else ("", "")
     return ChartVote(
         **_times(record, vote.period),
         name=vote_names(record, [vote.motion.id]),
         text=short_title(vote.motion.text),
-        outcome=outcome,
+        outcome=outcome if result else "void",
         figures=figures,
     )
-
-
-def _result(motion: Motion) -> tuple[Outcome, str]:
-    if (result := motion.result) is None:
-        return "void", ""
-    if not isinstance(result, Tally) and result.slip.form != "question":
-        return "", result.sentence_vi
-    in_favour = result.approve if isinstance(result, Tally) else result.sheet.marks[0][0]
-    figures = say("chapters.count", in_favour=in_favour, base=result.base, needed=result.needed)
-    return "passed" if result.passed else "rejected", figures
 
 
 def _rank(record: SessionRecord, person: Person) -> tuple[int, datetime]:

@@ -12,8 +12,8 @@ from server.oversight.register.session_claims import SessionClaims
 from server.verify.answers import Ground, ground
 from server.verify.catalogue import join, phrase
 from server.verify.log.amendments import STANDING_CHANGES
-from server.verify.verdict.lawful_votes import LARGE_PART
 
+LARGE_PART = 1 / 4  # of the voters, or of the roster
 SEVERAL = 3  # members whose contacts are all replaced in one month
 MAX_HOUSEHOLD = 3  # members who may well share one telephone or mailbox
 COUNTED = ("added", "left", "standing")  # changes of who counts and votes

@@ -11,7 +11,6 @@ from server.verify.log.vote_history import HeldVote, History
 from server.verify.verdict.box_grounds import box_grounds, with_count
 from server.verify.verdict.lawful import rough_length
 
-LARGE_PART = 1 / 4  # of the voters
 RESEMBLING = 2 / 3  # share of common words from which two motions count as similar
 HASTY = timedelta(seconds=20)  # from opening a vote to closing it
 
