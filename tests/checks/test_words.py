@@ -28,6 +28,8 @@ KEYED = re.compile(rf"(?:'([\w. -]+)'|\b(\w+)):\s*({QUOTED})")
 NUMBER = re.compile(r"\b\d+ ?(?:phút|giờ|giây|ngày|lần|đồng chí|đảng viên)\b")
 # Numbers that no body sets: technical limits, and the fixed steps of buttons.
 FIXED = {
+    "catalogue: papers_last_hour.vi",
+    "web/src/texts/vi/figures.ts: lead.lastHour",
     "web/src/texts/vi/room-systems.ts: status.expected",
     "catalogue: refused.peer_time",
     "catalogue: outgoing.error.night",
