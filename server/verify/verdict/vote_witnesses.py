@@ -46,9 +46,11 @@ class Recorded:
             if segment["kind"] == "video" and segment.get("source") == "camera"
         }
         self.heard = {person_of(segment) for segment in segments if segment["kind"] == "audio"}
+        self.discounted = False  # a track turned out to be blank or repeated
         for person, presence in examined.items():
             for people, detected in ((self.seen, presence.seen), (self.heard, presence.heard)):
                 if detected is not None:
+                    self.discounted |= not detected and person in people
                     (people.add if detected else people.discard)(person)
         self._room: list[Span] = merge_spans(
             span_of(segment) for segment in segments if person_of(segment) == ROOM

@@ -177,7 +177,7 @@ def _presence(history: History, recorded: Recorded, direct: Collection[str]) -> 
         heard=len(recorded.heard.intersection(attended)),
         attended=len(attended),
         room=_words("besides_room") if recorded.shows(ROOM) else "",
-        real=_words("real_only") if recorded.examined else "",
+        real=_words("real_only") if recorded.discounted else "",
         keys="" if direct else _words("cells_keys"),
     )
     if not recorded.examined:
