@@ -70,8 +70,9 @@ async def collect_recording(
         due = file_checks.due_files(row, queue, evidence, now, waiting=trigger != "job")
         if ask and not queue:
             due = await in_thread_pool(file_checks.spot_check_files, services, row, log, evidence)
-        unfinished = await file_checks.hash_files(services, client, row, due, evidence)
-    left_to_job = trigger != "job" and not due
+        source = replace(evidence, answer="unasked") if quiet and not ask else evidence
+        unfinished = await file_checks.hash_files(services, client, row, due, source)
+    left_to_job = trigger != "job" and (quiet or not due)
     return evidence, bool(queue) and (unfinished or left_to_job)
 
 

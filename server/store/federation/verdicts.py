@@ -47,18 +47,16 @@ def _row(peer_id: str, session_id: str) -> ColumnElement[bool]:
     return and_(stored.c.peer_id == peer_id, stored.c.session_id == session_id)
 
 
-def mark_stale(conn: Connection, peer_id: str, session_id: str) -> None:
+def mark_stale(conn: Connection, peer_id: str, session_id: str, **kept: object) -> None:
     """Invalidates a report's verdict. Call it in the transaction that changes its evidence."""
-    invalid = {"due_at": AT_ONCE, **_DISCARDED}
+    invalid = {"due_at": AT_ONCE, **_DISCARDED, **kept}
     if conn.execute(update(stored).where(_row(peer_id, session_id)).values(invalid)).rowcount:
         changes.note(conn, STALE)
 
 
 def mark_answers_changed(conn: Connection, peer_id: str, session_id: str) -> None:
     """Like `mark_stale`, for a member's answer. The text stays, without its MAC, to say so."""
-    invalid = {"due_at": AT_ONCE, **_DISCARDED, "verdict": stored.c.verdict}
-    if conn.execute(update(stored).where(_row(peer_id, session_id)).values(invalid)).rowcount:
-        changes.note(conn, STALE)
+    mark_stale(conn, peer_id, session_id, verdict=stored.c.verdict)
 
 
 def only_answers_changed(row: VerdictSummaryRow | None) -> bool:

@@ -49,6 +49,23 @@ async def test_verdict_completes_without_an_officer_or_a_reachable_cell(pair: Pa
     assert "Chưa kiểm 4 tệp" in sentences(verdict, "ok")
 
 
+async def test_check_after_a_members_answer_asks_the_cell_for_no_file(pair: Pair, monkeypatch):
+    asked = []
+
+    async def withheld(client, row, record):
+        asked.append(record)
+
+    await reported(pair, *LISTENER)
+    monkeypatch.setattr(file_checks, "_hash_at_cell", withheld)
+    monkeypatch.setattr(file_checks, "RECORDING_FINISH_DELAY", timedelta(0))
+    await run_job(pair)
+    assert asked
+    asked.clear()
+    await pair[1].services.database.write(verdicts.mark_answers_changed, "installation1", SESSION)
+    await run_job(pair)
+    assert not asked
+
+
 async def test_full_check_shows_progress_and_finds_what_the_sample_missed(pair: Pair):
     await reported(pair, *LISTENER)
     await unreachable(pair)
