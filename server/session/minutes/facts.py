@@ -335,7 +335,9 @@ def session_facts(
         uncalled=tuple(state.name(p) for p in sums.uncalled),
         turned_away=tuple(_attender(state, state.members[p], ended_at) for p in sums.turned_away),
         attenders=tuple(
-            _attender(state, m, ended_at) for m in state.members.values() if m.attended
+            _attender(state, m, ended_at, () if earlier else record.people[person].absences)
+            for person, m in state.members.items()
+            if m.attended
         ),
         agenda_approved_at=state.agenda_approved_at,
         items=tuple(_item(named, item) for item in state.items.values()),
@@ -383,7 +385,12 @@ def reason_of(state: State, member: Member) -> TypedText:
     return TypedText(member.reason, Origin.ROLL_CALL).brief()
 
 
-def _attender(state: State, member: Member, ended_at: datetime) -> Attendee:
+def _attender(
+    state: State, member: Member, ended_at: datetime, absences: Sequence[people.Absence] = ()
+) -> Attendee:
+    # One stay may end in several absences, such as a lost connection and then a removal.
+    gone_at = member.intervals[-1].end if absences and absences[-1].lasting else None
+    lost = gone_at is not None and member.attendance is Attendance.DROPPED
     left = member.attendance is Attendance.LEFT and member.noted is None
     removed = member.attendance is Attendance.REMOVED
     return Attendee(
@@ -398,8 +405,8 @@ def _attender(state: State, member: Member, ended_at: datetime) -> Attendee:
         how=member.how,
         vouched=member.vouched,
         seconds=seconds_present(member, ended_at),
-        drops=max(0, len(member.intervals) - 1),
-        left_at=member.since if left or removed else None,
+        drops=max(0, len(member.intervals) - 1) + lost,
+        left_at=member.since if left or removed else gone_at,
         removed=removed,
         reason=reason_of(state, member) if left or removed else TypedText("", Origin.SYSTEM),
     )

@@ -11,6 +11,7 @@ from server.session.law.commands import LAWS
 from server.session.law.replay import find_breaches
 from server.session.law.scoring import score_sheet
 from server.session.log import events
+from server.session.minutes.facts import session_facts
 from server.session.record.record import SessionRecord
 from tests.server.session.kinds import reported
 from tests.server.session.law.scripted import (
@@ -26,7 +27,7 @@ from tests.support.evidence import faults
 from tests.support.hall import hall
 from tests.support.meeting import START, Meeting, convened, meeting
 from tests.support.sealed import sealed_texts
-from tests.support.working import BROUGHT
+from tests.support.working import BROUGHT, concluded, full_marks
 
 FIVE = {f"p0{n}": "approve" for n in range(1, 6)}
 SOUND = TrackFact("p01", "microphone", False, True)
@@ -65,6 +66,28 @@ def test_members_who_close_the_page_are_named_with_the_vote_that_they_missed():
     assert "\n5 · Đảng viên 05 · 92\n6 · Đảng viên 06 · 2 · Mất kết nối" in minutes
     assert "5/9 (55,55%) · 0 · 0 · 0 · 4" in minutes
     assert "9/9 đảng viên, trong đó 4 đồng chí không dự trọn buổi" in report
+
+
+def test_report_data_states_a_connection_that_was_lost_for_good():
+    m = voted(nine().wait(120).drop("p09")).to_close()
+    *stayed, gone = session_facts(m.state, m.now).attenders
+    assert (gone.drops, (gone.left_at - START) // timedelta(minutes=1)) == (1, 2)
+    assert {(member.drops, member.left_at) for member in stayed} == {(0, None)}
+
+
+def test_recess_a_moment_short_of_ten_minutes_is_reported_as_ten():
+    m = nine().give("p01", "recess")
+    m.now = m.state.recesses[0].start + timedelta(seconds=599.98)
+    report = texts(voted(m.give("p01", "resume")).to_close())[1]
+    assert "không kể 10 phút giải lao" in report
+
+
+def test_score_table_says_that_partial_attendance_counts_to_the_end():
+    m = concluded()
+    m.give("p03", "claim-score", points=full_marks(m)).give("p01", "agree-score", total=82)
+    m.drop("p06").wait(300).give("p01", "read-minutes")
+    m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash).give("p01", "close")
+    assert "tính đến hết buổi thì 1 đồng chí không dự trọn buổi" in sealed_texts(m)[1]
 
 
 def test_departure_that_is_noted_later_keeps_its_real_time():
