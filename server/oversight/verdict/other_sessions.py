@@ -30,7 +30,6 @@ Log = Sequence[VerifiedEntry]
 class SameDaySession:
     """Another session of the cell that was opened on the same day, as last reported."""
 
-    title: str
     opened_at: datetime
     stage: str
     reported: bool  # until then its kind is unknown
@@ -49,7 +48,7 @@ def check_against_other_sessions(
 ) -> Iterator[Finding]:
     for other in beside.others:
         key = "same_day" if other.reported or other.stage in BROKEN_OFF else "same_day_unreported"
-        yield finding(f"committee_sessions.{key}", title=other.title, at=stamp_vi(other.opened_at))
+        yield finding(f"committee_sessions.{key}", at=stamp_vi(other.opened_at))
     if not beside.earlier or log[0].data is None:
         return
     if whole := next((old for old in beside.earlier if session_kind(old) not in PARTIAL), None):
@@ -148,7 +147,7 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
     brought = {row["id"]: row for row in first.get("tasks", ())}
     summoned = {row["member_id"] for row in first["roster"]}
     dropped = [
-        task.text
+        "/".join(reversed(max(task.dues).split("-")))
         for name, task in known.items()
         if name not in settled
         and name not in brought
@@ -163,8 +162,11 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
         if name in settled or (task is None and all_known):
             unfounded.append(row["text"])
         elif task and (row["text"] != task.text or row["due"] not in task.dues):
-            changed.append(task.text)
-    for how, texts in (("dropped", dropped), ("changed", changed), ("unfounded", unfounded)):
+            changed.append(row["text"])
+    if dropped:
+        dues = ", ".join(dropped[:MAX_LISTED_TASKS])
+        yield finding("committee_sessions.tasks_dropped", count=len(dropped), tasks=dues)
+    for how, texts in (("changed", changed), ("unfounded", unfounded)):
         if texts:
             named = "; ".join(f"“{shorten(text, MAX_QUOTED)}”" for text in texts[:MAX_LISTED_TASKS])
             yield finding(f"committee_sessions.tasks_{how}", count=len(texts), tasks=named)

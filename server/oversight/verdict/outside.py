@@ -4,12 +4,9 @@ from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 
-from server.base.errors import Unavailable
 from server.base.threads import in_long_task_pool
 from server.base.times import vietnam_day
-from server.documents.issuing.kinds import fold_history
-from server.federation.committee.document_check import entries_of
-from server.federation.committee.inbox import load_received_package
+from server.documents.issuing.kinds import SessionHistory
 from server.oversight.confirmations.witnesses import members_statements
 from server.oversight.desk.anomalies import AnomalyThresholds, figure_grounds
 from server.oversight.desk.figures import StoredFigures, compute_figures
@@ -35,6 +32,7 @@ from voting.errors import VotingError
 async def gather_outside(
     services: CoreServices,
     row: ReceivedReport,
+    history: SessionHistory | None,
     log: Sequence[VerifiedEntry],
     recording: RecordingEvidence,
     now: datetime,
@@ -48,16 +46,17 @@ async def gather_outside(
     evidence |= await restore_grounds(services, row)
     evidence |= await own_record_grounds(services, row)
     evidence |= await count_grounds(services, row, log)
-    with suppress(*MALFORMED_LOG_ERRORS, IndexError, VotingError, Unavailable):  # checks report it
-        evidence |= await _from_record(services, row, now)
+    if history:
+        with suppress(*MALFORMED_LOG_ERRORS, IndexError, VotingError):  # the checks report it
+            evidence |= await _from_record(services, row, history, now)
     return evidence
 
 
-async def _from_record(services: CoreServices, row: ReceivedReport, now: datetime) -> Outside:
-    package = await load_received_package(services, row.blob)
-
+async def _from_record(
+    services: CoreServices, row: ReceivedReport, history: SessionHistory, now: datetime
+) -> Outside:
     def read() -> tuple[Outside, StoredFigures]:
-        record = SessionRecord(fold_history(entries_of(package)).state)
+        record = SessionRecord(history.state)
         told = Outside(grounds=list(record_grounds(record)), facts=record_facts(record))
         return told, compute_figures(record.logged)
 

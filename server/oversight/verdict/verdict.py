@@ -11,7 +11,7 @@ from typing import Any
 
 from server.base.keys import fingerprint
 from server.base.threads import in_long_task_pool, in_thread_pool
-from server.documents.issuing.kinds import fold_history
+from server.documents.issuing.kinds import SessionHistory, fold_history
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.signature_status import (
     RequiredDocuments,
@@ -167,12 +167,12 @@ async def verify_received_report(
     if now > row.received_at + LONGEST_WAIT:
         checks = list(map(_overdue, checks))
     issued = await read(issuing.versions, *session)
-    required = await in_long_task_pool(_required_documents, data)
+    history, required = await in_long_task_pool(_fold, data)
     late = overdue_findings(required, issued, now)
     signed = (*document_faults(issued), *correction_notes(issued), *late)
     checks += signed
     outside = (
-        await gather_outside(services, row, log, known.recording, now, known.earlier)
+        await gather_outside(services, row, history, log, known.recording, now, known.earlier)
         if log
         else Outside()
     )
@@ -196,7 +196,6 @@ async def verify_received_report(
 def _same_day_sessions(conn: Connection, row: ReceivedReport) -> list[SameDaySession]:
     return [
         SameDaySession(
-            other.title,
             store.opening_time(conn, other),
             other.stage,
             store.inbox_row(conn, other.peer_id, other.session_id) is not None,
@@ -207,10 +206,10 @@ def _same_day_sessions(conn: Connection, row: ReceivedReport) -> list[SameDaySes
 
 def _overdue(check: Finding) -> Finding:
     """Returns what a finding becomes once the cell has had its time to send what is missing."""
-    key = check.sentence.key if isinstance(check.sentence, Text) else ""
-    file = key.partition(".")[0]
-    if file in ("committee_recording", "committee_sessions") and row_of(key).weight == "pending":
-        return finding(f"{file}.overdue", check.moment, sentence=check.sentence)
+    if isinstance(check.sentence, Text) and check.sentence.key:
+        row = row_of(check.sentence.key)
+        if row.weight == "pending" and row.when_overdue:
+            return finding(row.when_overdue, check.moment, sentence=check.sentence)
     return check
 
 
@@ -237,10 +236,11 @@ def _answers(
     return answer(log, findings, outside, records)
 
 
-def _required_documents(data: bytes) -> RequiredDocuments | None:
-    """Returns the signed documents that a report requires, or None if its log is unreadable."""
+def _fold(data: bytes) -> tuple[SessionHistory | None, RequiredDocuments | None]:
+    """Returns a report's session and the signed documents that it requires, if it is readable."""
     try:
-        return required_documents(fold_history(entries_of(unpack_report(data))))
+        history = fold_history(entries_of(unpack_report(data)))
+        return history, required_documents(history)
     except (
         *MALFORMED_DATA_ERRORS,
         *MALFORMED_LOG_ERRORS,
@@ -248,7 +248,7 @@ def _required_documents(data: bytes) -> RequiredDocuments | None:
         VotingError,
         PackageUnusable,
     ):
-        return None
+        return None, None
 
 
 async def _earlier_logs(

@@ -39,6 +39,7 @@ class Row:
     part: Part = ""  # what was checked
     affects: Affects = ""  # what it could change, if that does not follow from question and weight
     replaces: str = ""  # the key of a finding that states the same with less knowledge
+    when_overdue: str = ""  # the key of what a pending finding becomes after the longest wait
     code: str = ""  # the `code` of the API, where several rows share one
     level: Level | None = None  # where the exit code does not follow from the weight
 

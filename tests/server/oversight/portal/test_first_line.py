@@ -39,7 +39,12 @@ def test_carried_over_tasks_differing_from_previous_session_give_findings() -> N
     assert findings(*OPEN) == findings(kind="thematic") == findings(kind="committee") == ""
     assert findings(*OPEN[:2], kind="group", official=4, probationary=0) == ""
     assert findings(*BROUGHT, days=0) == ""  # convened before that one ended
-    assert "không được đưa ra kiểm điểm: “Vận động làm đường”" in findings(*OPEN[:2])
+    dropped, reworded = findings(*OPEN[:2]), findings(*OPEN[:2], replace(GIVEN, text="Việc khác"))
+    assert (
+        f"không được đưa ra kiểm điểm (hạn {date.fromisoformat(TASK['due']):%d/%m/%Y})" in dropped
+    )
+    assert "“Việc khác”" in reworded
+    assert TASK["text"] not in dropped + reworded  # the reader may have this session alone
     assert "thời hạn khác" in findings(*OPEN[:2], replace(GIVEN, due="2030-01-01"))
     assert "2 việc đưa ra" in findings(*OPEN, BROUGHT[0], replace(GIVEN, id="s9:t1"))
 

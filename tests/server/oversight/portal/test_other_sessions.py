@@ -70,7 +70,7 @@ def test_lower_numbers_are_right_if_the_session_summoned_earlier_ended_later() -
 
 def test_other_session_on_same_day_is_unchecked_until_reported_or_abandoned() -> None:
     def level(stage: str, reported: bool = False) -> str:
-        others = [SameDaySession("Sinh hoạt tháng 12", START, stage, reported)]
+        others = [SameDaySession(START, stage, reported)]
         return next(check_against_other_sessions(log(), RelatedSessions(others))).level
 
     assert level("closed") == level("items") == "unchecked"
