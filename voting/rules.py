@@ -1,5 +1,6 @@
 """Selects the rule set in force: for a day, with a body's rulings applied, or for a session log."""
 
+import json
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass
@@ -86,4 +87,9 @@ def rules_for(day: date, rulings: tuple[Ruling, ...]) -> RuleSet:
 
 def rules_of_log(data: Mapping[str, Any]) -> RuleSet:
     """Reads the rules stored in a session log, filling in those that older logs lack."""
-    return RuleSet.from_data(data).completed(UNSAID)
+    return _parsed_rules(json.dumps(dict(data)))
+
+
+@lru_cache(maxsize=8)  # one verdict reads them a dozen times, and most logs have the same
+def _parsed_rules(text: str) -> RuleSet:
+    return RuleSet.from_data(json.loads(text)).completed(UNSAID)

@@ -9,6 +9,7 @@ import hashlib
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Any, Self
 
 import rfc8785
@@ -22,6 +23,10 @@ _LARGEST_INTEGER = 2**53 - 1
 _SORTED_JSON = json.JSONEncoder(
     ensure_ascii=False, check_circular=False, sort_keys=True, separators=(",", ":")
 )
+# Replay, verifier and documents each check the same keys and short statements of a log.
+_STATEMENT_BYTES = 1024
+_normal_spki = lru_cache(maxsize=256)(curve.normal_spki)
+_verifies_statement = lru_cache(maxsize=1024)(curve.verifies)
 
 
 def canonical_bytes(value: Any) -> bytes:
@@ -81,7 +86,7 @@ class PublicKey:
 
     @classmethod
     def from_spki(cls, spki: bytes) -> Self:
-        return cls(curve.normal_spki(spki))
+        return cls(_normal_spki(bytes(spki)))
 
     @classmethod
     def from_text(cls, text: str) -> Self:
@@ -130,7 +135,8 @@ class PublicKey:
         if len(raw) != 2 * _COORDINATE:
             return False
         r, s = int.from_bytes(raw[:_COORDINATE], "big"), int.from_bytes(raw[_COORDINATE:], "big")
-        return curve.verifies(self.spki, data, r, s)
+        verifies = _verifies_statement if len(data) <= _STATEMENT_BYTES else curve.verifies
+        return verifies(self.spki, bytes(data), r, s)
 
 
 @dataclass(frozen=True, slots=True)

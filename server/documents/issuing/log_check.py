@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import lru_cache
 from pathlib import Path
 
 from server.base.texts import in_wording
@@ -54,7 +55,12 @@ MAX_RECIPIENTS = 600  # maximum characters in a document's list of recipients
 
 
 def parse_log_entries(log: bytes) -> list[Entry]:
-    return [Entry(**json.loads(raw)) for raw in log.split(b"\n")[:-1]]
+    return list(_parsed_entries(log))
+
+
+@lru_cache(maxsize=2)  # several checks of one report need them
+def _parsed_entries(log: bytes) -> tuple[Entry, ...]:
+    return tuple(Entry(**json.loads(raw)) for raw in log.split(b"\n")[:-1])
 
 
 def convened_of(log: bytes) -> Convened:

@@ -30,7 +30,7 @@ from server.oversight.confirmations.testimony import draw_sample
 from server.oversight.enrolment.devices import devices_of, independent_devices
 from server.oversight.register.roster_grounds import SINCE_LAST_MONTH
 from server.session.log.state import State
-from server.session.minutes.facts import fold_ended_log
+from server.session.minutes.facts import fold_ended_entries
 from server.session.record.record import SessionRecord
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -68,7 +68,7 @@ def _statements(
     session_id: str, package: ReportPackage, members: Sequence[RegisteredMember]
 ) -> Statements:
     try:
-        state = fold_ended_log(session_id, [row.logged() for row in entries_of(package)]).whole
+        state = fold_ended_entries(session_id, tuple(entries_of(package))).whole
         if state.opened_at is None or state.opened_at.year not in YEARS:
             raise ValueError("a day that no message can name")
         record = SessionRecord(state)

@@ -1,7 +1,6 @@
 """The log's fold (reducer): applies an event to a state, without checking that it is lawful."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
@@ -16,6 +15,7 @@ from server.session.log import (
     fold_votes,
 )
 from server.session.log.ballot_ledger import LogLedger
+from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_history import history_after, with_statuses
 from server.session.log.fold_items import apply_showing_event, put_away_if_over

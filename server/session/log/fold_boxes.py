@@ -1,10 +1,10 @@
 """Applies the log events of an encrypted vote to the session's state."""
 
-from dataclasses import replace
 from typing import Any
 
 from server.session.log import events
 from server.session.log.box_state import Box, BoxStage, CastInBox
+from server.session.log.copying import replace
 from server.session.log.decided import board_of
 from server.session.log.events import LoggedEvent
 from server.session.log.state import State

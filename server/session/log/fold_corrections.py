@@ -1,10 +1,10 @@
 """Applies the chair's corrections, and keeps each for the minutes."""
 
-from dataclasses import replace
 from datetime import datetime
 from string import ascii_lowercase
 
 from server.session.log import events
+from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_items import enter_item, leave_item, leave_queue
 from server.session.log.fold_people import start_presence

@@ -1,10 +1,10 @@
 """Applies events on draft resolutions, amendments and their votes to the session's state."""
 
-from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
 from server.session.log import events
+from server.session.log.copying import replace
 from server.session.log.drafts import CommentFate, Draft, DraftAmendment, DraftVersion, revised_text
 from server.session.log.events import LoggedEvent
 from server.session.log.resolution import EMPTY, Part, positions, with_cell, with_part

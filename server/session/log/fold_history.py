@@ -1,11 +1,11 @@
 """Extends a session's history by comparing the states before and after an event."""
 
 from collections.abc import Mapping
-from dataclasses import replace
 from datetime import datetime
 
 from server.session.log import events
 from server.session.log.attendance import headcount
+from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.history import Headcount, History, Step
 from server.session.log.stages import CALLED, ENDED

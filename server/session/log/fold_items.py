@@ -1,10 +1,10 @@
 """Applies events about the agenda, the floor, shown attachments, tasks and the score."""
 
-from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
 from server.session.log import events
+from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_people import remove_from_floor
 from server.session.log.stages import ENDED, Stage

@@ -1,10 +1,10 @@
 """Applies events about people: roster, connections, check-ins, device keys, removal, guests."""
 
 from collections.abc import Callable
-from dataclasses import replace
 from datetime import datetime
 
 from server.session.log import events
+from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.history import BRIEF
 from server.session.log.state import (

@@ -1,11 +1,11 @@
 """Applies the events of telephone calls, and keeps callers' presence in line with the hold."""
 
-from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
 from server.session.log import events
 from server.session.log.call_state import CallStep, CallStepKind, TelephoneCall
+from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_people import start_presence, stop_presence
 from server.session.log.stages import ENDED

@@ -1,12 +1,12 @@
 """Applies motion and ballot events to the session's state."""
 
-from dataclasses import replace
 from typing import Any
 
 from server.base.times import from_text
 from server.session.log import events
 from server.session.log.attendance import tally_of
 from server.session.log.box_state import BoxStage, PaperCountProgress
+from server.session.log.copying import replace
 from server.session.log.decided import paper_result, voters_now
 from server.session.log.events import LoggedEvent
 from server.session.log.fold_drafts import with_vote_result

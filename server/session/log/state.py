@@ -118,7 +118,7 @@ class Certificate:
     revoked_at: datetime | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)  # without slots, for `copying.replace`
 class Member:
     line: RosterLine
     connected: bool = False
@@ -258,7 +258,7 @@ class CastChoice:
     by_telephone: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)  # without slots, for `copying.replace`
 class Motion:
     id: str
     item: str
@@ -440,7 +440,7 @@ class ChairQuestion:
     heard: frozenset[str] = frozenset()
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)  # without slots, for `copying.replace`
 class State:
     """A session's complete state, computed by applying its log's events in order.
 

@@ -207,16 +207,16 @@ class SessionRecord:
         """Everybody on the roster, in its order."""
         return {person: self._person(member) for person, member in self.state.members.items()}
 
-    @property
+    @cached_property
     def expected(self) -> list[Person]:
         return [person for person in self.people.values() if person.expected]
 
-    @property
+    @cached_property
     def attendees(self) -> list[Person]:
         """The cell's own members who were present at any time."""
         return [person for person in self.expected if person.attended]
 
-    @property
+    @cached_property
     def partly_present(self) -> list[Person]:
         """The attendees who missed a vote, or more than a moment of work before the approval."""
         work = within(self.working, [Period(self.opened_at, self.business_ended_at)])
