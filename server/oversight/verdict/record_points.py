@@ -91,11 +91,15 @@ def _absence(record: SessionRecord, names: list[str], away: Absence) -> Ground:
 
 def record_facts(record: SessionRecord) -> list[Fact]:
     least = least_minutes(record.state.convened.kind, record.state.rules)
-    length = "facts.minutes_of" if least else "session.minutes"
+    length = phrase(
+        "facts.minutes_of" if least else "session.minutes", n=record.minutes, least=least
+    )
+    if not (least or record.minutes):
+        length = rough_length(duration(record.working))
     return [
         Fact(phrase("facts.summons"), _summons(record)),
         Fact(phrase("facts.present"), _lowest_count(record)),
-        Fact(phrase("facts.length"), phrase(length, n=record.minutes, least=least)),
+        Fact(phrase("facts.length"), length),
         Fact(phrase("facts.sound"), _sound(record)),
     ]
 
