@@ -23,7 +23,7 @@ export const t = texts({
   recording: 'Bản ghi',
   gap: 'Gián đoạn {length}',
   gapWhy: 'Bản ghi gián đoạn: {text}',
-  noSound: 'Bản ghi lúc này không có tiếng',
+  noSound: 'Máy ghi chưa báo có tiếng lúc này',
   onlyGaps: 'Chỉ biết các lần gián đoạn',
   minutes: 'Phút',
   at: 'Lúc {time}',
