@@ -127,6 +127,15 @@ test('a point counts as heard once it has sounded, not when it is pressed', asyn
   expect([...player.heard], 'what failed was not heard').toEqual([2000]);
 });
 
+test('a point is not heard while only its lead has sounded', async () => {
+  const { player, play } = await screened();
+  player.listen(1000, 2000);
+  play(3500);
+  expect([...player.heard]).toEqual([]);
+  play(2000);
+  expect([...player.heard]).toEqual([1000]);
+});
+
 test('sound begins with a press, and where the browser stops it another one is asked for', async () => {
   const { player, elements, play } = await screened();
   const refusal = Object.assign(new Error(), { name: 'NotAllowedError' });

@@ -66,6 +66,12 @@ export function excerptsOf(points: readonly Excerpt[]): Excerpt[] {
   return excerpts;
 }
 
+/** How long it takes from a chapter's start to its event, or until the next excerpt takes over. */
+export function leadOf(chapters: readonly Chapter[], from: number, to = Infinity): number {
+  const at = chapters.find((chapter) => chapter.from === from)?.at ?? from;
+  return Math.max(0, Math.min(at, to - SHORTEST_MS) - from);
+}
+
 /** The chapter to mark. A key point stays marked after its end, until the next item begins. */
 export function chapterAt(chapters: readonly Chapter[], now: number): Chapter | undefined {
   const item = chapters.findLast(({ kind, at }) => kind === 'item' && at <= now);

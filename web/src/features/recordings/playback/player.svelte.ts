@@ -216,10 +216,10 @@ export class Player {
     this.tries += 1;
   }
 
-  /** Plays from a mark, which counts as heard once it has sounded for a while. */
-  listen(mark: number) {
+  /** Plays from a mark, which counts as heard once it has sounded for a while after its lead. */
+  listen(mark: number, leadMs = 0) {
     this.seek(mark);
-    this.#sought = { mark, ms: 0 };
+    this.#sought = { mark, ms: -leadMs };
     this.#play();
   }
 
@@ -229,7 +229,7 @@ export class Player {
     if (this.#voices().some(({ state, waited }) => state === 'failed' || waited > MAX_HOLD_MS))
       this.#sought = null;
     if (!this.#sought) return;
-    this.#sought.ms += ms;
+    this.#sought.ms += this.#sought.ms < 0 ? ms * this.speed : ms; // the lead is in recorded time
     if (this.#sought.ms < HEARD_MS && this.at < this.recording.duration_ms) return;
     this.heard = new Set([...this.heard, this.#sought.mark]);
     this.#sought = null;

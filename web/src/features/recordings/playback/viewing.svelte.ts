@@ -5,7 +5,7 @@ import type { LoggedChapter } from '$lib/api/types';
 import { Action } from '$lib/state/action.svelte';
 import { self } from '$lib/state/me.svelte';
 import { Remembered } from '$lib/state/remembered.svelte';
-import { chapterAt, chaptersOf, excerptsOf, type Chapter, type Excerpt } from './chapters';
+import { chapterAt, chaptersOf, excerptsOf, leadOf, type Chapter, type Excerpt } from './chapters';
 import { Player } from './player.svelte';
 
 /** A position this far outside the current excerpt means that the listener has moved away. */
@@ -68,7 +68,7 @@ export class Viewing {
 
   playFrom(time: number) {
     this.queue = [];
-    this.open((player) => player.listen(time - this.start));
+    this.open((player) => player.listen(time - this.start, leadOf(this.chapters, time)));
   }
 
   /** Resumes after a pause, or plays those not yet heard. */
@@ -98,7 +98,8 @@ export class Viewing {
 
   #play(queue: readonly Excerpt[]) {
     this.queue = queue;
-    if (queue[0]) this.player?.listen(queue[0].from - this.start);
-    else this.pause();
+    if (!queue[0]) return this.pause();
+    const { from, to } = queue[0];
+    this.player?.listen(from - this.start, leadOf(this.chapters, from, to));
   }
 }
