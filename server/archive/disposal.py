@@ -18,7 +18,7 @@ from server.recordings.retention.rules import RetentionState, changes_for_action
 from server.recordings.retention_models import Keeping, KeepingBody
 from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals as store
-from server.store.archive import retention
+from server.store.archive import holds, retention
 from server.store.archive.retention import RetainedSession
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -95,9 +95,9 @@ def apply_disposal_action(
         raise Conflict("disposal_done")
     action = retention_status.build_action_record(conn, actor, body)
     role = retention_status.retention_role(conn, row, actor, admin)
-    store.change(
-        conn, session_id, body.kind, changes_for_action(state, body.act, role, action, actor.today)
-    )
+    changes = changes_for_action(state, body.act, role, action, actor.today)
+    store.change(conn, session_id, body.kind, changes)
+    holds.record(conn, row, body.kind, state.asked, changes, actor.now)
     retention_status.audit_and_notify(
         conn, actor, row, f"disposal.{body.act}", subject_of(state, row), action
     )

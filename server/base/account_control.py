@@ -38,6 +38,7 @@ class Account:
     offices: Roles = frozenset()
     staff_roles: Roles = frozenset()
     home_has_leader: bool = True  # the managing cell has another leader who can sign in
+    home_lost: bool = False  # a restore has lost the entry of the managing cell
 
     @property
     def home(self) -> Entry | None:
@@ -64,7 +65,7 @@ class Account:
         """Whether a new cell may take over the account without consent: it holds no roles, and its
         member was transferred out or belongs to no cell.
         """
-        free = self.home.left == "transferred" if self.home else not self.cells
+        free = self.home.left == "transferred" if self.home else not (self.cells or self.home_lost)
         return free and not self.staff_roles and not self.offices
 
 

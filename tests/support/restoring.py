@@ -45,7 +45,7 @@ async def restored(site: Installation, source: Path) -> str:
 
 
 def reviewed(site: Installation) -> None:
-    confirm_review(site.config, datetime.now(UTC))
+    confirm_review(site.config, datetime.now(UTC), without_peers=True)
 
 
 async def signed_in_again(site: Installation) -> None:

@@ -174,6 +174,7 @@ def _move_control(conn: Connection, actor: Actor, member: MemberRow) -> None:
         people.change_member(conn, former.id, {"control": "shares"})
         second_person.tell_leaders(conn, actor, former.cell_id, "account_moved", account_id, to=to)
     people.change_member(conn, member.id, {"control": "manages"})
+    people.record_manager(conn, account_id, actor.now)
     second_person.withdraw(conn, account_id, "consent", actor.now)  # they asked the former cell
     if len(entries) > 1 or accounts.was_reset(conn, account_id):
         accounts.end_links(conn, account_id, actor.now)

@@ -9,6 +9,7 @@ from server.accounts.identity.models import FactorChoice, FactorStep
 from server.accounts.identity.queries import factors
 from server.base.errors import BadInput
 from server.base.keys import Keyring
+from server.store import revocations
 from server.store.accounts import sign_ins
 from server.store.database import Connection
 from server.store.federation import restore_waits
@@ -93,7 +94,11 @@ def _use(conn: Connection, keys: Keyring, row: FactorRow, code: str, now: dateti
             counter = codes.card_counter(secret_of(keys, row), code, row.counter)
         case other:
             raise AssertionError(f"a factor of kind {other}")
-    return counter is not None and factors.use_counter(conn, row.id, counter)
+    if counter is None or not factors.use_counter(conn, row.id, counter):
+        return False
+    if row.kind == "card":  # an authenticator's codes expire by themselves
+        revocations.record_card_code(conn, row.id, counter, now)
+    return True
 
 
 def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) -> None:

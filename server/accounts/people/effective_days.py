@@ -10,7 +10,7 @@ from server.accounts.people.party_dates import PARTY_FOUNDED
 from server.base.errors import BadInput, Conflict
 from server.base.texts import say
 from server.base.timeline import Period, Timeline
-from server.store.accounts import accounts, member_periods
+from server.store.accounts import accounts, member_periods, people
 from server.store.accounts.member_history import NOT_YET, MemberHistory
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -86,6 +86,7 @@ def correct_day(conn: Connection, actor: Actor, member: MemberRow, body: Effecti
         timeline = Timeline((Period(_INITIAL[field], date.min), *timeline.ended), timeline.current)
     moved = timeline.moved(body.before or date.min, body.day)
     member_periods.put_timeline(conn, member.id, field, moved)
+    people.record_suspensions(conn, member.id, [field], actor.now)
     days = " → ".join(audited_day(day, asdict(member)) for day in (body.before, body.day))
     cell = accounts.cell_name(conn, member.cell_id)
     subject = say("standing_change.corrected", title=change.title, days=days)

@@ -184,6 +184,7 @@ def change_member(
         link = _asking_for(account_id)
     since = {"created_at": actor.now} if returns else {}
     store.change_member(conn, member_id, changed | link | since, body.effective_on or actor.today)
+    store.record_suspensions(conn, member_id, changed, actor.now)
     if leaves and not before.left_at:
         store.record_departure(conn, member_id, actor.now)
     if link.get("waiting_account_id"):

@@ -16,9 +16,9 @@ from server.documents.issuing.queries import register
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import ACCESS_REVOCATIONS
 from server.ops.backup import queries
-from server.ops.recovery import notices
+from server.ops.recovery import notices, outcomes
 from server.session.minutes.numbers import SYMBOLS, register_years
-from server.store import key_values
+from server.store import key_values, revocations
 from server.store.accounts import people
 from server.store.accounts.rulings import RuleBook
 from server.store.database import Connection, Database
@@ -67,18 +67,21 @@ def take_over(
         return "\n".join(lines)
 
 
-def confirm_review(config: Config, now: datetime) -> str:
+def confirm_review(config: Config, now: datetime, without_peers: bool = False) -> str:
     """Lets destruction and the pruning of backups resume. Raises StillACopy before `take_over`."""
     with closing(Database(config.database_url)) as database:
-        return database.write_blocking(_confirm_review, config, now)
+        return database.write_blocking(_confirm_review, config, now, without_peers)
 
 
-def _confirm_review(conn: Connection, config: Config, now: datetime) -> str:
+def _confirm_review(conn: Connection, config: Config, now: datetime, without_peers: bool) -> str:
     require_current(conn)
     if key_values.get(conn, "copy") and not config.demo:  # nobody can have entered a hold yet
         raise StillACopy(say("recovery.review_too_early"))
     if not restore_waits.review_pending(conn):
         return say("recovery.nothing_to_review")
+    silent = "; ".join(peer.name for peer in outcomes.silent_peers(conn))
+    if silent and not without_peers:
+        raise StillACopy(say("recovery.review_waits", names=silent))
     restore_waits.set_review_pending(conn, False, now)
     people.write_audit(conn, now, None, "copy.reviewed", "")
     return say("recovery.reviewed")
@@ -118,6 +121,8 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     queries.end_outstanding(conn, now)
     holders = [p.id for p in peers.peers(conn) if has_announced(conn, p.id, ACCESS_REVOCATIONS)]
     restore_waits.begin(conn, holders, now)
+    revocations.begin_epoch(conn, now)
+    outcomes.begin(conn, now)
     # A copy that was restored before 0.3.0 has recorded only when its backup ended.
     backup_at = own[-1].backup_at if (own := restores.own(conn)) else copy[1]
     restores.append(conn, restores.TAKEOVERS, restores.Restore(backup_at, now))

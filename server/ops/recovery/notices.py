@@ -9,7 +9,7 @@ from server.base.texts import say
 from server.base.times import hour_vi
 from server.base.user_text import shorten
 from server.documents.issuing.queries import register
-from server.ops.recovery.queries import Outcome
+from server.ops.recovery.outcomes import Outcome, names_by_effect
 from server.store.accounts import accounts, assignments
 from server.store.database import Connection
 from server.store.federation import restores
@@ -55,7 +55,7 @@ def send_checklist(conn: Connection, now: datetime, backup_at: datetime, is_cell
 
 
 def tell_reapplied(conn: Connection, now: datetime, outcomes: Sequence[Outcome]) -> None:
-    """Reports whose access was revoked again after a restore. Leaders see only their own cell."""
+    """Reports what was applied again after a restore. Leaders see only their own cell."""
     administrators = accounts.administrator_ids(conn)
     by_recipient = defaultdict[str, list[Outcome]](list)
     for outcome in outcomes:
@@ -63,16 +63,13 @@ def tell_reapplied(conn: Connection, now: datetime, outcomes: Sequence[Outcome])
         for account_id in set(administrators).union(*leaders):
             by_recipient[account_id].append(outcome)
     for account_id, own in by_recipient.items():
-        notify_accounts(conn, "revoked_again", [account_id], {"what": describe(own)}, now)
+        notify_accounts(conn, "revoked_again", [account_id], {"what": describe(conn, own)}, now)
 
 
-def describe(outcomes: Sequence[Outcome]) -> str:
-    names = defaultdict[str, set[str]](set)
-    for outcome in outcomes:
-        names[outcome.what].add(outcome.name)
+def describe(conn: Connection, outcomes: Sequence[Outcome]) -> str:
     return " ".join(
-        say(f"recovery.again.{what}", names=shorten(", ".join(sorted(people)), 500))
-        for what, people in names.items()
+        say(f"recovery.again.{what}", names=shorten(names, 500))
+        for what, names in names_by_effect(conn, outcomes).items()
     )
 
 

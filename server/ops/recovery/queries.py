@@ -5,9 +5,9 @@ have signed in. It then also ends what they have added with the revoked credenti
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from datetime import date, datetime
-from typing import Literal
+from functools import partial
 
 from sqlalchemy import Connection, delete, insert, select, update
 
@@ -19,12 +19,14 @@ from server.documents.issuing.tables import issued_draft
 from server.federation.queries import register
 from server.meeting.calls.room_systems import queries as room_systems
 from server.meeting.convening.preparation import TITLES
+from server.ops.recovery import restrictions
+from server.ops.recovery.outcomes import Outcome
 from server.oversight.enrolment.queries import devices
 from server.oversight.enrolment.tables import member_device, verified_contact
 from server.session.log.chain import Entry
 from server.session.log.state import State
 from server.store.accounts import accounts, people, sign_ins
-from server.store.federation import peers, verdicts
+from server.store.federation import peer_keys, peers, verdicts
 from server.store.meeting import convening, events
 from server.store.tables.access import reading_grant
 from server.store.tables.accounts import account, factor, outside_identity, recovery_code, reset
@@ -34,15 +36,6 @@ from server.store.tables.meeting import event, event_payload, session, summons
 from server.store.tables.oversight import summary
 from server.store.tables.people import cell, member, role
 from server.store.tables.recordings import checkpoint
-
-
-@dataclass(frozen=True, slots=True)
-class Outcome:
-    """The effect of a reapplied revocation, to report to administrators and cell leaders."""
-
-    what: Literal["left", "role", "locked", "peer"]
-    name: str
-    cell_ids: tuple[str, ...] = ()
 
 
 def _member(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
@@ -167,6 +160,15 @@ def _room_system(conn: Connection, lost: RevocationRow, now: datetime) -> None:
     room_systems.remove(conn, lost.subject, now)
 
 
+def _card_code(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    factors.use_counter(conn, lost.subject, int(lost.detail["number"]))
+
+
+def _peer_key(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:
+    row = peers.lock_peer(conn, lost.subject)
+    return Outcome("peer_key", row.name) if row and peer_keys.replace_again(conn, row.id) else None
+
+
 REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Outcome | None]] = {
     "member": _member,
     "role": _role,
@@ -180,6 +182,16 @@ REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Ou
     "verified_contact": _verified_contact,
     "peer": _peer,
     "room_system": _room_system,
+    "card_code": _card_code,
+    "peer_key": _peer_key,
+    "withdrawal": restrictions.withdrawal,
+    "recording_hold": partial(restrictions.hold, "recording"),
+    "papers_hold": partial(restrictions.hold, "papers"),
+    "documents_hold": partial(restrictions.hold, "documents"),
+    "suspended": partial(restrictions.suspension, "suspended"),
+    "detained": partial(restrictions.suspension, "detained"),
+    "assignment": restrictions.assignment,
+    "manager": restrictions.manager,
 }
 
 

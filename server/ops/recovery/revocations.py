@@ -1,4 +1,4 @@
-"""Replicates access revocations to peers, and reapplies those lost in a restore.
+"""Replicates revocations and restrictions to peers, and reapplies those lost in a restore.
 
 A record is encrypted under its author's master key, so a peer can neither read nor forge it.
 Both sides take records alike: one that decrypts is our own, and any other is held for the peer.
@@ -7,6 +7,7 @@ Both sides take records alike: one that decrypts is our own, and any other is he
 from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import date, datetime
 from itertools import combinations, islice
+from typing import get_args
 
 from pydantic import TypeAdapter, ValidationError
 
@@ -27,7 +28,7 @@ from server.federation.protocol.revocations import (
 )
 from server.federation.replication import Link, Replica, query
 from server.http.call import Call
-from server.ops.recovery import notices
+from server.ops.recovery import notices, outcomes
 from server.ops.recovery.queries import REAPPLY
 from server.store import comparisons, key_values
 from server.store import revocations as store
@@ -35,18 +36,20 @@ from server.store.accounts import people
 from server.store.database import Connection
 from server.store.federation import peers, restore_waits, restores, routing
 from server.store.federation.subjects import Subjects
-from server.store.tables.federation import RevocationRow
+from server.store.tables.federation import RevocationRow, StateKind
 
 PATH = "/api/peer/revocations"
-PADDED = 256  # bytes, so that a record's length does not tell its kind
+SHORT, LONG = 256, 960  # padded sizes in bytes, so that a record's length tells little
 _JSON = TypeAdapter(RevocationRow)
 CHECKED = "access_checked/"  # key prefix of a peer id; the value names the preceding comparison
 MAX_GUESSES = 5000  # rosters: any 3 departures from 30 members, or 2 from 99
+MAX_SUSPENSION_GUESSES = 500  # any 2 of 30 members
 
 
 def _encrypt(keys: Keyring, row: RevocationRow) -> str:
-    plain = _JSON.dump_json(row).ljust(PADDED)
-    return keys.encrypt(plain, f"revocation/{row.month}/{row.id}").hex()
+    plain = _JSON.dump_json(row)
+    padded = plain.ljust(SHORT if len(plain) <= SHORT else LONG)
+    return keys.encrypt(padded, f"revocation/{row.month}/{row.id}").hex()
 
 
 def _decrypt(keys: Keyring, month: str, record_id: str, encrypted: str) -> RevocationRow | None:
@@ -62,10 +65,15 @@ def _decrypt(keys: Keyring, month: str, record_id: str, encrypted: str) -> Revoc
 
 
 def reapply(conn: Connection, lost: Iterable[RevocationRow], now: datetime) -> None:
-    outcomes = [done for row in lost if (done := REAPPLY[row.kind](conn, row, now))]
-    for outcome in outcomes:
-        people.write_audit(conn, now, None, "copy.revoke", notices.describe([outcome]))
-    notices.tell_reapplied(conn, now, outcomes)
+    effects = []
+    for row in lost:
+        if row.kind in get_args(StateKind) and not store.settle_state(conn, row):
+            continue
+        if outcome := REAPPLY[row.kind](conn, row, now):
+            people.write_audit(conn, now, None, "copy.revoke", notices.describe(conn, [outcome]))
+            outcomes.keep(conn, row, outcome, now)
+            effects.append(outcome)
+    notices.tell_reapplied(conn, now, effects)
 
 
 def _take(
@@ -75,8 +83,8 @@ def _take(
     for record_id, encrypted in sent.records.items():
         if (row := _decrypt(keys, sent.month, record_id, encrypted)) is None:
             store.hold(conn, peer_id, sent.month, record_id, encrypted)
-        elif store.add(conn, row):
-            lost.append(row)
+        elif store.add_returned(conn, row) and (whole := store.whole(conn, row)):
+            lost.append(whole)
     reapply(conn, sorted(lost, key=lambda row: row.at), now)
 
 
@@ -109,6 +117,7 @@ async def compare_revocations(call: Call[RevocationDigests]) -> RevocationDigest
     digests = await database.read(store.all_digests, peer_id)
     if digests == call.body.months:
         await database.write(restore_waits.record_answer, peer_id, call.now)
+        await database.write(outcomes.record_answer, peer_id)
     return RevocationDigests(months=digests)
 
 
@@ -173,6 +182,8 @@ async def _check(link: Link, restart: str) -> None:
 
     def finish(conn: Connection) -> None:
         restore_waits.record_answer(conn, peer_id, services.clock())
+        if is_current:
+            outcomes.record_answer(conn, peer_id)
         restore_waits.release_rosters(conn, peer_id)
         key_values.put(conn, CHECKED + peer_id, restart, services.clock())
 
@@ -180,9 +191,9 @@ async def _check(link: Link, restart: str) -> None:
 
 
 async def _follow_register(link: Link, *, lists_departures: bool) -> None:
-    """After a restore, removes members who have left according to the committee's roster.
+    """After a restore, takes departures and suspensions from the committee's roster.
 
-    Older releases recorded no revocation when a member left.
+    Older releases recorded neither.
     """
     database, now = link.services.database, link.services.clock()
     registered = await link.get(ROSTERS_PATH, RostersHeld)
@@ -197,6 +208,8 @@ async def _follow_register(link: Link, *, lists_departures: bool) -> None:
             missing = await database.read(_missing_from, cell_id, roster.digest)
             departed = dict.fromkeys(missing, vietnam_day(now))
         await database.write(_depart, cell_id, departed, now)
+        if suspended := await database.read(_suspended_in, cell_id, roster.digest):
+            await database.write(_suspend, suspended, now)
 
 
 def _members_in_backup(conn: Connection, cell_id: str) -> set[str]:
@@ -217,6 +230,32 @@ def _missing_from(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
         if roster.model_copy(update={"members": staying}).digest == digest:
             return left
     return ()
+
+
+def _suspended_in(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
+    """Finds unrecorded suspensions, by trying members until the roster's hash equals `digest`."""
+    roster, ids = build_roster(conn, cell_id), _members_in_backup(conn, cell_id)
+    members = [row for row in roster.members if row.id in ids]
+    suspended = {
+        row.id: row.model_copy(
+            update={"standing": row.standing.model_copy(update={"suspended": True})}
+        )
+        for row in members
+        if not store.history(conn, "suspended", row.id)
+    }
+    guesses = (some for n in range(len(suspended) + 1) for some in combinations(suspended, n))
+    for guess in islice(guesses, MAX_SUSPENSION_GUESSES):
+        tried = [suspended[row.id] if row.id in guess else row for row in members]
+        if roster.model_copy(update={"members": tried}).digest == digest:
+            return guess
+    return ()
+
+
+def _suspend(conn: Connection, member_ids: Sequence[str], now: datetime) -> None:
+    for member_id in member_ids:
+        people.change_member(conn, member_id, {"suspended": True}, vietnam_day(now))
+        people.record_suspensions(conn, member_id, ["suspended"], now)
+    reapply(conn, [store.history(conn, "suspended", id_)[-1] for id_ in member_ids], now)
 
 
 def _depart(conn: Connection, cell_id: str, left: dict[str, date], now: datetime) -> None:

@@ -20,7 +20,7 @@ from server.recordings.retention.rules import (
 from server.recordings.retention_models import Keeping, KeepingBody, Keepings
 from server.store.accounts import accounts, assignments, people, permissions
 from server.store.accounts.rulings import rules_of_session, rules_on
-from server.store.archive import retention
+from server.store.archive import holds, retention
 from server.store.archive.retention import RetainedSession, RetentionSubject
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -55,7 +55,9 @@ def apply_retention_action(
     retention.lock_row(conn, session_id)
     now, row = load_retention_state(conn, session_id, actor.today)
     action, role = build_action_record(conn, actor, body), retention_role(conn, row, actor, admin)
-    retention.change(conn, session_id, changes_for_action(now, body.act, role, action, actor.today))
+    changes = changes_for_action(now, body.act, role, action, actor.today)
+    retention.change(conn, session_id, changes)
+    holds.record(conn, row, "recording", now.asked, changes, actor.now)
     audit_and_notify(
         conn, actor, row, f"recording.{body.act}", f"{row.cell_name}, {row.title}", action
     )

@@ -1,6 +1,8 @@
 """Queries for which officer may read which cell: assignments, access requests and grants."""
 
 import datetime as dt
+import hashlib
+import json
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -79,6 +81,16 @@ def assigned(conn: Connection, today: date, only: Cell | None = None) -> dict[Ce
 
 def assign(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime) -> None:
     """Replaces the officers assigned to a cell within the Party body that now oversees it."""
+    put_assignment(conn, cell, accounts, now)
+    today = now.astimezone(VIETNAM).date()
+    names = json.dumps(assigned(conn, today, cell).get(cell, {}), ensure_ascii=False)
+    detail = {"peer": cell[0], "cell": cell[1], "body": body_of_cell(conn, cell, today)}
+    subject = hashlib.sha256("/".join(cell).encode()).hexdigest()[:32]
+    revocations.record_state(conn, "assignment", subject, now, officers=names, **detail)
+
+
+def put_assignment(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime) -> None:
+    """Writes an assignment without logging it for the peers."""
     today, chosen = now.astimezone(VIETNAM).date(), set(accounts)
     key = {"peer_id": cell[0], "cell_id": cell[1]}
     replaced = cell_officer.c.account_id.in_({*chosen, *assigned(conn, today, cell).get(cell, ())})

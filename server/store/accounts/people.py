@@ -1,14 +1,15 @@
 """Queries for cells, members, roles, authorisations and the audit log."""
 
-from collections.abc import Iterable, Sequence
+import json
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict, dataclass
 from datetime import date, datetime
-from typing import Any
+from typing import Any, Literal
 
 from sqlalchemy import Connection, case, delete, exists, func, insert, select, update
 
 from server.base.names import stored_phone_forms
-from server.store import revocations
+from server.store import key_values, revocations
 from server.store.accounts import member_periods
 from server.store.columns import tables_tagged
 from server.store.rows import Values, fetch_all, fetch_first, is_referenced
@@ -35,6 +36,8 @@ from server.store.tables.people import (
 )
 
 CURRENT = member.c.left_at.is_(None)
+SUSPENSIONS: tuple[Literal["suspended", "detained"], ...] = ("suspended", "detained")
+MANAGER_LOST = "manager_lost/"  # key prefix; an account's id follows
 _OWN = CURRENT & (member.c.temporary != "here")
 
 
@@ -148,6 +151,25 @@ def record_departure(conn: Connection, member_id: str, now: datetime) -> None:
     row = member_by_id(conn, member_id)
     detail = {"day": str(row.left_at), "reason": row.left_reason} if row else {}
     revocations.record(conn, "member", member_id, now, **detail)
+
+
+def record_suspensions(
+    conn: Connection, member_id: str, changed: Collection[str], now: datetime
+) -> None:
+    """Logs a member's suspension and detention for the peers, if among the `changed` fields."""
+    for field in SUSPENSIONS:
+        if field in changed:
+            timeline = member_periods.history_of(conn, member_id).stored(field)
+            detail = {"value": timeline.current, "ended": json.dumps(timeline.ended, default=str)}
+            revocations.record_state(conn, field, member_id, now, **detail)
+
+
+def record_manager(conn: Connection, account_id: str, now: datetime) -> None:
+    """Logs for the peers which roster entry manages an account. Call it after that has changed."""
+    named = (member.c.account_id == account_id) | (member.c.waiting_account_id == account_id)
+    manager = conn.scalar(select(member.c.id).filter_by(control="manages").where(named))
+    revocations.record_state(conn, "manager", account_id, now, member=manager or "")
+    key_values.forget(conn, MANAGER_LOST + account_id)
 
 
 def member_has_history(conn: Connection, row: MemberRow) -> bool:

@@ -6,6 +6,7 @@ from typing import Any
 from sqlalchemy import Connection, select, update
 
 from server.store import comparisons
+from server.store.archive import holds
 from server.store.federation import restore_waits
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
 from server.store.tables.federation import peer_destruction
@@ -49,7 +50,7 @@ def on_hold(conn: Connection, peer_id: str) -> list[str]:
         select(table.c.session_id).where(table.c.hold.is_not(None), table.c.session_id.in_(sent))
         for table in (disposal, kept_recording)
     )
-    return list(conn.execute(files.union(recordings)).scalars())
+    return [*conn.scalars(files.union(recordings)), *holds.without_report(conn, peer_id)]
 
 
 def without_documents(conn: Connection, peer_id: str) -> list[str]:

@@ -77,7 +77,9 @@ def to_destroy(conn: Connection) -> Sequence[KeptRecordingRow]:
 def pending(conn: Connection) -> Sequence[str]:
     """Returns the sessions whose recording has a destruction request, then those on hold."""
     either = or_(kept.c.asked.is_not(None), kept.c.hold.is_not(None))
-    query = select(kept.c.session_id).where(either, kept.c.wiped_at.is_(None))
+    # After a restore, a hold can be back before its session.
+    known = kept.c.session_id.in_(select(session.c.id).union(select(inbox.c.session_id)))
+    query = select(kept.c.session_id).where(either, known, kept.c.wiped_at.is_(None))
     return conn.execute(query.order_by(kept.c.asked.is_(None), kept.c.session_id)).scalars().all()
 
 

@@ -7,6 +7,7 @@ from typing import Literal
 
 from sqlalchemy import Connection, delete, exists, insert, or_, select, update
 
+from server.store import revocations
 from server.store.federation.routing import committee_of_session
 from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.federation import (
@@ -51,7 +52,23 @@ def replace_key(
     proofs = {"rotation": rotation, "acceptance": acceptance}
     conn.execute(insert(former_key).values(**gone, **proofs, ended_at=now, how=how))
     drop_proposal(conn, old.id)
+    successor = {"next_key_id": key_id, "next_spki": spki}
+    revocations.record(conn, "peer_key", old.id, now, how=how, **gone, **proofs, **successor)
     return True
+
+
+def replace_again(conn: Connection, peer_id: str) -> bool:
+    """Follows the logged replacements from a peer's present key. Returns whether there was one."""
+    logged = {row.detail["key_id"]: row for row in revocations.history(conn, "peer_key", peer_id)}
+    present, replaced = select(peer.c.key_id).filter_by(id=peer_id), False
+    while row := logged.pop(conn.scalar(present) or "", None):
+        gone = dict(row.detail)
+        successor = {"key_id": gone.pop("next_key_id"), "spki": gone.pop("next_spki")}
+        conn.execute(update(peer).filter_by(id=peer_id).values(**successor))
+        insert_if_absent(conn, former_key, {**gone, "ended_at": row.at})
+        drop_proposal(conn, peer_id)
+        replaced = True
+    return replaced
 
 
 def is_key_known(conn: Connection, key_id: str) -> bool:

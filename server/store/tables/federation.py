@@ -8,6 +8,16 @@ from sqlalchemy import BigInteger, Index, true
 
 from server.store.columns import Flag, Id, Key, Sql, ref, table
 
+# Each record holds a whole state, which replaces the earlier ones of its kind and subject.
+StateKind = Literal[
+    "recording_hold",
+    "papers_hold",
+    "documents_hold",
+    "suspended",
+    "detained",
+    "assignment",
+    "manager",
+]
 RevocationKind = Literal[
     "member",
     "role",
@@ -21,6 +31,11 @@ RevocationKind = Literal[
     "verified_contact",
     "peer",
     "room_system",
+    "card_code",
+    "peer_key",
+    "withdrawal",  # of a request for destruction
+    "part",  # continues a long record
+    StateKind,
 ]
 
 
@@ -242,19 +257,19 @@ class RecoveredSessionRow:
 recovered_session = table("recovered_session", RecoveredSessionRow)
 
 
-# A revocation of access made on this installation. Never changed.
+# A revocation of access, or a change of a restriction, made on this installation. Never changed.
 @dataclass(frozen=True, slots=True)
 class RevocationRow:
     # Peers compare their revocations month by month.
     month: Annotated[str, Sql(7, primary_key=True)]
     id: Key
     kind: Annotated[RevocationKind, Sql(20)]
-    subject: Id  # the id of what has ended
+    subject: Id  # the id of what has ended or changed
     detail: dict[str, str]
     at: dt.datetime
 
 
-revocation = table("revocation", RevocationRow)
+revocation = table("revocation", RevocationRow, Index("ix_revocation_subject", "subject", "kind"))
 
 
 # A revocation stored for a peer, which alone can decrypt it.

@@ -126,7 +126,7 @@ class Server:
             backup.restore_backup(self.config, self.backup, None)
         keys.rename(self.config.keys_dir)
         take_over(self.config, self.clock(), allow_sign_in=allow_sign_in)
-        confirm_review(self.config, self.clock())
+        confirm_review(self.config, self.clock(), without_peers=True)
         self.start()
 
     def files(self) -> list[Path]:

@@ -10,7 +10,7 @@ import pytest
 
 from server import app
 from server.accounts.identity.installation import first_administrator_link
-from server.accounts.identity.queries import outside_identities
+from server.accounts.identity.queries import control, outside_identities
 from server.accounts.identity.sign_in import add_factor, add_recovery
 from server.base.keys import new_id
 from server.base.times import vietnam_day
@@ -22,10 +22,10 @@ from server.ops.onboarding.queries.rosters import RosterWrites, write_rosters
 from server.ops.recovery import revocations
 from server.ops.recovery.queries import REAPPLY
 from server.routes import ROUTES
-from server.store.accounts import accounts, assignments, people
+from server.store.accounts import accounts, assignments, member_periods, people
 from server.store.columns import whole_schema
 from server.store.database import Connection
-from server.store.federation import outbox, restore_waits
+from server.store.federation import outbox, peer_keys, peers, restore_waits
 from server.store.tables.accounts import factor
 from server.store.tables.federation import RevocationKind, held_revocation
 from server.store.tables.meeting import summons
@@ -181,7 +181,7 @@ async def cell(pair: Pair) -> Cell:
 
 
 def test_every_revocation_kind_has_handler_to_reapply_it_after_restore() -> None:
-    assert set(REAPPLY) == set(get_args(RevocationKind))
+    assert set(REAPPLY) == set(get_args(RevocationKind)) - {"part"}
 
 
 async def test_expulsion_and_account_reset_are_reapplied_after_restoring_old_backup(
@@ -375,3 +375,78 @@ async def test_worker_reopens_sign_in_after_restore_of_either_side(cell: Cell) -
     async with cell.site.worker():
         await until(lambda: is_open(cell.site))
     assert not await cell.member_reads()
+
+
+@pytest.mark.parametrize("recorded", [True, False])
+async def test_restored_cell_keeps_a_suspension_and_leaves_the_register(cell: Cell, recorded: bool):
+    backup, since = await backed_up(cell.site), vietnam_day(now()) - timedelta(days=3)
+    await cell.secretary.sign_in()
+    change = {"suspended": True, "detained": recorded, "effective_on": str(since)}
+    ok(await cell.secretary("PUT", "members/thinh", **cell.member.entry, **change))
+    await exchange(cell.site)
+    if not recorded:  # as by an earlier release
+        await run(cell.committee, held_revocation.delete())
+    entries = await rows(cell.committee, "register_entry")
+    await restored(cell.site, backup)
+    await exchange(cell.site)
+    assert await rows(cell.committee, "register_entry") == entries
+    history = await cell.site.services.database.read(member_periods.history_of, "thinh")
+    assert (history.member.suspended, history.member.detained) == (True, recorded)
+    assert (history.stored("suspended").days == [since]) == recorded
+    await cell.admin.sign_in()
+    assert "đình chỉ sinh hoạt: Quàng Văn Thịnh" in (await cell.admin("GET", "me/notices")).text
+
+
+async def test_used_card_codes_and_a_transferred_account_do_not_come_back(cell: Cell) -> None:
+    services, secret, member = cell.site.services, pyotp.random_base32(), cell.member
+    card = services.keys, "men", "card", "card", secret, now()
+    await services.database.write(lambda conn: add_factor(conn, *card, confirmed=True))
+    other = {"id": "cell2", "name": "Chi bộ 2", "created_at": now()}
+    await services.database.write(people.create_cell, other)
+    backup = await backed_up(cell.site)
+    await cell.admin.sign_in()
+    left = {"left_at": str(vietnam_day(now())), "left_reason": "transferred"}
+    ok(await cell.admin("PUT", "members/thinh", **member.entry, **left))
+    ok(await cell.admin("POST", "cells/cell2/members", **member.entry))
+    assert await cell.deputy.sign_in(kind="card", code=pyotp.HOTP(secret).at(1)) == "in"
+    await exchange(cell.site)
+    await restored(cell.site, backup)
+    await exchange(cell.site)
+
+    assert [row.counter for row in await rows(cell.site, "factor") if row.id == "card"] == [1]
+    await cell.secretary.sign_in()
+    ok(await cell.secretary("PUT", "members/thinh", **member.entry))
+    account = await cell.site.services.database.read(control.load, "thinh")
+    assert account.managing_cell is None
+    assert (await cell.secretary("POST", "members/thinh/reset", reason="Mất máy")).is_client_error
+
+
+async def test_restored_committee_recovers_assignments_and_replaced_keys(pair: Pair) -> None:
+    site, committee = pair
+    write, today = committee.services.database.write, vietnam_day(now())
+    cells = [("installation1", name) for name in ("taken", "freed", "of a new officer")]
+    for name in ("men", "chung"):
+        await write(Person(committee, name).create, "officer", None)
+    await write(assignments.assign, cells[1], ["chung"], now())
+    times = {"enrolled_at": now(), "confirmed_at": now()}
+    await write(peers.put_peer, {"id": "far", "kind": "cell", "key_id": "0", "spki": "0", **times})
+    backup = await backed_up(committee)
+    await write(Person(committee, "thinh").create, "officer", None)
+    for cell, officers in zip(cells, (["chung"], [], ["thinh"]), strict=True):
+        await write(assignments.assign, cell, officers, now())
+
+    def replace_key(conn: Connection, key: str) -> None:
+        old = peers.peer_by_id(conn, "far")
+        peer_keys.replace_key(conn, old, key, key, "administrator", now(), acceptance=key * 900)
+
+    for key in "12":
+        await write(replace_key, key)
+    await exchange(site)
+    await restored(committee, backup)
+    await exchange(site)
+
+    read = committee.services.database.read
+    scope = await read(assignments.access_scope, "men", today)
+    assert [scope.covers_cell(cell) for cell in cells] == [False, True, False]
+    assert await read(peer_keys.keys_of, "far") == ["2", "1", "0"]
+    assert await read(peer_keys.acceptances, "far") == ["1" * 900, "2" * 900]

@@ -10,7 +10,8 @@ from server.accounts.identity.queries import approvals
 from server.base.account_control import Account, Entry, Giver, Power, Roles, may
 from server.base.errors import Conflict, Forbidden, Refused
 from server.base.texts import say
-from server.store.accounts import accounts, permissions
+from server.store import key_values
+from server.store.accounts import accounts, people, permissions
 from server.store.bodies import administration
 from server.store.bodies.administration import Managed
 from server.store.bodies.tree import body_of_cell, tree_on
@@ -44,6 +45,8 @@ def load(conn: Connection, account_id: str) -> Account:
     entries = as_entries(entries_of(conn, account_id))
     staff_roles = frozenset(administration.staff_roles(conn, account_id))
     account = Account(account_id, entries, _offices(conn, account_id), staff_roles)
+    if entries and not account.home and key_values.get(conn, people.MANAGER_LOST + account_id):
+        account = replace(account, home_lost=True)
     return replace(account, home_has_leader=bool(_home_leaders(conn, account)))
 
 

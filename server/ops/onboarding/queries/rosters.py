@@ -14,7 +14,12 @@ from server.base.errors import Conflict
 from server.base.times import vietnam_day
 from server.store import revocations
 from server.store.accounts import member_periods
-from server.store.accounts.people import record_departure
+from server.store.accounts.people import (
+    member_by_id,
+    record_departure,
+    record_manager,
+    record_suspensions,
+)
 from server.store.meeting.sessions import GOING_ON
 from server.store.rows import fetch_all
 from server.store.tables.accounts import (
@@ -118,6 +123,7 @@ def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
     for role_id in writes.ended_roles:
         revocations.record(conn, "role", role_id, now)
     for member_id, values in writes.changed_members.items():
+        record_suspensions(conn, member_id, values, now)
         if values.get("left_at"):
             record_departure(conn, member_id, now)
     for ids in chunks(sorted(writes.readdressed)):
@@ -138,6 +144,9 @@ def _write(conn: Connection, writes: RosterWrites, now: datetime) -> None:
             conn.execute(insert(table), part)
     for part in chunks(writes.members):
         member_periods.record_arrivals(conn, part)
+    for member_id, values in writes.changed_members.items():
+        if "control" in values and (entry := member_by_id(conn, member_id)):
+            record_manager(conn, entry.named_account, now)
 
 
 def _update(conn: Connection, table: Table, changed: Mapping[str, Row]) -> None:
