@@ -47,7 +47,7 @@ def _row(peer_id: str, session_id: str) -> ColumnElement[bool]:
     return and_(stored.c.peer_id == peer_id, stored.c.session_id == session_id)
 
 
-def mark_stale(conn: Connection, peer_id: str, session_id: str, **kept: object) -> None:
+def mark_stale(conn: Connection, peer_id: str, session_id: str, /, **kept: object) -> None:
     """Invalidates a report's verdict. Call it in the transaction that changes its evidence."""
     invalid = {"due_at": AT_ONCE, **_DISCARDED, **kept}
     if conn.execute(update(stored).where(_row(peer_id, session_id)).values(invalid)).rowcount:
