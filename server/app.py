@@ -30,6 +30,7 @@ from server.recordings.keys.session_keys import RecipientCache
 from server.routes import ROUTES
 from server.store import downtime
 from server.store.composition import build_core, utc_now
+from server.store.installation_keys import mark_keys_used
 from server.store.schema import require_current
 
 
@@ -76,6 +77,7 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
             await services.database.read(require_current)
             await services.database.read(require_original, config)
             await services.database.write(register_installation, config, services.keys, clock())
+            mark_keys_used(config)
             await services.database.write(downtime.note_start, clock())
             await session_service(services).start()
             services.revocations.start()

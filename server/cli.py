@@ -158,6 +158,14 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     )
     how.add_argument("--ask", action="store_true", help="chỉ hỏi bây giờ có nâng được không")
     how.add_argument("--back", action="store_true", help="trả về như trước lần nâng gần nhất")
+    move_command = add("move-database", move_database, "chuyển dữ liệu từ SQLite sang PostgreSQL")
+    move_command.add_argument(
+        "target",
+        nargs="?",
+        metavar="TỆP",
+        help="tệp ghi địa chỉ postgresql://…, hoặc chính địa chỉ nếu không có mật khẩu; "
+        "mặc định là CHIBO_DATABASE_URL",
+    )
     add_actions(add("pair", pair, "ghép với máy chủ khác, xem tình trạng các máy đã ghép"), common)
     add_import_flags(add("import-list", import_list, "nhập danh sách cấp ủy, chi bộ và đảng viên"))
     add_invite_flags(add("invite", invite, "mời những người chưa vào đặt mật khẩu"))
@@ -221,6 +229,11 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
         "--reviewed",
         action="store_true",
         help="đã rà soát sau khôi phục: cho hủy hồ sơ và dọn bản sao lưu cũ trở lại",
+    )
+    take_over_command.add_argument(
+        "--without-peers",
+        action="store_true",
+        help="kèm --reviewed: không chờ máy chủ đã ghép trả lại các việc giữ lại hồ sơ",
     )
     take_over_command.add_argument(
         "--skip-numbers",
@@ -421,6 +434,14 @@ def migrate(options: argparse.Namespace) -> int:
     return 0
 
 
+def move_database(options: argparse.Namespace) -> int:
+    """Moves a stopped installation from SQLite to PostgreSQL, and switches the settings file."""
+    from server.ops.move.command import move_database as move
+
+    move(os.environ, options.settings_read, options.target, lambda line: print(line, flush=True))
+    return 0
+
+
 def pair(options: argparse.Namespace) -> int:
     """Pairs installations and shows their health."""
     from server.ops.fleet.command import run
@@ -556,8 +577,9 @@ def restore(options: argparse.Namespace) -> int:
     """Restores a backup into an empty data folder. `--with-keys` names the passphrase file."""
     from server.ops.backup.backup import restore_backup
 
-    print(restore_backup(settings(at_work=False), options.file, options.with_keys))
-    return 0
+    restored = restore_backup(settings(at_work=False), options.file, options.with_keys)
+    print(restored.message)
+    return 3 if restored.damaged else 0  # 1 means that nothing was restored
 
 
 def copy_blobs(options: argparse.Namespace) -> int:
@@ -576,7 +598,7 @@ def take_over(options: argparse.Namespace) -> int:
 
     config, now = settings(at_work=False), datetime.now(UTC)
     if options.reviewed:
-        print(restored_copy.confirm_review(config, now))
+        print(restored_copy.confirm_review(config, now, options.without_peers))
     if not options.reviewed or options.allow_sign_in or options.skip_numbers is not None:
         print(restored_copy.take_over(config, now, options.skip_numbers, options.allow_sign_in))
     return 0

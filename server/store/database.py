@@ -16,11 +16,12 @@ from typing import Any, Concatenate, ParamSpec, TypeVar
 import structlog
 from sqlalchemy import Connection as Connection  # for the signatures of transactions
 from sqlalchemy import Engine, create_engine, event
-from sqlalchemy.engine import ExceptionContext, make_url
+from sqlalchemy.engine import URL, ExceptionContext, make_url
 from sqlalchemy.exc import DataError, InterfaceError, InternalError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 from server.base.errors import BadInput, Unavailable
+from server.base.texts import say
 from server.store import changes
 from server.store.batching import Batcher
 
@@ -31,6 +32,20 @@ log = structlog.get_logger()
 P = ParamSpec("P")
 K = TypeVar("K")
 T = TypeVar("T")
+
+
+class WrongDatabase(Exception):
+    """The settings name a database that is not this installation's live one."""
+
+
+def moved_marker(file: Path) -> Path:
+    """Returns the file whose presence says that an SQLite database was moved to PostgreSQL."""
+    return Path(f"{file.resolve()}-moved")
+
+
+def without_password(url: URL) -> str:
+    public = url._replace(password=None).difference_update_query(["password", "sslpassword"])
+    return public.render_as_string()
 
 
 class Database:
@@ -45,6 +60,7 @@ class Database:
         self.url = make_url(url)
         self.sqlite = self.url.get_backend_name() == "sqlite"
         self.engine = sqlite_engine(url) if self.sqlite else postgres_engine(url)
+        self._moved = moved_marker(Path(str(self.url.database))) if self.sqlite else None
         self._writing = self.engine.execution_options(immediate=True)
         changes.track_statements(self._writing)
         self._writers = ThreadPoolExecutor(1 if self.sqlite else 8, "db-write")
@@ -118,6 +134,7 @@ class Database:
     ) -> T:
         """Runs `f` in a transaction and commits it, blocking the calling thread."""
         with self.translate_errors(writing=True), self._writing.begin() as conn:
+            self.require_not_moved()  # under the write lock, which a move holds
             changes.begin(conn)
             result = f(conn, *args, **kwargs)
             change = changes.collect(conn)
@@ -126,6 +143,10 @@ class Database:
         if change.topics and self.sqlite:
             changes.write_to_pipe(self.url, change)
         return result
+
+    def require_not_moved(self) -> None:
+        if self._moved and self._moved.exists():
+            raise WrongDatabase(say("move.retired", file=self.url.database, marker=self._moved))
 
     async def clear_journal(self) -> bool:
         """Empties SQLite's write-ahead log, which still holds the pages of deleted rows.

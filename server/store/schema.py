@@ -11,6 +11,7 @@ from server.store.database import Database
 
 MIGRATIONS = Path(__file__).parent / "migrations"
 VERSION = table("alembic_version", column("version_num"))
+LOCK = select(func.pg_advisory_xact_lock(func.hashtext("schema")))
 
 
 class SchemaBehind(Exception):
@@ -48,7 +49,7 @@ def migration_lock(database: Database) -> Iterator[None]:
         yield
         return
     with database.translate_errors(writing=False), database.engine.connect() as conn:
-        conn.execute(select(func.pg_advisory_xact_lock(func.hashtext("schema"))))
+        conn.execute(LOCK)
         yield
 
 
@@ -57,13 +58,18 @@ def upgrade(database: Database, to: str = "head") -> bool:
     with database.engine.connect() as conn:
         if current(conn) == head():
             return False
+    changing = database.engine.execution_options(immediate=True)
+    with database.translate_errors(writing=True), changing.begin() as conn:
+        migrate(conn, to)
+    return True
+
+
+def migrate(conn: Connection, to: str = "head") -> None:
+    """Migrates the schema within the caller's transaction."""
     from alembic import command  # takes half a second to import, and is rarely needed
     from alembic.config import Config
 
     settings = Config()
     settings.set_main_option("script_location", str(MIGRATIONS))
-    changing = database.engine.execution_options(immediate=True)
-    with database.translate_errors(writing=True), changing.begin() as conn:
-        settings.attributes["connection"] = conn
-        command.upgrade(settings, to)
-    return True
+    settings.attributes["connection"] = conn
+    command.upgrade(settings, to)

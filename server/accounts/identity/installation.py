@@ -12,7 +12,7 @@ from server.store.accounts import accounts
 from server.store.bodies.tree import create_root
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers, routing
-from server.store.installation_keys import require_keys
+from server.store.installation_keys import require_keys, require_unused_keys
 from server.store.meeting import sessions
 from server.store.tables.federation import PeerRow
 from voting.signing import to_base64url
@@ -21,12 +21,13 @@ FIRST_LINK_LASTS = timedelta(days=2)
 
 
 def register_installation(conn: Connection, config: Config, keys: Keyring, now: datetime) -> None:
-    """Creates the installation's row at first start.
+    """Creates the installation's row at first start. Raises WrongDatabase if the keys are used.
 
     Later, raises KeysUnusable if the configured keys belong to another installation.
     """
     row = accounts.installation_row(conn)
     if row is None:
+        require_unused_keys(config)
         values = {"id": keys.installation_id, "kind": config.installation_kind, "created_at": now}
         names = {
             "name": config.name,

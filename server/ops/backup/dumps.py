@@ -7,6 +7,7 @@ import sqlite3
 import subprocess
 from contextlib import closing
 from pathlib import Path
+from urllib.parse import quote
 
 from server.base.command_errors import explain_error
 from server.base.texts import say
@@ -91,14 +92,34 @@ def roll_back_database(database: Database, copy: Path) -> None:
 
 def restore_database(config: Config, copy: Path) -> None:
     with closing(Database(config.database_url)) as database:
-        if database.sqlite != (copy.suffix == ".db"):
-            raise BackupFailed("bản sao lưu là của loại cơ sở dữ liệu khác.")
+        if database.sqlite and copy.suffix != ".db":
+            raise BackupFailed(say("move.from_postgres"))
         if database.sqlite:
             with copy.open("rb") as file:
                 write_file(Path(str(database.url.database)), file)
+        elif copy.suffix == ".db":
+            _restore_into_postgres(copy, config.database_url)
         else:
             _run("pg_restore", ["--exit-on-error", str(copy)], database)
         upgrade(database)  # it may have been made by an earlier version
+
+
+def _restore_into_postgres(copy: Path, address: str) -> None:
+    """Upgrades an SQLite copy in place and transfers it. A failure leaves the target empty."""
+    from server.store import transfer  # loads PostgreSQL's driver
+
+    with closing(Database(f"sqlite:///{quote(str(copy))}")) as database:
+        upgrade(database)
+        try:
+            with (
+                transfer.locked_source(database) as source,
+                transfer.target_transaction(address) as target,
+            ):
+                tables = transfer.Transfer(source, target, lambda _progress: None)
+                tables.copy()
+                tables.compare()
+        except transfer.TransferFailed as error:
+            raise BackupFailed(str(error)) from None
 
 
 def _connection_args(database: Database) -> list[str]:

@@ -11,7 +11,7 @@ from sqlalchemy.exc import DatabaseError
 from server.notebook.opinions.tables import opinion_link
 from server.oversight.confirmations.tables import confirmation_link, confirmation_round
 from server.oversight.enrolment.tables import enrolment_invitation
-from server.session.log.chain import GENESIS
+from server.session.log.chain import GENESIS, Entry, hash_payload
 from server.store.meeting.events import entries_after
 from server.store.tables.accounts import app_device, factor, one_time_link, sign_in
 from server.store.tables.federation import enrolment_code, proposed_key
@@ -60,6 +60,18 @@ def _damage(conn: Connection) -> str:
         for row in conn.exec_driver_sql(f"PRAGMA {pragma}"):
             if row[0] != "ok":
                 return f"{pragma}: {row[0]}"
+    return check_logs(conn)
+
+
+def _payload_matches(entry: Entry) -> bool:
+    try:  # a destroyed payload is empty
+        return not entry.body or hash_payload(entry.salt, entry.body) == entry.payload_hash
+    except ValueError:
+        return False
+
+
+def check_logs(conn: Connection, *, with_payloads: bool = False) -> str:
+    """Returns the place of the first break in a session's hash chain, or ""."""
     for head in conn.execute(select(session.c.id, session.c.head_seq, session.c.head_hash)).all():
         seq, prev = 0, GENESIS
         for entry in entries_after(conn, head.id, 0):
@@ -68,6 +80,8 @@ def _damage(conn: Connection) -> str:
                 entry.header()
             ) != entry.hash:
                 return f"session {head.id}, line {seq}"
+            if with_payloads and not _payload_matches(entry):
+                return f"session {head.id}, payload {seq}"
             prev = entry.hash
         if head.head_seq != seq or (seq and head.head_hash != prev):
             return f"session {head.id}, head {head.head_seq}"

@@ -2,7 +2,7 @@
 
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 
 import structlog
@@ -38,5 +38,6 @@ def _send_heartbeats(config: Config, role: str, ended: threading.Event) -> None:
             log.warning("cannot_beat", role=role, error=type(error).__name__)
         if ended.wait(EVERY):
             break
-    database.write_blocking(heartbeats.end, role, config.instance)
+    with suppress(Exception):  # the heartbeat expires by itself
+        database.write_blocking(heartbeats.end, role, config.instance)
     database.close()

@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Iterator, Sequence
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -10,12 +10,15 @@ from urllib.parse import unquote
 
 from server.base.texts import say
 from server.config import Config
+from server.ops.alarm_texts import describe_gate
 from server.ops.backup.schedule import backup_status
 from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_with_timeout
 from server.store import key_values, schema
-from server.store.database import Database
-from server.store.federation import peers, restore_waits
+from server.store.archive import gate
+from server.store.database import Database, WrongDatabase
+from server.store.federation import peers
+from server.store.installation_keys import require_live_database
 from server.store.tables.federation import PeerRow
 
 ANSWERS = 10.0  # timeout in seconds
@@ -26,7 +29,7 @@ class StoredStatus:
     copy_of: datetime | None = None  # the backup's time, if restored and not yet taken over
     backup_problem: str = ""
     peers: Sequence[PeerRow] = ()
-    restore_unreviewed: bool = False
+    gate_alarms: Sequence[str] = ()  # why destruction or pruning is paused
 
 
 def read_stored_status(config: Config) -> StoredStatus:
@@ -47,13 +50,15 @@ def _read(config: Config) -> StoredStatus:
             copy[1] if copy else None,
             backup_status(conn).problem,
             peers.peers(conn),
-            restore_waits.review_pending(conn),
+            describe_gate(gate.reasons(conn, pruning=config.upkeep.backup_dir is not None)),
         )
 
 
 def check_database(config: Config) -> Iterator[CheckResult]:
     """Checks the database's connection and schema version. Skips an SQLite file not yet made."""
-    if _is_missing_file(config.database_url):
+    if refusal := _wrong_database(config):
+        yield CheckResult(FAULT, refusal)
+    if refusal or _is_missing_file(config.database_url):
         return
     with closing(Database(config.database_url)) as database:
         place = database.url.render_as_string(hide_password=True)
@@ -72,6 +77,18 @@ def check_database(config: Config) -> Iterator[CheckResult]:
         yield fault("database_newer", found=version, needed=schema.head())
     else:
         yield note("database_older", found=version, needed=schema.head())
+
+
+def _wrong_database(config: Config) -> str:
+    """Returns why the server would refuse a moved or empty database. Ignores other faults."""
+    with suppress(Exception):
+        if config.keys_dir.exists() and config.data_dir.exists():
+            with closing(Database(config.database_url)) as database:
+                try:
+                    run_with_timeout(ANSWERS, partial(require_live_database, config, database))
+                except WrongDatabase as refusal:
+                    return str(refusal)
+    return ""
 
 
 def _schema_version(database: Database) -> str | None:

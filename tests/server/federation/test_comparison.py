@@ -254,6 +254,8 @@ async def test_sync_works_with_postgresql_on_either_side(
 ):
     pair = cell_side, committee
     await pair[side].stop()
+    (pair[side].config.data_dir / "chibo.db").unlink()
+    (pair[side].config.keys_dir / "used.id").unlink()
     pair[side].config = replace(pair[side].config, database_url=postgres_url)
     await pair[side].start()
     await introduce(*pair)
