@@ -20,6 +20,7 @@ from server.federation.peers.key_rotation import key_rotation_kind
 from server.federation.protocol.client import PeerClient
 from server.federation.replication import Link, outbox_kind
 from server.ops.fleet.reporting import health_kind
+from server.ops.recovery.damaged_files import damaged_files_kind
 from server.ops.recovery.outbox import Recovery
 from server.ops.recovery.revocations import access_check_kind
 from server.recordings.cell.handover import RecordingSender
@@ -57,6 +58,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
         ],
         "recordings": [
             audit_key_kind(services, client),
+            damaged_files_kind(link_to),
             *replicas("recordings"),
             recording_requests,
             # The key goes before the files, so that what arrives can be played.

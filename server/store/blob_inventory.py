@@ -8,8 +8,9 @@ changes and added afterwards, so a crash causes no false alarm.
 import asyncio
 import hashlib
 
+from server.base.errors import Unavailable
 from server.store.archive import stored_files as store
-from server.store.core import Blobs, BlobStream
+from server.store.core import Blobs, BlobStream, CoreServices
 from server.store.database import Database
 
 # A committee's copies of recordings have a list of their own, by which they are fetched again.
@@ -62,6 +63,20 @@ class InventoriedBlobs:
     async def _forget(self, name: str) -> None:
         if await self.database.read(store.known, [name]):
             await self.database.write(store.forget, name)
+
+
+async def repair(services: CoreServices, name: str, data: bytes) -> bool:
+    """Rewrites a file found damaged or lost, if `data` has its hash. Returns whether it did."""
+    expected = await services.database.read(store.hash_if_faulty, name)
+    if expected and expected == (await asyncio.to_thread(hashlib.sha256, data)).hexdigest():
+        try:
+            await services.blobs.put(name, data)
+        except Unavailable:  # `put` has taken it off the list
+            await services.database.write(store.add, name, expected)
+            await services.database.write(store.mark_lost, name)
+            raise
+        return True
+    return False
 
 
 async def stream_sha256(stream: BlobStream) -> str:

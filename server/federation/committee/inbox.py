@@ -36,6 +36,7 @@ from server.federation.protocol.models import (
 )
 from server.federation.queries import key_directory as directory
 from server.federation.queries import receipts
+from server.store.blob_inventory import repair
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -232,6 +233,8 @@ async def store_report(
     await services.database.read(_require_own, peer_id, session_id)
     old = await services.database.read(store.inbox_row, peer_id, session_id)
     if old is not None and old.sha256 == digest:
+        if await repair(services, old.blob, data):
+            await services.database.write(verdicts.mark_stale, peer_id, session_id)
         return _sign_with_current_key(services, ReportReceipt.model_validate_json(old.receipt))
     if old is not None:
         if old.state != "returned":

@@ -3,16 +3,16 @@
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
-from sqlalchemy import Connection, exists, select
+from sqlalchemy import Connection, select
 
 from server.federation.tables import received_paper
 from server.session.log.events_convened import Declared
+from server.store.archive.stored_files import is_intact
 from server.store.rows import fetch_all, insert_if_absent, one_of
 from server.store.tables.meeting import DocumentRow, agenda_item, document, session
-from server.store.tables.ops import stored_file
 
 # A received attachment that the fixity check has not found damaged.
-INTACT = ~exists().where(stored_file.c.name == received_paper.c.blob, stored_file.c.fault != "")
+INTACT = is_intact(received_paper.c.blob)
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,12 +8,13 @@ import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, Row, Table, select, update
+from sqlalchemy import ColumnElement, Connection, Row, Table, literal, select, update
 
 from recording.manifest import NAME as MANIFEST
 from server.accounts.access.tables import access_line, held_access_head
 from server.federation.queries.attachments import INTACT
 from server.federation.tables import received_paper
+from server.store.archive.stored_files import is_intact
 from server.store.rows import fetch_all, one_of
 from server.store.tables.documents import issued_document
 from server.store.tables.federation import (
@@ -80,8 +81,10 @@ def sent_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 
 
 def received_reports(conn: Connection, peer_id: str, sessions: Ids) -> Held:
+    """Lists the received reports, omitting a damaged newest one so that it is sent again."""
     for table in (inbox_former, inbox):
-        rows = _rows(conn, table, sessions, "sha256", where=[table.c.peer_id == peer_id])
+        intact = [is_intact(inbox.c.blob)] if table is inbox else []
+        rows = _rows(conn, table, sessions, "sha256", where=[table.c.peer_id == peer_id, *intact])
         yield from ((row.session_id, row.sha256) for row in rows)
 
 
@@ -120,7 +123,10 @@ def signed_documents(conn: Connection, sessions: Ids, disposable: Collection[str
 
 
 def received_documents(conn: Connection, peer_id: str, sessions: Ids) -> Held:
-    of_peer = [issued_document.c.peer_id == peer_id]
+    """Lists the received documents, omitting damaged ones so that they are sent again."""
+    col = issued_document.c
+    blob = literal("issued/") + col.session_id + "-" + col.sha256 + ".pdf"
+    of_peer = [col.peer_id == peer_id, is_intact(blob)]
     return [
         (row.session_id, row.sha256)
         for row in _rows(conn, issued_document, sessions, "sha256", where=of_peer)

@@ -13,12 +13,12 @@ import json
 import os
 import shutil
 import tarfile
-from collections.abc import Callable, Container, Iterator
+from collections.abc import Callable, Container, Iterator, Mapping
 from contextlib import closing, suppress
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 from unicodedata import normalize
-from urllib.parse import urlsplit
 
 import pyrage
 
@@ -31,13 +31,16 @@ from server.base.texts import say
 from server.config import Config
 from server.documents.signatures.trust_files import FILE_SUFFIXES
 from server.federation.queries import receipts
+from server.ops.backup.damage import LIST_FILE, record_damage
 from server.ops.backup.dumps import check_database_copy, copy_database, restore_database
+from server.ops.backup.neighbours import describe_neighbours
 from server.ops.backup.pool import BackupPool, HashingReader, file_sha256
 from server.ops.backup.reader import (
     FORMAT,
     KEYS,
     LIST,
     OF_THE_DISK,
+    BackupArchive,
     BackupFailed,
     RestoreWriter,
     is_empty,
@@ -96,53 +99,124 @@ def make_backup(
     finally:
         part.unlink(missing_ok=True)
     keys = "có khóa, đã mã hóa" if passphrase_file else "không có khóa, hãy sao riêng thư mục khóa"
-    elsewhere = ""
-    if urlsplit(config.blob_url).scheme != "file":
-        elsewhere = (
-            f" Tài liệu và văn bản ở {config.blob_url} không nằm trong tệp này: sao lưu kho."
-        )
-    if config.recording_url:
-        elsewhere += f" {say('vault.backup_elsewhere', url=config.recording_url)}"
+    elsewhere = "".join(f" {sentence}" for _, sentence in stores_left_out(config))
     if not passphrase_file:
         elsewhere += f" {say('vault.backup_keys')}"
     return f"Đã sao lưu {len(listed)} tệp vào {target} ({keys}).{elsewhere}"
 
 
-def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -> str:
-    """Restores a backup into an empty installation, verifying each file. Cleans up on failure."""
+def stores_left_out(config: Config) -> Iterator[tuple[str, str]]:
+    """Yields the URL of each store that no backup covers, with a sentence that says so."""
+    if local_folder(config.blob_url) is None:
+        yield config.blob_url, say(f"left_out.{config.installation_kind}", url=config.blob_url)
+    if config.recording_url:
+        yield config.recording_url, say("left_out.recordings", url=config.recording_url)
+
+
+@dataclass(frozen=True, slots=True)
+class Restored:
+    message: str
+    damaged: list[str]  # the files that were damaged or missing, by their names in the backup
+
+
+def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -> Restored:
+    """Restores all that is intact in a backup into an empty installation.
+
+    Raises BackupFailed, and cleans up, if the database or the keys cannot be restored.
+    """
     if not is_empty(config.data_dir):
         raise BackupFailed(f"{config.data_dir} không trống; khôi phục vào một thư mục mới.")
     # Never into a folder that the operator maintains: a root removed there must not come back.
-    trust = (config.data_dir / TRUST).resolve()
+    trust, work = (config.data_dir / TRUST).resolve(), config.data_dir / ".restoring"
     try:
         with RestoreWriter(config.data_dir) as unpacking, open_archive(source) as archive:
             listed = archive.listed
-            work = config.data_dir / ".restoring"
-            folders = dict(copied_folders(config)) | {TRUST: trust}
-            # Keys first, so that a mistyped passphrase does not cost hours of copying.
-            for name in sorted(listed, key=lambda name: name != KEYS):
-                kind, _, rest = name.partition("/")
-                path = folders.get(kind, work) / (rest or name)
-                with archive.file(name) as file:
-                    require_digest(name, unpacking.write_file(path, file), listed[name])
-                if name == KEYS and passphrase_file:
-                    _restore_keys(
-                        config, decrypt_keys(path.read_bytes(), passphrase_file), unpacking
-                    )
+            archive.require_pool()
+            # These first, so that a refusal does not cost hours of copying.
+            copy = _unpack_database_and_keys(archive, source, work, unpacking)
+            if passphrase_file and KEYS in listed:
+                keys = decrypt_keys((work / KEYS).read_bytes(), passphrase_file)
+                _restore_keys(config, keys, unpacking)
+            folders = {"blobs": config.data_dir / "blobs", TRUST: trust} | dict(
+                copied_folders(config)
+            )
+            damaged = _unpack_files(archive, folders, unpacking)
             # The database comes last, because a failure does not empty PostgreSQL again.
-            for name in listed:
-                if name.startswith("database/"):
-                    restore_database(config, work / name.removeprefix("database/"))
-                    _record_restore(config, archive.made_at, archive.begun_at)
+            restore_database(config, copy)
+            _record_restore(config, archive.made_at, archive.begun_at)
+            lines = _report(config, len(listed), damaged)
         shutil.rmtree(work)
     except (OSError, tarfile.TarError, BackupFailed) as error:
-        reason = explain_error(error) or str(error)
-        raise BackupFailed(f"Chưa khôi phục được: {reason}") from error
-    hint = "" if passphrase_file and KEYS in listed else f" Chép khóa vào {config.keys_dir}."
+        reason = f"Chưa khôi phục được: {explain_error(error) or error}"
+        raise BackupFailed("\n".join([reason, *describe_neighbours(source)])) from error
+    lines += describe_neighbours(source, archive.made_at)
+    if not local_folder(config.blob_url) and any(name.startswith("blobs/") for name in listed):
+        lines.append(say("restore.to_bucket", url=(config.data_dir / "blobs").resolve().as_uri()))
+    if not (passphrase_file and KEYS in listed):
+        lines.append(f"Chép khóa vào {config.keys_dir}.")
     if trust.exists() and trust != config.signing.trust_dir:
-        hint += f" {say('backup.trust', here=trust, used=config.signing.trust_dir)}"
-    next_step = "" if config.demo else f" {say('copy.next', command=start_command())}"
-    return f"Đã khôi phục {len(listed)} tệp vào {config.data_dir}.{hint}{next_step}"
+        lines.append(say("backup.trust", here=trust, used=config.signing.trust_dir))
+    if not config.demo:
+        lines.append(say("copy.next", command=start_command()))
+    return Restored("\n".join(lines), list(damaged))
+
+
+def _is_essential(name: str) -> bool:
+    return name.startswith("database/") or name == KEYS
+
+
+def _unpack_database_and_keys(
+    archive: BackupArchive, source: Path, work: Path, unpacking: RestoreWriter
+) -> Path:
+    """Writes both into `work`, and returns the database's file. Raises BackupFailed."""
+    copy = None
+    for name in filter(_is_essential, archive.listed):
+        path = work / Path(name).name
+        actual = unpacking.write_file(path, archive.readable_part(name))
+        require_digest(name, actual, archive.listed[name])
+        if name != KEYS:
+            copy = path
+    if copy is None:
+        raise BackupFailed(say("backup.cut_short", file=source))
+    return copy
+
+
+def _unpack_files(
+    archive: BackupArchive, folders: Mapping[str, Path], unpacking: RestoreWriter
+) -> dict[str, str]:
+    """Writes the intact files, and returns the hashes that the others should have, by name.
+
+    A damaged pack is written too, because its readers check each segment's own hash.
+    """
+    damaged = {}
+    for name, digest in archive.listed.items():
+        if _is_essential(name):
+            continue
+        kind, _, rest = name.partition("/")
+        if kind not in folders:  # the name itself is damaged
+            damaged[name] = digest
+        elif (
+            unpacking.write_file(path := folders[kind] / rest, archive.readable_part(name))
+            != digest
+        ):
+            damaged[name] = digest
+            if path.parent.name != packs.FOLDER or not path.stat().st_size:
+                path.unlink()
+    return damaged
+
+
+def _report(config: Config, count: int, damaged: Mapping[str, str]) -> list[str]:
+    """Records any damage in the restored installation, and words the restore's result."""
+    if not damaged:
+        return [say("restore.done", count=count, folder=config.data_dir)]
+    lines = [say("restore.partly", count=count, damaged=len(damaged), folder=config.data_dir)]
+    with closing(Database(config.database_url)) as database:
+        lines += database.write_blocking(record_damage, config, damaged, datetime.now(UTC))
+    if any(Path(name).parent.name == packs.FOLDER for name in damaged):
+        lines.append(say("restore.packs"))
+    file = config.data_dir / LIST_FILE
+    file.write_text("".join(f"{digest}  {name}\n" for name, digest in damaged.items()), "utf-8")
+    return [*lines, say("restore.asks_peer", file=file)]
 
 
 def _record_restore(config: Config, made_at: datetime, begun_at: datetime) -> None:
@@ -166,7 +240,7 @@ def check_backup(
     """Verifies a backup's hashes, except the `skipped` ones. Raises BackupFailed."""
     with open_archive(source) as archive, scratch_folder(data_dir) as work:
         for name, digest in archive.listed.items():
-            in_tar = name.startswith("database/") or name == KEYS
+            in_tar = _is_essential(name)
             if digest in skipped and not in_tar:
                 continue
             path = work / Path(name).name
@@ -183,7 +257,7 @@ def check_backup(
 
 
 def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
-    """Yields the folders that are backed up file by file. Blobs in S3 are backed up there."""
+    """Yields the folders that are backed up file by file."""
     if blobs := local_folder(config.blob_url):
         yield "blobs", blobs
     yield "recordings", config.recording_dir

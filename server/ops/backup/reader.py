@@ -1,11 +1,11 @@
 """Reads a backup archive and its pool, and writes the restored files."""
 
+import hashlib
 import json
 import os
 import re
-import shutil
 import tarfile
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
@@ -14,7 +14,7 @@ from typing import IO, Self
 from server.base.settings.transcription import MODELS_FOLDER, VOICES_FOLDER
 from server.base.texts import say
 from server.gateway.sip.proxy_config import PROXY_FOLDER
-from server.ops.backup.pool import CHUNK, BackupPool, HashingReader
+from server.ops.backup.pool import CHUNK, BackupPool
 from server.store.schema import head
 
 FORMAT = 1
@@ -34,8 +34,8 @@ class BackupUnreadable(BackupFailed):
 class BackupArchive:
     def __init__(self, tar: tarfile.TarFile, source: Path) -> None:
         self.tar = tar
-        self._entries = {entry.name: entry for entry in tar}  # tarfile searches a list each time
-        facts = json.load(member(tar, LIST))
+        self._entries = _read_entries(tar)  # tarfile searches a list each time
+        facts = json.load(member(tar, self._entries[LIST]))
         if facts.get("format") != FORMAT or not "0" <= str(facts.get("schema")) <= head():
             raise BackupFailed(
                 "bản sao lưu là của phiên bản chương trình mới hơn; hãy nâng cấp trước."
@@ -60,9 +60,38 @@ class BackupArchive:
         except FileNotFoundError:
             raise BackupFailed(say("backup.pool", name=name, folder=self._pool.folder)) from None
 
+    def require_pool(self) -> None:
+        """Raises BackupFailed if the archive was copied without its folder of files."""
+        if self._pool is not None and not self._pool.folder.is_dir():
+            raise BackupFailed(say("restore.no_pool", folder=self._pool.folder))
+
+    def readable_part(self, name: str) -> Iterator[bytes]:
+        """Yields a file's bytes as far as they can be read. Raises PermissionError."""
+        try:
+            with self.file(name) as file:
+                while data := file.read(CHUNK):
+                    yield data
+        except PermissionError:  # no damage: the operator can change that
+            raise
+        except (BackupFailed, OSError):
+            return
+
     def forget(self, name: str) -> None:
         if self._pool is not None:
             self._pool.path(self.listed[name]).unlink(missing_ok=True)
+
+
+def _read_entries(tar: tarfile.TarFile) -> dict[str, tarfile.TarInfo]:
+    """Lists an archive's members, also those behind a damaged header."""
+    tar.ignore_zeros = True
+    while True:
+        try:
+            return {entry.name: entry for entry in tar}
+        except tarfile.ReadError as error:
+            # A long name has two headers, and tarfile gives up if the second is damaged.
+            if not isinstance(error.__context__, tarfile.HeaderError):
+                raise
+            tar.offset += tarfile.BLOCKSIZE
 
 
 @contextmanager
@@ -70,7 +99,11 @@ def open_archive(source: Path) -> Iterator[BackupArchive]:
     """Opens a backup. Raises BackupUnreadable, also for later reads in the block."""
     try:
         with tarfile.open(source) as tar:
-            yield BackupArchive(tar, source)
+            try:
+                archive = BackupArchive(tar, source)
+            except (ValueError, KeyError, TypeError, AttributeError) as error:  # in its list
+                raise tarfile.ReadError from error
+            yield archive
     except (tarfile.ReadError, EOFError) as error:
         raise BackupUnreadable(say("backup.cut_short", file=source)) from error
 
@@ -104,13 +137,19 @@ def member(archive: tarfile.TarFile, name: str | tarfile.TarInfo) -> IO[bytes]:
 
 def write_file(path: Path, data: IO[bytes]) -> str:
     """Writes a new file, syncs it to disk and returns its SHA-256."""
+    return _write_chunks(path, iter(lambda: data.read(CHUNK), b""))
+
+
+def _write_chunks(path: Path, chunks: Iterable[bytes]) -> str:
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    reader = HashingReader(data)
+    digest = hashlib.sha256()
     with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
-        shutil.copyfileobj(reader, file, CHUNK)
+        for chunk in chunks:
+            digest.update(chunk)
+            file.write(chunk)
         file.flush()
         os.fsync(file.fileno())
-    return reader.hash.hexdigest()
+    return digest.hexdigest()
 
 
 def is_empty(folder: Path) -> bool:
@@ -149,12 +188,12 @@ class RestoreWriter:
             with suppress(OSError):
                 folder.rmdir()
 
-    def write_file(self, path: Path, data: IO[bytes]) -> str:
+    def write_file(self, path: Path, chunks: Iterable[bytes]) -> str:
         """Writes a new file, remembers it for rollback and returns its SHA-256."""
         self._make(path.parent)
         if not path.exists():  # an existing file is refused, and must not be rolled back
             self._files.append(path)
-        return write_file(path, data)
+        return _write_chunks(path, chunks)
 
     def _make(self, folder: Path) -> None:
         if not folder.exists():

@@ -73,10 +73,22 @@ async def _fetch(link: Link, session_id: str, _item: str) -> None:
     services = link.services
     held = await link.get(f"{PATH}/{session_id}", HeldRecording)
     recorder = await in_thread_pool(enrolled_key, services.config.recorder_spki_file)
-    verified = await in_thread_pool(_verify, held, session_id, recorder)
+    verified = await in_thread_pool(verify_held, held, session_id, recorder)
     await deposit(services, link.client, link.peer, session_id)  # which returns the key
     folder = LocalBlobs(services.config.recording_dir)
     await folder.put(f"{session_id}/{MANIFEST}", held.manifest.encode())
+    missing = await fetch_segments(link, session_id, held)
+    try:
+        await link.append_event(session_id, RecordingFinished(**verified.totals))
+    except AppUnavailable:
+        raise RetryLater(say("outbox.error.app_away")) from None
+    await services.database.write(_finish, link, session_id, verified, missing)
+    log.info("recording_returned", session=session_id, missing=len(missing))
+
+
+async def fetch_segments(link: Link, session_id: str, held: HeldRecording) -> list[str]:
+    """Fetches the segments of our manifest that are not intact here. Returns the missing ones."""
+    services, folder = link.services, LocalBlobs(link.services.config.recording_dir)
     if len(late := held.supplement.encode()) > len(
         await read_supplement_list(services, session_id)
     ):
@@ -91,15 +103,10 @@ async def _fetch(link: Link, session_id: str, _item: str) -> None:
                 await folder.put(f"{session_id}/segments/{name}", data)
             else:
                 missing.append(record["file"])
-    try:
-        await link.append_event(session_id, RecordingFinished(**verified.totals))
-    except AppUnavailable:
-        raise RetryLater(say("outbox.error.app_away")) from None
-    await services.database.write(_finish, link, session_id, verified, missing)
-    log.info("recording_returned", session=session_id, missing=len(missing))
+    return missing
 
 
-def _verify(held: HeldRecording, session_id: str, recorder: PublicKey | None) -> _Verified:
+def verify_held(held: HeldRecording, session_id: str, recorder: PublicKey | None) -> _Verified:
     """Verifies a recording that the committee sent back; returns its signed statements.
 
     Raises RetryLater unless our recorder signed its manifest for this session.

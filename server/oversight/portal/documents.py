@@ -40,8 +40,9 @@ from server.session.log.state import State
 from server.session.view.draft_models import DraftShown, DraftTextShown
 from server.session.view.drafts import drafts_view, version_view
 from server.store.archive import disposals
+from server.store.blob_inventory import repair
 from server.store.database import Connection
-from server.store.federation import peer_keys, peers
+from server.store.federation import peer_keys, peers, verdicts
 from server.store.federation.peers import ReceivedReport
 from server.store.tables.documents import IssuedDocumentRow
 from server.store.tables.oversight import InboxRow
@@ -72,6 +73,8 @@ async def take_issued(call: Call) -> Done:
     rows = await read(issuing.versions, peer_id, record.session)
     old = _among(rows, record.name, str(record.version))
     if old is not None:
+        if await repair(services, record.blob_name(), pdf):
+            await services.database.write(verdicts.mark_stale, peer_id, record.session)
         had = await files.read_issued_blob(
             services, Record.from_signed_json(old.sealed).blob_name()
         )

@@ -23,6 +23,7 @@ from server.recordings.queries import file_checks, received_files
 from server.recordings.queries import received as queries
 from server.recordings.storage import committee_copies
 from server.store.archive import retention
+from server.store.blob_inventory import repair
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -73,6 +74,7 @@ async def store_manifest(services: CoreServices, row: ReceivedReport, data: byte
     known = await services.database.read(queries.files, row.peer_id, session_id, MANIFEST)
     digest = hashlib.sha256(data).hexdigest()
     if digest in {copy.sha256 for copy in known}:
+        await repair(services, _blob(session_id, digest), data)
         return True
     if not await in_thread_pool(_usable, data):
         return False

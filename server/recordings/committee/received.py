@@ -118,8 +118,8 @@ async def load_recording_index(
         index = await in_thread_pool(
             _build_index, row.session_id, package.files.get(LOG, b""), entries, received, late_lines
         )
-        if index is None:
-            return None
+        if index is None or len(copies) < len(rows) or (late and not late_lines):
+            return index  # not cached: the cell may send the lost file again
         _index_cache[key] = index
         while len(_index_cache) > CACHE_SIZE:
             _index_cache.popitem(last=False)

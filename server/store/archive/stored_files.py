@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
-from sqlalchemy import Connection, delete, func, select, update
+from sqlalchemy import ColumnElement, Connection, delete, exists, func, select, update
 
 from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.ops import StoredFileRow, stored_file
@@ -27,6 +27,20 @@ def add(conn: Connection, name: str, sha256: str) -> None:
 def put(conn: Connection, name: str, sha256: str) -> None:
     add(conn, name, sha256)
     conn.execute(update(stored_file).filter_by(name=name).values(sha256=sha256, fault=""))
+
+
+def mark_lost(conn: Connection, name: str) -> None:
+    conn.execute(update(stored_file).filter_by(name=name).values(fault="lost"))
+
+
+def hash_if_faulty(conn: Connection, name: str) -> str | None:
+    """Returns the hash that a file should have, if it was found damaged or lost."""
+    return conn.scalar(select(_f.sha256).where(_f.name == name, _f.fault != ""))
+
+
+def is_intact(name: ColumnElement[str]) -> ColumnElement[bool]:
+    """Returns an SQL condition: the file of this name was not found damaged or lost."""
+    return ~exists().where(_f.name == name, _f.fault != "")
 
 
 def forget(conn: Connection, name: str) -> None:

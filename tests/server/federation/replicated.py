@@ -273,7 +273,11 @@ CASES = {
     "key_rotation": Case(rotation, rows("peer", "key_id")),
 }
 # Kinds with restore tests of their own, by file.
-TESTED_ELSEWHERE = {"destruction": "test_destructions.py", "tree": "test_tree.py"}
+TESTED_ELSEWHERE = {
+    "damaged_files": "test_damaged_backup.py",
+    "destruction": "test_destructions.py",
+    "tree": "test_tree.py",
+}
 # Kinds that only ask, or whose next message replaces the last.
 COPY_NOTHING_DURABLE = {
     "comparison", "changes", "formats", "health", "audit_key", "secret_ballots", "roster_list",

@@ -148,12 +148,14 @@ async def test_backup_contains_no_plaintext_keys(tmp_path: Path, passphrase: Pat
         assert not any(secret in data for secret in secrets if len(secret) > 30)
 
 
-@pytest.mark.parametrize("harm", ["database/chibo.db", "blobs/documents/one"])
-async def test_corrupted_backup_is_refused_and_restores_nothing(tmp_path: Path, harm: str) -> None:
+@pytest.mark.parametrize("harm", ["database/chibo.db", "keys.age"])
+async def test_corrupted_backup_is_refused_and_restores_nothing(
+    tmp_path: Path, passphrase: Path, harm: str
+) -> None:
     site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
     async with site.running():
         await fill(site)
-        await asyncio.to_thread(make_backup, site.config, archive, None)
+        await asyncio.to_thread(make_backup, site.config, archive, passphrase)
     with tarfile.open(archive) as opened:
         offset = opened.getmember(harm).offset_data
     data = bytearray(archive.read_bytes())
@@ -161,7 +163,7 @@ async def test_corrupted_backup_is_refused_and_restores_nothing(tmp_path: Path, 
     archive.write_bytes(data)
     new = fresh_config(tmp_path / "new")
     with pytest.raises(BackupFailed, match=harm):
-        restore_backup(new, archive, None)
+        restore_backup(new, archive, passphrase)
     assert not new.data_dir.exists()
 
 

@@ -1,0 +1,127 @@
+"""Records and describes the files that a backup had damaged or missing.
+
+They count as failed fixity checks, which raises the alarm and has the peer send them again.
+"""
+
+import hashlib
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from datetime import datetime
+from pathlib import Path
+
+from recording import packs
+from recording.manifest import NAME as MANIFEST
+from server.archive import queries as archive
+from server.base.texts import say
+from server.base.times import hour_vi
+from server.base.user_text import one_line
+from server.config import Config
+from server.recordings.queries import received_files
+from server.recordings.storage import committee_copies
+from server.store import key_values
+from server.store.archive import restore_damage, retention, stored_files
+from server.store.archive.restore_damage import Owner
+from server.store.blobs import local_folder
+from server.store.database import Connection
+from server.store.federation import verdicts
+
+LIST_FILE = "not-restored.txt"  # in the data folder
+MAX_NAMED = 3  # files in one line
+# What the operator calls the files of each folder.
+_KINDS = {
+    **dict.fromkeys(("recordings", "recording", "manifest", "statements", "key"), "recording"),
+    **dict.fromkeys(("report", "inbox"), "report"),
+    **dict.fromkeys(("document", "paper"), "attachment"),
+    **{folder: folder for folder in ("issued", "derived", "trust")},
+}
+
+
+def record_damage(
+    conn: Connection, config: Config, damaged: Mapping[str, str], now: datetime
+) -> list[str]:
+    """Takes the files' hashes by their names in the backup. Returns a line for each session."""
+    owners = restore_damage.owners(conn, damaged)
+    groups = defaultdict[Owner | None, dict[str, str]](dict)
+    for name, digest in damaged.items():
+        groups[owners.get(name)][name] = digest
+    lines = []
+    for owner in sorted(set(owners.values())):
+        _record(conn, owner.session_id, groups[owner], now)
+        if owner.peer_id:
+            _ask_cell(conn, config, owner, set(map(_folder, groups[owner])), now)
+        else:
+            _ask_committee(conn, owner, groups[owner], now)
+        about = {"title": one_line(owner.title), "cell": one_line(owner.cell_name)}
+        files = "; ".join(_describe(groups[owner]))
+        lines.append(say("restore.session", **about, at=hour_vi(owner.starts_at), files=files))
+    if others := groups[None]:
+        _record(conn, archive.WHOLE, others, now)
+        lines.append(say("restore.no_session", files="; ".join(_describe(others))))
+    return lines
+
+
+def _folder(name: str) -> str:
+    return name.removeprefix("blobs/").partition("/")[0]
+
+
+def _inventoried(files: Mapping[str, str]) -> dict[str, str]:
+    """Selects the files that belong in the blob inventory, under their blob names."""
+    return {
+        name.removeprefix("blobs/"): digest
+        for name, digest in files.items()
+        if name.startswith("blobs/") and _folder(name) != "recording"
+    }
+
+
+def _describe(names: Collection[str]) -> Iterator[str]:
+    by_kind = defaultdict[str, list[str]](list)
+    for name in names:
+        by_kind[_KINDS.get(_folder(name), "other")].append(name)
+    for kind, files in by_kind.items():
+        named = ", ".join(files[:MAX_NAMED]) + (", …" if files[MAX_NAMED:] else "")
+        yield say("restore.files", kind=say(f"restore.kind.{kind}"), count=len(files), names=named)
+
+
+def _record(conn: Connection, session_id: str, files: Mapping[str, str], now: datetime) -> None:
+    for name, digest in _inventoried(files).items():
+        if session_id:  # early releases kept no inventory
+            stored_files.add(conn, name, digest)
+        stored_files.mark_lost(conn, name)
+    faults = [say("restore.fault", files=text) for text in _describe(files)]
+    # Only an ended session is checked again, which ends the alarm.
+    checked = session_id if archive.get_session(conn, session_id) else archive.WHOLE
+    archive.record_fixity_check(conn, checked, len(files), faults, now)
+
+
+def _ask_committee(conn: Connection, owner: Owner, files: Mapping[str, str], now: datetime) -> None:
+    key = restore_damage.TO_FETCH + owner.session_id
+    wanted, _ = key_values.get(conn, key) or ({"blobs": {}, "recording": False}, now)
+    blobs = wanted["blobs"] | _inventoried(files)
+    recording = wanted["recording"] or "recordings" in map(_folder, files)
+    key_values.put(conn, key, {"blobs": blobs, "recording": recording}, now)
+
+
+def _ask_cell(
+    conn: Connection, config: Config, owner: Owner, folders: set[str], now: datetime
+) -> None:
+    """Stops counting a recording's lost parts as held. The inventory does that for other files."""
+    session = owner.peer_id, owner.session_id
+    verdicts.mark_stale(conn, *session)
+    if retention.destroyed(conn, owner.session_id):
+        return
+    if folders & {"key", "statements"}:
+        retention.change(conn, owner.session_id, {"deposited_for": ""})
+    if "manifest" in folders:
+        received_files.mark_lost(conn, *session, MANIFEST, now)
+    if "recording" in folders and (root := local_folder(config.blob_url)):
+        copies = root / committee_copies.folder(owner.session_id)
+        for file in received_files.list_files(conn, *session):
+            if file.kept_at and file.name != MANIFEST and not _is_intact(copies / file.sha256):
+                received_files.mark_lost(conn, *session, file.name, now)
+
+
+def _is_intact(copy: Path) -> bool:
+    with suppress(OSError):
+        return hashlib.sha256(packs.read_file(copy)).hexdigest() == copy.name
+    return False
