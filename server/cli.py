@@ -19,6 +19,7 @@ from server.base.release import VERSION
 from server.config import Config, ConfigError
 from server.ops.fleet.arguments import add_actions
 from server.ops.onboarding.flags import add_import_flags, add_invite_flags
+from server.ops.process_settings import recorder_settings, with_key_folder
 
 PROGRAM = "Sinh hoạt chi bộ trực tuyến"
 LINUX_ONLY = "The server needs Linux: use WSL 2 on Windows, or a Linux virtual machine on macOS."
@@ -253,7 +254,7 @@ def _manual_folder() -> Path:
 
 
 def settings(*, at_work: bool = True) -> Config:
-    return Config.load(os.environ, at_work=at_work)
+    return Config.load(with_key_folder(os.environ), at_work=at_work)
 
 
 def app(_options: argparse.Namespace) -> int:
@@ -278,7 +279,7 @@ def media(_options: argparse.Namespace) -> int:
     from signaling.config import MediaConfig
     from signaling.endpoint import run
 
-    config = MediaConfig.from_env(os.environ)
+    config = MediaConfig.from_env(with_key_folder(os.environ))
     configure("media")
     raise_priority()
     run(config)
@@ -292,7 +293,7 @@ def recorder(_options: argparse.Namespace) -> int:
     from server.base.logs import configure
     from server.base.priority import raise_priority
 
-    config = RecorderConfig.from_env(os.environ)
+    config = RecorderConfig.from_env(recorder_settings(os.environ))
     configure("recorder")
     raise_priority()
     run(config)

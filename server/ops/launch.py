@@ -31,6 +31,7 @@ from server.base.texts import say
 from server.config import Config, is_here, names_own_engine, settings_reader
 from server.ops.backup.restored_copy import require_original
 from server.ops.forking import Forker
+from server.ops.process_settings import API_KEY, RECORDER_FILES, SECRET_FILES
 from server.ops.supervisor import (
     CHIBO,
     NotHealthy,
@@ -55,7 +56,6 @@ T = TypeVar("T")
 log = structlog.get_logger()
 REPORT_EVERY = 30.0  # seconds between progress messages during start-up
 PROBE_SECONDS = 10.0  # for the answer to a probe, also on a busy machine
-API_KEY = "chibo"
 FORBIDDEN = (errno.EACCES, errno.EPERM)  # to open a port below 1024
 
 
@@ -86,15 +86,13 @@ def with_secrets(env: Mapping[str, str]) -> dict[str, str]:
     if _kind(env) != "cell":
         return full  # holds no sessions: neither media nor recorder
     read = settings_reader(env)
-    if not read.has_secret("CHIBO_SERVICE_KEY"):
-        full["CHIBO_SERVICE_KEY"] = ensure_secret(keys / "service.key")
-    if config.gateway.enabled and not config.gateway.service_key:
-        full["CHIBO_SIP_SERVICE_KEY"] = ensure_secret(keys / "gateway.key")
-    if not read.has_secret("LIVEKIT_API_SECRET"):
-        full["LIVEKIT_API_SECRET"] = ensure_secret(keys / "livekit.key")
+    for name, file in SECRET_FILES.items():
+        needed = name != "CHIBO_SIP_SERVICE_KEY" or config.gateway.enabled
+        if needed and not read.has_secret(name):
+            full[name] = ensure_secret(keys / file)
     full.setdefault("LIVEKIT_API_KEY", API_KEY)
-    full.setdefault("CHIBO_RECORDER_KEY_FILE", str(keys / "recorder.pem"))
-    full.setdefault("CHIBO_RECORDER_SPKI_FILE", str(keys / "recorder.spki"))
+    for name, file in RECORDER_FILES.items():
+        full.setdefault(name, str(keys / file))
     _recorder_key(Path(full["CHIBO_RECORDER_KEY_FILE"]), Path(full["CHIBO_RECORDER_SPKI_FILE"]))
     return full
 

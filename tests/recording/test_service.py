@@ -98,11 +98,11 @@ def test_recorder_finalises_anothers_recording_only_after_it_died(app: Applicati
 
 def test_recorder_refuses_to_start_with_bad_setting(tmp_path: Path) -> None:
     process = recorder(tmp_path, "http://127.0.0.1:9")
-    process.environment["CHIBO_RECORDING_DIR"] = ""
+    process.environment["CHIBO_APP_URL"] = "127.0.0.1:9"
     with running(process):
         assert process.child is not None
         assert process.child.wait(PATIENCE) != 0
-    assert "CHIBO_RECORDING_DIR is not set" in process.log.read_text()
+    assert "CHIBO_APP_URL must begin with http://" in process.log.read_text()
 
 
 async def test_gap_is_reported_without_waiting_for_next_checkpoint(
