@@ -36,6 +36,7 @@ from server.store.rows import Values
 
 LEASE_SECONDS = 10  # how long a dead recorder's sessions wait for another
 RENEW_MARGIN = 5  # seconds before the lease expires
+POLLING, POLLING_SECONDS = "recorders-polling", 4  # a lease; recorders poll every second
 NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # the supervisor's slot id, then the instance id
 
 
@@ -204,6 +205,8 @@ def _current_assignment(
 
 def _acquire_leases(conn: Connection, running: Collection[str], recorder: str) -> frozenset[str]:
     seat, _, instance = recorder.rpartition("/")
+    if running:
+        _extend_after_outage(conn, running, instance)
     leases.acquire(conn, f"recorder/{instance}", recorder, LEASE_SECONDS)
     held = {
         name.removeprefix("record/"): holder
@@ -214,6 +217,18 @@ def _acquire_leases(conn: Connection, running: Collection[str], recorder: str) -
     return frozenset(
         s for s in wanted if leases.acquire(conn, f"record/{s}", recorder, LEASE_SECONDS, seat)
     )
+
+
+def _extend_after_outage(conn: Connection, running: Collection[str], instance: str) -> None:
+    """Gives the holders time to renew if no recorder has reached the database lately.
+
+    While a lease is about to expire, every poll comes here, so a pause means an outage. A recorder
+    that has just started has seen none, and continues at once after a restart of the server.
+    """
+    paused = not leases.is_held(conn, POLLING)
+    leases.acquire(conn, POLLING, "any", POLLING_SECONDS)
+    if paused and leases.was_taken(conn, f"recorder/{instance}"):
+        leases.extend(conn, [f"record/{session}" for session in running], RENEW_MARGIN)
 
 
 def _same_seat(holder: str, recorder: str) -> bool:

@@ -1,6 +1,7 @@
 """Leases for leader election. They expire by the database's clock, not a process's."""
 
 import re
+from collections.abc import Collection
 from datetime import timedelta
 
 from sqlalchemy import Connection, bindparam, delete, select, update
@@ -67,6 +68,19 @@ def is_held(conn: Connection, name: str) -> bool:
     now = database_now(conn)
     query = select(job_lease.c.name).where(job_lease.c.name == name, job_lease.c.expires_at > now)
     return conn.execute(query).first() is not None
+
+
+def was_taken(conn: Connection, name: str) -> bool:
+    """Whether the lease is held or has expired."""
+    query = select(job_lease.c.name).where(job_lease.c.name == name)
+    return conn.execute(query).first() is not None
+
+
+def extend(conn: Connection, names: Collection[str], seconds: int) -> None:
+    """Lets the last holders keep these leases, even expired ones, for at least `seconds`."""
+    until = database_now(conn) + timedelta(seconds=seconds)
+    ending = update(job_lease).where(job_lease.c.name.in_(names), job_lease.c.expires_at < until)
+    conn.execute(ending.values(expires_at=until))
 
 
 def release(conn: Connection, name: str, holder: str) -> None:

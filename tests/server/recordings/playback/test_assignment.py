@@ -1,6 +1,7 @@
 """Several recorders of one installation: each session is recorded by exactly one of them."""
 
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
+from itertools import count
 from pathlib import Path
 
 import pytest
@@ -61,13 +62,43 @@ def test_odd_number_of_sessions_are_all_assigned_to_recorders(running: list[str]
     assert sorted(first + second) == running
 
 
-async def test_dead_recorders_sessions_fail_over_to_another(database: Database) -> None:
+@pytest.fixture
+def still_clock(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Only `pass_by` lets time pass."""
+    times = (datetime(2026, 3, 3, tzinfo=UTC) + timedelta(milliseconds=n) for n in count())
+    monkeypatch.setattr("server.store.leases.database_now", lambda _: next(times))
+
+
+@pytest.mark.usefixtures("still_clock")
+@pytest.mark.parametrize(("outage", "wait"), [(0, 10), (21, 5)])
+async def test_dead_recorders_sessions_fail_over_to_another(database: Database, outage, wait):
     await assign_sessions(database, ALL, ONE)
-    await database.write(pass_by, recordings_api.LEASE_SECONDS - 3)
-    assert await assign_sessions(database, ALL, TWO) == set()
-    await database.write(pass_by, 3)
+    await assign_sessions(database, ALL, TWO)
+    await database.write(pass_by, outage)
+    for _ in range(wait):
+        assert await assign_sessions(database, ALL, TWO) == set()
+        await database.write(pass_by, 1)
     assert await assign_sessions(database, ALL, TWO) == ALL
     assert await assign_sessions(database, ALL, ONE) == set(), "it comes back, and stops"
+
+
+@pytest.mark.usefixtures("still_clock")
+@pytest.mark.parametrize("outage", [4, 7, 21, 3600])
+async def test_database_outage_moves_no_recording(database: Database, outage: int) -> None:
+    await assign_sessions(database, ALL, ONE)
+    await database.write(pass_by, 4)  # the second recorder's own lease outlasts a short outage
+    await assign_sessions(database, ALL, TWO)
+    await database.write(pass_by, outage)
+    for _ in range(4):
+        assert await assign_sessions(database, ALL, TWO) == set()
+        await database.write(pass_by, 1)
+    assert await assign_sessions(database, ALL, ONE) == ALL
+
+
+async def test_recorder_of_a_restarted_server_takes_expired_leases_at_once(database: Database):
+    await assign_sessions(database, ALL, ONE)
+    await database.write(pass_by, 60)
+    assert await assign_sessions(database, ALL, TWO) == ALL
 
 
 async def test_restarted_recorder_resumes_its_sessions_immediately(database: Database) -> None:
