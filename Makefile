@@ -258,7 +258,9 @@ soak: long ahead fuzz honest setup build/bench-load
 	$(BIN)/python -m tests.faults --soak $(MINUTES) $(ARGS)
 
 # On a bare Debian of its own, under systemd and without a network; as root, some minutes.
+# Only building that Debian and the container image needs a network.
 packages: system .venv/installed-dev wheel build/debian build/libraries build/livekit-server
+	tests/install/make-image build/debian build/image
 	tests/run --tier $@
 
 build/debian: tests/install/make-debian

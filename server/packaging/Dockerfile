@@ -1,18 +1,29 @@
-# After `make wheel`: docker build -f server/packaging/Dockerfile -t chibo .
-FROM debian:bookworm-slim
+# In a checkout: docker build -f server/packaging/Dockerfile -t chibo .
+# Both images must be of one Debian release, because the wheel contains native code.
+ARG BASE=docker.io/library/debian:bookworm-slim
+ARG NODE=docker.io/library/node:22-bookworm-slim
 
+FROM $NODE AS wheel
+RUN apt-get update \
+ && apt-get install -y --no-install-recommends python3-venv python3-dev gcc libc6-dev \
+ && python3 -m venv /opt/build
+COPY . /source
+RUN /opt/build/bin/pip wheel --no-cache-dir --no-deps --wheel-dir /wheel /source
+
+FROM $BASE
 # pg_dump makes backups, ffmpeg films; LibreOffice and Tesseract read uploaded papers.
 RUN apt-get update \
  && apt-get install -y --no-install-recommends python3-venv postgresql-client ffmpeg \
     libreoffice-writer-nogui libreoffice-calc-nogui libreoffice-impress-nogui libreoffice-math-nogui \
     fonts-liberation2 fonts-crosextra-carlito fonts-dejavu-core tesseract-ocr tesseract-ocr-vie \
- && rm -rf /var/lib/apt/lists/*
-RUN useradd --system --user-group --home-dir /var/lib/chibo --create-home chibo
+ && apt-get clean && rm -rf /var/lib/apt/lists/*
+RUN useradd --system --user-group --home-dir /var/lib/chibo --create-home chibo \
+ && install -d -m 700 -o chibo -g chibo /var/backups/chibo /etc/chibo
 
 COPY requirements.txt /opt/chibo/
 RUN python3 -m venv /opt/chibo \
  && /opt/chibo/bin/pip install --no-cache-dir --require-hashes -r /opt/chibo/requirements.txt
-COPY build/chibo-*.whl /opt/chibo/
+COPY --from=wheel /wheel/ /opt/chibo/
 RUN /opt/chibo/bin/pip install --no-cache-dir --no-deps /opt/chibo/chibo-*.whl
 
 ENV PATH=/opt/chibo/bin:$PATH CHIBO_DATA=/var/lib/chibo

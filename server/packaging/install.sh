@@ -98,6 +98,8 @@ if [ -f /etc/chibo/chibo.env ] && [ "$old" != "$new" ]; then
 	}
 fi
 install -m 644 "$packaged/chibo.service" /etc/systemd/system/chibo.service
+[ ! -f "$packaged/chibo@.service" ] || # releases before 0.5.0 have none
+	install -m 644 "$packaged/chibo@.service" /etc/systemd/system/chibo@.service
 # Signing tokens are open to one group, which the service joins only if it is to use them.
 if [ -f "$packaged/chibo-token.rules" ]; then # releases before 0.3.0 have none
 	groupadd --system --force chibo-token

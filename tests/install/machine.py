@@ -50,10 +50,10 @@ class Machine:
 
 
 @contextmanager
-def bare_machine(files: Path) -> Iterator[Machine]:
+def bare_machine(files: Path, root: Path = BUILD / "debian") -> Iterator[Machine]:
     """Boots a disposable Debian container with `files` and the libraries under /mnt."""
     command = ["systemd-nspawn", "--quiet", "--boot", "--register=no", "--keep-unit"]
-    command += ["--private-network", "--volatile=overlay", f"--directory={BUILD / 'debian'}"]
+    command += ["--private-network", "--volatile=overlay", f"--directory={root}"]
     command += [f"--bind-ro={files}:/mnt/files", f"--bind-ro={BUILD / 'libraries'}:/mnt/libraries"]
     # A real machine has these, and systemd-nspawn 252 leaves them out of its own filter.
     landlock = ("create_ruleset", "add_rule", "restrict_self")

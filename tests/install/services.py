@@ -1,6 +1,6 @@
-"""Runs compose.yaml's services from local binaries and prints the output of `chibo check`.
+"""Runs a Compose file's services from local binaries and prints the output of `chibo check`.
 
-    unshare --net --mount --pid --fork --mount-proc python -m tests.install.services FOLDER
+    unshare --net --mount --pid --fork --mount-proc python -m tests.install.services FILE FOLDER
 
 All of it ends with this process, and so does the network.
 """
@@ -20,15 +20,33 @@ from tests.support.postgres import program
 from tests.support.waiting import until_blocking
 
 PACKAGING = BUILD.parent / "server/packaging"
-VALUES = {"DOMAIN": "hop.example.vn", "ADDRESS": "10.77.0.1", "SECRET": "5e" * 32}
-CHIBO = [sys.executable, "-P", "-m", "server.cli"]
+SECRETS = {
+    "DATABASE_PASSWORD": "1d" * 32,
+    "LIVEKIT_SECRET": "2c" * 32,
+    "TURN_SECRET": "3b" * 32,
+    "BACKUP_PASSPHRASE": "4a" * 32,
+}
+VALUES = {"DOMAIN": "hop.example.vn", "ADDRESS": "10.77.0.1", **SECRETS}
+CONTAINER_PATHS = re.compile(r"/tmp/turn\.conf|/etc/chibo/passphrase|/var/backups")
+INNERMOST_VARIABLE = re.compile(r"\$\{(\w+)(?::([-+?])([^{}]*))?\}")
 
 
-def main(folder: Path) -> None:
-    text = (PACKAGING / "compose.yaml").read_text("utf-8")
+def interpolate(text: str, values: dict[str, str]) -> str:
+    def replace(match: re.Match[str]) -> str:
+        value = values.get(match[1], "")
+        return {"-": value or match[3], "+": value and match[3]}.get(match[2], value)
+
+    while INNERMOST_VARIABLE.search(text):
+        text = INNERMOST_VARIABLE.sub(replace, text)
+    return text.replace("$$", "$")
+
+
+def main(file: str, folder: Path) -> None:
+    text = (PACKAGING / file).read_text("utf-8")
+    text = CONTAINER_PATHS.sub(lambda match: str(folder / Path(match[0]).name), text)
     values = VALUES | {"BLOB_URL": (folder / "chibo/blobs").as_uri()}
-    text = re.sub(r"\$\{(\w+)(?::\?[^}]*)?\}", lambda match: values[match[1]], text)
-    services = yaml.safe_load(text)["services"]
+    services = yaml.safe_load(interpolate(text, values))["services"]
+    os.environ["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     os.environ["PATH"] += f":{BUILD}:{Path(program('postgres')).parent}"
     os.environ["HOME"] = str(folder)
     make_network(folder)
@@ -44,18 +62,33 @@ def main(folder: Path) -> None:
 
     data = make_database(folder)
     start("postgres", [*services["postgres"]["command"], "-D", data, "-k", data], "postgres")
-    start("livekit", ["livekit-server"])
-    start("coturn", ["turnserver", "-n", *services["coturn"]["command"]])
+    if "livekit" in services:
+        start("livekit", ["livekit-server"])
+        start("coturn", services["coturn"]["entrypoint"] + services["coturn"]["command"])
     start("caddy", ["sh", "-c", with_certificate(services["caddy"]["entrypoint"][-1], folder)])
     until_blocking(lambda: healthy("postgres"), PATIENCE, pause=0.5)
     subprocess.run(["createdb", "--host", data, "--username=chibo", "chibo"], check=True)
     services["chibo"]["environment"] |= {"CHIBO_DATA": str(folder / "chibo"), "CHIBO_SETTINGS": ""}
-    start("chibo", [*CHIBO, "serve"])
+    start("chibo", services["chibo"]["entrypoint"] + services["chibo"]["command"])
     until_blocking(lambda: healthy("chibo"), PATIENCE, pause=0.5)
     env = os.environ | services["chibo"]["environment"]
-    subprocess.run([*CHIBO, "check"], env=env)
-    relay = ["turnutils_uclient", "-y", "-n", "2", "-u", "somebody", "-W", VALUES["SECRET"]]
-    subprocess.run([*relay, "-e", VALUES["ADDRESS"], VALUES["ADDRESS"]])
+    subprocess.run(["chibo", "check"], env=env)
+    backup = ["chibo", "backup", "--scheduled"]  # refused while the worker makes its first one
+    until_blocking(lambda: subprocess.run(backup, env=env).returncode == 0, PATIENCE, pause=5)
+    commands = subprocess.check_output(["ps", "-eww", "-o", "args"], text=True)
+    assert not [name for name, secret in SECRETS.items() if secret in commands]
+    if "coturn" in services:
+        relay = [
+            "turnutils_uclient",
+            "-y",
+            "-n",
+            "2",
+            "-u",
+            "somebody",
+            "-W",
+            VALUES["TURN_SECRET"],
+        ]
+        subprocess.run([*relay, "-e", VALUES["ADDRESS"], VALUES["ADDRESS"]])
 
 
 def make_network(folder: Path) -> None:
@@ -76,7 +109,7 @@ def make_database(folder: Path) -> str:
     data, password = folder / "postgres", folder / "password"
     data.mkdir()
     shutil.chown(data, "postgres")
-    password.write_text(VALUES["SECRET"])
+    password.write_text(VALUES["DATABASE_PASSWORD"])
     own = ["initdb", "-D", str(data), "--username=chibo", f"--pwfile={password}"]
     subprocess.run([*own, "--auth-host=scram-sha-256"], cwd=data, user="postgres", check=True)
     return str(data)
@@ -93,4 +126,4 @@ def with_certificate(command: str, folder: Path) -> str:
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]))
+    main(sys.argv[1], Path(sys.argv[2]))

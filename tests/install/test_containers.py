@@ -1,6 +1,7 @@
-"""Tests the Dockerfile and compose.yaml without a container engine."""
+"""Tests the files of the image that podman built, and the Compose files on native programs."""
 
-import shutil
+import json
+import shlex
 import subprocess
 import sys
 import tempfile
@@ -15,28 +16,35 @@ ROOT = BUILD.parent
 APART = ["unshare", "--net", "--mount", "--pid", "--fork", "--mount-proc", "--kill-child"]
 
 
-def test_dockerfile_steps_install_working_program(tmp_path: Path) -> None:
-    (tmp_path / "build").mkdir()
-    (wheel,) = BUILD.glob("chibo-*.whl")
-    shutil.copy(wheel, tmp_path / "build")
-    shutil.copy(ROOT / "requirements.txt", tmp_path)
-    file = (ROOT / "server/packaging/Dockerfile").read_text("utf-8")
-    with bare_machine(tmp_path) as machine:
-        for step in file.replace("\\\n", "").splitlines():
-            name, _, rest = step.partition(" ")
-            if name == "RUN":
-                machine.run(rest)
-            elif name == "COPY":
-                source, target = rest.split()
-                machine.run(f"mkdir -p {target} && cp {source} {target}")
-        assert "/healthz" in machine.run("runuser -u chibo -- /opt/chibo/bin/chibo openapi")
+def test_built_image_serves_pages_and_sound(tmp_path: Path) -> None:
+    image = json.loads((BUILD / "image.json").read_text())
+    command = ["systemd-run", "--unit=image", f"--uid={image['User']}"]
+    command += [f"--working-directory={image['WorkingDir']}", "env", *image["Env"]]
+    with bare_machine(tmp_path, BUILD / "image") as machine:
+        machine.run(shlex.join(command + image["Entrypoint"] + image["Cmd"]))
+        machine.until("journalctl -a -u image", lambda log: "nghe lại được tiếng của mình" in log)
+        fetch = "import urllib.request as r; print(r.urlopen('http://localhost:8000').read())"
+        assert "/assets/" in machine.run(shlex.join(["python3", "-c", fetch]))
+        machine.run("ls /opt/chibo/lib/*/site-packages/signaling/native/_media-*")
+        machine.run("runuser -u chibo -- touch /var/backups/chibo/file /etc/chibo/passphrase")
+        assert machine.run("find /opt/chibo -name .env") == ""
+
+
+def run_services(file: str) -> str:
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder).chmod(0o755)  # PostgreSQL is a user of its own
+        command = [*APART, sys.executable, "-m", "tests.install.services", file, folder]
+        done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
+        assert done.returncode == 0, done.stdout + done.stderr
+        assert list(Path(folder).glob("backups/chibo/*.tar"))
+    return done.stdout
 
 
 def test_compose_services_form_working_installation() -> None:
-    with tempfile.TemporaryDirectory() as folder:
-        Path(folder).chmod(0o755)  # PostgreSQL is a user of its own
-        command = [*APART, sys.executable, "-m", "tests.install.services", folder]
-        done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert "nghe lại được tiếng của mình qua wss://hop.example.vn." in done.stdout
-    assert "Total lost packets 0 " in done.stdout  # through the TURN server
+    output = run_services("compose.yaml")
+    assert "nghe lại được tiếng của mình qua wss://hop.example.vn." in output
+    assert "Total lost packets 0 " in output  # through the TURN server
+
+
+def test_committees_compose_services_become_ready_and_back_up() -> None:
+    run_services("compose.committee.yaml")
