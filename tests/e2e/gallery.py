@@ -121,6 +121,7 @@ SCREENS = {
     "cap-lai": ("/quan-tri?phan=resets",),
     "so-viec": ("/quan-tri/nhat-ky",),
     "thiet-bi-hoi-nghi": ("/quan-tri/may-chu?phan=rooms", "Đăng ký thiết bị"),
+    "ra-soat-khoi-phuc": ("/quan-tri/may-chu?phan=restore",),
     "tinh-trang": ("/quan-tri?phan=health",),
     "phong-hop": ("/phong-hop",),
     "trinh-dien": ("/trinh-dien",),

@@ -38,7 +38,7 @@ NOT_EDITS = """
     BoxBallotBody BoxShareBody KeyPartBody KeyRoundBody
     EndBody MergeBody MoveBody MoveCells NewBodyBody NewStaffBody SplitBody
     ConfirmChangeBody DismissChangeBody SuccessorBody
-    InvitationsBody LatePiece ListConfirmation ReferralBody
+    InvitationsBody LatePiece ListConfirmation ReferralBody RestoreConfirmation
     PassBody RulingBody SeenKeyBody SendBody SignBody VisitBody WithdrawalBody
 
     Adjourn AddNote AgreeMinutes AgreeScore AllowChat AnswerGuest BeginStep CastBallot CheckIn

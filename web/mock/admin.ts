@@ -182,6 +182,16 @@ export const audit = (): Audit => ({
   })),
 });
 
+export const restoreReview = () => ({
+  backup_at: '2026-10-02T19:00:00Z',
+  pending: true,
+  silent_peers: ['Đảng ủy xã'],
+  sections: [
+    { title: 'Đã lấy lại', lines: ['Bị đình chỉ sinh hoạt: Quàng Văn Thịnh.'] },
+    { title: 'Có thể bị hủy sau khi xác nhận', lines: ['Các bản sao lưu đã quá hạn giữ.'] },
+  ],
+});
+
 export const alarms = () => ({
   alarms: [
     {

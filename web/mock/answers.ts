@@ -10,6 +10,7 @@ import {
   peers,
   readings,
   resets,
+  restoreReview,
 } from './admin.ts';
 import { treeAnswers } from './bodies.ts';
 import { invitationProgress, latestList } from './onboarding.ts';
@@ -194,6 +195,7 @@ const plain: Record<string, () => unknown> = {
   '/api/decision-kind': () => ({ decision: null, words: '' }),
   '/api/rules': rules,
   '/api/admin/alarms': alarms,
+  '/api/admin/restore-review': restoreReview,
   '/api/admin/jobs': jobs,
   '/api/admin/audit': audit,
   '/api/admin/peers': peers,

@@ -8,6 +8,7 @@ from contextlib import closing
 from datetime import datetime
 from itertools import product
 
+from server.base.errors import Conflict
 from server.base.machine import start_command
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
@@ -16,11 +17,12 @@ from server.documents.issuing.queries import register
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import ACCESS_REVOCATIONS
 from server.ops.backup import queries
-from server.ops.recovery import notices, outcomes
+from server.ops.recovery import notices, outcomes, review
 from server.session.minutes.numbers import SYMBOLS, register_years
 from server.store import key_values, revocations
 from server.store.accounts import people
 from server.store.accounts.rulings import RuleBook
+from server.store.archive import gate
 from server.store.database import Connection, Database
 from server.store.federation import peers, restore_waits, restores
 from server.store.installation_keys import require_keys
@@ -77,14 +79,19 @@ def _confirm_review(conn: Connection, config: Config, now: datetime, without_pee
     require_current(conn)
     if key_values.get(conn, "copy") and not config.demo:  # nobody can have entered a hold yet
         raise StillACopy(say("recovery.review_too_early"))
-    if not restore_waits.review_pending(conn):
-        return say("recovery.nothing_to_review")
-    silent = "; ".join(peer.name for peer in outcomes.silent_peers(conn))
-    if silent and not without_peers:
-        raise StillACopy(say("recovery.review_waits", names=silent))
-    restore_waits.set_review_pending(conn, False, now)
-    people.write_audit(conn, now, None, "copy.reviewed", "")
-    return say("recovery.reviewed")
+    reviewed = gate.awaiting_review(conn)
+    try:
+        review.confirm(conn, None, now, without_peers)
+    except Conflict as waits:
+        raise StillACopy(say("recovery.review_waits", **waits.params)) from None
+    gate.record_review(conn)
+    left = describe_gate(gate.reasons(conn, pruning=config.upkeep.backup_dir is not None))
+    if not reviewed:
+        return "\n".join(left) or say("recovery.nothing_to_review")
+    if gate.RESTORE not in reviewed:
+        people.write_audit(conn, now, None, "copy.reviewed", "")
+    lines = [say("gate.clock_accepted", now=hour_vi(now))] if gate.CLOCK in reviewed else []
+    return "\n".join([*lines, say("gate.still_shut" if left else "recovery.reviewed"), *left])
 
 
 def _allow_sign_in(conn: Connection, now: datetime) -> str:
@@ -113,8 +120,12 @@ def _skip_numbers(conn: Connection, count: int, now: datetime) -> str:
 
 def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     require_current(conn)
+    kind = config.installation_kind
     if (copy := key_values.get(conn, "copy")) is None:
-        return say("copy.original")
+        if not restore_waits.review_pending(conn):
+            return say("copy.original")
+        listed = review.as_text(review.load(conn, kind, now))
+        return f"{listed}\n{say('alarm.restore_unreviewed.todo')}"
     require_keys(conn, config)
     key_values.forget(conn, "copy")
     people.write_audit(conn, now, None, "copy.take_over", "")
@@ -127,7 +138,8 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     backup_at = own[-1].backup_at if (own := restores.own(conn)) else copy[1]
     restores.append(conn, restores.TAKEOVERS, restores.Restore(backup_at, now))
     lines = [say("copy.signed_out", made=hour_vi(backup_at))]
-    lines.append(notices.send_checklist(conn, now, backup_at, config.installation_kind == "cell"))
+    notices.send_checklist(conn, now, backup_at, review.declared("review", kind))
+    lines.append(review.as_text(review.load(conn, kind, now)))
     if titles := sessions.due(conn, now):
         lines.append(say("copy.held_meanwhile", titles="; ".join(titles)))
     if restores.numbers_wait(conn):

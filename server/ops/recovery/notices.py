@@ -43,15 +43,16 @@ def _replace(conn: Connection, now: datetime, sentences: Sequence[str], people: 
     accounts.replace_notices(conn, CODE, sorted(people), params, now)
 
 
-def send_checklist(conn: Connection, now: datetime, backup_at: datetime, is_cell: bool) -> str:
-    """Sends staff and leaders the list of what to redo by hand after a restore, and returns it."""
+def send_checklist(
+    conn: Connection, now: datetime, backup_at: datetime, lines: Sequence[str]
+) -> None:
+    """Sends staff and leaders the list of what to redo by hand after a restore."""
     people = {*accounts.administrator_ids(conn), *assignments.officers(conn)}
     for cell_id in register.cell_ids(conn):
         people.update(accounts.leaders_of(conn, cell_id))
-    code = "cell_restored" if is_cell else "committee_restored"
-    params = {"backup": hour_vi(backup_at)}
-    accounts.replace_notices(conn, code, sorted(people), params, now)
-    return say(f"notice.{code}", **params)
+    what = " ".join(f"({number}) {line}" for number, line in enumerate(lines, 1))
+    params = {"backup": hour_vi(backup_at), "what": what}
+    accounts.replace_notices(conn, "restore_checklist", sorted(people), params, now)
 
 
 def tell_reapplied(conn: Connection, now: datetime, outcomes: Sequence[Outcome]) -> None:

@@ -9,7 +9,7 @@ from dataclasses import asdict
 from datetime import date, datetime
 from functools import partial
 
-from sqlalchemy import Connection, delete, insert, select, update
+from sqlalchemy import Connection, delete, insert, select, union, update
 
 from server.accounts.identity.queries import approvals, factors
 from server.base.keys import new_id
@@ -31,9 +31,15 @@ from server.store.meeting import convening, events
 from server.store.tables.access import reading_grant
 from server.store.tables.accounts import account, factor, outside_identity, recovery_code, reset
 from server.store.tables.bodies import body
-from server.store.tables.federation import RevocationKind, RevocationRow, outbox, peer
-from server.store.tables.meeting import event, event_payload, session, summons
-from server.store.tables.oversight import summary
+from server.store.tables.federation import (
+    RevocationKind,
+    RevocationRow,
+    outbox,
+    peer,
+    recovered_session,
+)
+from server.store.tables.meeting import event, event_payload, meets_at, session, summons
+from server.store.tables.oversight import followed, inbox, summary
 from server.store.tables.people import cell, member, role
 from server.store.tables.recordings import checkpoint
 
@@ -253,3 +259,28 @@ def number_draft(conn: Connection, session_id: str, name: str, number: int | Non
     """Sets a draft's document number, so that the next version keeps that number."""
     this = update(issued_draft).filter_by(session_id=session_id, name=name)
     conn.execute(this.values(number=number))
+
+
+def sessions_returned_since(conn: Connection, restored_at: datetime) -> Sequence[str]:
+    """Returns the sessions from before a restore whose report a peer has sent since."""
+    ours = select(recovered_session.c.session_id)
+    same = (followed.c.peer_id == inbox.c.peer_id) & (followed.c.session_id == inbox.c.session_id)
+    reported = select(inbox.c.session_id).join(followed, same)
+    return conn.scalars(
+        union(
+            ours.where(recovered_session.c.recovered_at >= restored_at),
+            reported.where(followed.c.heard_at >= restored_at, meets_at(followed) < restored_at),
+        )
+    ).all()
+
+
+def leader_names(conn: Connection) -> list[str]:
+    """Returns "name (cell)" for each present secretary and deputy."""
+    query = (
+        select(account.c.name, cell.c.name)
+        .join_from(role, account, account.c.id == role.c.account_id)
+        .join(cell, cell.c.id == role.c.cell_id)
+        .where(role.c.ended_at.is_(None))
+        .order_by(cell.c.name, account.c.name)
+    )
+    return [f"{name} ({cell_name})" for name, cell_name in conn.execute(query)]

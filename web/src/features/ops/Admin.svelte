@@ -25,6 +25,7 @@
   import PeersPart from '$features/federation/PeersPart.svelte';
   import AccessAlertsPart from '$features/accounts/access/AccessAlertsPart.svelte';
   import ResetsPart from '$features/accounts/identity/ResetsPart.svelte';
+  import RestorePart from './RestorePart.svelte';
   import RoomSystemsPart from './RoomSystemsPart.svelte';
   import RulesPart from '$features/accounts/rules/RulesPart.svelte';
 
@@ -42,6 +43,7 @@
     readings: AccessAlertsPart,
     keeping: RetentionPart,
     health: HealthPart,
+    restore: RestorePart,
     rooms: RoomSystemsPart,
   };
   // The page is made anew for each place.
@@ -97,7 +99,7 @@
     <ErrorText text={alarms.error} />
     {#if part === 'health'}
       <AlarmList alarms={found} />
-    {:else if found.length}
+    {:else if found.length && part !== 'restore'}
       <Banner title={t('alarms.count', { n: found.length })}>
         {#snippet action()}
           <Button small href={addressOf('health')}>{t('alarms.show')}</Button>

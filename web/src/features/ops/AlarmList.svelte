@@ -3,8 +3,10 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import type { AlarmShown } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import { admin } from '$texts/vi/admin';
+  import { addressOf } from './parts';
 
   let { alarms }: { alarms: AlarmShown[] } = $props();
   const t = texts(admin);
@@ -20,6 +22,9 @@
           <div>
             <b>{alarm.title}</b>
             <p>{alarm.todo}</p>
+            {#if alarm.code === 'restore_unreviewed'}
+              <Button small href={addressOf('restore')}>{t('tab.restore')}</Button>
+            {/if}
           </div>
         </li>
       {/each}

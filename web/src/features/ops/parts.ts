@@ -5,7 +5,7 @@ const PLACES = {
   '/quan-tri/ket-noi': ['peers', 'followers'],
   '/quan-tri/quy-dinh': ['rules'],
   '/quan-tri/nhat-ky': ['audit', 'readings'],
-  '/quan-tri/may-chu': ['health', 'keeping', 'rooms'],
+  '/quan-tri/may-chu': ['health', 'keeping', 'restore', 'rooms'],
   '/quan-tri/theo-doi': ['followers'],
 } as const;
 
@@ -20,6 +20,7 @@ export const OF_INSTALLATION: readonly Part[] = [
   'readings',
   'health',
   'keeping',
+  'restore',
   'rooms',
 ];
 

@@ -1,0 +1,155 @@
+"""The review of a restore, for the administrator's page and for `chibo take-over`.
+
+It gives a session's title only where the audit log or a notice shows it to administrators too.
+"""
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from server.archive.jobs import _past_their_term as ballots_past_their_term
+from server.archive.queries import get_session
+from server.base.errors import Conflict
+from server.base.model import Model
+from server.base.texts import say
+from server.base.times import date_vi
+from server.base.user_text import shorten
+from server.http.call import Call
+from server.ops.recovery import outcomes
+from server.ops.recovery.declarations import Effect, topics
+from server.ops.recovery.queries import leader_names, sessions_returned_since
+from server.store import revocations
+from server.store.accounts import assignments, people
+from server.store.archive import disposals, gate, retention
+from server.store.database import Connection
+from server.store.federation import peers, restore_waits, restores
+from server.store.federation.restores import Restore
+
+NEEDS_ACTION = ("assign_again", "locked", "manager_lost")  # effects of returned records
+
+
+class RestoreSection(Model):
+    title: str
+    lines: list[str]
+
+
+class RestoreReview(Model):
+    """The last restore. It stays readable after its review, as a peer may answer late."""
+
+    backup_at: datetime | None  # null: never restored
+    pending: bool
+    silent_peers: list[str]
+    sections: list[RestoreSection]
+
+
+class RestoreConfirmation(Model):
+    without_peers: bool = False
+
+
+async def show_review(call: Call) -> RestoreReview:
+    """Lists what came back after the last restore, what to check, and what will be destroyed."""
+    kind = call.services.config.installation_kind
+    return await call.services.database.read(load, kind, call.now)
+
+
+async def confirm_review(call: Call[RestoreConfirmation]) -> RestoreReview:
+    """Confirms the review of a restore, so that destruction and the pruning of backups resume."""
+    by = call.principal.account_id
+    await call.services.database.write(confirm, by, call.now, call.body.without_peers)
+    return await show_review(call)
+
+
+def confirm(conn: Connection, by: str | None, now: datetime, without_peers: bool) -> None:
+    """Ends a pending review. Raises Conflict while a peer may hold more."""
+    if not restore_waits.review_pending(conn):
+        return
+    silent = shorten("; ".join(peer.name for peer in outcomes.silent_peers(conn)), 1000)
+    if outcomes.silent_peers(conn) and not without_peers:
+        raise Conflict("review_waits", names=silent)
+    restore_waits.set_review_pending(conn, False, now)
+    subject = say("restore_review.without", names=silent) if silent else ""
+    people.write_audit(conn, now, by, "copy.reviewed", subject)
+
+
+def load(conn: Connection, kind: str, now: datetime) -> RestoreReview:
+    pending = restore_waits.review_pending(conn)
+    if not (known := restores.own(conn) or restores.own(conn, restores.TAKEOVERS)):
+        return RestoreReview(backup_at=None, pending=pending, silent_peers=[], sections=[])
+    last, silent = known[-1], [peer.name for peer in outcomes.silent_peers(conn)]
+    effects = {
+        what: say(f"recovery.again.{what}", names=names)
+        for what, names in outcomes.names_by_effect(conn, outcomes.kept(conn)).items()
+    }
+    actions = [effects.pop(what) for what in NEEDS_ACTION if what in effects]
+    paired = any(peer.confirmed_at for peer in peers.peers(conn))
+    sections = {
+        "silent": silent,
+        "back": [*effects.values(), *_sessions_back(conn, last)],
+        "check": [*actions, *_losses(conn, last), *declared("review", kind), *_whom_to_ask(conn)],
+        "returned": declared("returned", kind) if paired else [],
+        "destroyed": list(_to_destroy(conn, kind, now)) if pending else [],
+    }
+    return RestoreReview(
+        backup_at=last.backup_at,
+        pending=pending,
+        silent_peers=silent,
+        sections=[
+            RestoreSection(title=say(f"restore_review.title.{name}"), lines=lines)
+            for name, lines in sections.items()
+            if lines
+        ],
+    )
+
+
+def as_text(review: RestoreReview) -> str:
+    return "".join(
+        "\n- ".join([f"\n{section.title}:", *section.lines]) + "\n" for section in review.sections
+    )
+
+
+def declared(effect: Effect, kind: str) -> list[str]:
+    return [say(f"restore_review.topic.{topic}") for topic in topics(effect, kind)]
+
+
+def _untitled(conn: Connection, session_id: str) -> str:
+    row = get_session(conn, session_id)
+    return f"{row.cell_name}, {date_vi(row.meets_at)}" if row else session_id
+
+
+def _sessions_back(conn: Connection, restore: Restore) -> Iterator[str]:
+    if ids := sessions_returned_since(conn, restore.restored_at):
+        names = sorted(_untitled(conn, session_id) for session_id in ids)
+        yield say("restore_review.sessions", names="; ".join(names))
+
+
+def _losses(conn: Connection, restore: Restore) -> Iterator[str]:
+    for answer in restores.answers(conn).values():
+        if answer.failed:
+            yield say("recovery.failed", titles="; ".join(answer.failed))
+        if answer.unreported:
+            yield say("recovery.unreported", titles="; ".join(answer.unreported))
+    if revocations.omits_card_codes(conn, restore.backup_at):
+        yield say("restore_review.card_codes")
+
+
+def _whom_to_ask(conn: Connection) -> Iterator[str]:
+    if names := [*leader_names(conn), *assignments.officers(conn).values()]:
+        yield say("restore_review.ask", names=shorten(", ".join(names), 1000))
+
+
+def _to_destroy(conn: Connection, kind: str, now: datetime) -> Iterator[str]:
+    if gate.RETENTION in gate.reasons(conn):
+        yield say("restore_review.unreadable")
+        return
+    approved = [("recording", row.session_id) for row in retention.to_destroy(conn)]
+    for files in disposals.pending(conn):
+        recording = retention.get_row(conn, files.session_id)  # its hold covers the session
+        if files.destroyed or (files.approved and not (recording and recording.hold)):
+            approved.append((files.kind, files.session_id))
+    for what, session_id in approved:
+        yield say("restore_review.approved", name=outcomes.of_session(conn, what, session_id))
+    for session_id in ballots_past_their_term(conn, now):
+        if not disposals.is_held(conn, session_id):
+            yield say("restore_review.ballots", name=_untitled(conn, session_id))
+    if kind == "committee":
+        yield say("restore_review.consent")
+    yield say("restore_review.backups")
