@@ -16,6 +16,7 @@ from server.config import Config
 from server.documents.issuing.queries import register
 from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import ACCESS_REVOCATIONS
+from server.ops.alarm_texts import describe_gate
 from server.ops.backup import queries
 from server.ops.recovery import notices, outcomes, review
 from server.session.minutes.numbers import SYMBOLS, register_years

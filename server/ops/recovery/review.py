@@ -45,17 +45,17 @@ class RestoreConfirmation(Model):
     without_peers: bool = False
 
 
-async def show_review(call: Call) -> RestoreReview:
+async def show_restore_review(call: Call) -> RestoreReview:
     """Lists what came back after the last restore, what to check, and what will be destroyed."""
     kind = call.services.config.installation_kind
     return await call.services.database.read(load, kind, call.now)
 
 
-async def confirm_review(call: Call[RestoreConfirmation]) -> RestoreReview:
+async def confirm_restore_review(call: Call[RestoreConfirmation]) -> RestoreReview:
     """Confirms the review of a restore, so that destruction and the pruning of backups resume."""
     by = call.principal.account_id
     await call.services.database.write(confirm, by, call.now, call.body.without_peers)
-    return await show_review(call)
+    return await show_restore_review(call)
 
 
 def confirm(conn: Connection, by: str | None, now: datetime, without_peers: bool) -> None:
