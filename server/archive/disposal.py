@@ -140,7 +140,7 @@ def _sentences(state: DisposalState, row: DisposalRow, today: date) -> Iterator[
             yield say("archive.disposal.wiping")
         return
     yield from retention_status.describe_actions(state)
-    if state.approved and row.waits:
+    if row.waits:
         yield row.waits
     elif (
         not state.hold

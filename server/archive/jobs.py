@@ -25,15 +25,16 @@ from server.federation.queries import attachments
 from server.jobs.scheduler import Job
 from server.meeting.convening.queries import drafts
 from server.recordings.keys.session_keys import is_cell
+from server.recordings.retention.status import cancel_request
 from server.secret_ballots.queries import ballots, secrets
 from server.store.accounts import people
 from server.store.accounts.rulings import rules_of_session
-from server.store.archive import disposals, retention
+from server.store.archive import disposals, gate, retention
 from server.store.attachment_blobs import attachment_folder
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import restore_waits, routing
+from server.store.federation import routing
 from server.store.meeting import convening
 from server.store.tables.ops import DisposalKind
 from server.verify.recording.destruction import months_after
@@ -45,16 +46,20 @@ RETRY_DELAY = timedelta(seconds=30)
 
 async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> None:
     database, now = services.database, services.clock()
+    # Never waits: key parts that stay would endanger the secrecy of the vote.
     await secrets.erase_older(database, now - LEFTOVER_AGE)
-    await database.write(ballots.drop_uncounted, now - LEFTOVER_AGE)
-    for session_id in await database.read(_past_their_term, now):
-        try:
-            await database.read(restore_waits.require_reviewed)
-            await require_no_committee_hold(services, client, session_id)
-        except (Conflict, PeerUnavailable):
-            continue
-        await database.write(_destroy, session_id, now)
+    with suppress(Conflict):
+        await database.write(_drop_uncounted, now)
+        for session_id in await database.read(_past_their_term, now):
+            with suppress(Conflict, PeerUnavailable):
+                await require_no_committee_hold(services, client, session_id)
+                await database.write(_destroy, session_id, now)
     await database.clear_journal()  # a long read may have blocked this after an erasure
+
+
+def _drop_uncounted(conn: Connection, now: datetime) -> None:
+    gate.require_open(conn)
+    ballots.drop_uncounted(conn, now - LEFTOVER_AGE)
 
 
 def _past_their_term(conn: Connection, now: datetime) -> list[str]:
@@ -67,6 +72,7 @@ def _past_their_term(conn: Connection, now: datetime) -> list[str]:
 
 
 def _destroy(conn: Connection, session_id: str, now: datetime) -> None:
+    gate.require_open(conn)
     if not disposals.is_held(conn, session_id) and ballots.drop_session(conn, session_id):
         people.write_audit(conn, now, None, "disposal.ballots", session_id)
 
@@ -79,7 +85,7 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
             continue
         key, done = (row.session_id, row.kind), row.destroyed
         try:
-            await database.read(restore_waits.require_reviewed)
+            await database.read(gate.require_open)
             if not done:
                 await require_no_committee_hold(services, client, row.session_id)
                 done = await database.write(_mark_destroyed, *key, services.clock())
@@ -88,6 +94,8 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
             reason = error.message if isinstance(error, Refused) else say("vault.waits.away")
             await database.write(disposals.change, *key, {"waits": reason})
             retry_at = services.clock() + RETRY_DELAY
+            if isinstance(error, Refused) and error.code == "disposal_held_above":
+                await database.write(cancel_request, *key, services.clock())
         else:
             await database.write(disposals.change, *key, {"wiped_at": services.clock()})
     return retry_at
@@ -112,7 +120,7 @@ async def require_no_committee_hold(
             return  # the committee's release does not support holds
         raise PeerUnavailable(refusal.code) from None
     if holdings.restore_unreviewed:
-        raise Conflict("committee_unreviewed")
+        raise Conflict("committee_paused")
     if session_id in holdings.on_hold:
         raise Conflict("disposal_held_above")
 
@@ -122,6 +130,7 @@ def _mark_destroyed(
 ) -> dict[str, Any]:
     """Rechecks retention and approvals, then marks the documents destroyed. Raises Conflict."""
     retention.lock_row(conn, session_id)
+    gate.require_open(conn)
     today = at.astimezone(VIETNAM).date()
     state, row = load_disposal_state(conn, session_id, kind, today)
     if obstacle := state.destruction_blocker(today):

@@ -1,12 +1,13 @@
 """Alarm texts for the administrator's page, e-mails and webhooks."""
 
+from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
 from server.base.machine import format_size
 from server.base.texts import say
 from server.base.times import date_vi, hour_vi
-from server.ops.condition import Alarm
+from server.ops.condition import Alarm, gate_alarms
 from server.ops.models import AlarmShown
 
 
@@ -23,6 +24,11 @@ def describe_alarm(alarm: Alarm) -> AlarmShown:
 def describe_code(code: str) -> str:
     """Describes an alarm from its code alone, with what to do."""
     return f"{say(f'alarm.{code}.name')}. {say(f'alarm.{code}.todo', problem='')}".strip()
+
+
+def describe_gate(reasons: Mapping[str, str]) -> list[str]:
+    """Describes each reason why destruction or pruning is paused, with what to do."""
+    return [f"{alarm.title}. {alarm.todo}" for alarm in map(describe_alarm, gate_alarms(reasons))]
 
 
 def _text(name: str, value: Any) -> str:

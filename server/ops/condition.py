@@ -68,7 +68,7 @@ class HealthStatus:
     failing_channels: Mapping[str, str] = field(default_factory=dict)  # why, by email or sms
     committee_away: datetime | None = None  # since when countersigning has failed
     history_differs: bool = False  # the committee holds log entries that differ from ours
-    restore_unreviewed: bool = False
+    gate_reasons: Mapping[str, str] = field(default_factory=dict)  # why nothing is destroyed
     ruling_missing: bool = False  # our rules allow a secret vote that the committee's do not
     unclear_cells: int = 0  # that report to none of the paired committees
     older_committees: tuple[str, ...] = ()  # too old to verify all of this release's data
@@ -159,8 +159,7 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         alarms.append(Alarm("committee_away", params={"since": health.committee_away}))
     if health.history_differs:
         alarms.append(Alarm("history_differs"))
-    if health.restore_unreviewed:
-        alarms.append(Alarm("restore_unreviewed"))
+    alarms += gate_alarms(health.gate_reasons)
     if health.ruling_missing:
         alarms.append(Alarm("ruling_missing"))
     if health.unclear_cells:
@@ -186,6 +185,10 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
     if health.backups:
         alarms += _backups(health.backups, now)
     return alarms
+
+
+def gate_alarms(reasons: Mapping[str, str]) -> list[Alarm]:
+    return [Alarm(code, params={"names": names}) for code, names in reasons.items()]
 
 
 def _backups(status: BackupStatus, now: datetime) -> list[Alarm]:

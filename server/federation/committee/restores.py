@@ -25,10 +25,10 @@ from server.federation.protocol.recovery_models import (
 )
 from server.federation.queries import attachments, holdings, receipts
 from server.http.call import Call
-from server.store.archive import disposals
+from server.store.archive import disposals, gate
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
-from server.store.federation import peer_keys, peers, restore_waits, verdicts
+from server.store.federation import peer_keys, peers, verdicts
 from server.store.federation import restores as store
 from server.store.federation.restores import Restore
 from server.store.tables.federation import DeclaredRestore
@@ -134,11 +134,14 @@ async def return_file(call: Call) -> Response:
 async def show_holdings(call: Call) -> Holdings:
     read, peer_id = call.services.database.read, call.principal.peer_id or ""
     documents = [row.sha256 for row in await read(issuing.delivered, peer_id)]
+    paused, on_hold = await read(
+        lambda conn: (gate.reasons(conn), disposals.on_hold(conn, peer_id))
+    )
     return Holdings(
         reports=await read(holdings.report_states, peer_id),
         documents=documents,
-        on_hold=tuple(await read(disposals.on_hold, peer_id)),
-        restore_unreviewed=await read(restore_waits.review_pending),
+        on_hold=tuple(on_hold),
+        restore_unreviewed=bool(paused),
         disposed=tuple(await read(disposals.without_documents, peer_id)),
     )
 

@@ -251,7 +251,7 @@ class Holdings(Model):
     documents: list[str]
     on_hold: tuple[str, ...] = ()  # sessions of which nothing is to be destroyed
     disposed: tuple[str, ...] = ()  # sessions whose lesser documents it has destroyed
-    restore_unreviewed: bool = False  # it may have lost holds, also of sessions that it lacks
+    restore_unreviewed: bool = False  # it consents to no destruction now, as after a restore
 
 
 class PapersHeld(Model):

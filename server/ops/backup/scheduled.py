@@ -7,7 +7,7 @@ import fcntl
 import fnmatch
 import shutil
 import tarfile
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import closing, contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
@@ -17,14 +17,15 @@ from server.base.machine import format_size
 from server.base.texts import say
 from server.base.times import VIETNAM
 from server.config import Config
+from server.ops.alarm_texts import describe_gate
 from server.ops.backup.backup import check_backup, copied_folders, files, make_backup
 from server.ops.backup.pool import BackupPool
 from server.ops.backup.reader import BackupFailed, BackupUnreadable, read_listing
 from server.ops.backup.schedule import backups_to_keep, record_interim, record_outcome
 from server.store.accounts import accounts
-from server.store.archive import stored_files
+from server.store.archive import gate, stored_files
 from server.store.database import Connection, Database
-from server.store.federation import restore_waits, restores
+from server.store.federation import restores
 from server.store.schema import current, head
 
 STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
@@ -43,6 +44,7 @@ def back_up(config: Config, now: datetime, interim: bool = False) -> str:
         row = database.write_blocking(accounts.installation_row)
         if row is None:
             raise BackupFailed(say("backup.empty"))
+        database.write_blocking(gate.record_clock)
         series = _Series(config, database, config.upkeep.backup_dir, str(row.id))
         record = record_interim if interim else record_outcome
         try:
@@ -83,8 +85,6 @@ class _Series:
         self.config, self.database, self.folder = config, database, folder
         self.name = f"chibo-{installation[:6]}"
         self.interim_name = f"{self.name}-interim"
-        # After a restore, another backup may hold the only copy of later work.
-        self.may_prune = not database.write_blocking(restore_waits.review_pending)
         self.takeovers = database.write_blocking(restores.own, restores.TAKEOVERS)
         self.takeovers += database.write_blocking(restores.own)  # all that 0.3.0 recorded
 
@@ -97,18 +97,14 @@ class _Series:
             raise BackupFailed(say("backup.old_damaged", files=", ".join(aside)))
         interim = list(self.made(self.interim_name).values())
         if lost := self._lost_folders(target, [*earlier, *interim]):
-            if earlier and self.may_prune:
+            if earlier:
                 self._drop_repeat(target, earlier[-1])
             raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
-        if not self.may_prune:
-            checked = say("backup.checked", left=len(self.made()))
-            return f"{message} {checked} {say('recovery.backups_kept')}"
-        for path in interim:
-            path.unlink()
-        message += " " + say("backup.checked", left=self._prune(pool, now))
+        paused = self._prune([*interim, *self._expired(now)], pool)
+        message += " " + say("backup.checked", left=len(self.made()))
         if kept := ", ".join(path.name for path in self._of_original_server()):
             message += " " + say("recovery.newer_backups_kept", files=kept)
-        return message
+        return message + paused
 
     def add_interim(self, now: datetime) -> str:
         """Makes a backup between the nightly ones, and deletes old backups of that kind.
@@ -121,9 +117,8 @@ class _Series:
         lost = self._lost_folders(target, [*last_night, *earlier.values()])
         # Drop backups dated in the future: a restore would mistake them for the newest.
         recent = sorted(time for time in earlier if time <= now)[1 - INTERIM_KEPT :]
-        for time, path in earlier.items():
-            if self.may_prune and time not in recent and path not in (target, *lost):
-                path.unlink()
+        old = {path for time, path in earlier.items() if time not in recent}
+        message += self._prune(old - {target, *lost})
         if lost:
             raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
         return message
@@ -224,7 +219,7 @@ class _Series:
         """Deletes the same day's previous backup if this hourly retry contains all its files."""
         days = {time.date() for time, path in self.made().items() if path in (new, last)}
         if len(days) == 1 and read_listing(last).keys() <= read_listing(new).keys():
-            last.unlink()
+            self._prune([last])
 
     def _require_room(self, pool: BackupPool) -> None:
         """Raises BackupFailed if the disk is too full, even after pruning unused pool files."""
@@ -232,29 +227,47 @@ class _Series:
         for name, path in files(self.config):
             with suppress(FileNotFoundError):  # a running recorder renames its parts
                 needed += 0 if pool.unchanged_digest(name, path) else path.stat().st_size
-        if self.may_prune and shutil.disk_usage(self.folder).free < needed:
-            with suppress(BackupUnreadable, OSError):  # then it is unknown which files are needed
-                backups = [path for path in self.folder.iterdir() if path.suffix == ".tar"]
-                pool.prune({digest for path in backups for digest in read_listing(path).values()})
+        if shutil.disk_usage(self.folder).free < needed:
+            self._prune((), pool)
         if (free := shutil.disk_usage(self.folder).free) < needed:
             raise BackupFailed(
                 say("backup.no_room", needed=format_size(needed), free=format_size(free))
             )
 
-    def _prune(self, pool: BackupPool, now: datetime) -> int:
-        """Deletes expired backups and unused pool files, and returns how many backups remain.
+    def _expired(self, now: datetime) -> list[Path]:
+        """Backups dated in the future are kept, and do not count towards the retention limits."""
+        backups = {time: path for time, path in self.made().items() if time <= now}
+        keep = backups_to_keep(backups, self.config.upkeep.backup_keep)
+        return [path for time, path in backups.items() if time not in keep]
 
-        Backups dated in the future are kept, and do not count towards the retention limits.
+    def _prune(self, old: Collection[Path], pool: BackupPool | None = None) -> str:
+        """Deletes these backups, and the files of `pool` that no other needs, if the gate allows.
+
+        Otherwise returns the reasons, to append to the summary. Nothing else deletes a backup.
         """
-        backups = self.made()
-        ahead = {time for time in backups if time > now}
-        keep = backups_to_keep(backups.keys() - ahead, self.config.upkeep.backup_keep) | ahead
-        kept = [*(backups[time] for time in keep), *self._of_original_server()]
-        used = {digest for path in kept for digest in read_listing(path).values()}
-        for path in set(self.folder.glob("*.tar")) - {*backups.values(), *kept}:
-            with suppress(BackupUnreadable, PermissionError):  # archives that the operator added
-                used.update(read_listing(path).values())
-        for time in backups.keys() - keep:
-            backups[time].unlink()
-        pool.prune(used)
-        return len(keep)
+        used, unreadable = set[str](), []
+        for path in self._sharing_pool():
+            try:
+                listing = read_listing(path)
+            except (BackupUnreadable, OSError):
+                unreadable.append(path.name)
+            else:
+                if pool and path not in old:
+                    used.update(listing.values())
+        self.database.write_blocking(gate.record_unreadable_backups, unreadable)
+        if reasons := self.database.write_blocking(gate.reasons, pruning=True):
+            return "\n" + say("gate.not_pruned", reasons="\n".join(describe_gate(reasons)))
+        for path in old:
+            path.unlink()
+        if pool:
+            pool.prune(used)
+        return ""
+
+    def _sharing_pool(self) -> list[Path]:
+        """Returns the folder's archives, except those named after another installation's pool."""
+        pools = {path.name.removesuffix("files") for path in self.folder.glob("chibo-??????-files")}
+        others = tuple(pools - {f"{self.name}-"})
+        paths = self.folder.iterdir()  # `glob` would take an unreadable folder for an empty one
+        return [
+            path for path in paths if path.suffix == ".tar" and not path.name.startswith(others)
+        ]

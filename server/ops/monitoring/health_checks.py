@@ -30,9 +30,10 @@ from server.ops.tls.certificates import CertificateReport, inspect_certificate, 
 from server.recordings.storage import disk_space
 from server.recordings.transcription import health as transcription_health
 from server.store import key_values, leases
+from server.store.archive import gate
 from server.store.core import CoreServices
 from server.store.database import FULL, Connection
-from server.store.federation import outbox, restore_waits, routing
+from server.store.federation import outbox, routing
 from server.store.schema import SchemaBehind, require_current
 from signaling.client.localhost import tls_context
 from signaling.shared import overload
@@ -57,7 +58,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         services.clock(), time.monotonic()
     )  # `now` may have waited on a busy machine
     database, media, storage, certificates, bad_trust_files = await asyncio.gather(
-        _database(services),
+        check_database(services),
         _media(config, probes, now),
         _storage(services, probes, now),
         _certificates(config, probes, now),
@@ -95,7 +96,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         unsendable=stored.unsendable,
         failing_channels=stored.failing_channels,
         committee_away=stored.committee_away,
-        restore_unreviewed=stored.restore_unreviewed,
+        gate_reasons=stored.gate_reasons,
         history_differs=stored.history_differs,
         ruling_missing=stored.ruling_missing,
         unclear_cells=stored.unclear_cells,
@@ -140,7 +141,7 @@ class _StoredHealth:
     unsendable: int = 0
     failing_channels: Mapping[str, str] = field(default_factory=dict)
     committee_away: datetime | None = None
-    restore_unreviewed: bool = False
+    gate_reasons: Mapping[str, str] = field(default_factory=dict)
     history_differs: bool = False
     ruling_missing: bool = False
     unclear_cells: int = 0
@@ -168,7 +169,6 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         unsendable=outbox.count_faults(conn),
         failing_channels=failing_channels(conn, now),
         committee_away=committee[1] if committee else None,
-        restore_unreviewed=restore_waits.review_pending(conn),
         history_differs=key_values.get(conn, "history_differs") is not None,
         ruling_missing=key_values.get(conn, "ruling_missing") is not None,
         unclear_cells=routing.count_unclear_cells(conn, vietnam_day(now)),
@@ -179,6 +179,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         overloaded_at=overloaded[1] if overloaded else None,
         backups=backup_status(conn),
         unsent=alert_receivers.failed_receivers(conn),
+        gate_reasons=gate.reasons(conn, pruning=config.upkeep.backup_dir is not None),
     )
 
 
@@ -189,7 +190,8 @@ def _worker(conn: Connection, now: datetime) -> str:
     return "idle" if heartbeats.any_alive(conn, "worker", now) else "away"
 
 
-async def _database(services: CoreServices) -> str:
+async def check_database(services: CoreServices) -> str:
+    """Returns `ok`, `full`, `old schema` or `away`."""
     try:
         async with asyncio.timeout(TIMEOUT):
             await services.database.read(require_current)
@@ -224,8 +226,8 @@ def _recorder(probes: ProbeState, stored: _StoredHealth, now: datetime) -> str:
     if probes.recorder_seen and now - probes.recorder_seen < RECORDER_SILENCE:
         return "refused" if probes.recorder_problem() else "ok"
     if (
-        probes.recorder_seen is None
-        and stored.recorder_at
+        stored.recorder_at
+        and (probes.recorder_seen is None or probes.recorder_seen < stored.recorder_at)
         and now - stored.recorder_at < RECORDER_STATUS_LASTS
     ):
         return "refused" if stored.recorder_problem else "ok"

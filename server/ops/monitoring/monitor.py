@@ -29,6 +29,7 @@ from server.ops.monitoring.alerting import (
 from server.ops.monitoring.health_checks import check_health
 from server.ops.queries import health, heartbeats
 from server.store import downtime, key_values, leases
+from server.store.archive import gate
 from server.store.core import CoreServices
 from server.store.database import Connection
 from signaling.shared.tasks import spawn
@@ -115,10 +116,13 @@ class Monitor:
 
     def _beat(self, conn: Connection, now: datetime) -> bool:
         heartbeats.beat(conn, "watch", self.services.config.instance, now)
+        gate.record_clock(conn)
         if self._in_application:
             downtime.note_running(conn, now)
         if seen := self.probes.recorder_seen:
-            key_values.put(conn, "recorder", {"problem": self.probes.recorder_problem()}, seen)
+            stored = key_values.get(conn, "recorder")
+            if stored is None or not seen < stored[1] <= now:  # it may poll another process now
+                key_values.put(conn, "recorder", {"problem": self.probes.recorder_problem()}, seen)
         if overloaded := self.probes.overloaded_at:
             stored = key_values.get(conn, "overloaded")
             if stored is None or stored[1] < overloaded:

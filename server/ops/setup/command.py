@@ -19,7 +19,6 @@ from server.base.times import hour_vi
 from server.config import Config, is_here
 from server.documents.papers.voice import piper_program
 from server.gateway.sip.proxy_config import PROXY_FOLDER, write_proxy_config
-from server.ops.alarm_texts import describe_code
 from server.ops.launch import Plan, fetch_readiness, plan_from_environment
 from server.ops.setting_names import is_path
 from server.ops.settings_file import (
@@ -233,8 +232,8 @@ def _explain_no_answer(
         yield CheckResult(FAULT, copy)
     else:
         yield fault("not_running", url=config.app_url, command=start)
-        if read_stored_status(config).restore_unreviewed:
-            yield CheckResult(NOTE, describe_code("restore_unreviewed"))
+        for alarm in read_stored_status(config).gate_alarms:
+            yield CheckResult(NOTE, alarm)
 
 
 def _restored_copy_hint(config: Config, file: Path | None, start: str) -> str:

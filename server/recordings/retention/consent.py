@@ -21,10 +21,9 @@ from server.recordings.queries import file_checks, received_files
 from server.recordings.retention import status as retention_status
 from server.recordings.retention.destruction import sign_with_key_history
 from server.store.accounts.rulings import rules_of_session
-from server.store.archive import retention
+from server.store.archive import gate, retention
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import restore_waits
 from server.store.federation.peers import ReceivedReport
 from server.verify.recording.destruction import (
     Certificate,
@@ -42,13 +41,14 @@ async def countersign_destruction(
 ) -> Certificate:
     """Countersigns a cell's certificate for destroying a recording. Raises Refused."""
     session_id, today = row.session_id, now.astimezone(VIETNAM).date()
-    await services.database.read(restore_waits.require_reviewed)
+    await services.database.read(gate.require_open)
     received = await load_recording_evidence(services, row, "unasked")
     _require_cell_certificate(request, row, received.last_head, now)
     index = await load_recording_index(services, row)
 
     def write(conn: Connection) -> Certificate | None:
         retention_row = retention.lock_row(conn, session_id)
+        gate.require_open(conn)
         if obstacle := retention_status.load_retention_state(conn, session_id, today)[
             0
         ].destruction_blocker(today):

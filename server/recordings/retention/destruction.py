@@ -33,11 +33,11 @@ from server.recordings.retention_models import DestructionCertificate
 from server.recordings.storage import committee_copies, derived, segments
 from server.recordings.storage.disk import recording_directory
 from server.store.accounts import people
-from server.store.archive import retention
+from server.store.archive import gate, retention
 from server.store.blobs import remove_tree, translate_os_errors
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import handovers, peers, restore_waits
+from server.store.federation import handovers, peers
 from server.verify.recording.destruction import PURPOSE, Certificate, certificate_fault
 from server.verify.recording.manifest import Manifest, read_manifest
 from voting.signing import to_base64url
@@ -98,7 +98,7 @@ class RecordingDestroyer:
                 min(max(FIRST_RETRY_DELAY, 2 * pause), MAX_RETRY_DELAY),
             )
             try:
-                await self.services.database.read(restore_waits.require_reviewed)
+                await self.services.database.read(gate.require_open)
                 if not row.certificate:
                     await self._certify(session_id)
                 await _wipe(self.services, session_id)
@@ -107,6 +107,13 @@ class RecordingDestroyer:
                 await self.services.database.write(
                     retention.set_wait_reason, session_id, _failure_reason(error)
                 )
+                if isinstance(error, PeerRefused) and error.code == "recording_held":
+                    await self.services.database.write(
+                        retention_status.cancel_request,
+                        session_id,
+                        "recording",
+                        self.services.clock(),
+                    )
         return bool(approved)
 
     async def _certify(self, session_id: str) -> None:
@@ -143,6 +150,7 @@ class RecordingDestroyer:
 
         Raises Conflict if the decision no longer holds.
         """
+        gate.require_open(conn)
         today = self.services.clock().astimezone(VIETNAM).date()
         state, _ = retention_status.load_retention_state(conn, session_id, today)
         if obstacle := state.destruction_blocker(today):
@@ -243,8 +251,8 @@ def _failure_reason(error: Refused | PeerUnavailable | PeerRefused) -> str:
             return error.message
         case PeerUnavailable():
             return say("vault.waits.away")
-        case PeerRefused(code="restore_unreviewed"):
-            return say("refused.committee_unreviewed")
+        case PeerRefused(code=code) if code in gate.REASONS:
+            return say("refused.committee_paused")
         case PeerRefused(status=404 | 405):
             return say("vault.waits.old")
         case _:

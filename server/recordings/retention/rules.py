@@ -101,7 +101,7 @@ def changes_for_action(
     changes: dict[Act, dict[str, Any]] = {
         "hold": {"hold": record, **unasked},
         "release": {"hold": None},
-        "ask": {"asked": record},
+        "ask": {"asked": record, "waits": ""},
         "approve": {"approved": record},
         "withdraw": unasked,
     }

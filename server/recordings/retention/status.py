@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, datetime
 
 from server.accounts.access import queries as access_log
 from server.base.errors import NotFound
@@ -20,7 +20,7 @@ from server.recordings.retention.rules import (
 from server.recordings.retention_models import Keeping, KeepingBody, Keepings
 from server.store.accounts import accounts, assignments, people, permissions
 from server.store.accounts.rulings import rules_of_session, rules_on
-from server.store.archive import holds, retention
+from server.store.archive import disposals, holds, retention
 from server.store.archive.retention import RetainedSession, RetentionSubject
 from server.store.caller import Actor
 from server.store.database import Connection
@@ -62,6 +62,22 @@ def apply_retention_action(
         conn, actor, row, f"recording.{body.act}", f"{row.cell_name}, {row.title}", action
     )
     return describe_retention(conn, session_id, actor, admin)
+
+
+def cancel_request(conn: Connection, session_id: str, what: holds.Holdable, now: datetime) -> None:
+    """Cancels a cell's request for destruction and its approval, because of a committee's hold."""
+    recording, changes = retention.lock_row(conn, session_id), {"asked": None, "approved": None}
+    files = None if what == "recording" else disposals.get_disposal(conn, session_id, what)
+    if files.destroyed if files else recording.certificate:  # the peer has just returned that
+        return
+    if what == "recording":
+        retention.change(conn, session_id, changes)
+    else:
+        disposals.change(conn, session_id, what, changes)
+    if row := retention.subject(conn, session_id):
+        holds.record(conn, row, what, (files or recording).asked, changes, now)
+        action = "recording.withdraw" if what == "recording" else "disposal.withdraw"
+        people.write_audit(conn, now, None, action, f"{row.cell_name}, {row.title}")
 
 
 def build_action_record(conn: Connection, actor: Actor, body: KeepingBody) -> ActionRecord:

@@ -26,10 +26,12 @@ from server.store.tables.bodies import (
     ruling,
     ruling_withdrawal,
 )
+from server.store.tables.federation import peer
 from server.store.tables.meeting import session
 from server.store.tables.oversight import followed
 from voting.precedence import Resolution, resolve
 from voting.rules import RuleSet, RuleValue, Ruling
+from voting.rules_data import ENTRIES
 from voting.rules_strictness import OF_INSTALLATION
 
 _IN_ORDER = select(ruling).order_by(ruling.c.created_at, ruling.c.id)
@@ -153,6 +155,24 @@ def is_allowed_anywhere(conn: Connection, key: str) -> bool:
     own = _STANDING.with_only_columns(ruling.c.value).where(ruling.c.key == key).order_by(None)
     upper = select(received_ruling.c.value).filter_by(key=key, withdrawn=None)
     return any(conn.scalars(own.union_all(upper)).all())
+
+
+def with_unusable_value(conn: Connection, keys: Collection[str]) -> list[str]:
+    """Returns those of these rules that have a ruling which `resolve` would skip for its value."""
+    own = _STANDING.where(ruling.c.key.in_(keys))
+    paired = select(peer.c.id).where(peer.c.removed_at.is_(None))
+    upper = select(received_ruling).filter_by(withdrawn=None)
+    upper = upper.where(received_ruling.c.key.in_(keys), received_ruling.c.peer_id.in_(paired))
+    rows: list[RulingRow | ReceivedRulingRow] = [
+        *fetch_all(conn, RulingRow, own),
+        *fetch_all(conn, ReceivedRulingRow, upper),
+    ]
+    unusable = {
+        row.key
+        for row in rows
+        if not any(rule.accepts(value_of(row)) for rule in ENTRIES if rule.key == row.key)
+    }
+    return sorted(unusable)
 
 
 def standing_ids(conn: Connection) -> list[str]:

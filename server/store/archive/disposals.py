@@ -6,8 +6,7 @@ from typing import Any
 from sqlalchemy import Connection, select, update
 
 from server.store import comparisons
-from server.store.archive import holds
-from server.store.federation import restore_waits
+from server.store.archive import gate, holds
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
 from server.store.tables.federation import peer_destruction
 from server.store.tables.ops import DisposalKind, DisposalRow, disposal
@@ -44,7 +43,7 @@ def pending(conn: Connection) -> Sequence[DisposalRow]:
 def on_hold(conn: Connection, peer_id: str) -> list[str]:
     """Returns the ids of the peer's sessions that have a legal hold here, or may have lost one."""
     sent = select(inbox.c.session_id).filter_by(peer_id=peer_id)
-    if restore_waits.review_pending(conn):
+    if gate.reasons(conn):
         return list(conn.scalars(sent.distinct()))
     files, recordings = (
         select(table.c.session_id).where(table.c.hold.is_not(None), table.c.session_id.in_(sent))

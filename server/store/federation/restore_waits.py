@@ -1,7 +1,7 @@
 """What waits after a restore.
 
-Sign-ins and roster uploads wait until peers resend lost revocations. Destruction and the pruning
-of backups wait for a person's review, because the database may have lost a legal hold.
+Sign-ins and roster uploads wait until peers resend lost revocations. `archive/gate.py` waits
+for a person's review, because the database may have lost a legal hold.
 """
 
 from collections.abc import Iterable
@@ -75,9 +75,3 @@ def set_review_pending(conn: Connection, pending: bool, now: datetime) -> None:
 
 def review_pending(conn: Connection) -> bool:
     return key_values.get(conn, REVIEW) is not None
-
-
-def require_reviewed(conn: Connection) -> None:
-    """Raises Conflict if nothing may be destroyed yet."""
-    if review_pending(conn):
-        raise Conflict("restore_unreviewed")

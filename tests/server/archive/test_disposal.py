@@ -88,7 +88,10 @@ async def test_destroying_records_needs_expired_retention_and_two_people(pair, t
         assert "cấp trên đang giữ lại" in (await chair("GET", f"{OURS}/archive")).text
 
         assert await do(officer.request, THEIRS, "release") == "due"
+        assert await left(cell) == [1, 7]  # the hold cancelled the approvals
         for kind in KINDS:
+            assert await do(chair, OURS, "ask", kind) == "asked"
+            assert await do(deputy, OURS, "approve", kind) == "approved"
             await do(officer.request, THEIRS, "ask", kind)
         for disposal in ok(await admin.get(CHECKS))["disposals"]:
             ok(

@@ -35,6 +35,7 @@ from server.ops.monitoring.alerting import (
 from server.ops.monitoring.health_checks import check_health
 from server.ops.monitoring.monitor import Monitor
 from server.ops.setup.checks import check_machine
+from server.store.archive import gate
 from server.store.database import Connection
 from server.store.tables import federation
 from server.store.tables import people as people_tables
@@ -83,7 +84,7 @@ def test_every_alarm_can_be_triggered_and_has_message_and_documentation() -> Non
             failing_channels={"email": "Sai mật khẩu.", "sms": "Hết tiền.", "push": "Lỗi."}
         ),
         HealthStatus(upload_waits=NOW - hour, damaged=1, history_differs=True),
-        HealthStatus(restore_unreviewed=True),
+        HealthStatus(gate_reasons=dict.fromkeys(gate.REASONS, "")),
         HealthStatus(ruling_missing=True),
         HealthStatus(unclear_cells=3, silent_peers=("Xã Thử",)),
         HealthStatus(older_committees=("Đảng ủy (0.1.0)",), newer_cells=("Chi bộ (9.0.0)",)),

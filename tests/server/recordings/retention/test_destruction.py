@@ -61,6 +61,8 @@ async def test_approved_destruction_erases_recording_at_cell_and_committee_verif
         assert await do(officer, OFFICER, "hold") == "held"
         assert "cấp trên đang giữ lại" in await worked(cell, secretary, LEADER)
         assert await do(officer, OFFICER, "release") == "due"
+        assert await do(secretary, LEADER, "ask") == "asked"  # the hold cancelled the first request
+        await seconded(cell)
         assert "cần đối chiếu trước" in await worked(cell, secretary, LEADER)
         await handed_over(pair)
         assert segments(cell) == media
