@@ -28,6 +28,7 @@ from tests.bench import (
     keyframes,
     lines,
     media,
+    move,
     pairs,
     province,
     receipt,
@@ -77,6 +78,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     startup.NAME: lambda options: startup.measure(compared(options.baseline), options.runs),
     storage.NAME: lambda options: storage.measure(options.engine or list(ENGINES), options.runs),
     archive.NAME: lambda _options: archive.measure(),
+    move.NAME: lambda options: move.measure(options.held or move.SIZES),
     words.NAME: lambda options: words.measure(options.speech),
 }
 
@@ -89,6 +91,7 @@ def main() -> int:
     parser.add_argument("--members", type=int, default=ballots.MEMBERS)
     parser.add_argument("--sessions", type=int, default=receipt.SESSIONS, help="of receipt")
     parser.add_argument("--reports", type=int, default=committee.SESSIONS, help="of verdicts")
+    parser.add_argument("--held", type=int, action="append", help="of move: stored sessions")
     parser.add_argument("--voters", type=int, action="append", help="of boxes")
     parser.add_argument("--seconds", type=float, default=media.SECONDS)
     parser.add_argument("--rounds", type=int, default=media.ROUNDS)

@@ -25,9 +25,13 @@ from voting.signing import statement_hash
 async def multiply_session(services: CoreServices, sessions: int) -> None:
     ids = [new_id() for _ in range(sessions - 1)]
     for session_id in ids:
-        await services.database.write(_copy_log, session_id)
-        await services.database.write(_copy_rows, session_id)
+        await services.database.write(copy_session_rows, session_id)
     _copy_files(services.config.data_dir, ids)
+
+
+def copy_session_rows(conn: Connection, session_id: str) -> None:
+    _copy_log(conn, session_id)
+    _copy_rows(conn, session_id)
 
 
 def _copy_log(conn: Connection, session_id: str) -> None:

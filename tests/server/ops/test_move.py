@@ -33,7 +33,7 @@ from server.store.database import Database, WrongDatabase
 from server.store.transfer import Transfer, TransferFailed, locked_source, target_transaction
 from tests.support.databases import with_schema
 from tests.support.postgres import Cluster
-from tests.support.site import Site
+from tests.support.site import Browser, Site
 
 pytestmark = pytest.mark.postgres
 RELEASED = Path(__file__).parent / "released-b18afb3.tar.xz"
@@ -103,6 +103,14 @@ def bare(postgres_cluster: Cluster) -> Iterator[str]:
     postgres_cluster.drop(name)
 
 
+async def fetch(browser: Browser, path: str) -> Any:
+    answer = (await browser("GET", path)).raise_for_status()
+    if not path.endswith("/view"):
+        return answer.content
+    view = answer.json()
+    return view | {"head": view["head"]["hash"]}  # its signature is randomised
+
+
 async def test_moved_release_gives_same_answers_and_old_file_is_retired(data: Path, bare: str):
     parts = ("view", "reports/minutes.pdf", "reports/report.pdf")
     paths = ["/api/sessions", "/api/cells", *(f"/api/sessions/{HELD}/{part}" for part in parts)]
@@ -111,7 +119,7 @@ async def test_moved_release_gives_same_answers_and_old_file_is_retired(data: Pa
     async with Site(data).running() as old:
         await old.person(phone, "")
         browser = await old.signed_in(phone)
-        before = [(await browser("GET", path)).raise_for_status().content for path in paths]
+        before = [await fetch(browser, path) for path in paths]
     stored = (data / "chibo.db").read_bytes()
     address = bare.replace("chibo@", "chibo:bi-mat@")
     data.with_name("address").write_text(f"{address}\r\n")
@@ -127,7 +135,7 @@ async def test_moved_release_gives_same_answers_and_old_file_is_retired(data: Pa
     async with new.running():
         same = new.browser()
         same.http.cookies = browser.http.cookies
-        assert [(await same("GET", path)).content for path in paths] == before
+        assert [await fetch(same, path) for path in paths] == before
         await new.person(PHONE, "Lò Thị Mai")
         await new.signed_in(PHONE)
     assert "từ trước" in move(data, None)
