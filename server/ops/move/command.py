@@ -61,7 +61,7 @@ def move_database(
         raise TransferFailed(say("move.other_target"))
     user = machine.service_user(config.data_dir)
     if machine.is_serving(config.recording_dir, user):
-        raise TransferFailed(say("move.running"))
+        raise TransferFailed(say("move.running", seconds=heartbeats.LASTS.seconds))
     with _acting_as(user), closing(Database(source_url)) as database:
         file = Path(str(database.url.database))
         if not file.exists():
@@ -109,7 +109,7 @@ def _require_movable(source: Connection, config: Config, file: Path) -> None:
         raise TransferFailed(say("move.old_schema", found=version, ours=schema.head()))
     require_keys(source, config)
     if heartbeats.is_server_running(source, datetime.now(UTC)):
-        raise TransferFailed(say("move.running"))
+        raise TransferFailed(say("move.running", seconds=heartbeats.LASTS.seconds))
     if count_rows(source, box_secret):  # they would never be erased from the old file
         raise TransferFailed(say("move.secret_vote"))
 
