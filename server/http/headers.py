@@ -14,7 +14,7 @@ log = structlog.get_logger()
 
 # Polled about once a second by our own processes; the metrics still count them.
 _POLLED = ("/api/recorder/jobs", "/api/scribe/jobs", "/api/scribe/{session_id}/captions")
-UNLOGGED = ("/healthz", "/readyz", "/metrics", *_POLLED, "web")
+UNLOGGED = ("/healthz", "/readyz", "/readyz/app", "/metrics", *_POLLED, "web")
 METHODS = ("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS")
 NOTHING = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; font-src data:"
 

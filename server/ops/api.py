@@ -15,7 +15,7 @@ from server.meeting.live.service import session_service
 from server.ops.alarm_texts import describe_alarm
 from server.ops.condition import HealthStatus, evaluate_alarms
 from server.ops.models import Alarms, BackgroundJob, BackgroundJobs
-from server.ops.monitoring.health_checks import are_processes_well, check_health
+from server.ops.monitoring.health_checks import are_processes_well, check_database, check_health
 from server.ops.queries import counts
 from server.store.tables.ops import JobStatus
 
@@ -66,6 +66,17 @@ async def readyz(call: Call) -> Response:
         "warnings": [alarm.code for alarm in alarms if not alarm.urgent],
     }
     return JSONResponse(body, 503 if urgent else 200)
+
+
+async def readyz_app(call: Call) -> Response:
+    """Answers a load balancer's check: 503 if this process cannot use the database.
+
+    Nothing else counts, not even a full disk: another process would do no better.
+    """
+    database = await check_database(call.services)
+    ready = database in ("ok", "full")
+    body = {"status": "ok" if ready else "not ready", "checks": {"database": database}}
+    return JSONResponse(body, 200 if ready else 503)
 
 
 async def metrics(call: Call) -> Response:

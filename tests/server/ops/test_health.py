@@ -1,6 +1,7 @@
 import asyncio
 import socket
 from collections.abc import AsyncIterator
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -8,8 +9,10 @@ import pytest
 
 from server import routes
 from server.accounts.identity.throttling import is_any_address_throttled
+from server.base.probe_state import ProbeState
 from server.http.openapi import document
 from server.ops.monitoring import health_checks
+from server.ops.monitoring.monitor import Monitor
 from server.ops.queries import counts, heartbeats
 from server.store import leases
 from server.store.database import Connection
@@ -94,6 +97,7 @@ async def test_unreachable_media_engine_or_old_schema_fails_readyz_but_not_healt
         browser = site.browser()
         answer = await browser("GET", "/readyz")
         assert (answer.status_code, answer.json()["checks"]["media"]) == (503, "away")
+        assert (await browser("GET", "/readyz/app")).status_code == 200
 
         def older(conn: Connection) -> None:
             conn.exec_driver_sql("UPDATE alembic_version SET version_num = '0000'")
@@ -101,6 +105,7 @@ async def test_unreachable_media_engine_or_old_schema_fails_readyz_but_not_healt
         await site.services.database.write(older)
         answer = await browser("GET", "/readyz")
         assert answer.json()["checks"]["database"] == "old schema"
+        assert (await browser("GET", "/readyz/app")).status_code == 503
         assert (await browser("GET", "/healthz")).status_code == 200
 
 
@@ -164,3 +169,11 @@ async def test_openapi_document_is_cached(site: Site, monkeypatch: pytest.Monkey
     answers = [await site.browser()("GET", "/api/openapi.json") for _ in range(5)]
     assert [answer.json()["openapi"] for answer in answers] == ["3.1.0"] * 5
     assert builds == 1
+
+
+async def test_recorder_that_moved_to_another_application_is_not_missed(site: Site) -> None:
+    now = site.clock()
+    left = ProbeState(recorder_seen=now - timedelta(minutes=5))
+    for probes in (ProbeState(recorder_seen=now), left):
+        await Monitor(site.services, probes, speaks=True).run_once(now)
+    assert (await health_checks.check_health(site.services, left, now)).recorder == "ok"
