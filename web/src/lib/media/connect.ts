@@ -59,3 +59,11 @@ export function failureOf({ reason, error }: Disconnection): Failure {
   if (error instanceof ApiError) return 'application';
   return reason === DisconnectReason.USER_REJECTED ? 'refused' : 'unreachable';
 }
+
+/** Whether the media server has stopped answering the browser's connectivity checks. */
+export function isSilent(room: Room): boolean {
+  const peers = room.engine.pcManager;
+  return [peers?.publisher, peers?.subscriber].some(
+    (peer) => peer?.getConnectionState() === 'disconnected',
+  );
+}

@@ -205,6 +205,7 @@ export class MediaRoom {
     if (this.state === 'joining' || this.state === 'lost') this.connection.diagnose();
     const room = this.#room;
     if (!room || this.state === 'joining') return;
+    void this.connection.leaveSilentNode();
     if (this.state === 'lost') {
       this.quality = 'none';
       return;
