@@ -6,10 +6,12 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import datetime
 from hashlib import sha256
+from pathlib import Path
 from typing import Any
 
 from server.base.times import vietnam_day
 from server.ops.onboarding.stored_lists import handle_list
+from tests.server.communes.backups import Backups
 from tests.server.communes.browser import Browser, Login, Official, accepted
 from tests.server.communes.model import CELLS, COMMUNES, PEOPLE, Credential, Session
 from tests.server.communes.servers import Clock, Server, work_until_idle
@@ -18,6 +20,10 @@ from tests.support.installations import Installation, ok
 
 PHONES = {person: f"091200000{n}" for n, person in enumerate(PEOPLE)}
 REASON = "Theo Quyết định 12-QĐ/TU"
+RETENTION = {  # the keeper's route, the administrator's, and further fields
+    "recording": ("keeping", "recordings", {}),
+    "attachment": ("disposal", "archive", {"kind": "papers"}),
+}
 
 
 @dataclass
@@ -39,6 +45,7 @@ class Driver:
     def __init__(self, sites: dict[str, Installation], records: Records, now: datetime) -> None:
         self.records, self.clock, self.loop = records, Clock(now), asyncio.new_event_loop()
         self.servers = {side: Server(site, self.clock, self.loop) for side, site in sites.items()}
+        self.backups = {side: Backups(server) for side, server in self.servers.items()}
         self._officials: dict[str, Official] = {}
         for server in self.servers.values():
             server.start()
@@ -71,12 +78,27 @@ class Driver:
         rows = [(row, cell) for cell in CELLS for row in self._roster(cell) if not row["left_at"]]
         return _memberships(rows)
 
-    def registered_members(self) -> set[tuple[str, str]]:
+    def register(self) -> tuple[set[tuple[str, str]], set[str]]:
+        """Returns the committee's view of the memberships, and of the cells with a suspension."""
         rows = []
         for cell in CELLS:
             path = f"/officer/cells/installation1/{self.records.ids[cell]}/register"
             rows += [(row, cell) for row in self.official("officer", cell[0]).get(path)["members"]]
-        return _memberships(rows)
+        return _memberships(rows), {cell for row, cell in rows if row["standing"]["suspended"]}
+
+    def cells_with_suspension(self) -> set[str]:
+        return {cell for cell in CELLS for row in self._roster(cell) if row["suspended"]}
+
+    def suspend(self, cell: str, suspended: bool) -> None:
+        """Changes the standing of one of the members who never leave."""
+        [row] = [row for row in self._roster(cell) if row["name"] == "Lò Văn D"]
+        body = member_body("D", row["phone"]) | {"suspended": suspended}
+        ok(self.official("secretary", cell).send("PUT", f"/members/{row['id']}", body))
+
+    def assign(self, cell: str, assigned: bool) -> None:
+        officers = [self.official("officer", cell[0]).get("/me")["account_id"]] if assigned else []
+        body = {"peer_id": "installation1", "cell_id": self.records.ids[cell], "officers": officers}
+        ok(self.official("administrator", "committee").send("PUT", "/admin/followers", body))
 
     def enter(self, person: str, cell: str, way: str) -> None:
         """Adds a person to a cell's roster in the given way. A guest is a temporary member."""
@@ -204,24 +226,31 @@ class Driver:
             return self.official("secretary", session.cell), path
         return self.official("officer", session.cell[0]), f"/officer{path}"
 
-    def officer_reads(self, commune: str, session: Session) -> bool:
+    def officer_reads(self, officer: str, session: Session) -> bool:
         _, path = self._keeper("committee", session)
-        return self.official("officer", commune).can_read(f"{path}/papers")
+        return self.official("officer", officer).can_read(f"{path}/papers")
 
     def accept(self, session: Session) -> bool:
         officer, path = self._keeper("committee", session)
         review = {"sha256": officer.get(path)["sha256"], "accept": True, "note": REASON}
         return accepted(officer.send("POST", f"{path}/review", review))  # only the first time
 
-    def destroy(self, side: str, session: Session, part: str) -> None:
-        keeper, path = self._keeper(side, session)
-        ask, approve, kind = {
-            "recording": ("keeping", "recordings", {}),
-            "attachment": ("disposal", "archive", {"kind": "papers"}),
-        }[part]
-        keeper.post(f"{path}/{ask}", {"act": "ask", "reason": REASON, **kind})
-        path = f"/admin/{approve}/{self.records.sessions[session].id}"
+    def decide_retention(self, side: str, session: Session, part: str, act: str) -> bool:
+        (keeper, path), (page, _, kind) = self._keeper(side, session), RETENTION[part]
+        return accepted(
+            keeper.send("POST", f"{path}/{page}", {"act": act, "reason": REASON, **kind})
+        )
+
+    def approve_destruction(self, side: str, session: Session, part: str) -> None:
+        _, page, kind = RETENTION[part]
+        path = f"/admin/{page}/{self.records.sessions[session].id}"
         self.official("administrator", side).post(path, {"act": "approve", **kind})
+
+    def is_on_hold(self, side: str, session: Session, part: str) -> bool:
+        keeper, path = self._keeper(side, session)
+        if part == "recording":
+            return keeper.get(f"{path}/keeping")["state"] == "held"
+        return any(row["state"] == "held" for row in keeper.get(f"{path}/archive")["disposals"])
 
     def served(self, side: str) -> set[tuple[Session, str]]:
         """Returns the session parts that an installation serves intact while disconnected."""
@@ -243,13 +272,14 @@ class Driver:
                 if keeper.send("GET", segment["url"].removeprefix("/api")).content == held.sound:
                     yield "recording"
 
-    def stored(self, side: str) -> set[tuple[Session, str]]:
+    def stored(self, data_dir: Path) -> set[tuple[Session, str]]:
         """Returns the recordings and attachments on an installation's disk, served or not."""
-        files = {path.read_bytes() for path in self.servers[side].files()}
+        paths = (path for path in data_dir.rglob("*") if not path.name.startswith("chibo.db"))
+        files = {path.read_bytes() for path in paths if path.is_file()}
         return {
             (session, part)
             for session, held in self.records.sessions.items()
-            for part, data in (("recording", held.encrypted_sound), ("attachment", held.attachment))
+            for part, data in held.files.items()
             if data in files
         }
 

@@ -13,15 +13,25 @@ Replication
 Restores
 6. A restored side is as at its backup, without any cookie or link.
 7. Departures, revocations and destructions that the other side knows of are applied again.
+8. So is the latest hold, suspension or assignment that either side knows of, or its lifting.
+
+Destruction
+9. Nothing on hold is destroyed. A hold on a recording covers the session's attachment, and the
+   committee's hold also covers the cell's copy.
+
+Backups
+10. Every backup that chibo has called good and not deleted restores whole.
+11. It deletes no copy that the operator keeps, and no backup newer than the restored one.
 """
 
 from copy import deepcopy
 from dataclasses import dataclass, field
 from itertools import count
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 COMMUNES = ("A", "B")
 CELLS = ("A1", "B1", "B2")  # the letter is the commune
+OFFICERS = (*COMMUNES, "A second", "B second")  # a cell is only ever assigned to the first
 FIRST_CELL = {"An": "A1", "Bình": "B1"}
 PEOPLE = (*FIRST_CELL, "Chi")  # Chi has no account at first
 SIDES = ("cells", "committee")
@@ -61,12 +71,20 @@ class Disk:
     held: set[tuple[Session, str]] = field(default_factory=set)  # session, part
     destroyed: set[tuple[str, Session, str]] = field(default_factory=set)  # side, session, part
     merged: bool = False
+    # By kind and subject: the number of the latest decision, and whether it restricts.
+    decisions: dict[tuple[Any, ...], tuple[int, bool]] = field(default_factory=dict)
+
+    @property
+    def files(self) -> set[tuple[Session, str]]:
+        return {(session, part) for session, part in self.held if part != "report"}
+
+    def restricted(self, kind: str) -> set[Any]:
+        return {key[1] for key, (_, on) in self.decisions.items() if on and key[0] == kind}
 
 
 class Model:
     def __init__(self) -> None:
         self.disks = {side: Disk() for side in SIDES}
-        self.backups: dict[str, Disk] = {}
         self.connected = True
         self.numbers = count()
         self.sessions = list(OLD_SESSIONS)
@@ -81,7 +99,8 @@ class Model:
             self.hand_out("password", person)
             self.hand_out("cookie", person)
         self.synchronise()
-        self.backups = deepcopy(self.disks)
+        self.backups = {side: [deepcopy(disk)] for side, disk in self.disks.items()}
+        self.newer_than_restored = dict.fromkeys(SIDES, range(0))
 
     @property
     def cells(self) -> Disk:
@@ -106,8 +125,10 @@ class Model:
         agreed = self.cells.members - self.cells.without_consent - self.cells.withheld
         return {cell for person, cell in agreed if person == credential.person}
 
-    def officer_reads(self, commune: str, session: Session) -> bool:
-        own = self.committee.merged or session.cell.startswith(commune)
+    def officer_reads(self, officer: str, session: Session) -> bool:
+        own = self.committee.merged or session.cell[0] == officer[0]
+        if session.cell in self.committee.restricted("assigned"):
+            own = session.cell[0] == officer
         return own and (session, "report") in self.committee.held
 
     def manager(self, person: str) -> str | None:
@@ -161,6 +182,20 @@ class Model:
         self.cells.credentials -= credentials
         self.cells.revoked |= credentials
 
+    # Restrictions
+
+    def toggle(self, side: str, kind: str, subject: Any) -> bool:
+        """Places a restriction, or lifts it. Returns whether it is now in place."""
+        on = subject not in self.disks[side].restricted(kind)
+        self.disks[side].decisions[kind, subject] = next(self.numbers), on
+        return on
+
+    def on_hold(self, side: str) -> set[tuple[Session, str]]:
+        return self.disks[side].restricted(f"hold of {side}") & self.disks[side].held
+
+    def forbids(self, side: str, session: Session, part: str) -> bool:
+        return bool({(session, part), (session, "recording")} & self.on_hold(side))
+
     # Replication
 
     def report(self, cell: str) -> Session:
@@ -193,17 +228,20 @@ class Model:
         self.revoke(committee.revoked)
         committee.revoked = set(cells.revoked)
         cred, destroyed = cells.held | committee.held, cells.destroyed | committee.destroyed
+        decisions = [*cells.decisions.items(), *committee.decisions.items()]
         for side, disk in self.disks.items():
+            disk.decisions = dict(sorted(decisions, key=lambda decision: decision[1]))
             disk.destroyed = set(destroyed)
             disk.held = {item for item in cred if (side, *item) not in destroyed}
 
     # Restores
 
     def back_up(self, side: str) -> None:
-        self.backups[side] = deepcopy(self.disks[side])
+        self.backups[side].append(deepcopy(self.disks[side]))
 
-    def restore(self, side: str) -> None:
-        self.disks[side] = deepcopy(self.backups[side])
+    def restore(self, side: str, number: int) -> None:
+        self.disks[side] = deepcopy(self.backups[side][number])
+        self.newer_than_restored[side] = range(number + 1, len(self.backups[side]))
         if side == "cells":
             self.from_backup = self.cells.members | self.cells.departed.keys()
             for person in PEOPLE:

@@ -70,8 +70,8 @@ def _set_up(driver: Driver) -> None:
     for cell in CELLS:
         _permit_online_sessions(driver, cell)
     driver.wait_until_idle()
-    for server in driver.servers.values():
-        server.back_up()
+    for backups in driver.backups.values():
+        backups.make_first()
 
 
 def _create_login(server: Server, phone: str, role: str = "", **where: str) -> Login:
@@ -107,6 +107,8 @@ def _create_communes(driver: Driver, side: str) -> dict[str, str]:
         ids[commune] = administrator.post(f"{root}/bodies", body)["id"]
         role = "body_administrator" if side == "cells" else "officer"
         _appoint(driver, side, role, commune, body_id=ids[commune])
+        if role == "officer":
+            _appoint(driver, side, role, f"{commune} second", body_id=ids[commune])
     ruling = {"issuer": NAME, "number": "12-QĐ/TU", "date": driver.today}
     settings = [{"key": key, "value": value} for key, value in RETENTION.items()]
     administrator.post(

@@ -9,7 +9,7 @@ from typing import Any
 from tests.server.communes.driver import Driver
 from tests.server.communes.model import (
     CELLS,
-    COMMUNES,
+    OFFICERS,
     OLD_SESSIONS,
     PEOPLE,
     SIDES,
@@ -20,6 +20,7 @@ from tests.server.communes.model import (
 )
 
 Choices = Callable[[Model], Iterable[tuple[Any, ...]]]
+Item = tuple[str, Session, str]  # side, session, part
 WAYS = ("secretary", "administrator", "cell's list")
 EITHER = (False, True)
 MAX_SESSIONS = 5
@@ -107,14 +108,31 @@ def links(model: Model) -> list[tuple[Credential]]:
     return [(credential,) for credential in model.cells.credentials if credential.kind == "link"]
 
 
-def destructible(model: Model) -> list[tuple[str, Session, str]]:
+def stored(model: Model) -> list[Item]:
+    return [(side, *file) for side, disk in model.disks.items() for file in disk.files]
+
+
+def destructible(model: Model) -> list[Item]:
     return [
         (side, session, part)
-        for side, disk in model.disks.items()
-        for session, part in disk.held
-        if part == "recording" or (part == "attachment" and session in OLD_SESSIONS)
-        if model.connected
+        for side, session, part in stored(model)
+        if model.connected and (part == "recording" or session in OLD_SESSIONS)
     ]
+
+
+def protected(model: Model) -> list[Item]:
+    items = destructible(model)
+    return [item for item in items if model.forbids(*item) or model.forbids("committee", *item[1:])]
+
+
+def replaceable(model: Model) -> list[Item]:
+    both = model.cells.files & model.committee.files
+    return [item for item in destructible(model) if item[1:] in both and item[1] in OLD_SESSIONS]
+
+
+def assignable(model: Model) -> list[tuple[str]]:
+    """A1's assignment is never lifted: a restore that loses the merger would not repeat that."""
+    return [(cell,) for cell in set(CELLS) - (model.committee.restricted("assigned") & {"A1"})]
 
 
 class Communes:
@@ -222,15 +240,44 @@ class Communes:
     def report(self, cell: str) -> None:
         self.driver.report(self.model.report(cell))
 
-    @step(2, destructible)
-    def destroy(self, side: str, session: Session, part: str) -> None:
+    @step(2, destructible, (False, False, True))
+    def destroy(self, side: str, session: Session, part: str, committee_fails: bool) -> None:
+        """With `committee_fails`, it is restored between a cell's approval and its consent."""
+        model, item = self.model, (side, session, part)
         self._work()
-        if (side, session, part) in destructible(self.model):
+        if item in destructible(model):
             if self.driver.accept(session):
                 self._work()
-            self.driver.destroy(side, session, part)
-            self.model.destroy(side, session, part)
+            asked = self.driver.decide_retention(*item, "ask")
+            assert asked != model.forbids(*item), f"asking to destroy {item} gave {asked}"
+            if asked:
+                self.driver.approve_destruction(*item)
+                if committee_fails and side == "cells":
+                    self._restore("committee", 0, allow_sign_in=False)
+                    model.synchronise()
+                if not model.forbids("committee", session, part):
+                    model.destroy(*item)
         self.wait()
+
+    @step(4, protected, EITHER)
+    def try_to_destroy(self, side: str, session: Session, part: str, committee_fails: bool) -> None:
+        self.destroy(side, session, part, committee_fails)
+
+    # Restrictions
+
+    @step(4, stored)
+    def hold(self, side: str, session: Session, part: str) -> None:
+        """Like the next two steps, this lifts the restriction if it is in place."""
+        on = self.model.toggle(side, f"hold of {side}", (session, part))
+        assert self.driver.decide_retention(side, session, part, "hold" if on else "release")
+
+    @step(2, always, CELLS)
+    def suspend(self, cell: str) -> None:
+        self.driver.suspend(cell, self.model.toggle("cells", "suspended", cell))
+
+    @step(2, assignable)
+    def assign(self, cell: str) -> None:
+        self.driver.assign(cell, self.model.toggle("committee", "assigned", cell))
 
     # The servers
 
@@ -245,20 +292,41 @@ class Communes:
         self.model.connected = True
         self.wait()
 
-    @step(2, always, SIDES)
-    def back_up(self, side: str) -> None:
-        self.driver.servers[side].back_up()
+    @step(4, always, SIDES, ("intact", "intact", "unreadable", "cut short"))
+    def back_up(self, side: str, kept_backup: str) -> None:
+        backups = self.driver.backups[side]
+        lasting = {0, *self.model.newer_than_restored[side]} & set(backups.present())
+        with backups.first_is(kept_backup):
+            summary = backups.make()
         self.model.back_up(side)
+        same("the lasting backups", lasting & set(backups.present()), lasting)
+        self.every_backup_restores(side)
+        assert ("keep.tar" in summary) == (kept_backup != "intact"), summary
 
-    @step(4, always, SIDES, (True, True, False), EITHER)
-    def restore(self, side: str, idle_before: bool, idle_after: bool) -> None:
+    @step(4, always, SIDES, (True, True, False), EITHER, EITHER)
+    def restore(self, side: str, idle_before: bool, idle_after: bool, older: bool = False) -> None:
         if idle_before:
             self._work()
+        number = self.driver.backups[side].present()[-2 if older else -1 :][0]
         # Sign-in waits for the other side, unless the operator allows it.
-        self.driver.servers[side].restore(allow_sign_in=not (idle_after and self.model.connected))
-        self.model.restore(side)
+        assert not self._restore(side, number, not (idle_after and self.model.connected))
         if idle_after:
             self.wait()
+
+    @step(1, replaceable)
+    def restore_damaged(self, side: str, session: Session, part: str) -> None:
+        """Restores the first backup with one damaged file, which the other side must return."""
+        self._work()
+        if (side, session, part) in replaceable(self.model):
+            content = self.driver.records.sessions[session].files[part]
+            with self.driver.backups[side].flipped_bit(content):
+                assert self._restore(side, 0, allow_sign_in=False), "no damage was reported"
+        self.wait()
+
+    def _restore(self, side: str, number: int, allow_sign_in: bool) -> list[str]:
+        self.model.restore(side, number)
+        archive = self.driver.backups[side].archives[number]
+        return self.driver.servers[side].restore(archive, allow_sign_in)
 
     @step(1, always)
     def wait(self) -> None:
@@ -289,12 +357,25 @@ class Communes:
     def each_side_holds_what_it_should(self) -> None:
         for side, disk in self.model.disks.items():
             same(f"served by the {side}", self.driver.served(side), disk.held)
-            files = {(session, part) for session, part in disk.held if part != "report"}
-            same(f"stored by the {side}", self.driver.stored(side), files)
-        same("the register", self.driver.registered_members(), self.model.committee.members)
+            data_dir = self.driver.servers[side].config.data_dir
+            same(f"stored by the {side}", self.driver.stored(data_dir), disk.files)
+            ever = {item for item in disk.files if (f"hold of {side}", item) in disk.decisions}
+            on_hold = {item for item in ever if self.driver.is_on_hold(side, *item)}
+            same(f"on hold at the {side}", on_hold, self.model.on_hold(side))
+        cells, committee = self.model.cells, self.model.committee
+        members, suspended = self.driver.register()
+        same("the register", members, committee.members)
+        same("suspended in the register", suspended, committee.restricted("suspended"))
+        same("suspended", self.driver.cells_with_suspension(), cells.restricted("suspended"))
+
+    def every_backup_restores(self, side: str) -> None:
+        backups = self.driver.backups[side]
+        for number in backups.present():
+            files = self.driver.stored(backups.restore_elsewhere(number))
+            same(f"in backup {number}", files, self.model.backups[side][number].files)
 
     def officers_read_their_own_commune(self) -> None:
-        pairs = list(product(COMMUNES, self.model.sessions))
+        pairs = list(product(OFFICERS, self.model.sessions))
         read = {pair for pair in pairs if self.driver.officer_reads(*pair)}
         same("read by officers", read, {pair for pair in pairs if self.model.officer_reads(*pair)})
         for session in sorted({session for _, session in read}):

@@ -3,7 +3,7 @@
 import asyncio
 import shutil
 from collections.abc import Awaitable
-from contextlib import nullcontext
+from contextlib import nullcontext, suppress
 from datetime import datetime, timedelta, tzinfo
 from itertools import count
 from pathlib import Path
@@ -19,7 +19,7 @@ from starlette.types import Receive, Scope, Send
 from server.app import create_app
 from server.jobs.scheduler import Job
 from server.ops.backup import backup
-from server.ops.backup.restored_copy import confirm_review, take_over
+from server.ops.backup.restored_copy import StillACopy, confirm_review, take_over
 from server.store import changes
 from server.store.tables.federation import outbox
 from server.worker import Worker
@@ -63,8 +63,7 @@ class Server:
 
     def __init__(self, site: Installation, clock: Clock, loop: asyncio.AbstractEventLoop) -> None:
         self.site, self.config, self.clock, self.loop = site, site.config, clock, loop
-        self.backup = self.config.data_dir.with_suffix(".tar")
-        self.reachable = True
+        self.reachable, self.unreviewed = True, False
 
     def run(self, work: Awaitable[T]) -> T:
         return self.loop.run_until_complete(work)
@@ -97,6 +96,10 @@ class Server:
         return self.run(client.request(method, path, **options))
 
     def work(self) -> None:
+        if self.unreviewed:  # a careless operator, who confirms as soon as chibo allows it
+            with suppress(StillACopy):
+                confirm_review(self.config, self.clock())
+                self.unreviewed = False
         for job in self.worker.scheduler.jobs.values():
             if job.name not in DECODING_JOBS:
                 self._run_while_due(job)
@@ -112,27 +115,18 @@ class Server:
         query = select(outbox.c.kind, outbox.c.error).filter_by(state="waiting")
         return self.run(self.services.database.read(lambda conn: conn.execute(query).all()))
 
-    def back_up(self) -> None:
-        self.backup.unlink(missing_ok=True)
-        with self.clock.for_backups():
-            backup.make_backup(self.config, self.backup, None)
-
-    def restore(self, allow_sign_in: bool) -> None:
-        """Deletes the data folder and restores it from the backup, keeping the keys."""
+    def restore(self, archive: Path, allow_sign_in: bool) -> list[str]:
+        """Restores the data folder, keeping the keys. Returns the files reported as damaged."""
         self.stop()
-        keys = self.config.keys_dir.rename(self.backup.with_suffix(".keys"))
+        keys = self.config.keys_dir.rename(self.config.data_dir.with_suffix(".keys"))
         shutil.rmtree(self.config.data_dir)
         with self.clock.for_backups():
-            backup.restore_backup(self.config, self.backup, None)
+            restored = backup.restore_backup(self.config, archive, None)
         keys.rename(self.config.keys_dir)
         take_over(self.config, self.clock(), allow_sign_in=allow_sign_in)
-        confirm_review(self.config, self.clock(), without_peers=True)
+        self.unreviewed = True
         self.start()
-
-    def files(self) -> list[Path]:
-        """Returns all files in the data folder except the database."""
-        paths = self.config.data_dir.rglob("*")
-        return [path for path in paths if path.is_file() and not path.name.startswith("chibo.db")]
+        return restored.damaged
 
 
 def work_until_idle(clock: Clock, *servers: Server) -> None:
@@ -146,6 +140,7 @@ def work_until_idle(clock: Clock, *servers: Server) -> None:
                 server.work()
             news = {topic.partition("/")[0] for topic in written} - ROUTINE_TOPICS
             unsent = [row for server in servers if server.reachable for row in server.unsent()]
+            news |= {"review" for server in servers if server.reachable and server.unreviewed}
             if not news and not unsent:
                 return
     raise AssertionError(f"the workers still write {sorted(news)}, or have not sent {unsent}")

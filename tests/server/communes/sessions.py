@@ -36,6 +36,10 @@ class HeldSession:
     sound: bytes
     encrypted_sound: bytes
 
+    @property
+    def files(self) -> dict[str, bytes]:
+        return {"recording": self.encrypted_sound, "attachment": self.attachment}
+
 
 def hold_session(secretary: Official, cell_id: str, title: str) -> HeldSession:
     server = secretary.server

@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_state_machine_as_test
 
 from server.recordings.retention import destruction
+from tests.server.communes.model import Session
 from tests.server.communes.province import Province
 from tests.server.communes.rules import Communes, draw_step
 
@@ -22,18 +23,25 @@ HISTORIES = {
         ("bring_back", "An", "A1", "administrator", True),
         ("reset", "An", "B1"),
     ],
-    "a restore revives an expelled member and a lost phone": [
+    "a restore revives an expelled member and a lost phone, and lifts restrictions": [
         ("expel", "An", "A1"),
         ("reset", "Bình", "B1"),
-        ("restore", "cells", True, True),
+        ("suspend", "B2"),
+        ("hold", "cells", Session("A1", 0), "attachment"),
+        ("restore_damaged", "cells", Session("B1", 0), "recording"),
     ],
-    "a restored committee lacks a recording": [
+    "a restored committee lacks a recording, an officer's role, an assignment and a hold": [
         ("report", "B2"),
-        ("restore", "committee", True, True),
-    ],
-    "a restore takes the role from a merged commune's officer": [
         ("merge",),
-        ("restore", "committee", True, True),
+        ("assign", "B1"),
+        ("hold", "committee", Session("A1", 0), "recording"),
+        ("destroy", "cells", Session("A1", 0), "recording", True),
+    ],
+    "pruning ruins an unreadable backup, and deletes one newer than the restored": [
+        ("destroy", "cells", Session("A1", 0), "attachment", False),
+        ("back_up", "cells", "unreadable"),
+        ("restore", "cells", False, True, True),
+        ("back_up", "cells", "intact"),
     ],
 }
 
