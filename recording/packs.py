@@ -8,16 +8,17 @@ first and at the packs afterwards therefore needs no lock. All functions block.
 """
 
 import hashlib
+import io
 import os
 import secrets
 import struct
 import time
 import zipfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
-from typing import NamedTuple
+from typing import BinaryIO, NamedTuple
 
 FOLDER = "packs"
 _SIGNATURE = b"PK\x03\x04"
@@ -72,12 +73,25 @@ def pack(folder: Path, digests: Mapping[str, str]) -> None:
         (folder / name).unlink(missing_ok=True)
 
 
-def _write(folder: Path, digests: Mapping[str, str]) -> set[str]:
-    """Writes a pack, and returns the names that were read back from it intact."""
-    numbers = (entry.name.partition("-")[0] for entry in _entries(folder))
+def next_name(names: Iterable[str]) -> str:
+    """Returns the name for a pack that is newer than those named."""
+    numbers = (name.partition("-")[0] for name in names)
     number = 1 + max(map(int, filter(str.isdecimal, numbers)), default=0)
     # The random part keeps two writers, and a pack that returns from a backup, apart.
-    target = folder / FOLDER / f"{number:05}-{secrets.token_hex(4)}.zip"
+    return f"{number:05}-{secrets.token_hex(4)}.zip"
+
+
+def to_bytes(files: Mapping[str, bytes]) -> bytes:
+    """Builds a pack in memory."""
+    with zipfile.ZipFile(file := io.BytesIO(), "w") as archive:
+        for name, data in files.items():
+            archive.writestr(zipfile.ZipInfo(name), data)
+    return file.getvalue()
+
+
+def _write(folder: Path, digests: Mapping[str, str]) -> set[str]:
+    """Writes a pack, and returns the names that were read back from it intact."""
+    target = folder / FOLDER / next_name(entry.name for entry in _entries(folder))
     partial = target.with_name(f".{target.name}.partial")
     try:
         with zipfile.ZipFile(partial, "x") as archive:
@@ -130,32 +144,37 @@ def _index(versions: tuple[tuple[str, int, int], ...], _minute: float) -> dict[s
 
 def _members_of(path: Path) -> dict[str, Member]:
     """Lists a pack by its directory or, if that does not add up, by its members' own headers."""
+    with path.open("rb") as file:
+        return read_directory(path, file) or dict(scan(path, file))
+
+
+def read_directory(path: Path, file: BinaryIO, skipped: int = 0) -> dict[str, Member]:
+    """Lists a pack whose first `skipped` bytes `file` lacks. Empty if that does not add up."""
     with (
         suppress(zipfile.BadZipFile, NotImplementedError, ValueError),
-        zipfile.ZipFile(path) as archive,
+        zipfile.ZipFile(file) as archive,
     ):
         listed, end = {}, 0
         for info in archive.infolist():
             start = end + _HEADER.size + len(info.filename)
             listed[info.filename] = Member(path, start, info.file_size)
             end = start + info.file_size
-        if end == archive.start_dir:
+        if end == skipped + archive.start_dir:
             return listed
-    return dict(_scan(path))
+    return {}
 
 
-def _scan(path: Path) -> Iterator[tuple[str, Member]]:
-    with path.open("rb") as file:
-        at, end = 0, os.fstat(file.fileno()).st_size
-        while len(block := os.pread(file.fileno(), 4096, at)) >= _HEADER.size:
-            stored, size, name_length, extra_length = _HEADER.unpack_from(block)
-            start = at + _HEADER.size + name_length + extra_length
-            if block.startswith(_SIGNATURE) and stored == size and start + size <= end:
-                yield (
-                    block[_HEADER.size :][:name_length].decode("latin-1"),
-                    Member(path, start, size),
-                )
-                at = start + size
-            else:
-                found = block.find(_SIGNATURE, 1)
-                at += found if found > 0 else len(block) - len(_SIGNATURE)
+def scan(path: Path, file: BinaryIO) -> Iterator[tuple[str, Member]]:
+    """Lists a pack by its members' own headers."""
+    at, end = 0, file.seek(0, os.SEEK_END)
+    file.seek(at)
+    while len(block := file.read(4096)) >= _HEADER.size:
+        stored, size, name_length, extra_length = _HEADER.unpack_from(block)
+        start = at + _HEADER.size + name_length + extra_length
+        if block.startswith(_SIGNATURE) and stored == size and start + size <= end:
+            yield block[_HEADER.size :][:name_length].decode("latin-1"), Member(path, start, size)
+            at = start + size
+        else:
+            found = block.find(_SIGNATURE, 1)
+            at += found if found > 0 else len(block) - len(_SIGNATURE)
+        file.seek(at)

@@ -31,7 +31,7 @@ from server.store.core import Blobs, BlobStream
 from signaling.shared.tasks import spawn
 
 if TYPE_CHECKING:
-    from obstore import GetResult, PutMode
+    from obstore import GetResult, ObjectMeta, PutMode
     from obstore.store import ClientConfig
 
 # Names are ours (`document/<id>`), never a person's text.
@@ -267,9 +267,31 @@ class S3Blobs:
                 await obstore.delete_async(self.store, [entry["path"] for entry in page])
 
     async def list_folder(self, folder: str) -> list[str]:
+        return [entry["path"] for entry in await self.list_objects(folder)]
+
+    async def list_objects(self, folder: str) -> list["ObjectMeta"]:
         with translate_s3_errors(folder):
             entries = await obstore.list(self.store, folder).collect_async()
-        return [entry["path"] for entry in entries if NAME.fullmatch(entry["path"])]
+        return [entry for entry in entries if NAME.fullmatch(entry["path"])]
+
+    async def get_range(self, name: str, start: int, length: int) -> bytes:
+        if not length:
+            return b""
+        with translate_s3_errors(validate_name(name)):
+            return bytes(
+                await obstore.get_range_async(self.store, name, start=start, length=length)
+            )
+
+    async def delete_many(self, names: list[str]) -> None:
+        if names:
+            with translate_s3_errors(names[0]):
+                await obstore.delete_async(self.store, list(map(validate_name, names)))
+
+    async def assigns_versions(self) -> bool:
+        """Writes an object, and returns whether the bucket gave it a version."""
+        with translate_s3_errors(PROBE):
+            written = await obstore.put_async(self.store, PROBE, b"\n")
+        return written["version"] not in (None, "", "null")
 
     async def get(self, name: str) -> bytes:
         with translate_s3_errors(validate_name(name)):

@@ -19,6 +19,7 @@ from cryptography import x509
 
 from server.base import machine
 from server.base.confined.runner import MachineFault, isolation_fault
+from server.base.errors import Unavailable
 from server.base.machine import format_size
 from server.base.settings.signatures import SigningSettings
 from server.base.texts import say
@@ -30,7 +31,7 @@ from server.documents.papers.office_formats import Kind
 from server.documents.signatures.trust_files import ALLOW_SHA1
 from server.gateway.prompts import prompts_folder, unrecorded_prompts, voice_fault
 from server.ops.alarm_texts import describe_alarm, describe_code
-from server.ops.backup.backup import MIN_LENGTH
+from server.ops.backup.backup import MIN_LENGTH, stores_left_out
 from server.ops.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
 from server.ops.gateway import gateway_faults, port_faults
 from server.ops.launch import FORBIDDEN, Plan, port_problems
@@ -46,6 +47,7 @@ from server.ops.tls.certificates import ServedCertificate, inspect_certificate, 
 from server.ops.tls.connection_errors import Unreachable
 from server.recordings.storage.disk_space import PER_PERSON_MINUTE
 from server.session.law.recording import MIN_DISK_FREE
+from server.store.blobs import BlobMissing, S3Blobs, local_folder, translate_s3_errors
 from signaling.client.localhost import local_address
 from signaling.config import SOCKET_BUFFER
 
@@ -271,6 +273,18 @@ def check_backups(config: Config) -> Iterator[CheckResult]:
             yield run_with_timeout(ANSWERS, partial(check_path, path, user))
         except TimeoutError:
             yield fault("disk_silent", path=path)
+    for url, sentence in stores_left_out(config):
+        versioning = "" if local_folder(url) else f" {asyncio.run(_describe_versioning(url))}"
+        yield CheckResult(NOTE, sentence + versioning)
+
+
+async def _describe_versioning(url: str) -> str:
+    try:
+        with translate_s3_errors(url):
+            versioned = await S3Blobs(url, ANSWERS).assigns_versions()
+    except (Unavailable, BlobMissing):
+        return say("left_out.unknown")
+    return say("left_out.versioned" if versioned else "left_out.unversioned")
 
 
 def _folder(folder: Path, user: str) -> CheckResult:

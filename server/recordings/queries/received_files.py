@@ -85,6 +85,13 @@ def sessions(conn: Connection, peer_id: str, before: datetime) -> Sequence[str]:
     return sorted(set(conn.scalars(query)))  # for DISTINCT, SQLite would read every file's row
 
 
+def last_arrivals(conn: Connection, since: datetime) -> dict[tuple[str, str], datetime]:
+    """Returns when a recording's last file was stored, by peer and session, if after `since`."""
+    query = select(*handed_file.c["peer_id", "session_id", "kept_at"])
+    rows = conn.execute(query.where(handed_file.c.kept_at > since).order_by(handed_file.c.kept_at))
+    return {(row.peer_id, row.session_id): row.kept_at for row in rows}
+
+
 def mark_stored(conn: Connection, peer_id: str, session_id: str, file: File, now: datetime) -> None:
     """Marks a recording file as stored here, whether or not it was requested."""
     before = get_file(conn, peer_id, session_id, file.name)

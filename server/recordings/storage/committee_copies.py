@@ -8,6 +8,7 @@ import structlog
 from server.base.errors import Unavailable
 from server.recordings.queries import received_files
 from server.recordings.queries.received_files import File
+from server.recordings.storage.bucket_packs import read_segment
 from server.store.archive import retention
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
@@ -47,7 +48,7 @@ async def read_replica(
     if known is None or not (known.kept_at or known.damaged_at) or known.sha256 != sha256:
         return None
     try:
-        data = await services.blobs.get(_blob(row.session_id, sha256))
+        data = await read_segment(services.blobs, _blob(row.session_id, sha256))
     except BlobMissing:
         data = b""
     if await asyncio.to_thread(digest_of, data) == sha256:

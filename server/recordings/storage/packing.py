@@ -8,17 +8,18 @@ import os
 import shutil
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from datetime import timedelta
+from datetime import datetime, timedelta
 from pathlib import Path
 
 from recording import packs
 from server.base.errors import NotFound
 from server.base.threads import in_long_task_pool
 from server.recordings.keys.session_keys import is_cell
-from server.recordings.storage import committee_copies
+from server.recordings.queries import received_files
+from server.recordings.storage import bucket_packs, committee_copies
 from server.recordings.storage.disk import load_manifest_index
 from server.store.archive import retention
-from server.store.blobs import local_folder, translate_os_errors
+from server.store.blobs import BlobMissing, local_folder, translate_os_errors
 from server.store.core import CoreServices
 from server.store.meeting import sessions
 
@@ -26,6 +27,7 @@ PACK_BYTES = 256 * 1024**2
 MIN_FILES = 50  # fewer are not worth a pack
 QUIET_PERIOD = timedelta(minutes=20)  # without a new file; late speech arrives for 15 minutes
 BACKED_UP_AFTER = timedelta(days=1)
+LOOK_BACK = timedelta(days=7)  # at a worker's start, for recordings that arrived in a bucket
 
 
 class SegmentPacker:
@@ -34,9 +36,12 @@ class SegmentPacker:
     def __init__(self, services: CoreServices) -> None:
         self.services = services
         self._done: dict[Path, float] = {}  # each folder's modification time when it was packed
+        self._bucket_done: datetime | None = None  # what arrived until then is packed
 
     async def run(self) -> None:
         """Packs what is due. Raises Unavailable if a folder failed, after trying the others."""
+        if not is_cell(self.services) and not local_folder(self.services.config.blob_url):
+            await self._pack_bucket()
         with translate_os_errors():
             failure = None
             for folder, changed in await in_long_task_pool(self._due, await self._folders()):
@@ -49,6 +54,39 @@ class SegmentPacker:
                     failure = error
             if failure:
                 raise failure
+
+    async def _pack_bucket(self) -> None:
+        """Packs a committee's copies in S3. A cell's uploader packs its own."""
+        quiet = self.services.clock() - QUIET_PERIOD
+        since = self._bucket_done or quiet - LOOK_BACK
+        arrivals = await self.services.database.read(received_files.last_arrivals, since)
+        for session, last in arrivals.items():
+            if last <= quiet:
+                await self._pack_copies(*session)
+        self._bucket_done = quiet
+
+    async def _pack_copies(self, peer_id: str, session_id: str) -> None:
+        read, folder = self.services.database.read, committee_copies.folder(session_id)
+        bucket = bucket_packs.bucket_folder(self.services.blobs, folder)
+        if bucket is None or len(singles := await bucket.single_names()) < MIN_FILES:
+            return
+        rows = await read(received_files.list_files, peer_id, session_id)
+        sizes = {row.sha256: row.bytes for row in rows if row.sha256 in singles}
+        for batch in bucket_packs.batches(sizes):
+            files = {}
+            for name in batch:
+                with suppress(BlobMissing):
+                    data = await bucket.store.get(f"{folder}/{name}")
+                    if await asyncio.to_thread(committee_copies.digest_of, data) == name:
+                        files[name] = data
+            if await read(retention.destroyed, session_id):
+                return
+            try:
+                await bucket.pack(files, singles)
+            finally:
+                if await read(retention.destroyed, session_id):  # meanwhile: have it wiped again
+                    again = {"wiped_at": None}
+                    await self.services.database.write(retention.change, session_id, again)
 
     async def _folders(self) -> list[Path]:
         config = self.services.config

@@ -12,6 +12,7 @@ from recording import packs
 from recording.manifest import NAME as MANIFEST
 from server.base.errors import NotFound, Unavailable
 from server.recordings.keys.session_keys import require_not_destroyed
+from server.recordings.storage.bucket_packs import read_segment
 from server.recordings.storage.disk import (
     recording_directory,
     resolve_recording_file,
@@ -72,7 +73,7 @@ async def _read_local_or_remote(services: CoreServices, session_id: str, path: P
     store, there = recording_store(services), f"{session_id}/segments/{path.name}"
     if store is not None and NAME.fullmatch(there):
         with suppress(BlobMissing):
-            return await store.get(there)
+            return await read_segment(store, there)
     raise NotFound("recording_damaged")
 
 

@@ -2,12 +2,13 @@
 
 The recorder still writes to its local folder, so no session waits for the store. Each
 upload is read back. After the recording ends it is read back again, and only then is
-the local file deleted.
+the local file deleted. In a bucket, packs then replace the single segments.
 """
 
 import asyncio
 import hashlib
 import time
+from contextlib import suppress
 from pathlib import Path
 
 import structlog
@@ -17,7 +18,7 @@ from recording.manifest import NAME as MANIFEST
 from recording.manifest import Record
 from server.base.errors import NotFound, Unavailable
 from server.recordings.keys import session_keys
-from server.recordings.storage import segments
+from server.recordings.storage import bucket_packs, packing, segments
 from server.recordings.storage.disk import (
     load_manifest_index,
     recording_directory,
@@ -95,6 +96,11 @@ class SegmentUploader:
                 await _upload(store, f"{session_id}/{name}", folder / name)
             self._listed_at[session_id] = time.monotonic()
         until = time.monotonic() + TIME_SLICE
+        bucket = bucket_packs.bucket_folder(store, f"{session_id}/segments")
+        if ended and bucket and len(left) >= packing.MIN_FILES:
+            if not await _upload_packs(bucket, left, moved, until):
+                return
+            left = [(path, record) for path, record in left if path.name not in moved]
         for at in range(0, len(left), CONCURRENT_UPLOADS):
             batch = left[at : at + CONCURRENT_UPLOADS]
             uploads = (_segment(store, session_id, *pair, ended) for pair in batch)
@@ -130,6 +136,39 @@ def _local_segments(folder: Path, since: int | None, moved: set[str]) -> list[tu
     )
     packed = packs.members(folder / "segments")
     return [(path, record) for path, record in paths if path.name in packed or path.is_file()]
+
+
+async def _upload_packs(
+    bucket: bucket_packs.BucketFolder,
+    left: list[tuple[Path, Record]],
+    moved: set[str],
+    until: float,
+) -> bool:
+    """Moves the intact segments into packs and adds them to `moved`. False if time ran out."""
+    folder, records = left[0][0].parent, {path.name: record for path, record in left}
+
+    def read_intact(names: list[str]) -> dict[str, bytes]:
+        files = {}
+        for name in names:
+            with suppress(FileNotFoundError):
+                data = packs.read_file(folder / name)
+                if hashlib.sha256(data).hexdigest() == records[name]["sha256"]:
+                    files[name] = data
+        return files
+
+    def delete(names: list[str]) -> None:
+        for name in names:
+            (folder / name).unlink(missing_ok=True)
+
+    singles = await bucket.single_names()
+    for batch in bucket_packs.batches({name: row["bytes"] for name, row in records.items()}):
+        if files := await asyncio.to_thread(read_intact, batch):
+            await bucket.pack(files, singles)
+            await asyncio.to_thread(delete, list(files))
+            moved.update(files)
+            if time.monotonic() > until:
+                return False
+    return True
 
 
 async def _segment(store: Blobs, session_id: str, path: Path, record: Record, ended: bool) -> bool:
