@@ -50,7 +50,7 @@ async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> Non
     await secrets.erase_older(database, now - LEFTOVER_AGE)
     with suppress(Conflict):
         await database.write(_drop_uncounted, now)
-        for session_id in await database.read(_past_their_term, now):
+        for session_id in await database.read(ballots_past_their_term, now):
             with suppress(Conflict, PeerUnavailable):
                 await require_no_committee_hold(services, client, session_id)
                 await database.write(_destroy, session_id, now)
@@ -62,7 +62,7 @@ def _drop_uncounted(conn: Connection, now: datetime) -> None:
     ballots.drop_uncounted(conn, now - LEFTOVER_AGE)
 
 
-def _past_their_term(conn: Connection, now: datetime) -> list[str]:
+def ballots_past_their_term(conn: Connection, now: datetime) -> list[str]:
     today = now.astimezone(VIETNAM).date()
     return [
         id_

@@ -6,7 +6,7 @@ It gives a session's title only where the audit log or a notice shows it to admi
 from collections.abc import Iterator
 from datetime import datetime
 
-from server.archive.jobs import _past_their_term as ballots_past_their_term
+from server.archive.jobs import ballots_past_their_term
 from server.archive.queries import get_session
 from server.base.errors import Conflict
 from server.base.model import Model
