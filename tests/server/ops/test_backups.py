@@ -541,7 +541,7 @@ def test_no_backup_is_pruned_until_the_restore_is_reviewed(tmp_path: Path, passp
     back_up(config, NIGHT + DAY)
     assert len(list(config.upkeep.backup_dir.glob("*.tar"))) == 5
 
-    confirm_review(config, NIGHT)
+    confirm_review(config, NIGHT, without_peers=True)
     back_up(config, NIGHT + 2 * DAY)
     assert len(list(config.upkeep.backup_dir.glob("*.tar"))) == 2
 
@@ -557,7 +557,7 @@ def test_backups_newer_than_the_restored_one_are_never_pruned(config: Config):
     # The restored server makes its first backups in the minute of the old server's last one.
     now = NIGHT + dt.timedelta(hours=1, seconds=20)
     take_over(config, now)
-    confirm_review(config, now)
+    confirm_review(config, now, without_peers=True)
     for seconds in range(1, 5):
         back_up(config, now + dt.timedelta(seconds=seconds), interim=True)
     summary = back_up(config, now + dt.timedelta(seconds=5))
@@ -577,7 +577,7 @@ def test_name_shows_which_of_two_backups_in_one_minute_is_later(config: Config):
 
 def test_backups_newer_than_one_that_an_earlier_release_restored_are_kept(config: Config):
     take_over(config, NIGHT - 2 * DAY)
-    confirm_review(config, NIGHT - 2 * DAY)
+    confirm_review(config, NIGHT - 2 * DAY, without_peers=True)
     back_up(config, NIGHT, interim=True)
     (newer,) = config.upkeep.backup_dir.glob("*.tar")
     with closing(Database(config.database_url)) as database:
