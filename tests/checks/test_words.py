@@ -32,8 +32,6 @@ FIXED = {
     "web/src/texts/vi/figures.ts: lead.lastHour",
     "web/src/texts/vi/room-systems.ts: status.expected",
     "catalogue: refused.peer_time",
-    "catalogue: alarm.clock_unreviewed.name",
-    "catalogue: alarm.clock_unreviewed.title",
     "catalogue: outgoing.error.night",
     "catalogue: refused.peer_code",
     "web/src/texts/vi/chair-acts.ts: button",
