@@ -21,6 +21,7 @@ def test_built_image_serves_pages_and_sound(tmp_path: Path) -> None:
     command = ["systemd-run", "--unit=image", f"--uid={image['User']}"]
     command += [f"--working-directory={image['WorkingDir']}", "env", *image["Env"]]
     with bare_machine(tmp_path, BUILD / "image") as machine:
+        machine.run("echo 127.0.0.1 localhost > /etc/hosts")  # as a container engine does
         machine.run(shlex.join(command + image["Entrypoint"] + image["Cmd"]))
         machine.until("journalctl -a -u image", lambda log: "nghe lại được tiếng của mình" in log)
         fetch = "import urllib.request as r; print(r.urlopen('http://localhost:8000').read())"
