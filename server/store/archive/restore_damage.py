@@ -1,9 +1,10 @@
 """Queries for the files that a restore could not take from its backup."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Any
 
 from sqlalchemy import Connection, select
 
@@ -32,7 +33,8 @@ def owners(conn: Connection, names: Iterable[str]) -> dict[str, Owner]:
     own = select(*session.c["starts_at", "id", "title"], cell.c.name)
     own = own.join(cell, cell.c.id == session.c.cell_id)
     received = select(*followed.c["starts_at", "session_id", "title", "cell_name", "peer_id"])
-    by_id = {row[1]: Owner(*row) for query in (own, received) for row in conn.execute(query)}
+    sessions: list[Sequence[Any]] = [*conn.execute(own), *conn.execute(received)]
+    by_id = {row[1]: Owner(*row) for row in sessions}
     for table, column in ((document, "id"), (inbox, "sha256"), (inbox_former, "sha256")):
         rows = conn.execute(select(table.c[column], table.c.session_id))
         by_id |= {key: by_id[session_id] for key, session_id in rows if session_id in by_id}
