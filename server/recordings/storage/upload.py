@@ -217,6 +217,8 @@ async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool
             if sha256 and digest != sha256:
                 log.error("recording_file_altered", file=name)
                 return False
+            if path.name in (MANIFEST, supplement.NAME):
+                await _keep_other_history(store, name, data)
             await store.put(name, data)
             if await _stored_digest(store, name) == digest:
                 return True
@@ -224,6 +226,13 @@ async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool
         raise Unavailable("storage_away") from None
     log.error("upload_lost", file=name)
     raise Unavailable("storage_away")
+
+
+async def _keep_other_history(store: Blobs, name: str, data: bytes) -> None:
+    """Copies a stored list that `data` does not continue, as after restoring an older backup."""
+    with suppress(BlobMissing):
+        if not data.startswith(stored := await store.get(name)):
+            await store.put(f"{name}.{hashlib.sha256(stored).hexdigest()[:16]}", stored)
 
 
 async def _stored_digest(store: Blobs, name: str) -> str:

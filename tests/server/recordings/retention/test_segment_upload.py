@@ -33,3 +33,14 @@ async def test_segment_stays_on_disk_until_upload_is_verified(
     stored = LocalBlobs(tmp_path / "store")
     names = await stored.list_folder(f"{SESSION}/segments")
     assert {await stored.get(name) for name in names} == set(recorded)
+
+
+async def test_restored_manifest_does_not_erase_the_longer_one(pair: Pair, tmp_path: Path) -> None:
+    cell, name = pair[0], f"{SESSION}/manifest.jsonl"
+    object.__setattr__(cell.config, "recording_url", (tmp_path / "store").as_uri())
+    await (await Taping.begun(cell)).end()
+    longer = (cell.config.recording_dir / name).read_bytes() + b"written after the backup\n"
+    await LocalBlobs(tmp_path / "store").put(name, longer)
+    await SegmentUploader(cell.services).step()
+    kept = (tmp_path / "store").glob(f"{name}.*")
+    assert [path.read_bytes() for path in kept] == [longer]
