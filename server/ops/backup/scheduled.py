@@ -8,10 +8,11 @@ import fnmatch
 import shutil
 import tarfile
 from collections.abc import Collection, Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import ExitStack, closing, contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
 
+from server.archive.queries import count_damaged
 from server.base.command_errors import explain_error
 from server.base.machine import format_size
 from server.base.texts import say
@@ -40,12 +41,15 @@ def back_up(config: Config, now: datetime, interim: bool = False) -> str:
     """
     if config.upkeep.backup_dir is None:
         raise BackupFailed(say("backup.no_folder"))
-    with closing(Database(config.database_url)) as database, _backup_lock(config):
+    with closing(Database(config.database_url)) as database, ExitStack() as locks:
+        locks.enter_context(_backup_lock(config.data_dir / ".backup"))
         row = database.write_blocking(accounts.installation_row)
         if row is None:
             raise BackupFailed(say("backup.empty"))
         database.write_blocking(gate.record_clock)
         series = _Series(config, database, config.upkeep.backup_dir, str(row.id))
+        with suppress(OSError):  # for other hosts; not every backup disk has locks
+            locks.enter_context(_backup_lock(series.folder / f".{series.name}.lock"))
         record = record_interim if interim else record_outcome
         try:
             message = series.add_interim(now) if interim else series.add(now)
@@ -69,8 +73,8 @@ def _note(conn: Connection, now: datetime) -> None:
 
 
 @contextmanager
-def _backup_lock(config: Config) -> Iterator[None]:
-    with (config.data_dir / ".backup").open("w") as file:
+def _backup_lock(path: Path) -> Iterator[None]:
+    with path.open("w") as file:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
@@ -245,7 +249,7 @@ class _Series:
 
         Otherwise returns the reasons, to append to the summary. Nothing else deletes a backup.
         """
-        used, unreadable = set[str](), []
+        used, unreadable, old = set[str](), [], set(old) - self._needed_for_repair()
         for path in self._sharing_pool():
             try:
                 listing = read_listing(path)
@@ -263,11 +267,21 @@ class _Series:
             pool.prune(used)
         return ""
 
+    def _needed_for_repair(self) -> set[Path]:
+        """While files are damaged, a backup from before the last restore may have the only copy."""
+        if not (self.takeovers and self.database.write_blocking(count_damaged)):
+            return set()
+        restored_at = max(period.restored_at for period in self.takeovers)
+        archives = [*self.made().items(), *self.made(self.interim_name).items()]
+        return {path for time, path in archives if time < restored_at}
+
     def _sharing_pool(self) -> list[Path]:
         """Returns the folder's archives, except those named after another installation's pool."""
         pools = {path.name.removesuffix("files") for path in self.folder.glob("chibo-??????-files")}
         others = tuple(pools - {f"{self.name}-"})
         paths = self.folder.iterdir()  # `glob` would take an unreadable folder for an empty one
         return [
-            path for path in paths if path.suffix == ".tar" and not path.name.startswith(others)
+            path
+            for path in paths
+            if path.suffix in (".tar", ".damaged") and not path.name.startswith(others)
         ]

@@ -1,6 +1,7 @@
 """Scheduled and interim backups, their retention, and restoring backups of old releases."""
 
 import datetime as dt
+import fcntl
 import hashlib
 import os
 import shutil
@@ -13,6 +14,7 @@ import pytest
 from sqlalchemy import select, text
 
 from recording import packs
+from server.archive.queries import record_fixity_check
 from server.base.keys import KeysUnusable, create_key_files, new_id
 from server.base.times import VIETNAM
 from server.cli import main
@@ -441,8 +443,34 @@ def test_truncated_old_backup_fails_one_run_and_is_renamed_damaged(
     os.truncate(cut, 100_000)
     with pytest.raises(BackupFailed, match=cut.stem):
         back_up(config, NIGHT + 2 * DAY)
+    (only_in_cut := next(folder.glob("*-files")) / ("0" * 64)).touch()
     assert "đang giữ 3 bản" in back_up(config, NIGHT + 3 * DAY)
-    assert cut.with_suffix(".damaged").exists()
+    assert only_in_cut.exists()
+    cut.with_suffix(".damaged").unlink()
+    back_up(config, NIGHT + 4 * DAY)
+    assert not only_in_cut.exists()
+
+
+def test_backups_from_before_a_restore_stay_while_files_are_damaged(config: Config) -> None:
+    hour = dt.timedelta(hours=1)
+    back_up(config, NIGHT)
+    [first] = config.upkeep.backup_dir.glob("*.tar")
+    with closing(Database(config.database_url)) as database:
+        restore = restores.Restore(NIGHT + hour, NIGHT + 2 * hour)
+        database.write_blocking(restores.append, restores.TAKEOVERS, restore)
+        for hours, faults in ((3, ["Thiếu tệp"]), (4, [])):
+            database.write_blocking(record_fixity_check, HELD, 1, faults, NIGHT)
+            back_up(config, NIGHT + hours * hour)
+            assert first.exists() == bool(faults)
+
+
+def test_backup_is_refused_while_another_host_writes_to_the_folder(config: Config) -> None:
+    config.upkeep.backup_dir.mkdir()
+    back_up(config, NIGHT)
+    with next(config.upkeep.backup_dir.glob(".*.lock")).open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        with pytest.raises(BackupFailed, match="lần sao lưu khác"):
+            back_up(config, NIGHT + DAY)
 
 
 def test_backup_succeeds_beside_archive_made_by_newer_release(
