@@ -9,10 +9,13 @@ from contextlib import contextmanager, suppress
 from typing import Any
 
 from recording.manifest import NAME as MANIFEST
+from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.documents.reports.bundle import PackageUnusable, unpack_report
-from server.federation.outbox import Kind, Message, Peer
+from server.federation.cell.formats import exchange_formats
+from server.federation.outbox import Kind, Message, Peer, RetryLater
 from server.federation.protocol.client import PeerRefused
+from server.federation.protocol.formats import ACCESS_REVOCATIONS
 from server.federation.queries import holdings
 from server.federation.replication import LONGEST_RETRY_DELAY, Link
 from server.meeting.convening.page_images import render_attachment
@@ -97,6 +100,12 @@ async def _fetch_recording(link: Link, session_id: str) -> None:
     services, read = link.services, link.services.database.read
     if await read(restores.is_recording_lost, session_id):  # LOST_RECORDINGS fetches all of it
         return
+    if not await read(retention.destroyed, session_id):
+        with _unless_gone():
+            await deposit(services, link.client, link.peer, session_id)  # which returns the key
+    # The route below came in the same release as that format.
+    if (await exchange_formats(services, link.client, link.peer)).lacks(ACCESS_REVOCATIONS):
+        raise RetryLater(say("recovery.recording_needs_upgrade"))
     held = await link.get(f"{recordings.PATH}/{session_id}", HeldRecording)
     folder, manifest = LocalBlobs(services.config.recording_dir), f"{session_id}/{MANIFEST}"
     if held.manifest and not await in_thread_pool((folder.folder / manifest).exists):
@@ -105,7 +114,6 @@ async def _fetch_recording(link: Link, session_id: str) -> None:
         await folder.put(manifest, held.manifest.encode())
     if await read(retention.destroyed, session_id):
         return
-    await deposit(services, link.client, link.peer, session_id)  # which returns the key
     try:
         await recordings.fetch_segments(link, session_id, held)
     finally:  # the new files are moved to the store, or wiped if it was destroyed meanwhile
