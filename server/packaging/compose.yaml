@@ -16,7 +16,7 @@ services:
     build:
       context: ../..
       dockerfile: server/packaging/Dockerfile
-    entrypoint: [sh, -c, 'umask 077 && printenv PASSPHRASE > /etc/chibo/passphrase && unset PASSPHRASE && exec chibo "$$@"', chibo]
+    entrypoint: [sh, -c, 'umask 077 && { [ -z "$$PASSPHRASE" ] || printenv PASSPHRASE > /etc/chibo/passphrase; } && unset PASSPHRASE && exec chibo "$$@"', chibo]
     command: [serve]
     depends_on:
       postgres: { condition: service_healthy }
