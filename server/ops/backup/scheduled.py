@@ -269,7 +269,7 @@ class _Series:
 
     def _needed_for_repair(self) -> set[Path]:
         """While files are damaged, a backup from before the last restore may have the only copy."""
-        if not (self.takeovers and self.database.write_blocking(count_damaged)):
+        if not self.takeovers or not self.database.write_blocking(count_damaged):
             return set()
         restored_at = max(period.restored_at for period in self.takeovers)
         archives = [*self.made().items(), *self.made(self.interim_name).items()]
