@@ -20,8 +20,8 @@ from server.federation.peers.key_rotation import key_rotation_kind
 from server.federation.protocol.client import PeerClient
 from server.federation.replication import Link, outbox_kind
 from server.ops.fleet.reporting import health_kind
-from server.ops.recovery.damaged_files import damaged_files_kind
 from server.ops.recovery.outbox import Recovery
+from server.ops.recovery.refetch_files import damaged_files_kind
 from server.ops.recovery.revocations import access_check_kind
 from server.recordings.cell.handover import RecordingSender
 from server.recordings.cell.key_escrow import audit_key_kind

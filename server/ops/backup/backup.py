@@ -31,7 +31,6 @@ from server.base.texts import say
 from server.config import Config
 from server.documents.signatures.trust_files import FILE_SUFFIXES
 from server.federation.queries import receipts
-from server.ops.backup.damage import LIST_FILE, record_damage
 from server.ops.backup.dumps import check_database_copy, copy_database, restore_database
 from server.ops.backup.neighbours import describe_neighbours
 from server.ops.backup.pool import BackupPool, HashingReader, file_sha256
@@ -51,6 +50,7 @@ from server.ops.backup.reader import (
 )
 from server.ops.backup.restored_copy import mark_copy
 from server.ops.backup.schedule import record_outcome
+from server.ops.backup.unrestored_files import LIST_FILE, record_damage
 from server.ops.settings_file import BadSettings, decode_text
 from server.store.blobs import local_folder
 from server.store.database import Database

@@ -20,8 +20,8 @@ from server.config import Config
 from server.recordings.queries import received_files
 from server.recordings.storage import committee_copies
 from server.store import key_values
-from server.store.archive import restore_damage, retention, stored_files
-from server.store.archive.restore_damage import Owner
+from server.store.archive import file_owners, retention, stored_files
+from server.store.archive.file_owners import Owner
 from server.store.blobs import local_folder
 from server.store.database import Connection
 from server.store.federation import verdicts
@@ -41,7 +41,7 @@ def record_damage(
     conn: Connection, config: Config, damaged: Mapping[str, str], now: datetime
 ) -> list[str]:
     """Takes the files' hashes by their names in the backup. Returns a line for each session."""
-    owners = restore_damage.owners(conn, damaged)
+    owners = file_owners.owners(conn, damaged)
     groups = defaultdict[Owner | None, dict[str, str]](dict)
     for name, digest in damaged.items():
         groups[owners.get(name)][name] = digest
@@ -95,7 +95,7 @@ def _record(conn: Connection, session_id: str, files: Mapping[str, str], now: da
 
 
 def _ask_committee(conn: Connection, owner: Owner, files: Mapping[str, str], now: datetime) -> None:
-    key = restore_damage.TO_FETCH + owner.session_id
+    key = file_owners.TO_FETCH + owner.session_id
     wanted, _ = key_values.get(conn, key) or ({"blobs": {}, "recording": False}, now)
     blobs = wanted["blobs"] | _inventoried(files)
     recording = wanted["recording"] or "recordings" in map(_folder, files)

@@ -26,7 +26,7 @@ from server.recordings.committee.handover import HeldRecording
 from server.recordings.statements import enrolled_key
 from server.store import key_values
 from server.store.archive import retention
-from server.store.archive.restore_damage import TO_FETCH
+from server.store.archive.file_owners import TO_FETCH
 from server.store.attachment_blobs import file_blob
 from server.store.blob_inventory import repair
 from server.store.blobs import BlobMissing, LocalBlobs
