@@ -152,8 +152,7 @@ class Config:
         config = cls(
             data_dir=data,
             keys_dir=read.path("CHIBO_KEYS", data / "keys"),
-            database_url=read.secret("CHIBO_DATABASE_URL")
-            or f"sqlite:///{quote(str(data))}/chibo.db",
+            database_url=read.secret("CHIBO_DATABASE_URL") or sqlite_url(data / "chibo.db"),
             blob_url=read.text("CHIBO_BLOB_URL") or (data / "blobs").as_uri(),
             host=host,
             port=port,
@@ -349,3 +348,7 @@ def web_folder(read: SettingsReader) -> Path:
 
 def settings_reader(env: Mapping[str, str]) -> SettingsReader:
     return SettingsReader(env, unreadable=partial(say, "config.secret_file"))
+
+
+def sqlite_url(file: Path) -> str:
+    return f"sqlite:///{quote(str(file))}"

@@ -2,14 +2,13 @@
 
 from contextlib import closing, suppress
 from pathlib import Path
-from urllib.parse import quote
 
 from sqlalchemy import make_url
 
 from server.base.errors import Unavailable
 from server.base.keys import FILES, Keyring, KeysUnusable, write_secret
 from server.base.texts import say
-from server.config import Config
+from server.config import Config, sqlite_url
 from server.store.accounts import accounts
 from server.store.database import (
     Connection,
@@ -71,7 +70,7 @@ def require_unused_keys(config: Config) -> None:
     place = without_password(make_url(config.database_url))
     used = _read_id(config.keys_dir / USED) == ours
     if file := _other_sqlite_file(config):  # the only sign that earlier releases left
-        with closing(Database(f"sqlite:///{quote(str(file))}")) as other:
+        with closing(Database(sqlite_url(file))) as other:
             if _read_registered_id(other) == ours:
                 if not moved_marker(file).exists():
                     raise WrongDatabase(say("move.not_moved", place=place, file=file))

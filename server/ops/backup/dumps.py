@@ -7,11 +7,10 @@ import sqlite3
 import subprocess
 from contextlib import closing
 from pathlib import Path
-from urllib.parse import quote
 
 from server.base.command_errors import explain_error
 from server.base.texts import say
-from server.config import Config
+from server.config import Config, sqlite_url
 from server.ops.backup.queries import check_integrity
 from server.ops.backup.reader import BackupFailed, write_file
 from server.secret_ballots.tables import box_secret
@@ -108,7 +107,7 @@ def _restore_into_postgres(copy: Path, address: str) -> None:
     """Upgrades an SQLite copy in place and transfers it. A failure leaves the target empty."""
     from server.store import transfer  # loads PostgreSQL's driver
 
-    with closing(Database(f"sqlite:///{quote(str(copy))}")) as database:
+    with closing(Database(sqlite_url(copy))) as database:
         upgrade(database)
         try:
             with (
@@ -149,6 +148,6 @@ def check_database_copy(copy: Path) -> None:
     if copy.suffix != ".db":
         _call("pg_restore", [f"--file={os.devnull}", str(copy)], {})
         return
-    with closing(Database(f"sqlite:///{copy}")) as database:
+    with closing(Database(sqlite_url(copy))) as database:
         if damage := database.write_blocking(check_integrity):
             raise BackupFailed(say("backup.damaged", what=damage))

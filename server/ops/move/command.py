@@ -10,11 +10,10 @@ from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, closing, contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
-from urllib.parse import quote
 
 from server.base import machine
 from server.base.texts import say
-from server.config import Config
+from server.config import Config, sqlite_url
 from server.ops import settings_file
 from server.ops.backup.queries import check_logs
 from server.ops.queries import heartbeats
@@ -56,7 +55,7 @@ def move_database(
     Config.load({**env, SETTING: address, FILE_SETTING: ""}, at_work=False)
     source_url = config.database_url
     if source_url == address:
-        source_url = f"sqlite:///{quote(str(default_sqlite_file(config)))}"
+        source_url = sqlite_url(default_sqlite_file(config))
     elif not source_url.startswith("sqlite:"):
         raise TransferFailed(say("move.other_target"))
     user = machine.service_user(config.data_dir)
