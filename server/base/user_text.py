@@ -6,7 +6,7 @@ release or an earlier one, must pass through them unchanged.
 
 import re
 import unicodedata
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import groupby
 from typing import Annotated
 
@@ -169,6 +169,10 @@ def shorten(text: str, limit: int, keep_end: int = 0) -> str:
 def shorten_name(name: str, limit: int) -> str:
     """Shortens a name in the middle, because names of related files differ at the end."""
     return shorten(name, limit, keep_end=limit // 3)
+
+
+def shorten_list(names: Sequence[str], most: int) -> str:
+    return ", ".join([*names[:most], "…"] if names[most:] else names)
 
 
 def distinct_name(name: str, taken: Iterable[str], limit: int) -> str:

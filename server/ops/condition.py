@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
+from server.base.user_text import shorten_list
 from server.session.law.recording import MIN_DISK_FREE  # below it no session opens
 
 DISK_LOW = 10 * 1024**3  # bytes: a long session with twenty-five cameras
@@ -171,7 +172,7 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
     if health.newer_cells:
         alarms.append(Alarm("cell_newer", params={"names": ", ".join(health.newer_cells)}))
     if silent := health.silent_peers:
-        names = ", ".join(silent[:NAMED_PEERS]) + ("…" if silent[NAMED_PEERS:] else "")
+        names = shorten_list(silent, NAMED_PEERS)
         alarms.append(Alarm("peers_silent", params={"count": len(silent), "names": names}))
     if health.clock_jumped and now - health.clock_jumped[0] < CLOCK_REMEMBERED:
         alarms.append(Alarm("clock_jumped", params={"seconds": round(health.clock_jumped[1])}))

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from server.base.texts import say
 from server.base.times import hour_vi
+from server.base.user_text import shorten_list
 from server.ops.backup.reader import BackupFailed, open_archive
 
 MAX_NAMED = 5
@@ -29,7 +30,7 @@ def describe_neighbours(source: Path, newer_than: datetime | None = None) -> lis
     dated = [f"{name} ({hour_vi(time)})" for time, name in sorted(made, reverse=True)]
     lists = {"restore.newer" if newer_than else "restore.others": dated}
     return [
-        say(text, files=", ".join(names[:MAX_NAMED]) + (", …" if names[MAX_NAMED:] else ""))
+        say(text, files=shorten_list(names, MAX_NAMED))
         for text, names in (lists | {"restore.unreadable": unreadable}).items()
         if names
     ]

@@ -15,7 +15,7 @@ from recording.manifest import NAME as MANIFEST
 from server.archive import queries as archive
 from server.base.texts import say
 from server.base.times import hour_vi
-from server.base.user_text import one_line
+from server.base.user_text import one_line, shorten_list
 from server.config import Config
 from server.recordings.queries import received_files
 from server.recordings.storage import committee_copies
@@ -79,7 +79,7 @@ def _describe(names: Collection[str]) -> Iterator[str]:
     for name in names:
         by_kind[_KINDS.get(_folder(name), "other")].append(name)
     for kind, files in by_kind.items():
-        named = ", ".join(files[:MAX_NAMED]) + (", …" if files[MAX_NAMED:] else "")
+        named = shorten_list(files, MAX_NAMED)
         yield say("restore.files", kind=say(f"restore.kind.{kind}"), count=len(files), names=named)
 
 
