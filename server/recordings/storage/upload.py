@@ -212,15 +212,17 @@ async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool
     digest = hashlib.sha256(data).hexdigest()
     try:
         async with asyncio.timeout(UPLOAD_TIMEOUT * max(1, len(data) / TIMEOUT_UNIT)):
-            if await _stored_digest(store, name) == (sha256 or digest):
+            stored = await _stored(store, name)
+            if stored is not None and hashlib.sha256(stored).hexdigest() == (sha256 or digest):
                 return True
             if sha256 and digest != sha256:
                 log.error("recording_file_altered", file=name)
                 return False
-            if path.name in (MANIFEST, supplement.NAME):
-                await _keep_other_history(store, name, data)
+            if stored and path.name in (MANIFEST, supplement.NAME) and not data.startswith(stored):
+                # After restoring an older backup, the store may have the only full list.
+                await store.put(f"{name}.{hashlib.sha256(stored).hexdigest()[:16]}", stored)
             await store.put(name, data)
-            if await _stored_digest(store, name) == digest:
+            if await _stored(store, name) == data:
                 return True
     except TimeoutError:
         raise Unavailable("storage_away") from None
@@ -228,15 +230,8 @@ async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool
     raise Unavailable("storage_away")
 
 
-async def _keep_other_history(store: Blobs, name: str, data: bytes) -> None:
-    """Copies a stored list that `data` does not continue, as after restoring an older backup."""
-    with suppress(BlobMissing):
-        if not data.startswith(stored := await store.get(name)):
-            await store.put(f"{name}.{hashlib.sha256(stored).hexdigest()[:16]}", stored)
-
-
-async def _stored_digest(store: Blobs, name: str) -> str:
+async def _stored(store: Blobs, name: str) -> bytes | None:
     try:
-        return hashlib.sha256(await store.get(name)).hexdigest()
+        return await store.get(name)
     except BlobMissing:
-        return ""
+        return None
