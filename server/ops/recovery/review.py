@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from datetime import datetime
 
 from server.archive.jobs import ballots_past_their_term
-from server.archive.queries import get_session
+from server.archive.queries import damaged, get_session
 from server.base.errors import Conflict
 from server.base.model import Model
 from server.base.texts import say
@@ -127,6 +127,8 @@ def _losses(conn: Connection, restore: Restore) -> Iterator[str]:
             yield say("recovery.failed", titles="; ".join(answer.failed))
         if answer.unreported:
             yield say("recovery.unreported", titles="; ".join(answer.unreported))
+    if names := [f"{row.cell_name}, {date_vi(row.meets_at)}" for row in damaged(conn)]:
+        yield say("restore_review.damaged", names="; ".join(names))
     if revocations.omits_card_codes(conn, restore.backup_at):
         yield say("restore_review.card_codes")
 

@@ -4,12 +4,15 @@ import tarfile
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
 from server.archive import queries
 from server.archive.fixity import SessionFixityCheck
 from server.archive.fixity_job import CHECK_REQUESTED_KEY, run_due_fixity_checks
+from server.federation.cell import formats
+from server.ops.recovery import review
 from server.recordings.committee import received
 from server.recordings.storage import packing
 from server.store import key_values
@@ -38,6 +41,11 @@ async def restore_damaged(site: Installation, *parts: str) -> dict[Path, bytes]:
     received._index_cache.clear()  # as in a new process
     assert await site.services.database.read(queries.count_damaged)
     return originals
+
+
+async def review_text(site: Installation) -> str:
+    kind, now = site.config.installation_kind, datetime.now(UTC)
+    return review.as_text(await site.services.database.read(review.load, kind, now))
 
 
 async def faults(site: Installation) -> list[str]:
@@ -73,6 +81,7 @@ async def test_recording_comes_back_with_manifest_and_key_and_alarm_ends(pair: P
     heard = await sound(site)
     parts = "TR_mic", "blobs/recording/", "manifest", "key.age", "handed.age", "statements/"
     assert len(await restore_damaged(site, *parts)) >= 4
+    assert "tệp hỏng" in await review_text(site)
     await settle(pair[0])
     await pair[1 - side].stop()
     assert await sound(site) == heard != []
@@ -80,6 +89,7 @@ async def test_recording_comes_back_with_manifest_and_key_and_alarm_ends(pair: P
     await site.services.database.write(key_values.put, CHECK_REQUESTED_KEY, {}, datetime.now(UTC))
     await run_due_fixity_checks(site.services)
     assert await site.services.database.read(queries.count_damaged) == 0
+    assert "tệp hỏng" not in await review_text(site)
 
 
 @BOTH_SIDES
@@ -104,3 +114,17 @@ async def test_segment_that_committee_never_had_stays_a_fault(pair: Pair):
     await settle(pair[0])
     (fault,) = await faults(pair[0])
     assert "TR_cam5" in fault
+
+
+@pytest.mark.slow(slice=11)
+async def test_recording_is_asked_for_until_an_older_committee_is_upgraded(pair: Pair):
+    await retention.reported(pair)
+    await settle(pair[0])
+    heard = await sound(pair[0])
+    await restore_damaged(pair[0], "TR_mic")
+    older = patch.object(formats, "PATH", "/api/peer/unknown")
+    with older, pytest.raises(AssertionError, match="damaged_files"):
+        await settle(pair[0])
+    await settle(pair[0])
+    await pair[1].stop()
+    assert await sound(pair[0]) == heard != []
