@@ -19,7 +19,12 @@ def processor_seconds(pid: int) -> float:
     """Returns the CPU time of the process tree, including children that have exited."""
     total = 0
     for process_id in tree(pid):
-        fields = Path(f"/proc/{process_id}/stat").read_text().rpartition(")")[2].split()
+        try:
+            fields = Path(f"/proc/{process_id}/stat").read_text().rpartition(")")[2].split()
+        except (FileNotFoundError, ProcessLookupError):
+            if process_id == pid:
+                raise
+            return processor_seconds(pid)  # the child's time has moved to its parent
         total += sum(int(ticks) for ticks in fields[11:15])
     return total / TICKS
 
