@@ -28,7 +28,7 @@ test('a long vote plays its start and its result, with an incident between them'
 });
 
 test('an incident within a short vote does not cut off the result', () => {
-  expect(played([0, 45], [20, 25])).toEqual(['0-20', '20-55']);
+  expect(played([0, 45], [20, 25])).toEqual(['0-55']);
 });
 
 test('an answer does not repeat a point, and keeps its other grounds', () => {

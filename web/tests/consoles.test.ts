@@ -401,8 +401,9 @@ describe('a recording', () => {
     const gap = { ...recording().marks[0]!, kind: 'lost' as const, at_ms: 15, end_ms: 40 };
     const before = { ...recording(), marks: [gap] };
     const after = { ...before, marks: [{ ...gap, kind: 'late' as const }] };
-    expect([...stillHeard(new Set([15, 70]), before, after)]).toEqual([70]);
-    expect([...stillHeard(new Set([15]), after, after)]).toEqual([15]);
+    const heard = [{ start: 15, end: 70 }];
+    expect(stillHeard(heard, before, after)).toEqual([{ start: 40, end: 70 }]);
+    expect(stillHeard(heard, after, after)).toEqual(heard);
   });
 });
 

@@ -77,13 +77,13 @@ test('a file that failed is named, is silent, and is fetched anew when asked', (
 test('a player that follows another goes on where that one stands', () => {
   const recording = { duration_ms: 20_000, tracks: [track], marks: [], gaps: [] };
   const before = new Player(recording as unknown as Recording);
-  before.heard = new Set([5000]);
+  before.heard = [{ start: 0, end: 5000 }];
   before.listen(5000);
   before.faster();
   before.chosen = 'p01';
   const after = new Player(recording as unknown as Recording, before);
   expect([after.at, after.speed, after.chosen]).toEqual([5000, 1.25, 'p01']);
-  expect([...after.heard]).toEqual([5000]);
+  expect(after.heard).toEqual([{ start: 0, end: 5000 }]);
   expect(after.playing).toBe(true);
   after.interrupt();
   expect(after.playing).toBe(false);
@@ -114,26 +114,14 @@ async function screened() {
   return { player, elements, play };
 }
 
-test('a point counts as heard once it has sounded, not when it is pressed', async () => {
+test('only what has sounded counts as heard', async () => {
   const { player, elements, play } = await screened();
   player.listen(2000);
-  play(2000);
-  expect([...player.heard]).toEqual([]);
-  play(1500);
-  expect([...player.heard]).toEqual([2000]);
+  play(2200);
   player.listen(5000);
   elements[0].onerror!();
   play(9000);
-  expect([...player.heard], 'what failed was not heard').toEqual([2000]);
-});
-
-test('a point is not heard while only its lead has sounded', async () => {
-  const { player, play } = await screened();
-  player.listen(1000, 2000);
-  play(3500);
-  expect([...player.heard]).toEqual([]);
-  play(2000);
-  expect([...player.heard]).toEqual([1000]);
+  expect(player.heard).toEqual([{ start: 2000, end: expect.closeTo(4000, -3) }]);
 });
 
 test('sound begins with a press, and where the browser stops it another one is asked for', async () => {
@@ -166,8 +154,8 @@ test('the clock follows the voice, which neither hurries nor jumps', async () =>
 });
 
 test.each([
-  ['video', 300, [2000]],
-  ['audio', 3000, []],
+  ['video', 300, 1],
+  ['audio', 3000, 0],
 ])(
   '%s that never arrives delays a voice by %i ms, and is shown as loading',
   async (kind, delay, heard) => {
@@ -178,7 +166,7 @@ test.each([
     player.listen(2000);
     play(7000);
     expect(player.at).toBeCloseTo(9000 - delay, -3);
-    expect([player.loading, [...player.heard]]).toEqual([true, heard]);
+    expect([player.loading, player.heard.length]).toEqual([true, heard]);
   },
 );
 
@@ -187,7 +175,7 @@ test('a device without a player for recordings does not pretend to play', async 
   const { player, play } = await screened();
   player.listen(2000);
   play(5000);
-  expect([player.able, player.playing, player.at, player.heard.size]).toEqual([
+  expect([player.able, player.playing, player.at, player.heard.length]).toEqual([
     false,
     false,
     2000,

@@ -24,7 +24,7 @@
   import Contents from '$features/recordings/playback/Contents.svelte';
   import Films from '$features/recordings/playback/Films.svelte';
   import { Viewing } from '$features/recordings/playback/viewing.svelte';
-  import { minutesOf } from '$features/recordings/playback/chapters';
+  import { LEAD_MS, minutesOf } from '$features/recordings/playback/chapters';
   import Attendance from '$features/recordings/attendance/Attendance.svelte';
   import { momentOf } from '$features/recordings/playback/link';
   import Answers from './Answers.svelte';
@@ -180,9 +180,8 @@
   }
 
   function playPoint(at: string) {
-    const time = Date.parse(at);
     show('ban-ghi');
-    viewing.playFrom(viewing.points.find((point) => point.at === time)?.from ?? time);
+    viewing.playFrom(Date.parse(at) - LEAD_MS.incident);
   }
 
   async function remarkOn({ at, sentence }: Ground) {

@@ -118,11 +118,4 @@
   .rejected {
     color: var(--ink);
   }
-  .incident {
-    background: var(--warn-tint);
-  }
-  .incident .title,
-  .incident .figures {
-    color: var(--warn);
-  }
 </style>

@@ -1,6 +1,7 @@
 /** A session's chapters, and the excerpts that play its key points. Times are epoch milliseconds. */
 import type { LoggedChapter, Recording, TimelineMark } from '$lib/api/types';
 import { lengthOf } from '$texts/vi/late-speech';
+import { merge } from '../late-speech/spans';
 import { pointsOf } from './points';
 
 export interface Excerpt {
@@ -12,12 +13,10 @@ export interface Excerpt {
 export type Chapter = Omit<LoggedChapter, 'at' | 'until' | 'routine'> & Excerpt & { at: number };
 
 /** The chair puts a question, or gives a warning, before the act is logged. */
-const LEAD_MS = { roll: 0, item: 0, vote: 5000, incident: 15_000 };
+export const LEAD_MS = { roll: 0, item: 0, vote: 5000, incident: 15_000 };
 const TAIL_MS = 10_000;
 /** Of a long key point, this much of its start and of its end is played. */
 const EXCERPT_MS = 30_000;
-/** Long enough to count as heard, also at double speed. */
-const SHORTEST_MS = 8000;
 const DROPS = ['late', 'lost', 'presence'];
 
 function fromLog({ at, until, ...chapter }: LoggedChapter): Chapter {
@@ -45,31 +44,16 @@ export function chaptersOf(logged: readonly LoggedChapter[], recording?: Recordi
   return [...logged.map(fromLog), ...marked].sort((a, b) => a.at - b.at);
 }
 
-/** In order of time. Where two overlap, the later takes over, so that each point's start is played. */
+/** In order of time, and joined where they overlap. */
 export function excerptsOf(points: readonly Excerpt[]): Excerpt[] {
-  const excerpts = points
-    .flatMap(({ from, to }) => {
-      const end = to + TAIL_MS;
-      if (end - from <= 2 * EXCERPT_MS) return [{ from, to: end }];
-      return [
-        { from, to: from + EXCERPT_MS },
-        { from: end - EXCERPT_MS, to: end },
-      ];
-    })
-    .sort((a, b) => a.from - b.from);
-  excerpts.forEach((excerpt, index) => {
-    const next = excerpts[index + 1];
-    if (!next || next.from >= excerpt.to) return;
-    next.to = Math.max(next.to, excerpt.to);
-    excerpt.to = Math.max(next.from, excerpt.from + SHORTEST_MS);
+  const spans = points.flatMap(({ from: start, to }) => {
+    const end = to + TAIL_MS;
+    return [
+      { start, end: Math.min(start + EXCERPT_MS, end) },
+      { start: Math.max(start, end - EXCERPT_MS), end },
+    ];
   });
-  return excerpts;
-}
-
-/** How long it takes from a chapter's start to its event, or until the next excerpt takes over. */
-export function leadOf(chapters: readonly Chapter[], from: number, to = Infinity): number {
-  const at = chapters.find((chapter) => chapter.from === from)?.at ?? from;
-  return Math.max(0, Math.min(at, to - SHORTEST_MS) - from);
+  return merge(spans).map(({ start, end }) => ({ from: start, to: end }));
 }
 
 /** The chapter to mark. A key point stays marked after its end, until the next item begins. */

@@ -3,6 +3,7 @@
  * therefore plays undisturbed, and the other tracks follow the clock.
  */
 import type { Recording, TrackListed } from '$lib/api/types';
+import { merge, type Span } from '../late-speech/spans';
 import { playable, type TrackPlayer } from './track-player';
 import { nextVote, attachmentsAt, voteAt } from './matter';
 import { stillHeard } from './points';
@@ -31,8 +32,8 @@ const HIDDEN_STEP_MS = 100;
 const JITTER_MS = 60;
 /** With each frame the clock makes up this share of such a difference. */
 const YIELDS = 0.1;
-/** So much of a mark must have sounded before it counts as heard. */
-const HEARD_MS = 3000;
+/** `heard` grows in steps of this length, not with every frame. */
+const HEARD_STEP_MS = 400;
 
 export class Player {
   /** Milliseconds after the start of the recording. */
@@ -53,8 +54,8 @@ export class Player {
   readonly able = playable();
   /** How often what failed was fetched anew. */
   tries = $state(0);
-  /** Marks that have been listened to, by their time. */
-  heard = $state.raw<ReadonlySet<number>>(new Set());
+  /** The parts that have played with no voice missing. */
+  heard = $state.raw<Span[]>([]);
 
   /** It played until its proof ended, and whoever follows plays on. */
   interrupted = false;
@@ -68,8 +69,8 @@ export class Player {
   #running = false;
   /** The voice that the clock follows. */
   #leader: TrackPlayer | undefined;
-  /** The mark that is being listened to, and how much of it has sounded. */
-  #sought: { mark: number; ms: number } | null = null;
+  /** The start of what has played and is not yet in `heard`. */
+  #heardFrom = 0;
 
   /** Goes on where the one `before` stands, if there was one. */
   constructor(
@@ -179,8 +180,7 @@ export class Player {
   seek(ms: number) {
     this.#running = false;
     this.#leader = undefined;
-    this.#sought = null;
-    this.at = Math.min(Math.max(0, ms), this.recording.duration_ms);
+    this.at = this.#heardFrom = Math.min(Math.max(0, ms), this.recording.duration_ms);
   }
 
   back() {
@@ -216,23 +216,17 @@ export class Player {
     this.tries += 1;
   }
 
-  /** Plays from a mark, which counts as heard once it has sounded for a while after its lead. */
-  listen(mark: number, leadMs = 0) {
-    this.seek(mark);
-    this.#sought = { mark, ms: -leadMs };
+  listen(ms: number) {
+    this.seek(ms);
     this.#play();
   }
 
-  /** Another moment has sounded; whatever fails within it leaves the mark open. */
-  #sounded(ms: number) {
-    if (!this.#sought) return;
+  #countHeard() {
     if (this.#voices().some(({ state, waited }) => state === 'failed' || waited > MAX_HOLD_MS))
-      this.#sought = null;
-    if (!this.#sought) return;
-    this.#sought.ms += this.#sought.ms < 0 ? ms * this.speed : ms; // the lead is in recorded time
-    if (this.#sought.ms < HEARD_MS && this.at < this.recording.duration_ms) return;
-    this.heard = new Set([...this.heard, this.#sought.mark]);
-    this.#sought = null;
+      this.#heardFrom = this.at;
+    if (this.at - this.#heardFrom < HEARD_STEP_MS) return;
+    this.heard = merge([...this.heard, { start: this.#heardFrom, end: this.at }]);
+    this.#heardFrom = this.at;
   }
 
   #voices(): TrackPlayer[] {
@@ -248,7 +242,7 @@ export class Player {
     const error = (this.#leader?.position ?? expected) - expected;
     const at = expected + error * (Math.abs(error) > JITTER_MS * this.speed ? 1 : YIELDS);
     this.at = Math.min(Math.max(this.at, at), this.recording.duration_ms);
-    this.#sounded(passed);
+    this.#countHeard();
     if (this.at >= this.recording.duration_ms) this.playing = false;
   }
 

@@ -1,6 +1,6 @@
 /** What an officer should listen to: incidents, lost and late speech, votes that did not carry, opinions kept against the majority. */
 import type { Recording, TimelineMark } from '$lib/api/types';
-import { SAME_DROP_MS } from '../late-speech/spans';
+import { SAME_DROP_MS, subtract, type Span } from '../late-speech/spans';
 
 export function pointsOf(recording: Recording): TimelineMark[] {
   const interruptsTurn = ({ person, at_ms }: TimelineMark) =>
@@ -54,9 +54,13 @@ function joinLateSpeech(points: TimelineMark[]): TimelineMark[] {
 export const openDeadline = ({ late_speech_until: until }: Recording, now: number) =>
   until && now < Date.parse(until) ? until : null;
 
-/** Which points stay heard after a reload: not those where speech has arrived meanwhile. */
-export function stillHeard(heard: ReadonlySet<number>, before: Recording, now: Recording) {
-  const late = (recording: Recording, at: number) =>
-    pointsOf(recording).find((mark) => mark.kind === 'late' && mark.at_ms === at)?.end_ms;
-  return new Set([...heard].filter((at) => late(before, at) === late(now, at)));
+/** What stays heard after a reload: not the parts for which speech has arrived meanwhile. */
+export function stillHeard(heard: Span[], before: Recording, now: Recording): Span[] {
+  const late = (recording: Recording) =>
+    pointsOf(recording)
+      .filter(({ kind }) => kind === 'late')
+      .map(({ at_ms, end_ms }) => ({ start: at_ms, end: end_ms ?? at_ms }));
+  const isNew = ({ start, end }: Span) =>
+    !late(before).some((old) => old.start === start && old.end === end);
+  return subtract(heard, late(now).filter(isNew));
 }

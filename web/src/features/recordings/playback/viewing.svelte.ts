@@ -5,11 +5,15 @@ import type { LoggedChapter } from '$lib/api/types';
 import { Action } from '$lib/state/action.svelte';
 import { self } from '$lib/state/me.svelte';
 import { Remembered } from '$lib/state/remembered.svelte';
-import { chapterAt, chaptersOf, excerptsOf, leadOf, type Chapter, type Excerpt } from './chapters';
+import { intersect, merge, total, type Span } from '../late-speech/spans';
+import { chapterAt, chaptersOf, excerptsOf, type Chapter, type Excerpt } from './chapters';
 import { Player } from './player.svelte';
 
 /** A position this far outside the current excerpt means that the listener has moved away. */
 const MOVED_MS = 15_000;
+const SHORTEST_MS = 3000;
+/** A chapter is heard once this share of its excerpts has played, not counting lead and tail. */
+const HEARD_SHARE = 0.8;
 
 /** Speech that arrives late changes a point's end or figures, which makes it unheard again. */
 const keyOf = ({ from, to, figures }: Chapter) => `${from}/${to}/${figures}`;
@@ -40,7 +44,17 @@ export class Viewing {
 
   heard(chapter: Chapter): boolean {
     if (this.#kept.value.includes(keyOf(chapter))) return true;
-    return this.player?.heard.has(chapter.from - this.start) ?? false;
+    if (!this.player) return false;
+    const excerpts = merge(excerptsOf([chapter]).map((excerpt) => this.#inRecording(excerpt)));
+    const needed = intersect(excerpts, [this.#inRecording({ from: chapter.at, to: chapter.to })]);
+    return total(intersect(needed, this.player.heard)) > HEARD_SHARE * total(needed);
+  }
+
+  /** What lies outside the recording becomes its first or last seconds. */
+  #inRecording({ from, to }: Excerpt): Span {
+    const length = this.player?.recording.duration_ms ?? 0;
+    const start = Math.max(0, Math.min(from - this.start, length - SHORTEST_MS));
+    return { start, end: Math.min(Math.max(to - this.start, start + SHORTEST_MS), length) };
   }
 
   /** Keeps what has been heard across reloads of this tab. Call it from an effect. */
@@ -68,7 +82,7 @@ export class Viewing {
 
   playFrom(time: number) {
     this.queue = [];
-    this.open((player) => player.listen(time - this.start, leadOf(this.chapters, time)));
+    this.open((player) => player.listen(time - this.start));
   }
 
   /** Resumes after a pause, or plays those not yet heard. */
@@ -85,9 +99,7 @@ export class Viewing {
   advance() {
     const [player, excerpt] = [this.player, this.queue[0]];
     if (!player || !excerpt) return;
-    const position = (time: number) =>
-      Math.min(Math.max(time - this.start, 0), player.recording.duration_ms);
-    const [from, to] = [position(excerpt.from), position(excerpt.to)];
+    const { start: from, end: to } = this.#inRecording(excerpt);
     if (player.at < from - MOVED_MS || player.at > to + MOVED_MS) this.queue = [];
     else if (player.at >= to) this.#play(this.queue.slice(1));
   }
@@ -99,7 +111,6 @@ export class Viewing {
   #play(queue: readonly Excerpt[]) {
     this.queue = queue;
     if (!queue[0]) return this.pause();
-    const { from, to } = queue[0];
-    this.player?.listen(from - this.start, leadOf(this.chapters, from, to));
+    this.player?.listen(this.#inRecording(queue[0]).start);
   }
 }
