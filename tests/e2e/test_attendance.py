@@ -34,3 +34,9 @@ async def test_keys_choose_a_moment_and_a_press_plays_it() -> None:
             await expect(position).to_have_attribute("aria-valuetext", re.compile("^20:2[01]"))
             moment = page.get_by_role("region", name="Thời điểm đang chọn")
             await expect(moment).to_contain_text("“Có ca cấp cứu”; không dự biểu quyết mục 3")
+
+            await moment.get_by_role("button").click()
+            label = slider.locator(".marked .track span", has_text="–").first
+            start = re.findall(r"\d\d:\d\d", await label.inner_text())[0]
+            await label.click(position={"x": 3, "y": 5})
+            await expect(slider).to_have_attribute("aria-valuetext", re.compile(f"^{start}"))

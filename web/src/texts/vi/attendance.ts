@@ -28,6 +28,7 @@ export const t = texts({
   minutes: 'Phút',
   at: 'Lúc {time}',
   away: 'Vắng lúc này',
+  votersAtStart: 'Có mặt lúc bắt đầu',
   nobodyAway: 'Không ai vắng.',
   listen: 'Nghe từ lúc này',
   stop: 'Tạm dừng',

@@ -15,8 +15,11 @@
   const loaded = resource(() => get(`${viewing.base()}/attendance`));
   const opened = $derived(Date.parse(loaded.value?.opened_at ?? ''));
   const playing = $derived(!!viewing.player?.playing);
+  const decided = $derived(
+    loaded.value?.votes.find(({ outcome }) => outcome === 'passed' || outcome === 'rejected'),
+  );
   /** The slider's value. It does not follow the player, or a screen reader would talk over it. */
-  let chosen = $derived(loaded.value?.votes[0]?.start_ms ?? loaded.value?.roll_ms ?? 0);
+  let chosen = $derived(decided?.start_ms ?? loaded.value?.roll_ms ?? 0);
   let at = $derived(chosen);
   let bars = $state<Bars>();
 
@@ -33,7 +36,7 @@
   const toggle = () => (playing ? viewing.pause() : play());
 
   function onclick(event: MouseEvent) {
-    const time = bars?.timeUnder(event.clientX);
+    const time = bars?.timeUnder(event);
     if (time === undefined) return;
     at = chosen = time;
     play();

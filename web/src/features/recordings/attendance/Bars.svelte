@@ -2,14 +2,21 @@
 <script lang="ts">
   import { t } from '$texts/vi/attendance';
   import { lengthOf } from '$texts/vi/late-speech';
-  import { absenceLabel, nameOf, timeAt, type Chart, type Member, type Span } from './chart';
+  import {
+    absenceLabel,
+    nameOf,
+    snapped,
+    timeAt,
+    type Chart,
+    type Member,
+    type Span,
+  } from './chart';
   import { Axis } from './labels';
   import Track from './Track.svelte';
 
   let { chart, at, unrecorded }: { chart: Chart; at: number; unrecorded: boolean } = $props();
   /** The mean width of a letter. */
   const LETTER_EM = 0.55;
-  /** A press this near to a vote's line means the vote. */
   const SNAP_PX = 10;
   let scale = $state<HTMLElement>();
   let width = $state(0);
@@ -21,20 +28,27 @@
     return new Axis(length, (letter * length) / width);
   });
 
-  export function timeUnder(x: number): number | undefined {
-    const time = Math.round(((x - (scale?.getBoundingClientRect().left ?? 0)) * length) / width);
-    const [vote] = chart.votes
-      .map(({ start_ms }) => start_ms - time)
-      .filter((distance) => Math.abs(distance) <= (SNAP_PX * length) / width)
-      .sort((a, b) => Math.abs(a) - Math.abs(b));
-    const snapped = time + (vote ?? 0);
-    return snapped >= 0 && snapped <= length ? snapped : undefined;
+  export function timeUnder({ clientX, target }: MouseEvent): number | undefined {
+    const x = clientX - (scale?.getBoundingClientRect().left ?? 0);
+    const row = (target as Element).closest<HTMLElement>('[data-member]');
+    const member = chart.members[Number(row?.dataset.member)];
+    const labelled =
+      member?.attended &&
+      listed(member).find(({ text }) => text === (target as Element).closest('span')?.textContent);
+    if (labelled) return labelled.start_ms;
+    const time = snapped(
+      chart,
+      Math.round((x * length) / width),
+      (SNAP_PX * length) / width,
+      member,
+    );
+    return time >= 0 && time <= length ? time : undefined;
   }
 
   const named = (spans: Span[], text: string) => spans.map((span) => ({ ...span, text }));
   const mark = (at: number, text: string) => ({
     at,
-    texts: [`${text} · ${timeAt(chart, at)}`, text, timeAt(chart, at)],
+    texts: [text, timeAt(chart, at)],
   });
   const marks = $derived([
     ...chart.votes.map((vote) => mark(vote.start_ms, t('vote', vote))),
@@ -137,12 +151,12 @@
         <Track {length} spans={{ picture: chart.picture, sound: chart.sound, away: chart.gaps }} />
       </div>
     </div>
-    {#each chart.members as member (member)}
+    {#each chart.members as member, index (member)}
       {@const absences = listed(member)}
       {@const spans = member.attended
         ? { present: [whole], pause: chart.pauses, away: member.absences }
         : { absent: [whole] }}
-      <div class={['row', { marked: absences.length }]}>
+      <div class={['row', { marked: absences.length }]} data-member={index}>
         <span class="name">{nameOf(member)}</span>
         <span class="figure">{member.minutes}</span>
         <div class={['track', { thin: !absences.length }]}>
@@ -231,6 +245,7 @@
   }
   .lines {
     position: absolute;
+    pointer-events: none;
     inset: 0 var(--figures) 0 var(--names);
   }
   @media (min-height: 36em) {

@@ -43,5 +43,5 @@
     [t('name'), t('minutes'), t('absences')],
     members,
   )}
-  {@render table(t('table.events'), [t('time'), t('event'), t('voters')], events)}
+  {@render table(t('table.events'), [t('time'), t('event'), t('votersAtStart')], events)}
 </div>

@@ -89,3 +89,13 @@ export function afterKey(chart: Chart, at: number, key: string): number | undefi
   };
   return targets[key];
 }
+
+/** The moment that a press means: an absence of the pressed member within reach, or else a vote. */
+export function snapped(chart: Chart, time: number, reach: number, member?: Member): number {
+  const nearest = (spans: Span[]) =>
+    spans
+      .map(({ start_ms }) => start_ms)
+      .filter((start) => Math.abs(start - time) <= reach)
+      .sort((a, b) => Math.abs(a - time) - Math.abs(b - time))[0];
+  return nearest(member?.absences ?? []) ?? nearest(chart.votes) ?? time;
+}
