@@ -58,6 +58,12 @@ def overdue_findings(owed: RequiredDocuments | None, rows: Rows, now: datetime) 
     return [finding("issuing.unsigned", titles=titles, due=stamp_vi(owed.due))]
 
 
+def awaited_notes(owed: RequiredDocuments | None, rows: Rows) -> Iterator[Finding]:
+    """Yields a note while required documents are missing, whatever their deadline."""
+    if owed and (names := missing_documents(owed, rows)):
+        yield finding("issuing.awaited", titles=", ".join(map(title_of, names)).lower())
+
+
 def _from_stored(row: IssuedDocumentRow, stored: Mapping[str, str]) -> Finding:
     check = finding(f"issuing.{stored['level']}", sentence=stored["sentence"])
     return of_document(title_of(row.name), row.version, check)

@@ -15,6 +15,7 @@ from server.documents.issuing.kinds import SessionHistory, fold_history
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.signature_status import (
     RequiredDocuments,
+    awaited_notes,
     correction_notes,
     document_faults,
     overdue_findings,
@@ -176,7 +177,7 @@ async def verify_received_report(
         if log
         else Outside()
     )
-    findings = [*checks, *passed_signatures(issued)]
+    findings = [*checks, *passed_signatures(issued), *awaited_notes(required, issued)]
     answers = await in_long_task_pool(_answers, log, findings, outside, known.recording)
     deadlines = [required.due] if required else []
     if any(_overdue(check) is not check for check in checks):

@@ -161,6 +161,9 @@ def _part_fact(part: Part, grounds: Sequence[Ground], whole: Tone) -> Fact:
         state = "log_altered"
     elif checks:
         state = "pending" if is_pending(checks) else checks[0].tone
+    unsigned = any(row.key == "issuing.awaited" for row in grounds)
+    if unsigned and (part, state) == ("documents", "good"):
+        state = "awaited"
     return Fact(phrase(f"facts.{part}"), phrase(f"facts.{state}"))
 
 

@@ -29,7 +29,9 @@ async def test_demo_sessions_are_reported_signed_and_pass_verification(pair: Pai
         assert (
             ok(await officer.get(f"{dossier}/figures"))["sessions"][0]["figures"]["tasks_due"] == 2
         )
-        assert ok(await officer.get(f"{dossier}/verdict"))["answers"]["lawful"]["tone"] == "doubt"
+        before = ok(await officer.get(f"{dossier}/verdict"))["answers"]
+        assert before["lawful"]["tone"] == "doubt"
+        assert before["intact"]["facts"][2]["value"] == "Khớp; chưa đủ bản ký"
         await seed_history(cell.config)
 
         async def signed() -> bool:
@@ -40,6 +42,7 @@ async def test_demo_sessions_are_reported_signed_and_pass_verification(pair: Pai
         await until(signed)
         verdict = ok(await officer.get(f"{dossier}/verdict"))
     checks = verdict["checks"]
+    assert verdict["answers"]["intact"]["facts"][2]["value"] == "Khớp"
     assert verdict["answers"]["lawful"]["headline"] == "Đúng"
     assert [row["sentence"] for row in checks if row["level"] == "broken"] == []
     assert "unchecked" in {row["level"] for row in checks}

@@ -50,6 +50,7 @@ export const answers = {
   'box.figures': 'Xem số phiếu',
   'box.opened': 'Người mở hòm phiếu: {names}.',
   'votes.replaced': '{n} phiếu được đổi bằng khóa mới.',
+  'votes.announced': 'công bố {time}',
   'votes.unseen': '{n} phiếu của người không rõ hình, tiếng.',
   'votes.by_telephone': '{n} phiếu tán thành qua cuộc gọi điện thoại, không ký trên máy riêng.',
   'votes.others': 'Số đã xác nhận ở đây là của những người tự ý không bỏ phiếu thuận.',

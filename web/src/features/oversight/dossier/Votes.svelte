@@ -30,7 +30,7 @@
   const about = (vote: VoteWitnesses) =>
     [
       !vote.by_name && t(`votes.${vote.outcome}`),
-      clock(vote.at),
+      t('votes.announced', { time: clock(vote.at) }),
       vote.secret && t(vote.box ? 'box.method' : 'votes.secret'),
       thresholds.length > 1 && t('votes.needed', { of: `${vote.needed}/${vote.base}` }),
     ]
