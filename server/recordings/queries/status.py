@@ -2,11 +2,11 @@
 
 from datetime import datetime
 
-from sqlalchemy import Connection, insert, select, update
+from sqlalchemy import Connection, select, update
 
 from server.store import comparisons
 from server.store.federation import handovers
-from server.store.rows import Values, fetch_first
+from server.store.rows import Values, fetch_first, insert_if_absent
 from server.store.tables.recordings import RecordingRow, recording
 
 
@@ -14,7 +14,7 @@ def begin(conn: Connection, session_id: str, now: datetime) -> None:
     """Records the start of a session's recording, unless it has already started."""
     known = select(recording.c.session_id).where(recording.c.session_id == session_id)
     if conn.execute(known.with_for_update()).first() is None:
-        conn.execute(insert(recording).values(session_id=session_id, started_at=now))
+        insert_if_absent(conn, recording, {"session_id": session_id, "started_at": now})
 
 
 def finish(conn: Connection, session_id: str, values: Values, now: datetime) -> bool:
