@@ -41,6 +41,7 @@ POLLS_PER_TICK = 5  # checks whether a gap has ended
 BATCH_SECONDS = 0.2  # for which packets that arrive singly are collected
 SETTLE_NS = 500_000_000  # participants who were disconnected with us return about when we do
 BACK_WITHIN_NS = 3_000_000_000  # a track still silent after this has a problem of its own
+REJOIN_WITHIN_NS = 15_000_000_000  # browsers notice a dead media node later than the recorder
 RECENT_NS = 20_000_000_000
 EXPELLED_RETRY = 2.0
 CAPTIONED_TRACKS = 3  # microphones flushed early for live captions
@@ -80,7 +81,9 @@ class _Outage:
 
     since_ns: int
     reason: str
+    expects_tracks: bool = False  # media was arriving when it began
     back_ns: int = 0
+    empty_ns: int = 0  # when the room was last seen without the expected tracks
     tracks: dict[str, int] = field(default_factory=dict)
 
 
@@ -168,7 +171,7 @@ class RecordingJob:
         self._speeches += self._speech.finish()
         if self._outage is not None:
             self._outage.back_ns = self._outage.back_ns or self._clock()
-            self._end_gap_if_back(self._clock() + BACK_WITHIN_NS)
+            self._end_gap_if_back(self._clock() + REJOIN_WITHIN_NS)
         await self.flush()
         async with self._disk_lock:
             facts = await self._on_disk(self._disk.end, final)
@@ -355,11 +358,15 @@ class RecordingJob:
             return False
         if now - outage.back_ns < SETTLE_NS:
             return False
+        is_empty = outage.expects_tracks and not self._recorders
+        if is_empty and now - outage.back_ns < REJOIN_WITHIN_NS:
+            outage.empty_ns = now
+            return False
         missing = any(
             not recorder.muted and sid not in outage.tracks
             for sid, recorder in self._recorders.items()
         )
-        overdue = now - outage.back_ns > BACK_WITHIN_NS
+        overdue = is_empty or now - max(outage.back_ns, outage.empty_ns) > BACK_WITHIN_NS
         if overdue or (outage.tracks and not missing):
             self._outage = None
             until = max([outage.since_ns, outage.back_ns, *outage.tracks.values()])
@@ -442,7 +449,8 @@ class RecordingJob:
         self._speeches += self._speech.finish()
         if self._outage is None:
             recent = now - self._last_heard_ns < RECENT_NS
-            self._outage = _Outage(self._last_heard_ns if recent else now, "disconnected")
+            since = self._last_heard_ns if recent else now
+            self._outage = _Outage(since, "disconnected", expects_tracks=recent)
         self._outage.back_ns = 0
         self._outage.tracks.clear()
         self._on_change()

@@ -141,6 +141,28 @@ async def test_gaps_stay_in_job_status_until_acknowledged(room: Room) -> None:
     assert room.job.status().gaps == ()
 
 
+@pytest.mark.parametrize(("returns", "seconds"), [(True, 11), (False, 5)])
+async def test_gap_lasts_until_senders_follow_to_another_node(
+    room: Room, returns: bool, seconds: int
+) -> None:
+    room.join()
+    await room.speak(2)
+    room.job.on_track_ended(TRACK)
+    room.job.on_closed("the node lost power", False)
+    room.now += 5 * SECOND
+    room.job.on_connected("RM")
+    room.now += 6 * SECOND
+    await asyncio.sleep(0.3)  # the job looks at the empty room
+    if returns:
+        room.job.on_track(TRACK)
+        await room.speak(2)
+    else:
+        room.now += 10 * SECOND
+    await room.until_gap()
+    (gap,) = room.job.status().gaps
+    assert round((gap.to_ms - gap.from_ms) / 1000) == seconds
+
+
 async def test_segment_is_not_closed_as_stalled_on_first_tick_after_recorder_froze(room: Room):
     room.join()
     await room.speak(2)
