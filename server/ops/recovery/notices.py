@@ -46,8 +46,8 @@ def _replace(conn: Connection, now: datetime, sentences: Sequence[str], people: 
 def send_checklist(
     conn: Connection, now: datetime, backup_at: datetime, lines: Sequence[str]
 ) -> None:
-    """Sends staff and leaders the list of what to redo by hand after a restore."""
-    people = {*accounts.administrator_ids(conn), *assignments.officers(conn)}
+    """Sends officers and leaders the list of what to redo by hand after a restore."""
+    people = set(assignments.officers(conn))
     for cell_id in register.cell_ids(conn):
         people.update(accounts.leaders_of(conn, cell_id))
     what = " ".join(f"({number}) {line}" for number, line in enumerate(lines, 1))

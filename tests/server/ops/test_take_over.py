@@ -60,5 +60,6 @@ async def test_take_over_revokes_cookies_and_links_and_notifies_leaders(
 
     leader = await village.signed_in(phone)
     take_over(village.config, village.clock())  # a repeated command signs nobody out
-    assert "Nhập lại đảng phí" in (await leader("GET", "/api/me/notices")).text
+    notices = (await leader("GET", "/api/me/notices")).text
+    assert ("Nhập lại đảng phí" in notices) == (phone == SECRETARY)
     assert await use(await leader.ok("POST", f"{invite}/invitation")) == 200
