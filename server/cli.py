@@ -578,6 +578,9 @@ def restore(options: argparse.Namespace) -> int:
     """Restores a backup into an empty data folder. `--with-keys` names the passphrase file."""
     from server.ops.backup.backup import restore_backup
 
+    for number in (signal.SIGTERM, signal.SIGHUP):  # so that it removes what it wrote
+        if signal.getsignal(number) == signal.SIG_DFL:
+            signal.signal(number, signal.default_int_handler)
     restored = restore_backup(settings(at_work=False), options.file, options.with_keys)
     print(restored.message)
     return 3 if restored.damaged else 0  # 1 means that nothing was restored
