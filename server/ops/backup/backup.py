@@ -7,6 +7,7 @@ left out or encrypted with a passphrase, because a copy of the database with its
 the installation itself.
 """
 
+import gzip
 import hashlib
 import io
 import json
@@ -28,6 +29,7 @@ from server.base.keys import FILES
 from server.base.machine import start_command
 from server.base.scratch import scratch_folder
 from server.base.texts import say
+from server.base.user_text import shorten_list
 from server.config import Config
 from server.documents.signatures.trust_files import FILE_SUFFIXES
 from server.federation.queries import receipts
@@ -38,9 +40,11 @@ from server.ops.backup.reader import (
     FORMAT,
     KEYS,
     LIST,
+    LIST_COPY,
     OF_THE_DISK,
     BackupArchive,
     BackupFailed,
+    PoolDamaged,
     RestoreWriter,
     is_empty,
     member,
@@ -238,6 +242,7 @@ def check_backup(
     test_restore: bool,
 ) -> None:
     """Verifies a backup's hashes, except the `skipped` ones. Raises BackupFailed."""
+    damaged = []
     with open_archive(source) as archive, scratch_folder(data_dir) as work:
         for name, digest in archive.listed.items():
             in_tar = _is_essential(name)
@@ -247,13 +252,18 @@ def check_backup(
             with archive.file(name) as file:
                 extract = in_tar and test_restore
                 actual = write_file(path, file) if extract else file_sha256(file)
-            if actual != digest:
-                archive.forget(name)  # the next backup copies it anew
+            if actual != digest and not in_tar:
+                damaged.append(name)
+                continue
             require_digest(name, actual, digest)
             if extract and name != KEYS:
                 check_database_copy(path)
             elif extract and passphrase_file:
                 decrypt_keys(path.read_bytes(), passphrase_file)
+        for name in damaged:
+            archive.forget(name)
+    if damaged:
+        raise PoolDamaged(say("backup.changed", names=shorten_list(damaged, 3)))
 
 
 def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
@@ -265,9 +275,12 @@ def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
 
 def files(config: Config) -> Iterator[tuple[str, Path]]:
     """Yields the archive name and path of every file to back up, except database and keys."""
+    backups = config.upkeep.backup_dir
     for kind, folder in copied_folders(config):
+        nested = backups and folder in backups.parents
         for path in _files(folder, config.keys_dir):
-            yield f"{kind}/{path.relative_to(folder).as_posix()}", path
+            if not (nested and backups and path.is_relative_to(backups)):
+                yield f"{kind}/{path.relative_to(folder).as_posix()}", path
     for path in sorted(config.signing.trust_dir.glob("[!.]*")):  # including symlinks
         if path.suffix.lower() in FILE_SUFFIXES and path.is_file():
             yield f"{TRUST}/{path.name}", path
@@ -333,7 +346,9 @@ def _add_list(archive: tarfile.TarFile, listed: dict[str, str], pool: BackupPool
     facts = {"format": FORMAT, "schema": head(), "made_at": made, "files": listed}
     if pool is not None:
         facts["pool"] = pool.folder.name
-    _add_bytes(archive, LIST, json.dumps(facts, indent=1).encode())
+    text = json.dumps(facts, indent=1).encode()
+    _add_bytes(archive, LIST_COPY, gzip.compress(text, compresslevel=1))
+    _add_bytes(archive, LIST, text)
 
 
 def _add_keys(

@@ -1,15 +1,17 @@
 """Reads a backup archive and its pool, and writes the restored files."""
 
+import gzip
 import hashlib
 import json
 import os
 import re
 import tarfile
-from collections.abc import Iterable, Iterator
+import zlib
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import IO, Self
+from typing import IO, Any, Self
 
 from server.base.settings.transcription import MODELS_FOLDER, VOICES_FOLDER
 from server.base.texts import say
@@ -19,6 +21,7 @@ from server.store.schema import head
 
 FORMAT = 1
 LIST = "backup.json"
+LIST_COPY = "backup.json.gz"  # has a checksum; since release 0.5.0
 KEYS = "keys.age"
 OF_THE_DISK = "lost+found"  # at the top of every ext4 file system; only root can read it
 
@@ -31,11 +34,15 @@ class BackupUnreadable(BackupFailed):
     """The file is a truncated backup, or not a backup at all."""
 
 
+class PoolDamaged(BackupFailed):
+    """Shared files were damaged. They have been removed, so another attempt copies them again."""
+
+
 class BackupArchive:
     def __init__(self, tar: tarfile.TarFile, source: Path) -> None:
         self.tar = tar
         self._entries = _read_entries(tar)  # tarfile searches a list each time
-        facts = json.load(member(tar, self._entries[LIST]))
+        facts = _read_list(tar, self._entries)
         if facts.get("format") != FORMAT or not "0" <= str(facts.get("schema")) <= head():
             raise BackupFailed(
                 "bản sao lưu là của phiên bản chương trình mới hơn; hãy nâng cấp trước."
@@ -81,6 +88,13 @@ class BackupArchive:
             self._pool.path(self.listed[name]).unlink(missing_ok=True)
 
 
+def _read_list(tar: tarfile.TarFile, entries: Mapping[str, tarfile.TarInfo]) -> Any:
+    try:
+        return json.loads(gzip.decompress(member(tar, entries[LIST_COPY]).read()))
+    except (KeyError, EOFError, gzip.BadGzipFile, zlib.error):
+        return json.load(member(tar, entries[LIST]))
+
+
 def _read_entries(tar: tarfile.TarFile) -> dict[str, tarfile.TarInfo]:
     """Lists an archive's members, also those behind a damaged header."""
     tar.ignore_zeros = True
@@ -115,14 +129,14 @@ def read_listing(source: Path) -> dict[str, str]:
     """
     try:
         with tarfile.open(source) as tar:
-            return dict(json.load(member(tar, LIST))["files"])
+            return dict(_read_list(tar, {entry.name: entry for entry in tar})["files"])
     except (tarfile.TarError, BackupFailed, EOFError, ValueError, KeyError, TypeError) as error:
         raise BackupUnreadable(f"{source}: {error}") from error
 
 
 def require_digest(name: str, actual: str, digest: str) -> None:
     if actual != digest:
-        raise BackupFailed(f"{name} trong bản sao lưu đã bị thay đổi.")
+        raise BackupFailed(say("backup.changed", names=name))
 
 
 def member(archive: tarfile.TarFile, name: str | tarfile.TarInfo) -> IO[bytes]:

@@ -17,12 +17,15 @@ from server.base.command_errors import explain_error
 from server.base.machine import format_size
 from server.base.texts import say
 from server.base.times import VIETNAM
+from server.base.user_text import shorten_list
 from server.config import Config
 from server.ops.alarm_texts import describe_gate
 from server.ops.backup.backup import check_backup, copied_folders, files, make_backup
+from server.ops.backup.last_copies import LostFiles
 from server.ops.backup.pool import BackupPool
-from server.ops.backup.reader import BackupFailed, BackupUnreadable, read_listing
+from server.ops.backup.reader import BackupFailed, BackupUnreadable, PoolDamaged, read_listing
 from server.ops.backup.schedule import backups_to_keep, record_interim, record_outcome
+from server.store import key_values
 from server.store.accounts import accounts
 from server.store.archive import gate, stored_files
 from server.store.database import Connection, Database
@@ -89,6 +92,7 @@ class _Series:
         self.config, self.database, self.folder = config, database, folder
         self.name = f"chibo-{installation[:6]}"
         self.interim_name = f"{self.name}-interim"
+        self._written: dict[str, str] = {}  # the listing of the backup that was just made
         self.takeovers = database.write_blocking(restores.own, restores.TAKEOVERS)
         self.takeovers += database.write_blocking(restores.own)  # all that 0.3.0 recorded
 
@@ -100,7 +104,7 @@ class _Series:
             aside = [path.replace(path.with_suffix(".damaged")).name for path in unreadable]
             raise BackupFailed(say("backup.old_damaged", files=", ".join(aside)))
         interim = list(self.made(self.interim_name).values())
-        if lost := self._lost_folders(target, [*earlier, *interim]):
+        if lost := self._lost_folders([*earlier, *interim]):
             if earlier:
                 self._drop_repeat(target, earlier[-1])
             raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
@@ -118,7 +122,7 @@ class _Series:
         earlier, known = self.made(self.interim_name), self._newest_listing()
         target, message = self._write(self.interim_name, now, self._pool(known))
         last_night = sorted(self.made().values())[-1:]
-        lost = self._lost_folders(target, [*last_night, *earlier.values()])
+        lost = self._lost_folders([*last_night, *earlier.values()])
         # Drop backups dated in the future: a restore would mistake them for the newest.
         recent = sorted(time for time in earlier if time <= now)[1 - INTERIM_KEPT :]
         old = {path for time, path in earlier.items() if time not in recent}
@@ -146,7 +150,8 @@ class _Series:
         self._require_room(pool)
         minute = now.replace(second=0, microsecond=0)
         # The name must show that this backup is later than any other, and than a takeover.
-        ambiguous = minute in self.made() | self.made(self.interim_name) or self._is_lost(minute)
+        earlier = self.made() | self.made(self.interim_name)
+        ambiguous = minute in {time.replace(second=0) for time in earlier} or self._is_lost(minute)
         target = self.folder / f"{name}-{now.astimezone(VIETNAM):{STAMPS[ambiguous]}}.tar"
 
         def check(archive: Path) -> None:
@@ -155,7 +160,23 @@ class _Series:
                 skipped -= pool.due_for_rereading(now.astimezone(VIETNAM).date())
             check_backup(archive, passphrase, config.data_dir, skipped, test_restore=nightly)
 
-        return target, make_backup(config, target, passphrase, pool, check)
+        emptied = not any(self.folder.glob("*.tar")) and not any(pool.folder.iterdir())
+        try:
+            message = make_backup(config, target, passphrase, pool, check)
+        except PoolDamaged as damage:
+            make_backup(config, target, passphrase, pool, check)
+            raise BackupFailed(say("backup.copied_again", damage=damage)) from None
+        if self.database.write_blocking(self._record_folder, now) and emptied:
+            raise BackupFailed(say("backup.earlier_gone", folder=self.folder))
+        self._written = read_listing(target)
+        return target, message
+
+    def _record_folder(self, conn: Connection, now: datetime) -> bool:
+        """Returns whether the previous backup since any restore went to the same folder."""
+        place = {"folder": str(self.folder), "restores": len(self.takeovers)}
+        before = key_values.get(conn, "backup_folder")
+        key_values.put(conn, "backup_folder", place, now)
+        return before is not None and before[0] == place
 
     def made(self, name: str = "") -> dict[datetime, Path]:
         """Returns the backups of this database's history by time; the nightly ones by default."""
@@ -196,14 +217,14 @@ class _Series:
                 intact.append(path)
         return intact, unreadable
 
-    def _lost_folders(self, new: Path, earlier: list[Path]) -> dict[Path, Path]:
-        """Finds data folders whose files are in an earlier backup but all missing from `new`.
+    def _lost_folders(self, earlier: list[Path]) -> dict[Path, Path]:
+        """Finds data folders whose files are in an earlier backup but all missing now.
 
         Returns {backup: folder}. The folder's disk is lost or not mounted, so that backup may hold
         the only copies.
         """
         stored = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.names)}
-        there, lost = read_listing(new), {}
+        there, lost = self._written, {}
         for path in earlier:  # one at a time: years of segments make long lists
             try:
                 names = read_listing(path)
@@ -249,7 +270,9 @@ class _Series:
 
         Otherwise returns the reasons, to append to the summary. Nothing else deletes a backup.
         """
-        used, unreadable, old = set[str](), [], set(old) - self._needed_for_repair()
+        last_copies = self._last_copies(old)
+        old = set(old) - self._needed_for_repair() - last_copies.keys()
+        used, unreadable = set[str](), []
         for path in self._sharing_pool():
             try:
                 listing = read_listing(path)
@@ -265,7 +288,26 @@ class _Series:
             path.unlink()
         if pool:
             pool.prune(used)
-        return ""
+        return "".join(
+            "\n" + say("backup.last_copy", file=path.name, names=shorten_list(names, 3))
+            for path, names in last_copies.items()
+        )
+
+    def _last_copies(self, old: Collection[Path]) -> dict[Path, list[str]]:
+        """Selects a backup for each file that the installation has lost, with the files' names."""
+        if not old:
+            return {}
+        lost = LostFiles(self.config, self.database, self._pool({}), self._written)
+        kept, covered = {}, set[tuple[str, str]]()
+        for path in sorted(old, reverse=True):
+            try:
+                listing = read_listing(path)
+            except (BackupUnreadable, OSError):  # which shuts the gate
+                continue
+            if more := lost.among(listing) - covered:
+                kept[path] = sorted(name for name, _ in more)
+                covered |= more
+        return kept
 
     def _needed_for_repair(self) -> set[Path]:
         """While files are damaged, a backup from before the last restore may have the only copy."""

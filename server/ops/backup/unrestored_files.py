@@ -3,20 +3,17 @@
 They count as failed fixity checks, which raises the alarm and has the peer send them again.
 """
 
-import hashlib
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
-from contextlib import suppress
 from datetime import datetime
-from pathlib import Path
 
-from recording import packs
 from recording.manifest import NAME as MANIFEST
 from server.archive import queries as archive
 from server.base.texts import say
 from server.base.times import hour_vi
 from server.base.user_text import one_line, shorten_list
 from server.config import Config
+from server.ops.backup.last_copies import has_hash
 from server.recordings.queries import received_files
 from server.recordings.storage import committee_copies
 from server.store import key_values
@@ -117,11 +114,6 @@ def _ask_cell(
     if "recording" in folders and (root := local_folder(config.blob_url)):
         copies = root / committee_copies.folder(owner.session_id)
         for file in received_files.list_files(conn, *session):
-            if file.kept_at and file.name != MANIFEST and not _is_intact(copies / file.sha256):
+            kept = file.kept_at and file.name != MANIFEST
+            if kept and not has_hash(copies / file.sha256, file.sha256):
                 received_files.mark_lost(conn, *session, file.name, now)
-
-
-def _is_intact(copy: Path) -> bool:
-    with suppress(OSError):
-        return hashlib.sha256(packs.read_file(copy)).hexdigest() == copy.name
-    return False

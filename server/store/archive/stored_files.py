@@ -19,6 +19,10 @@ def names(conn: Connection) -> set[str]:
     return set(conn.execute(select(_f.name)).scalars())
 
 
+def hashes(conn: Connection) -> dict[str, str]:
+    return {row.name: row.sha256 for row in conn.execute(select(_f.name, _f.sha256))}
+
+
 def add(conn: Connection, name: str, sha256: str) -> None:
     """Adds a file and its hash to the inventory, unless it is already listed."""
     insert_if_absent(conn, stored_file, {"name": name, "sha256": sha256})

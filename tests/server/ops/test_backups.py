@@ -342,8 +342,8 @@ def test_interim_backup_neither_verifies_old_files_nor_clears_alarm(config: Conf
 
 
 def test_later_backup_in_same_minute_replaces_earlier(config: Config, tmp_path: Path) -> None:
-    for seconds in (0, 20):
-        back_up(config, NIGHT + dt.timedelta(seconds=seconds))
+    for seconds in (0, 10, 20):
+        back_up(config, NIGHT + dt.timedelta(seconds=seconds), interim=not seconds)
     (left,) = (tmp_path / "one/backups").glob("*.tar")
     assert left.stem.endswith("023020")
 
@@ -381,7 +381,7 @@ def test_manual_backup_updates_backup_status(
     assert outcome(config).good_at
 
 
-def test_corrupt_file_in_backup_fails_one_run_and_is_repaired_by_next(
+def test_corrupt_file_in_backup_raises_alarm_and_is_repaired_in_same_run(
     config: Config, tmp_path: Path
 ) -> None:
     back_up(config, NIGHT)
@@ -395,9 +395,10 @@ def test_corrupt_file_in_backup_fails_one_run_and_is_repaired_by_next(
         back_up(config, NIGHT + DAY)
     assert "bị thay đổi" in outcome(config).problem
     assert outcome(config).good_at == NIGHT
+    assert copy.read_bytes() == segment
+    assert len(list(folder.glob("*.tar"))) == 2
     back_up(config, NIGHT + 2 * DAY)
     assert outcome(config).problem == ""
-    assert copy.read_bytes() == segment
 
 
 def test_backup_fails_if_session_event_log_was_altered_in_database(config: Config) -> None:
@@ -614,3 +615,45 @@ def test_backups_newer_than_one_that_an_earlier_release_restored_are_kept(config
 
     assert newer.name in back_up(config, NIGHT + 2 * DAY)
     assert newer.exists()
+
+
+def pack_segments(config: Config) -> None:
+    folder = config.recording_dir / HELD / "segments"
+    packs.pack(
+        folder, {p.name: hashlib.sha256(p.read_bytes()).hexdigest() for p in folder.iterdir()}
+    )
+
+
+@pytest.mark.parametrize("pattern", ["*.webm", "packs/*", "manifest.jsonl", f"{HELD}.zip"])
+def test_backup_with_last_copy_of_a_file_stays_until_repair(config: Config, pattern: str):
+    if pattern == "packs/*":
+        pack_segments(config)
+    file = next(config.data_dir.rglob(pattern))
+    data, hour = file.read_bytes(), DAY / 24
+    with closing(Database(config.database_url)) as database:
+        digest = hashlib.sha256(data).hexdigest()
+        database.write_blocking(stored_files.put, f"report/{file.name}", digest)
+    back_up(config, NIGHT)
+    [first] = config.upkeep.backup_dir.glob("*.tar")
+    file.write_bytes(b"")
+    assert f"Giữ lại {first.name}" in back_up(config, NIGHT + hour)
+    assert next(config.upkeep.backup_dir.rglob(digest)).read_bytes() == data
+    file.write_bytes(data)
+    if pattern == "*.webm":
+        pack_segments(config)
+    assert "đang giữ 1 bản" in back_up(config, NIGHT + 2 * hour)
+
+
+def test_backup_folder_that_lost_all_backups_raises_alarm(config: Config):
+    back_up(config, NIGHT)
+    shutil.rmtree(config.upkeep.backup_dir)
+    with pytest.raises(BackupFailed, match="đã gắn chưa"):
+        back_up(config, NIGHT + DAY)
+    assert any(config.upkeep.backup_dir.glob("*.tar"))
+
+
+def test_backup_folder_inside_recordings_is_not_backed_up(config: Config):
+    config = replace(config, upkeep=replace(config.upkeep, backup_dir=config.recording_dir / "b"))
+    before = list(files(config))
+    back_up(config, NIGHT)
+    assert list(files(config)) == before

@@ -81,10 +81,29 @@ def test_damaged_tar_header_costs_only_its_file(original, nightly, tmp_path, nam
     assert contents(tmp_path).keys() == contents(original).keys() - {name}
 
 
-@pytest.mark.parametrize("name", ["database/chibo.db", "backup.json"])
-def test_refusal_names_the_other_backups(nightly, tmp_path, name):
+@pytest.mark.parametrize("name", ["backup.json", "backup.json.gz"])
+def test_flipped_bit_in_the_list_of_files_costs_nothing(original, nightly, tmp_path, name):
     with tarfile.open(nightly) as archive:
-        flip(nightly, archive.getmember(name).offset_data)
+        entry = archive.getmember(name)
+    flip(nightly, entry.offset_data + entry.size // 2)
+    assert restore_backup(installation(tmp_path), nightly, None).damaged == []
+    assert contents(tmp_path) == contents(original)
+
+
+def test_restore_whose_terminal_closes_removes_its_files(nightly, tmp_path):
+    file = next(nightly.parent.rglob(hashlib.sha256(b"sound").hexdigest()))
+    file.unlink()
+    os.mkfifo(file)  # the restore waits here
+    command = f"env --default-signal=HUP chibo restore {nightly}"
+    assert shell(f"{command} & kill -HUP $! 3> {file}; wait $!", tmp_path).returncode
+    assert not (tmp_path / "data").exists()
+
+
+@pytest.mark.parametrize("names", ["database/chibo.db", "backup.json backup.json.gz"])
+def test_refusal_names_the_other_backups(nightly, tmp_path, names):
+    with tarfile.open(nightly) as archive:
+        for name in names.split():
+            flip(nightly, archive.getmember(name).offset_data)
     nightly.with_name("cut.tar").write_bytes(b"cut")
     shutil.copy(
         nightly.with_name("manual.tar"), nightly.with_name("chibo-others-20200101-0230.tar")
