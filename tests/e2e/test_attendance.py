@@ -28,7 +28,7 @@ async def test_keys_choose_a_moment_and_a_press_plays_it() -> None:
                 await slider.press(key)
                 await expect(slider).to_have_attribute("aria-valuetext", re.compile(spoken))
 
-            await slider.get_by_text("Biểu quyết mục 3").click()
+            await slider.get_by_text("Biểu quyết mục 3").click(position={"x": 3, "y": 5})
             await page.get_by_role("button", name="Xét báo cáo của chi bộ").click()
             position = page.get_by_label("Vị trí trong bản ghi")
             await expect(position).to_have_attribute("aria-valuetext", re.compile("^20:2[01]"))

@@ -13,6 +13,7 @@ export const t = texts({
   'count.vote': '{n} biểu quyết',
   'count.incident': '{n} sự việc',
   unheard: '{n} điểm chính chưa nghe',
+  left: 'Còn: {points}.',
   playAll: 'Nghe các điểm chính ({minutes} phút)',
   playing: 'Đang nghe các điểm chính',
   pause: 'Tạm dừng',

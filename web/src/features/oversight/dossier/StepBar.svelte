@@ -69,7 +69,9 @@
   <NextStepBar
     brief
     {title}
-    detail={act === 'listen' ? `${unheard.join(', ')}.` : say(`step.${act}.line`)}
+    detail={act === 'listen'
+      ? points('left', { points: unheard.join(', ') })
+      : say(`step.${act}.line`)}
   >
     {#snippet others()}
       {#each waits ? (['return', 'accept'] as const) : [] as other (other)}

@@ -32,10 +32,11 @@
     const x = clientX - (scale?.getBoundingClientRect().left ?? 0);
     const row = (target as Element).closest<HTMLElement>('[data-member]');
     const member = chart.members[Number(row?.dataset.member)];
-    const labelled =
-      member?.attended &&
-      listed(member).find(({ text }) => text === (target as Element).closest('span')?.textContent);
-    if (labelled) return labelled.start_ms;
+    const label = (target as Element).closest('span')?.textContent ?? '';
+    const labelled = scale?.contains(target as Element)
+      ? marks.find(({ texts }) => texts.includes(label))?.at
+      : member?.attended && listed(member).find(({ text }) => text === label)?.start_ms;
+    if (typeof labelled === 'number') return labelled;
     const time = snapped(
       chart,
       Math.round((x * length) / width),

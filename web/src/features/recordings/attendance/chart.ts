@@ -32,7 +32,11 @@ export const absenceText = (chart: Chart, member: Member, absence: Absence): str
   (absence.missed && `; ${t('missed', { missed: absence.missed })}`);
 
 export function momentAt(chart: Chart, time: number) {
-  const at = Math.min(time, chart.length_ms - 1);
+  const vote =
+    chart.votes.find(({ start_ms, end_ms }) => start_ms <= time && time < end_ms) ??
+    chart.votes.find(({ start_ms }) => start_ms - QUESTION_MS <= time && time <= start_ms);
+  // While the question is put, the figures beside the vote are those of its opening.
+  const at = Math.min(Math.max(time, vote?.start_ms ?? 0), chart.length_ms - 1);
   const now = (span: Span) => span.start_ms <= at && at < span.end_ms;
   const [count, gap, paused] = [
     chart.counts.find(now),
@@ -41,9 +45,7 @@ export function momentAt(chart: Chart, time: number) {
   ];
   return {
     item: chart.items.find(now)?.text,
-    vote:
-      chart.votes.find(now) ??
-      chart.votes.find(({ start_ms }) => start_ms - QUESTION_MS <= at && at <= start_ms),
+    vote,
     count: count ? t('count', count) : t(paused ? 'pause' : 'uncounted'),
     warnings: [
       chart.without_quorum.some(now) && t('noQuorum'),
