@@ -10,10 +10,12 @@ from pathlib import Path
 
 from recording import packs
 from recording.manifest import NAME as MANIFEST
-from server.base.errors import NotFound
+from server.base.errors import Conflict, NotFound
+from server.base.keys import SIGNING_KEY_FILE, Keyring, KeysUnusable
 from server.config import Config
 from server.ops.backup.pool import BackupPool
-from server.recordings.keys.session_keys import OWN_KEY_FILE
+from server.recordings.keys import age_key
+from server.recordings.keys.session_keys import OWN_KEY_FILE, decrypt_with
 from server.recordings.queries import received_files
 from server.recordings.storage import committee_copies
 from server.recordings.storage.disk import load_manifest_index
@@ -23,7 +25,6 @@ from server.store.database import Database
 from server.store.federation import peers
 
 _RECORDING = re.compile(r"(?:recordings|blobs/recording)/([^/]+)/(.+)")
-_EMPTY = hashlib.sha256().hexdigest()
 
 
 class LostFiles:
@@ -38,7 +39,7 @@ class LostFiles:
         self._inventory = self._query(stored_files.hashes) if self._blobs else {}
         self._is_destroyed = cache(lambda id_: self._query(retention.destroyed, id_))
         self._segments = cache(self._load_segments)
-        self._packed = cache(packs.members)
+        self._has_hash = cache(has_hash)
 
     def among(self, listing: Mapping[str, str]) -> set[tuple[str, str]]:
         """Returns the names and hashes of a backup's files that the installation needs back."""
@@ -51,17 +52,25 @@ class LostFiles:
         if self._is_destroyed(session_id):
             return False
         if file.name == OWN_KEY_FILE:  # a rotation changes it
-            return self._newest.get(name, _EMPTY) == _EMPTY != digest
+            live = self._config.recording_dir / session_id / file
+            return self._decrypts(self._pool.path(digest)) and not self._decrypts(live)
         folder, hashes = self._segments(session_id)
         if file.suffix == ".jsonl":  # these lists only grow
-            growth = self._size(self._newest.get(name, _EMPTY)) - self._size(digest)
-            return growth < 0 or (growth == 0 and hashes is None)
+            return name not in self._newest or self._size(self._newest[name]) <= self._size(digest)
         if hashes is None:
             return file.parts[0] == "segments" and not file.name.startswith(".")
         if file.parent.name == packs.FOLDER:
-            names = hashes.keys() & _names_in_pack(self._pool.path(digest))
-            return not all(has_hash(folder / each, hashes[each]) for each in names)
-        return hashes.get(file.name) == digest and file.name not in self._packed(folder)
+            names = _in_pack(self._pool.path(digest), set(hashes)) if self._size(digest) else ()
+            return not all(self._has_hash(folder / each, hashes[each]) for each in names)
+        return hashes.get(file.name) == digest and not self._has_hash(folder / file.name, digest)
+
+    def _decrypts(self, file: Path) -> bool:
+        if keys := _keyring(self._config):
+            with suppress(OSError, Conflict):
+                return bool(
+                    decrypt_with(file.read_bytes(), age_key.identities_of(self._config, keys))
+                )
+        return False
 
     def _size(self, digest: str) -> int:
         path = self._pool.path(digest)
@@ -84,10 +93,25 @@ class LostFiles:
         return folder / "segments", {name: record["sha256"] for name, record in files.items()}
 
 
-def _names_in_pack(pack: Path) -> list[str]:
-    with suppress(FileNotFoundError, zipfile.BadZipFile), zipfile.ZipFile(pack) as archive:
-        return archive.namelist()
-    return []
+def public_keys(config: Config) -> set[str]:
+    """Identifies the readable keys of the key folder. A rotation only adds to them."""
+    if not (keys := _keyring(config)):
+        return set()
+    return keys.spkis | set(map(age_key.recipient_of_identity, age_key.identities_of(config, keys)))
+
+
+def _keyring(config: Config) -> Keyring | None:
+    if (config.keys_dir / SIGNING_KEY_FILE).exists():  # or opening would create keys
+        with suppress(KeysUnusable):
+            return Keyring.open(config.keys_dir)
+    return None
+
+
+def _in_pack(pack: Path, names: set[str]) -> set[str]:
+    """Selects the names that a pack may hold: all, if its index is damaged."""
+    with suppress(zipfile.BadZipFile), zipfile.ZipFile(pack) as archive:
+        return names.intersection(archive.namelist())
+    return names
 
 
 def has_hash(segment: Path, sha256: str) -> bool:

@@ -21,7 +21,7 @@ from server.base.user_text import shorten_list
 from server.config import Config
 from server.ops.alarm_texts import describe_gate
 from server.ops.backup.backup import check_backup, copied_folders, files, make_backup
-from server.ops.backup.last_copies import LostFiles
+from server.ops.backup.last_copies import LostFiles, public_keys
 from server.ops.backup.pool import BackupPool
 from server.ops.backup.reader import BackupFailed, BackupUnreadable, PoolDamaged, read_listing
 from server.ops.backup.schedule import backups_to_keep, record_interim, record_outcome
@@ -34,6 +34,7 @@ from server.store.schema import current, head
 
 STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
 INTERIM_KEPT = 3
+KEYS = "backup_keys"  # key; its value has the public keys of the last backup
 SPARE = 1024**3  # bytes that a backup leaves free on its disk
 
 
@@ -161,6 +162,8 @@ class _Series:
             check_backup(archive, passphrase, config.data_dir, skipped, test_restore=nightly)
 
         emptied = not any(self.folder.glob("*.tar")) and not any(pool.folder.iterdir())
+        if passphrase and earlier:
+            self._keep_if_keys_are_lost(earlier[max(earlier)])
         try:
             message = make_backup(config, target, passphrase, pool, check)
         except PoolDamaged as damage:
@@ -168,8 +171,18 @@ class _Series:
             raise BackupFailed(say("backup.copied_again", damage=damage)) from None
         if self.database.write_blocking(self._record_folder, now) and emptied:
             raise BackupFailed(say("backup.earlier_gone", folder=self.folder))
+        if passphrase:
+            self.database.write_blocking(key_values.put, KEYS, sorted(public_keys(config)), now)
         self._written = read_listing(target)
         return target, message
+
+    def _keep_if_keys_are_lost(self, last: Path) -> None:
+        """Renames the last backup, so that it is never pruned, and raises BackupFailed once."""
+        before = self.database.write_blocking(key_values.get, KEYS)
+        if before and not public_keys(self.config).issuperset(before[0]):
+            kept = last.replace(last.with_stem(f"{last.stem}-old-keys"))
+            self.database.write_blocking(key_values.forget, KEYS)
+            raise BackupFailed(say("backup.keys_lost", folder=self.config.keys_dir, file=kept.name))
 
     def _record_folder(self, conn: Connection, now: datetime) -> bool:
         """Returns whether the previous backup since any restore went to the same folder."""

@@ -12,6 +12,7 @@ from pathlib import Path
 from pyrage import IdentityError, x25519
 
 from server.base.keys import Keyring, KeysUnusable, read_master, write_secret
+from server.config import Config
 from server.store.core import CoreServices
 from voting.signing import PrivateKey
 
@@ -23,10 +24,13 @@ _GENERATOR = (0x3B6A57B2, 0x26508E6D, 0x1EA119FA, 0x3D4233DD, 0x2A1462B3)
 
 def identities(services: CoreServices) -> list[str]:
     """Returns all of the installation's private age keys, the current one first."""
-    config, first = services.config, _first(services.keys)
+    return identities_of(services.config, services.keys)
+
+
+def identities_of(config: Config, keys: Keyring) -> list[str]:
     return [
         *_read_identities(config.keys_dir / FILE),
-        first,
+        _first(keys),
         *_read_identities(config.recording_identity_file),
     ]
 

@@ -14,8 +14,9 @@ import pytest
 from sqlalchemy import select, text
 
 from recording import packs
+from recording.encryption import encryptor
 from server.archive.queries import record_fixity_check
-from server.base.keys import KeysUnusable, create_key_files, new_id
+from server.base.keys import Keyring, KeysUnusable, create_key_files, new_id
 from server.base.times import VIETNAM
 from server.cli import main
 from server.config import Config
@@ -43,6 +44,7 @@ from server.ops.backup.scheduled import back_up
 from server.ops.condition import BackupStatus
 from server.ops.launch import with_secrets
 from server.oversight.verdict.documents import check_documents_against_log
+from server.recordings.keys.age_key import identities_of, recipient_of_identity
 from server.store import key_values, schema
 from server.store.archive import stored_files
 from server.store.composition import build_core
@@ -624,10 +626,15 @@ def pack_segments(config: Config) -> None:
     )
 
 
-@pytest.mark.parametrize("pattern", ["*.webm", "packs/*", "manifest.jsonl", f"{HELD}.zip"])
+@pytest.mark.parametrize(
+    "pattern", ["*.webm", "packs/*", "manifest.jsonl", "key.age", f"{HELD}.zip"]
+)
 def test_backup_with_last_copy_of_a_file_stays_until_repair(config: Config, pattern: str):
     if pattern == "packs/*":
         pack_segments(config)
+    [identity] = identities_of(config, Keyring.open(config.keys_dir))
+    wrapped = encryptor(recipient_of_identity(identity))(b"session key")
+    (config.recording_dir / HELD / "key.age").write_bytes(wrapped)
     file = next(config.data_dir.rglob(pattern))
     data, hour = file.read_bytes(), DAY / 24
     with closing(Database(config.database_url)) as database:
@@ -635,7 +642,7 @@ def test_backup_with_last_copy_of_a_file_stays_until_repair(config: Config, patt
         database.write_blocking(stored_files.put, f"report/{file.name}", digest)
     back_up(config, NIGHT)
     [first] = config.upkeep.backup_dir.glob("*.tar")
-    file.write_bytes(b"")
+    file.write_bytes(b"" if pattern == "packs/*" else data[: len(data) // 2])
     assert f"Giữ lại {first.name}" in back_up(config, NIGHT + hour)
     assert next(config.upkeep.backup_dir.rglob(digest)).read_bytes() == data
     file.write_bytes(data)
@@ -657,3 +664,13 @@ def test_backup_folder_inside_recordings_is_not_backed_up(config: Config):
     before = list(files(config))
     back_up(config, NIGHT)
     assert list(files(config)) == before
+
+
+def test_backup_from_before_a_changed_master_key_is_kept(config: Config, passphrase: Path):
+    config = replace(config, upkeep=replace(config.upkeep, backup_passphrase_file=passphrase))
+    back_up(config, NIGHT, interim=True)
+    (config.keys_dir / "master.key").write_text("A" * 43 + "=")
+    with pytest.raises(BackupFailed, match="old-keys"):
+        back_up(config, NIGHT + DAY)
+    back_up(config, NIGHT + DAY)
+    assert len(list(config.upkeep.backup_dir.glob("*.tar"))) == 2

@@ -94,7 +94,7 @@ def test_restore_whose_terminal_closes_removes_its_files(nightly, tmp_path):
     file = next(nightly.parent.rglob(hashlib.sha256(b"sound").hexdigest()))
     file.unlink()
     os.mkfifo(file)  # the restore waits here
-    command = f"env --default-signal=HUP chibo restore {nightly}"
+    command = f"/usr/bin/env --default-signal=HUP chibo restore {nightly}"
     assert shell(f"{command} & kill -HUP $! 3> {file}; wait $!", tmp_path).returncode
     assert not (tmp_path / "data").exists()
 
