@@ -45,10 +45,10 @@ RECORDER_GRACE_PERIOD = timedelta(seconds=20)  # after the end, unless it finish
 TEST_ROOM_LASTS = timedelta(minutes=2)
 _TEST_ROOM = re.compile(r"device-test-(\d+)-\w+")  # with the time at which it is deleted
 SOURCES = ["camera", "microphone", "screen_share", "screen_share_audio"]
-_SOURCE_OF = {
-    "microphone": api.TrackSource.MICROPHONE,
-    "camera": api.TrackSource.CAMERA,
-    "screen": api.TrackSource.SCREEN_SHARE,
+_SOURCES_OF: dict[str, tuple[int, ...]] = {
+    "microphone": (api.TrackSource.MICROPHONE,),
+    "camera": (api.TrackSource.CAMERA,),
+    "screen": (api.TrackSource.SCREEN_SHARE, api.TrackSource.SCREEN_SHARE_AUDIO),
 }
 log = structlog.get_logger()
 
@@ -353,7 +353,7 @@ class MediaReconciler:
         mine = [order for order in self._orders if order[0] == session_id]
         for participant in listed:
             person = person_of(participant.identity)
-            sources = {_source_to_mute(order, person) for _, order in mine}
+            sources = {each for _, order in mine for each in _sources_to_mute(order, person)}
             for track in participant.tracks:
                 if track.source in sources and not track.muted:
                     muting = api.MuteRoomTrackRequest(
@@ -367,10 +367,10 @@ class MediaReconciler:
         self._orders = [order for order in self._orders if order not in mine]
 
 
-def _source_to_mute(order: events.Muted | events.AllMuted, person: str) -> int | None:
+def _sources_to_mute(order: events.Muted | events.AllMuted, person: str) -> tuple[int, ...]:
     if isinstance(order, events.AllMuted):
-        return None if person in order.spared else _SOURCE_OF["microphone"]
-    return _SOURCE_OF[order.source] if person == order.person else None
+        return () if person in order.spared else _SOURCES_OF["microphone"]
+    return _SOURCES_OF[order.source] if person == order.person else ()
 
 
 def _http(url: str) -> aiohttp.ClientSession:
