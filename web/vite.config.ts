@@ -3,9 +3,9 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
 import { guidePages } from './scripts/guide.js';
 import { plainIcons } from './scripts/icons.js';
-import { neverHydrated } from './scripts/never-hydrated.js';
 import { offlinePage } from './scripts/offline.js';
 import { themeScript } from './scripts/theme.js';
+import { trimSvelte } from './scripts/trim-svelte.js';
 
 const server = process.env.CHIBO_SERVER ?? 'http://127.0.0.1:8000';
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
@@ -15,7 +15,7 @@ const proxy = { '/api': { target: server, ws: true, changeOrigin: false } };
 
 // Parts of Svelte that only a few pages use.
 const SELDOM =
-  'bindings/(select|size)|svelte-head|blocks/html|elements/style|media-query|reactive-value';
+  'bindings/(select|size|window|universal)|shared/clone|svelte-head|blocks/html|elements/style|media-query|reactive-value';
 // What a first visit needs, in few files: many small ones compress badly and wait in line.
 const icons = (names: string) => `@lucide/svelte/dist/icons/(${names})\\.svelte`;
 const group = (name: string, ...parts: string[]) => ({
@@ -43,22 +43,33 @@ const firstNeeded = [
   group(
     'room',
     'src/features/meeting/room/Room\\.svelte',
-    'src/features/meeting/room/(Foot|RoomHead|moment)',
+    'src/features/meeting/room/(FirstControls|Foot|RoomHead|moment)',
     'src/features/session/vote/(Receipt|TimeLeft|VoteSheet)\\.',
     // What checks signatures may come while the first picture of the room is drawn.
     'src/features/session/protocol/(?!chain|draft|fault|key-|log-verifier|persistence|pins|verifier)',
     'src/features/session/(KeyChange|sync-media)',
-    'src/lib/(api/backoff|api/canonical)',
+    'src/lib/(api/backoff|api/canonical|browser/focus)',
     'src/lib/media/join-options',
     'src/lib/ui/(Chip|Digits|RecordingChip|Sheet|digits|sheets)',
     'src/texts/vi/(room|stages|vote)\\.ts',
     icons('check|circle-off|mic|minus|triangle-alert|users-round|x'),
   ),
+  // Small modules that most later pages share. They import only each other and `start`.
+  group(
+    'common',
+    'node_modules/svelte/.*(bindings/(size|window)|svelte-head|elements/style|media-query|reactive-value)',
+    'src/lib/state/(cell|remembered|resource)\\.svelte\\.ts',
+    'src/lib/(i18n/written|browser/text-size|ui/double-tap)\\.',
+    'src/texts/vi/(frame|ui-later)\\.ts',
+    icons('calendar|chevron-(down|right)|circle|circle-check|ellipsis|file-text|gauge|image'),
+    icons('key-round|list-checks|map-pin|maximize|medal|phone|play|search|server|video-off'),
+    icons('volume-2|zoom-in'),
+  ),
 ];
 
 const pages = (configFile: string) => [
   plainIcons(),
-  neverHydrated(),
+  trimSvelte(),
   themeScript(),
   svelte({ configFile }),
 ];
