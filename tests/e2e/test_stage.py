@@ -6,7 +6,7 @@ import pytest
 from playwright.async_api import Page, expect
 
 from tests.e2e.fictional import PHONE, Session, fictional_answers, settled, visitor
-from tests.e2e.screens import DESKTOP, chromium
+from tests.e2e.screens import DESKTOP, chromium, press_control
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=9)]
 
@@ -130,7 +130,7 @@ async def test_picture_in_picture_turns_red_for_roll_call_and_vote(page: Page) -
     await page.set_viewport_size(DESKTOP)
     session = Session(page)
     await session.enter("dang-vien-hop")
-    await page.get_by_role("button", name="Cửa sổ nổi").click()
+    await press_control(page, "Cửa sổ nổi")
     for scene, colour in (
         ("dang-vien-hop", "dark"),
         ("dang-vien-vao-muon", "red"),

@@ -60,7 +60,7 @@
       {#if role}<Places places={role.places} current={place} />{/if}
     {:else}
       <p>
-        {#if width >= (officer ? 26 : 15) * rem}<b
+        {#if width >= (officer ? 26 : 20) * rem}<b
             >{t('greeting', { name: givenName(self.me.name) })}</b
           >{/if}
         <span class="meta">{role?.where}</span>

@@ -4,6 +4,7 @@
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronUp from '@lucide/svelte/icons/chevron-up';
   import { onMount } from 'svelte';
+  import { onSlowLoad } from '$lib/browser/lazy-load';
   import { texts } from '$lib/i18n';
   import { sheets } from '$lib/ui/sheets.svelte';
   import { roomNotice } from '$texts/vi/room-notice';
@@ -14,7 +15,13 @@
   let { notices = [] }: { notices?: readonly MaybeNotice[] } = $props();
   const t = texts(roomNotice);
   let expired = $state.raw<string[]>([]);
-  const all = $derived([...notices, ...[...posted].map((read) => ({ ...read() }))]);
+  let slow = $state.raw<MaybeNotice>();
+  onMount(() =>
+    onSlowLoad((why) => {
+      slow = why && { priority: 'weak', title: t('slowTitle'), text: t('slowWhy') };
+    }),
+  );
+  const all = $derived([...notices, ...[...posted].map((read) => ({ ...read() })), slow]);
   const chosen = $derived(chooseNotices(all, expired));
   const first = $derived(chosen[0]);
   const waiting = $derived(chosen.slice(1));

@@ -6,20 +6,38 @@ const LONGEST_MS = 8000;
 const PATIENCE_MS = 5000;
 
 const late = new Set<unknown>();
-let notify: (why: '' | 'offline' | 'away') => void = () => {};
+type Reason = '' | 'offline' | 'away';
+type Listener = (why: Reason) => void;
+let reason: Reason = '';
+/** The newest first. */
+let listeners: Listener[] = [];
 
-/** Called with what keeps parts of the page away, and with nothing when all are there. */
-export function onSlowLoad(act: typeof notify) {
-  notify = act;
+function notify(why: Reason) {
+  reason = why;
+  listeners.forEach((listener, older) => listener(older ? '' : why));
+}
+
+/**
+ * Called with what keeps parts of the page away, and with nothing when all are there. Only the
+ * newest listener gets the reason, so it shows in one place. Returns the function that removes it.
+ */
+export function onSlowLoad(listener: Listener) {
+  listeners.unshift(listener);
+  if (reason) notify(reason);
+  return () => {
+    listeners = listeners.filter((other) => other !== listener);
+    notify(reason);
+  };
 }
 
 /**
  * A part of a page, asked for until it is there: on a connection that is down for a while it comes late,
- * not never. Browsers ask anew for a module that they could not get.
+ * not never. Browsers ask anew for a module that they could not get. `quiet`: nobody waits for it yet.
  */
-export async function loadWithRetry<T>(load: () => Promise<T>): Promise<T> {
+export async function loadWithRetry<T>(load: () => Promise<T>, quiet = false): Promise<T> {
   // By the clock, not by failures: a connection that swallows everything never says no.
   const patience = setInterval(() => {
+    if (quiet) return;
     late.add(load);
     notify(navigator.onLine ? 'away' : 'offline');
   }, PATIENCE_MS);

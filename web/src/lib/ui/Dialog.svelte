@@ -8,11 +8,22 @@
     wide?: boolean;
     /** As high as the screen allows; its content may grow into the room. */
     tall?: boolean;
+    /** The foot, of two short buttons at most, stays in sight while the content scrolls. */
+    pinned?: boolean;
     children: Snippet;
     foot?: Snippet;
     onsubmit?: () => void;
   }
-  let { title, onclose, wide = false, tall = false, children, foot, onsubmit }: Props = $props();
+  let {
+    title,
+    onclose,
+    wide = false,
+    tall = false,
+    pinned = false,
+    children,
+    foot,
+    onsubmit,
+  }: Props = $props();
   const id = $props.id();
 
   function show(dialog: HTMLDialogElement) {
@@ -27,7 +38,7 @@
 
 <dialog
   {@attach show}
-  class={{ wide, tall }}
+  class={{ wide, tall, pinned }}
   aria-labelledby={id}
   oncancel={(event) => {
     event.preventDefault();
@@ -96,7 +107,24 @@
     gap: 12px;
     padding-top: 4px;
   }
+  .pinned {
+    scroll-padding-bottom: 5rem;
+  }
+  .pinned > form {
+    gap: 4px;
+    padding-block: 12px 0;
+  }
+  .pinned > form > .foot {
+    position: sticky;
+    bottom: 0;
+    flex-flow: row nowrap;
+    padding-block: 8px calc(10px + var(--safe-bottom));
+    background: var(--paper);
+  }
   @media (max-width: 599px) {
+    .pinned > form > .foot > :global(.button) {
+      padding-inline: 6px;
+    }
     dialog,
     .wide {
       width: 100vw;

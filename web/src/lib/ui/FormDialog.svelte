@@ -16,6 +16,7 @@
     onclose: () => void;
     action?: Action;
     wide?: boolean;
+    pinned?: boolean;
     children: Snippet;
   }
   let {
@@ -26,6 +27,7 @@
     onclose,
     action = new Action(),
     wide = false,
+    pinned = false,
     children,
   }: Props = $props();
 </script>
@@ -34,6 +36,7 @@
 <Dialog
   {title}
   {wide}
+  {pinned}
   onclose={() => action.busy || onclose()}
   onsubmit={() => void action.run(onact)}
 >

@@ -25,7 +25,7 @@
 <section class={['bar', { refused, brief }]} aria-label={label ?? t('nextStep')}>
   <span class="label">{label ?? t('nextStep')}</span>
   {#if refused}<span class="lock"><Lock size={24} /></span>{/if}
-  <div class="what" role="status">
+  <div class="what" role="status" data-focus>
     <p class="title">{title}</p>
     {#if detail}<p class="detail">{detail}</p>{/if}
   </div>

@@ -158,7 +158,6 @@ export const chairConsole = {
   'more.corrections': 'Sửa, bổ sung',
   'more.session': 'Điều hành',
   'more.ending': 'Kết thúc sớm',
-  'more.device': 'Màn hình, thiết bị',
 
   'act.mute.microphone': 'Tắt tiếng',
   'act.mute.camera': 'Tắt hình',

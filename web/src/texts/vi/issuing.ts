@@ -10,7 +10,7 @@ export const issuing = {
   unknown: 'Buổi họp này không có văn bản đó.',
   all: 'Tất cả văn bản',
   next: 'Ký tiếp: {title}',
-  'state.none': 'Chưa soạn',
+  'state.none': 'Chưa ký',
   'state.draft': 'Đang soạn',
   'state.mine': 'Đến lượt đồng chí ký',
   'state.waits': 'Chờ đồng chí {name} ký',

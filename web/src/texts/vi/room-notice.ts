@@ -1,6 +1,8 @@
 /** The notice slot, and the notices of the member's room. */
 export const roomNotice = {
   details: 'Xem đủ lời nhắc',
+  slowTitle: 'Trang đang tải chậm.',
+  slowWhy: 'Phần còn thiếu sẽ tự hiện khi tải xong.',
   lostTitle: 'Mất kết nối.',
   troubleTitle: 'Hệ thống chưa ghi được nhật ký',
   lostWhy: 'Đang kết nối lại. Những gì đồng chí đã gửi vẫn được giữ trên máy này.',

@@ -7,6 +7,10 @@ export const room = {
   notConnected: 'Chưa nối với phòng họp',
   notListening: 'Chưa nghe được phòng họp',
 
+  mute: 'Tắt tiếng',
+  unmute: 'Bật tiếng',
+  speak: 'Xin phát biểu',
+  withdraw: 'Thôi xin',
   yourFloor: 'Mời đồng chí phát biểu',
   cutOff: 'Mất mạng, chưa ai nghe được',
   finishing: 'Đang báo đã nói xong',

@@ -16,7 +16,7 @@ export const ui = {
   recordingNot: 'Chưa ghi',
   loading: 'Đang mở…',
   offline: 'Máy này đang mất mạng. Mời đồng chí kiểm tra mạng; trang sẽ tự mở tiếp.',
-  away: 'Chưa kết nối được. Trang đang tự thử lại; nếu lâu, mời đồng chí mở lại trang.',
+  away: 'Trang chưa tải xong. Máy đang tự thử lại; nếu lâu, mời đồng chí mở lại trang.',
   retry: 'Thử lại',
   reload: 'Tải lại trang',
   notFound: 'Không có trang này',

@@ -3,6 +3,7 @@
   import { clock } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import { chatDraft } from '$features/session/chat-draft.svelte';
+  import { markChatRead } from '$features/session/chat-unread';
   import { followNewest } from '$lib/ui/follow-newest';
   import Field from '$lib/ui/Field.svelte';
   import { t } from '$texts/vi/chair';
@@ -10,6 +11,7 @@
 
   let { controller }: { controller: ConsoleController } = $props();
   const draft = $derived(chatDraft(controller, controller.view.id));
+  $effect(() => markChatRead(controller.view));
 </script>
 
 <div>

@@ -3,6 +3,7 @@
 <script lang="ts">
   import NotebookPen from '@lucide/svelte/icons/notebook-pen';
   import type { Snippet } from 'svelte';
+  import { keepFocus } from '$lib/browser/focus';
   import { go } from '$lib/browser/router.svelte';
   import OwnSpeech from '$features/recordings/late-speech/OwnSpeech.svelte';
   import { isRecorded } from '$features/recordings/late-speech/plan';
@@ -17,6 +18,7 @@
   import { Notebook } from '../secretary/notebook.svelte';
   import Writing from '../secretary/Writing.svelte';
   import Content from '../stage/Content.svelte';
+  import { preloadScreens } from '../stage/preload.svelte';
   import Stage from '../stage/Stage.svelte';
   import ReadAlong from '$features/recordings/transcription/ReadAlong.svelte';
   import AgendaRail from './AgendaRail.svelte';
@@ -57,6 +59,8 @@
   });
   // svelte-ignore state_referenced_locally
   const notebook = new Notebook(live.outbox);
+  preloadScreens(() => ({ live, media }), [() => import('../resolution/DraftEditing.svelte')]);
+  $effect(keepFocus);
 
   const view = $derived(controller.view);
   const ended = $derived(isOver(view));

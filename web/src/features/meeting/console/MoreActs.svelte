@@ -36,7 +36,7 @@
   }
 </script>
 
-<Dialog title={t('more.title')} {onclose}>
+<Dialog title={t('more.title')} {onclose} pinned>
   {#if panels.length}
     <div>
       {#each panels as { id, label, state, press } (id)}
@@ -54,8 +54,7 @@
       {/each}
     </div>
   {/each}
-  <div role="group" aria-labelledby="more-device">
-    <h3 id="more-device">{t('more.device')}</h3>
+  <ControlList controls={device} onpress={onclose}>
     {#if controller.view.mode !== 'online'}
       <Button small kind="quiet" href="/phien/{controller.view.id}/may-chieu" target="_blank">
         {t('more.projector')}
@@ -63,8 +62,7 @@
     {/if}
     <CaptionsButton id={controller.view.id} />
     <GuideLink to={controller.chairs ? 'chu-tri' : 'thu-ky'} />
-  </div>
-  {#if device.length}<ControlList controls={device} onpress={onclose} />{/if}
+  </ControlList>
   {#if controller.pairsHall}<RoomDevices session={controller.view.id} {action} />{/if}
   <Technical>{t('head.log', { lines: controller.view.head.seq })}</Technical>
   {#snippet foot()}
@@ -85,14 +83,6 @@
     padding: 2px 6px;
     font-size: 1rem;
     line-height: 1.2;
-  }
-  /* The list is longer than a phone's screen, and the way out stays in sight. */
-  :global(dialog:has(#more-device) .foot) {
-    flex-flow: row nowrap;
-    padding-block: 8px;
-    position: sticky;
-    bottom: 0;
-    background: var(--paper);
   }
   h3 {
     grid-column: 1 / -1;

@@ -13,6 +13,7 @@
   import { t } from '$texts/vi/chair';
   import { fullScreen } from '../stage/full-screen.svelte';
   import type { ConsoleController, PanelName } from '$features/session/console/controller.svelte';
+  import { unreadMessages } from '$features/session/chat-unread';
   import { shortfall } from './quorum';
   import RailButton from './RailButton.svelte';
 
@@ -69,7 +70,7 @@
   onclick={onwrite}
 />
 {#if controller.may('give-task')}{@render opens('tasks', ClipboardList, unreviewed)}{/if}
-{#if view.chat_allowed}{@render opens('chat', MessageSquare, view.chat.length)}{/if}
+{#if view.chat_allowed}{@render opens('chat', MessageSquare, unreadMessages(view))}{/if}
 <span class="gap"></span>
 {#if fullScreen.offered}
   <RailButton

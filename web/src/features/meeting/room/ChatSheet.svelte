@@ -5,6 +5,7 @@
   import { Action } from '$lib/state/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { chatDraft } from '$features/session/chat-draft.svelte';
+  import { markChatRead } from '$features/session/chat-unread';
   import { followNewest } from '$lib/ui/follow-newest';
   import Field from '$lib/ui/Field.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
@@ -29,6 +30,7 @@
   const draft = $derived(chatDraft(live, live.session));
   const action = new Action({ concurrent: true });
   const waiting = $derived(live.outbox.pending.filter((item) => item.name === 'say'));
+  $effect(() => markChatRead(view));
 
   async function send(event: SubmitEvent) {
     event.preventDefault();

@@ -1,6 +1,8 @@
-<!-- The session's documents, read inside the room. -->
+<!-- The session's documents and draft resolutions, read inside the room. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import ToolButton from '$lib/ui/ToolButton.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
   import type { Document, SessionView } from '$lib/api/types';
@@ -26,6 +28,9 @@
   let open = $state.raw<Document | null>(first);
   /** What was read just now, before the view tells it. */
   let read = $state<Record<string, number>>({});
+  let draftId = $state('');
+  const drafts = $derived(view.drafts ?? []);
+  const draft = $derived(drafts.find(({ id }) => id === draftId));
 </script>
 
 <Sheet label={open?.name ?? t('documents')} title filled={!!open} {above} {onclose}>
@@ -43,8 +48,22 @@
         {/snippet}
       </OwnReader>
     {/key}
-  {:else if view.documents.length}
-    <div class="rows">
+  {:else if draft}
+    {@const { title, title_runs: titleRuns, parts, tasks } = draft}
+    <ToolButton onclick={() => (draftId = '')}>{u('back')}</ToolButton>
+    <Lazy
+      of={() => import('$features/session/draft/DraftText.svelte')}
+      given={{ title, titleRuns, parts, tasks }}
+    />
+  {:else if view.documents.length || drafts.length}
+    {#each drafts as { id, title, state } (id)}
+      <div class="draft">
+        <Button kind="quiet" small wide onclick={() => (draftId = id)}>
+          {t(state === 'adopted' ? 'adopted' : 'draft', { title })}
+        </Button>
+      </div>
+    {/each}
+    <div class="rows" hidden={!view.documents.length}>
       {#each view.documents as document (document.id)}
         <DocumentRow
           document={{
@@ -61,6 +80,9 @@
 </Sheet>
 
 <style>
+  .draft {
+    margin-bottom: 10px;
+  }
   .rows {
     border: 1px solid var(--line);
     border-radius: var(--r-card);

@@ -19,7 +19,7 @@
 
 <main class="page">
   <Header />
-  <h1>{s(`${how}Title`)}</h1>
+  <h1 data-focus>{s(`${how}Title`)}</h1>
   <p class="second">{view.title}</p>
   <p>{s(`${how}Why`)}</p>
   {#if view.adjourned_until}

@@ -131,7 +131,7 @@
 </script>
 
 {#if shown.status}<div class="foot">
-    <p class={['status', shown.tone]} role="status">
+    <p class={['status', shown.tone]} role="status" data-focus>
       {#if shown.tone === 'ok'}<Check size={24} />{:else if shown.tone}<Clock size={22} />{/if}
       <span class="words">{shown.status}</span>
       {#if now.kind === 'floor'}

@@ -3,6 +3,7 @@
   import { Action } from '$lib/state/action.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import { untrack, type Component, type Snippet } from 'svelte';
+  import { keepFocus } from '$lib/browser/focus';
   import { loadWithRetry } from '$lib/browser/lazy-load';
   import Header from '$lib/ui/Header.svelte';
   import { sheets } from '$lib/ui/sheets.svelte';
@@ -25,6 +26,7 @@
   import { syncMedia } from '$features/session/sync-media.svelte';
   import { room } from '$texts/vi/room';
   import { vote } from '$texts/vi/vote';
+  import FirstControls from './FirstControls.svelte';
   import Foot from './Foot.svelte';
   import { moment } from './moment';
   import type { Notice } from './notice';
@@ -97,6 +99,7 @@
     };
   });
 
+  $effect(keepFocus);
   syncMedia(live, () => media);
   $effect(() => {
     if (media && joining) keepChoices(id, joining, media.publisher.wanted);
@@ -235,7 +238,9 @@
             onopen: (name: typeof sheet) => (sheet = name),
             oncorner: (snippet: typeof corner) => (corner = snippet),
           }}
-        />
+        >
+          <FirstControls {view} {media} ongive={give} />
+        </Lazy>
       </div>
       <KeyChange {live} />
       <Lazy

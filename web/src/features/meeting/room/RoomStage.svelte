@@ -17,6 +17,7 @@
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import { sheets } from '$lib/ui/sheets.svelte';
+  import { unreadMessages } from '$features/session/chat-unread';
   import PostNotice from '$features/session/PostNotice.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
@@ -29,12 +30,14 @@
   import type { Control } from '../stage/controls';
   import { fullScreenControl } from '../stage/full-screen.svelte';
   import { outcomeOf } from '../stage/outcome';
+  import { preloadScreens } from '../stage/preload.svelte';
   import Stage from '../stage/Stage.svelte';
   import { availability } from '$features/recordings/transcription/availability.svelte';
   import Keeping from '$features/recordings/late-speech/Keeping.svelte';
   import Thumbnail from '../stage/Thumbnail.svelte';
   import { handControl } from './hand';
   import { moment } from './moment';
+  import { ROOM_SCREENS } from './screens';
 
   interface Props {
     live: LiveSession;
@@ -56,6 +59,7 @@
   const view = $derived(live.view!);
   let open = $state<'' | 'agenda' | 'work' | 'reserve'>('');
   const onclose = () => (open = '');
+  preloadScreens(() => ({ live, media, here }), ROOM_SCREENS);
 
   // A turn that is over leaves no microphone open, whoever ended it.
   let spoke = false;
@@ -80,11 +84,15 @@
     view.motion?.state === 'announced' && !view.motion.paper ? view.motion : null,
   );
 
+  const papers = $derived(view.documents.length + (view.drafts?.length ?? 0));
+  const unread = $derived(unreadMessages(view));
+  const news = $derived(unread ? t('chatCount', { count: unread }) : undefined);
+
   const offered: (Control | false | undefined)[] = $derived([
     {
       id: 'documents',
       label: t('documents'),
-      state: t('documentCount', { count: view.documents.length }),
+      state: papers ? t('documentCount', { count: papers }) : undefined,
       icon: Files,
       press: () => onopen('documents'),
     },
@@ -92,13 +100,14 @@
     view.chat_allowed && {
       id: 'chat',
       label: t('chat'),
-      state: t('chatCount', { count: view.chat.length }),
-      news: view.chat.length ? t('chatCount', { count: view.chat.length }) : undefined,
+      state: news,
+      news,
       icon: MessageSquare,
       press: () => onopen('chat'),
     },
     availability.of(view.id)?.captions && {
       id: 'captions',
+      group: 'view',
       label: c('captions'),
       state: c(availability.wanted ? 'on' : 'off'),
       icon: Captions,

@@ -2,6 +2,7 @@
 import Hand from '@lucide/svelte/icons/hand';
 import type { SessionView } from '$lib/api/types';
 import { texts } from '$lib/i18n';
+import { room } from '$texts/vi/room';
 import { roomStage } from '$texts/vi/room-stage';
 import type { Control } from '../stage/controls';
 
@@ -23,7 +24,7 @@ export function handControl(view: SessionView, { pending, give, onturn }: Action
   }
   const place = view.queue.indexOf(view.me ?? '') + 1;
   const command = place ? 'withdraw-floor' : 'ask-floor';
-  const label = t(place ? 'withdraw' : 'speak');
+  const label = place ? room.withdraw : room.speak;
   if (pending(command)) return { ...hand, label: t('sending'), press() {} };
   const state = place ? t('place', { place }) : undefined;
   return { ...hand, label, state, pressed: place > 0, press: () => give(command) };

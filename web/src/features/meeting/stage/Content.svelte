@@ -1,7 +1,8 @@
-<!-- The work at hand, as content.ts chooses it. Its code is loaded when it is first shown. -->
+<!-- The work at hand, as content.ts chooses it. -->
 <script lang="ts">
   import Lazy from '$lib/ui/Lazy.svelte';
   import { untrack } from 'svelte';
+  import { ui } from '$texts/vi/ui';
   import { contentOf, type ContentProps } from './content';
 
   let { live, passive = false }: ContentProps = $props();
@@ -12,5 +13,11 @@
 </script>
 
 {#key key}
-  {#if load}<Lazy of={load} given={{ live, passive }} />{/if}
+  {#if load}<Lazy of={load} given={{ live, passive }}><p>{ui.loading}</p></Lazy>{/if}
 {/key}
+
+<style>
+  p {
+    margin: auto;
+  }
+</style>

@@ -15,8 +15,9 @@
   class={{ stacked, warn: control.warn }}
   data-control={control.id}
   aria-pressed={control.pressed}
+  aria-disabled={control.disabled || undefined}
   aria-keyshortcuts={control.letter && `Alt+${control.letter}`}
-  onclick={() => control.press()}
+  onclick={() => control.disabled || control.press()}
 >
   <control.icon size={22} />
   <b>{control.label}</b>
@@ -48,6 +49,10 @@
   .warn {
     --ink-2: var(--warn-on-stage);
     color: var(--warn-on-stage);
+  }
+  [aria-disabled] {
+    opacity: 0.5;
+    cursor: default;
   }
   span {
     color: var(--ink-2);

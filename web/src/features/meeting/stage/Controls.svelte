@@ -12,7 +12,7 @@
 
   interface Props {
     controls: readonly Control[];
-    /** Content and faces, where there is content. */
+    /** Content and faces, unless the row is compact or the device has no media. */
     sides: readonly Control[];
     /** In rem, so that larger letters leave fewer places. */
     width: number;
@@ -23,12 +23,16 @@
   }
   let { controls, sides, width, compact = false, covered = false }: Props = $props();
   const t = texts(roomStage);
-  const SWITCH_REM = 16.5;
+  const SWITCH_REM = 18;
   let open = $state(false);
 
   const narrow = $derived(width < 40);
   const stacked = $derived(compact || width < 54);
-  const free = $derived(width - (sides.length && !narrow ? SWITCH_REM : 0));
+  /** The layout controls end the row at every step. */
+  const layouts = $derived(
+    sides.length && !narrow ? [...sides, ...controls.filter(({ id }) => id === 'gallery')] : [],
+  );
+  const free = $derived(width - (layouts.length ? SWITCH_REM : 0));
   /** Beside the menu's own button. Labels in the row of a laptop are longer than on a phone. */
   const places = $derived(
     Math.floor(stacked ? (free - 3.5) / (narrow ? 4.4 : 5.5) : (free - 7.5) / 10.4),
@@ -36,6 +40,9 @@
   /** A narrow row has only the side that is not shown, as its last control. */
   const other = $derived(narrow ? sides.find((one) => !one.pressed) : undefined);
   const { row, menu } = $derived(arrange(controls, compact ? 3 : places - (other ? 1 : 0)));
+  const leave = $derived(menu.find(({ id }) => id === 'leave'));
+  const listed = $derived(menu.filter((one) => one !== leave && !layouts.includes(one)));
+  const close = () => (open = false);
 </script>
 
 <div class={['row', { stacked, compact, covered }]} role="group" aria-label={t('controls')}>
@@ -53,17 +60,23 @@
       {stacked}
     />
   {/if}
-  {#if sides.length && !narrow}
+  {#if layouts.length}
     <div class="switch">
-      {#each sides as control (control.id)}<ControlButton {control} />{/each}
+      {#each layouts as control (control.id)}<ControlButton {control} stacked />{/each}
     </div>
   {/if}
 </div>
 {#if open}
-  <Dialog title={t('more')} onclose={() => (open = false)}>
-    <ControlList controls={menu} onpress={() => (open = false)} />
-    <GuideLink to="su-co#khong-co-tieng-hoac-hinh" />
-    <div class="close"><Button small wide onclick={() => (open = false)}>{t('close')}</Button></div>
+  <Dialog title={t('more')} onclose={close} pinned>
+    <ControlList controls={listed} onpress={close}>
+      <GuideLink to="su-co#khong-co-tieng-hoac-hinh" />
+    </ControlList>
+    {#snippet foot()}
+      {#if leave}
+        <Button small kind="quiet" onclick={() => (close(), leave.press())}>{leave.label}</Button>
+      {/if}
+      <Button small onclick={close}>{t('close')}</Button>
+    {/snippet}
   </Dialog>
 {/if}
 
@@ -94,13 +107,6 @@
   .row :global(.stacked span) {
     white-space: nowrap;
   }
-  /* The menu can be longer than a phone's screen. */
-  .close {
-    position: sticky;
-    bottom: 0;
-    padding: 6px 0;
-    background: var(--paper);
-  }
   .row:not(.stacked) > :global([data-control='hand']) {
     min-width: 10.25rem;
   }
@@ -129,6 +135,9 @@
     margin-left: auto;
     border-radius: var(--r-small);
     background: var(--stage-2);
+  }
+  .switch > :global(button.stacked) {
+    padding-inline: 8px;
   }
   .switch :global([aria-pressed='true']) {
     background: var(--stage-line);

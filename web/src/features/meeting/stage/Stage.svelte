@@ -125,10 +125,12 @@
   }
 
   const sides: Control[] = $derived(
-    chosen && !faceless
+    !faceless
       ? [
           {
             id: 'content',
+            group: 'view',
+            disabled: !chosen,
             label: t('content'),
             icon: FileText,
             pressed: front,
@@ -137,6 +139,7 @@
           },
           {
             id: 'faces',
+            group: 'view',
             label: t('everybody'),
             icon: Users,
             pressed: !front,
@@ -146,8 +149,6 @@
         ]
       : [],
   );
-  /** A phone's row has no width for long names. */
-  const narrow = $derived(space.width < 30);
   const [microphone, camera] = $derived(faceless ? [] : captureControls(media));
   const offered: (Control | false | undefined)[] = $derived([
     microphone,
@@ -169,7 +170,8 @@
       icon: LayoutGrid,
       pressed: gallery && !front,
       letter: 'G',
-      rare: narrow,
+      group: 'view',
+      rare: true,
       press: () => showFaces(front || !gallery),
     },
     fullScreenControl(),
@@ -177,7 +179,8 @@
       id: 'devices',
       label: t('devices'),
       icon: Settings,
-      rare: narrow,
+      group: 'device',
+      rare: true,
       press: () => (choosing = true),
     },
     !!media && {
@@ -185,6 +188,7 @@
       label: m('title'),
       state: saving,
       icon: Gauge,
+      group: 'device',
       rare: true,
       press: () => (changingMode = true),
     },
@@ -194,7 +198,8 @@
       icon: PictureInPicture,
       pressed: floating === 'open',
       letter: 'P',
-      rare: narrow,
+      group: 'view',
+      rare: true,
       press: () => (floating = floating === 'open' ? '' : 'open'),
     },
     matchMedia('(any-hover: hover)').matches && {
@@ -202,17 +207,18 @@
       label: t('shortcuts'),
       icon: Keyboard,
       letter: 'K',
+      group: 'device',
       rare: true,
       press: () => (helping = true),
     },
   ]);
   const controls = $derived(offered.filter((one) => !!one));
   /** Switches to the faces or to the content, whichever is not shown. */
-  export const otherSide = () => sides.find((side) => !side.pressed);
+  export const otherSide = () => sides.find((side) => !side.pressed && !side.disabled);
 
   /** A sheet covers the stage, so its row leaves out what changes the stage. */
   export function compactControls(inSheet: boolean): Control[] {
-    const side = !inSheet && otherSide();
+    const side = !inSheet && sides.find(({ pressed }) => !pressed);
     const kept = controls.filter(({ id }) => !inSheet || id !== 'gallery');
     const all = [
       ...kept.slice(0, 3),

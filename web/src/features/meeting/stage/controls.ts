@@ -2,6 +2,9 @@
 import type { Component } from 'svelte';
 import { takesShortcuts } from '$lib/browser/shortcuts';
 
+/** The parts of the menu, in order. */
+export const GROUPS = ['session', 'view', 'device'] as const;
+
 export interface Control {
   id: string;
   label: string;
@@ -15,6 +18,10 @@ export interface Control {
   letter?: string;
   /** What the menu's button says while this control is in the menu. */
   news?: string;
+  /** Its part of the menu; `session` if not given. */
+  group?: (typeof GROUPS)[number];
+  /** It has nothing to show at this step, and keeps its place. */
+  disabled?: boolean;
   /** Never in the row. */
   rare?: boolean;
   press: () => void;

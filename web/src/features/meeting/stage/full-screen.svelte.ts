@@ -30,6 +30,7 @@ export const fullScreenControl = (): Control | false =>
     icon: Maximize,
     pressed: fullScreen.on,
     letter: 'L',
+    group: 'view',
     rare: true,
     press: fullScreen.toggle,
   };

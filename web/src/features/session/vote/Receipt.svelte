@@ -34,7 +34,7 @@
   {:else}
     <span class="disc wait"><Clock size={36} /></span>
   {/if}
-  <div class="words" role="status">
+  <div class="words" role="status" data-focus>
     <h1>
       {#if receipt.ack}{t('recorded')}{:else if refused}{t('notTaken')}{:else}{t('sending')}{/if}
     </h1>

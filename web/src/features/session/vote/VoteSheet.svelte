@@ -12,6 +12,7 @@
   import Sheet from '$lib/ui/Sheet.svelte';
   import { errorMessage } from '$lib/api/client';
   import type { Choice, Document, Motion } from '$lib/api/types';
+  import { focusOn } from '$lib/browser/focus';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/state/me.svelte';
   import { castBallot, LogNotLoaded } from '../protocol/signed-commands';
@@ -93,6 +94,14 @@
   /** Past the matter, at the choices. */
   let choosing = $state(false);
   const step = $derived.by(() => low && (choosing ? 'choosing' : 'reading'));
+
+  let choices = $state<HTMLElement>();
+  /** The group gets the focus: a ring around its first choice would suggest that one. */
+  async function toChoices() {
+    choosing = true;
+    await tick();
+    if (choices) focusOn(choices);
+  }
 
   function whole(matter: HTMLElement) {
     const body = matter.closest<HTMLElement>('.body')!;
@@ -181,7 +190,7 @@
       </div>
       <div>
         <div class="matter" {@attach whole}>
-          <h1 class={{ small: motion.draft }}>{headingOf(live.view, motion)}</h1>
+          <h1 class={{ small: motion.draft }} data-focus>{headingOf(live.view, motion)}</h1>
           {#if motion.draft}
             <div class="draft">
               <Lazy
@@ -225,13 +234,13 @@
         </p>
       {/if}
       <div class={['begin', step]}>
-        <Button kind="primary" wide onclick={() => (choosing = true)}>{t('toChoices')}</Button>
+        <Button kind="primary" wide onclick={toChoices}>{t('toChoices')}</Button>
       </div>
       <div class={['choice', step]}>
         <!-- Above the choices, which stand on the sheet's foot and so stay where they are. -->
         {#if action.error}<Banner title={action.error} urgent />{/if}
         {#key drawn}
-          <div class="options" role="radiogroup" aria-label={motion.text}>
+          <div class="options" bind:this={choices} role="radiogroup" aria-label={motion.text}>
             {#each options as option (option.choice)}
               {@const on = chosen === option.choice}
               <button

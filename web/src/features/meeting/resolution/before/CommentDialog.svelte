@@ -57,6 +57,7 @@
   title={part && place ? t('comment.at', { place: place.name }) : t('comment')}
   act={t('comment.send')}
   cancel={t('cancel')}
+  pinned
   onact={send}
   onclose={() => unsaved?.before(onclose)}
 >
