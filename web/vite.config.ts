@@ -65,6 +65,10 @@ const firstNeeded = [
     icons('key-round|list-checks|map-pin|maximize|medal|phone|play|search|server|video-off'),
     icons('volume-2|zoom-in'),
   ),
+  group(
+    'room-texts',
+    'src/texts/vi/(captions|course|data-mode|late-speech|paper|result|room-sheets|room-stage)\\.ts',
+  ),
 ];
 
 const pages = (configFile: string) => [

@@ -37,6 +37,10 @@ test('pages keep no busy flag beside Action', () => {
   expect(matching(PAGES, /\b(busy|sending|saving) = \$state/)).toEqual([]);
 });
 
+test('components use nothing that scripts/trim-svelte.js leaves out', () => {
+  expect(matching([...PAGES, 'lib'], /\s(style=["{]|\{style\}|animate:\w)/)).toEqual([]);
+});
+
 test('components take their colours from the theme', () => {
   const colour = /<style>[^]*:[^;{]*(#[\da-f]{3,8}\b|rgba?\(|\b(white|black);)/;
   expect(matching([...PAGES, 'lib'], colour)).toEqual([]);

@@ -56,10 +56,10 @@
       given={{ title, titleRuns, parts, tasks }}
     />
   {:else if view.documents.length || drafts.length}
-    {#each drafts as { id, title, state } (id)}
+    {#each drafts as one (one.id)}
       <div class="draft">
-        <Button kind="quiet" small wide onclick={() => (draftId = id)}>
-          {t(state === 'adopted' ? 'adopted' : 'draft', { title })}
+        <Button kind="quiet" small wide onclick={() => (draftId = one.id)}>
+          {t(one.state === 'adopted' ? 'adopted' : 'draft', { title: one.title })}
         </Button>
       </div>
     {/each}
