@@ -26,6 +26,7 @@ class RoomSystemRow:
     device_id: Id | None = None  # its row in `room_device`
     muted: Flag = False  # stored, because a session's state has only the last "mute all"
     mute_seq: int = 0  # the chair's mutes up to this log entry no longer apply
+    fingerprint: str = ""  # SHA-256 in hex of the certificate at `address`, if it is pinned
 
 
 room_system = table("room_system", RoomSystemRow)
