@@ -258,7 +258,8 @@ class RecordingJob:
             read_until = min(due, now - int(self.behind * 1e9))
             for sid, recorder in self._recorders.items():
                 self._take(sid, recorder.tick(read_until))
-                self._speech.level(recorder.track.participant_identity, recorder.take_level(), now)
+                if (track := recorder.track).source != "screen_share_audio":
+                    self._speech.level(track.participant_identity, recorder.take_level(), now)
             self._speeches += self._speech.tick(now)
             await self.flush()
 

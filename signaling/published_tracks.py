@@ -144,7 +144,7 @@ class PublishedTracks:
         track.screen = publication.info.source == TrackSource.SCREEN_SHARE
         codec = "opus" if section.kind == "audio" else track.codec.upper()
         publication.info.mime_type = f"{section.kind}/{codec}"
-        if section.kind == "audio":
+        if section.kind == "audio" and publication.info.source != TrackSource.SCREEN_SHARE_AUDIO:
             speakers, sid = self._room.speakers, self._sid
             track.on_level = lambda level, now: speakers.level(sid, level)
         self.tracks[section.track_sid] = track

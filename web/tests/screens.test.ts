@@ -5,7 +5,7 @@ import { duration } from '../src/lib/i18n/format';
 import { matchesPhone, phone } from '../src/lib/i18n/phone';
 import { matchesText } from '../src/lib/i18n/search';
 import { bytes, givenName, groups, initials } from '../src/lib/i18n/written';
-import { barsOf } from '../src/lib/media/check.svelte';
+import { barsOf } from '../src/lib/media/level';
 import { isRoomDevice, personOf } from '../src/lib/media/identity';
 import { chromeIntent, inApp } from '../src/lib/browser/in-app';
 import {

@@ -46,7 +46,7 @@ TEST_ROOM_LASTS = timedelta(minutes=2)
 _TEST_ROOM = re.compile(r"device-test-(\d+)-\w+")  # with the time at which it is deleted
 SOURCES = ["camera", "microphone", "screen_share", "screen_share_audio"]
 _SOURCES_OF: dict[str, tuple[int, ...]] = {
-    "microphone": (api.TrackSource.MICROPHONE,),
+    "microphone": (api.TrackSource.MICROPHONE, api.TrackSource.SCREEN_SHARE_AUDIO),
     "camera": (api.TrackSource.CAMERA,),
     "screen": (api.TrackSource.SCREEN_SHARE, api.TrackSource.SCREEN_SHARE_AUDIO),
 }

@@ -25,6 +25,7 @@ from server.verify.recording.destruction import Certificate, check_certificate
 from server.verify.recording.manifest import (
     Manifest,
     decrypted_name,
+    is_voice,
     logged_heads,
     person_of,
     read_manifest,
@@ -457,12 +458,13 @@ class TrackNames:
         return phrase(f"committee_recording.{'person' if name else 'room'}", name=name)
 
     def track(self, record: Record) -> str:
-        key = "voice" if record["kind"] == "audio" else "picture"
+        sound = "voice" if is_voice(record) else "shared_sound"
+        key = sound if record["kind"] == "audio" else "picture"
         return phrase(f"committee_recording.{key}", name=self.of(record))
 
     def without_voice(self, log: Iterable[VerifiedEntry], manifest: Manifest) -> list[str]:
         """Returns the names of people who had the floor but have no audio in the recording."""
-        recorded_people = {person_of(row) for row in manifest.segments if row["kind"] == "audio"}
+        recorded_people = {person_of(row) for row in manifest.segments if is_voice(row)}
         speakers = [
             entry.data["person"] for entry in log if entry.type == "floor-given" and entry.data
         ]

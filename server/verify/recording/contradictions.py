@@ -25,7 +25,7 @@ from server.verify.log.session_times import (
     subtract_spans,
     total_seconds,
 )
-from server.verify.recording.manifest import decrypted_name, person_of
+from server.verify.recording.manifest import decrypted_name, is_voice, person_of
 
 Record = Mapping[str, Any]
 SLACK = 30  # seconds that a connection may still carry sound after the log has lost somebody
@@ -59,7 +59,7 @@ def find_contradictions(
         if strangers:
             yield finding("contradictions.stranger")
     long = total_seconds(timeline.working) > 5 * LONG
-    if segments and long and all(record["kind"] != "audio" for record in segments):
+    if segments and long and not any(map(is_voice, segments)):
         yield finding("contradictions.no_sound")
 
 

@@ -31,7 +31,7 @@ from server.verify.log.session_times import (
     subtract_spans,
     total_seconds,
 )
-from server.verify.recording.manifest import person_of
+from server.verify.recording.manifest import is_voice, person_of
 
 # Seconds. The recorder reports its head every minute, and at once if it or the application is back.
 HEADS_APART = 90
@@ -87,7 +87,7 @@ def silent_turn_findings(times: SessionTimeline, records: Iterable[Record]) -> I
     audio_spans = defaultdict[str, list[Span]](list)
     lost, microphones = defaultdict[str, list[Span]](list), defaultdict[str, set[str]](set)
     for record in records:
-        if record["type"] == "segment" and record["kind"] == "audio":
+        if record["type"] == "segment" and is_voice(record):
             microphones[person_of(record)].add(record["track"])
             audio_spans[person_of(record)].extend(_possible_spans(record))
         elif record["type"] == "gap" and record["track"]:

@@ -64,6 +64,11 @@ def person_of(record: Mapping[str, Any]) -> str:
     return str(record["participant"]).partition(".")[0]
 
 
+def is_voice(segment: Mapping[str, Any]) -> bool:
+    """Whether a segment can hold its participant's voice. A shared tab's sound never does."""
+    return bool(segment["kind"] == "audio" and segment.get("source") != "screen_share_audio")
+
+
 def decrypted_name(record: Mapping[str, Any]) -> str:
     """Returns a segment's name after decryption; empty if no plaintext hash was recorded."""
     name: str = record["file"]

@@ -9,7 +9,7 @@ from server.verify.answers import Ground, Presence, Statement, Tone, VoteWitness
 from server.verify.catalogue import phrase
 from server.verify.log.session_times import Span, clip_spans, merge_spans, span_of
 from server.verify.log.vote_history import HeldVote, History
-from server.verify.recording.manifest import person_of
+from server.verify.recording.manifest import is_voice, person_of
 from voting.ballot import Choice
 from voting.decision import DecisionKind
 from voting.electorate import Exclusion
@@ -45,7 +45,7 @@ class Recorded:
             for segment in segments
             if segment["kind"] == "video" and segment.get("source") == "camera"
         }
-        self.heard = {person_of(segment) for segment in segments if segment["kind"] == "audio"}
+        self.heard = {person_of(segment) for segment in segments if is_voice(segment)}
         self.discounted = False  # a track turned out to be blank or repeated
         for person, presence in examined.items():
             for people, detected in ((self.seen, presence.seen), (self.heard, presence.heard)):

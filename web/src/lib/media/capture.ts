@@ -19,6 +19,8 @@ const LAYERS = [new VideoPreset(160, 90, 60_000, 12), new VideoPreset(320, 180, 
 const SMALL = new VideoPreset(320, 180, 120_000, 10);
 const SMALL_LAYERS = [new VideoPreset(160, 90, 40_000, 10)];
 export const SCREEN = new VideoPreset(1280, 720, 800_000, 8);
+// At the same cost: the browser makes the picture smaller while much moves.
+export const CLIP = new VideoPreset(1280, 720, 800_000, 24);
 
 export function smallCapture(): boolean {
   if (new URLSearchParams(location.search).get('capture') === 'small') return true;

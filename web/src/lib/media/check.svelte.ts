@@ -1,12 +1,10 @@
-/** The device test before joining: camera preview and microphone level. */
+/** The device test before joining: opens camera and microphone for a preview. */
 import type { Picture } from '$lib/ui/Tile.svelte';
 import type { Blurrer } from './blur/blurrer';
 import { blur } from './blur/choice.svelte';
-import { devices } from './devices.svelte';
+import { devices, type Kind } from './devices.svelte';
 import { captureErrorOf, type CaptureError } from './capture-errors';
 
-/** Root mean square of speech close to a phone is about 0.05 to 0.3; silence stays below 0.01. */
-const HEARD = 0.02;
 /** Whoever has allowed it before is not asked, and sees themselves sooner than this. */
 const ASKED_MS = 1500;
 
@@ -16,19 +14,14 @@ export class DeviceCheck {
   outgoing = $state.raw<MediaStreamTrack[] | null>(null);
   /** Whether the camera can be shown: yes until it is known not to be. */
   camera = $state(true);
-  /** 0 to 9 bars. */
-  bars = $state(0);
-  heard = $state(false);
-  microphone = $state(false);
+  microphone = $state.raw<MediaStreamTrack | null>(null);
   /** The browser has asked, and nobody has answered yet. */
   asking = $state(false);
   trouble = $state<Exclude<CaptureError, 'screen'>>('');
 
   #stream: MediaStream | null = null;
-  #context: AudioContext | null = null;
   #blurrer: Blurrer | null = null;
   #previews = 0;
-  #timer = 0;
   #turn = 0;
 
   async start() {
@@ -71,7 +64,7 @@ export class DeviceCheck {
     this.#stream = stream;
     void devices.refresh(); // now they have names
     this.camera = stream.getVideoTracks().length > 0;
-    if (stream.getAudioTracks().length) this.#listen(stream);
+    this.microphone = stream.getAudioTracks()[0] ?? null;
     await this.preview();
   }
 
@@ -104,37 +97,15 @@ export class DeviceCheck {
     this.#blurrer = this.picture = this.outgoing = null;
   }
 
-  #listen(stream: MediaStream) {
-    this.microphone = true;
-    const context = new AudioContext();
-    this.#context = context;
-    const analyser = context.createAnalyser();
-    analyser.fftSize = 1024;
-    context.createMediaStreamSource(stream).connect(analyser);
-    const samples = new Float32Array(analyser.fftSize);
-    this.#timer = window.setInterval(() => {
-      if (context.state === 'suspended') void context.resume();
-      analyser.getFloatTimeDomainData(samples);
-      const level = Math.sqrt(samples.reduce((sum, x) => sum + x * x, 0) / samples.length);
-      this.bars = barsOf(level);
-      if (level > HEARD) this.heard = true;
-    }, 100);
-  }
+  choose = (kind: Kind, id: string) => {
+    devices.choose(kind, id);
+    if (kind !== 'audiooutput') void this.start();
+  };
 
   stop() {
     this.#turn += 1;
-    clearInterval(this.#timer);
     for (const track of this.#stream?.getTracks() ?? []) track.stop();
-    void this.#context?.close();
     this.#endPreview();
-    this.#stream = this.#context = null;
-    this.bars = 0;
-    this.microphone = this.heard = false;
+    this.#stream = this.microphone = null;
   }
-}
-
-/** On a logarithmic scale, as ears hear: -54 dB is nothing, -9 dB is all nine bars. */
-export function barsOf(level: number): number {
-  if (level <= 0) return 0;
-  return Math.max(0, Math.min(9, Math.round((20 * Math.log10(level) + 54) / 5)));
 }

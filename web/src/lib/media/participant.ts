@@ -12,6 +12,8 @@ export interface MediaParticipant {
   screen: Track | null;
   /** Of those two, what the server sends no more of for now: the connection or the machine is full. */
   paused: Track[];
+  /** Shares a screen, whether or not this device receives it. */
+  shares?: boolean;
   microphone: boolean;
   speaking: boolean;
   own: boolean;
@@ -34,6 +36,7 @@ export function toMediaParticipant(one: Participant, own: boolean): MediaPartici
     paused: [camera, screen].filter(
       (track): track is Track => track?.streamState === Track.StreamState.Paused,
     ),
+    shares: one.isScreenShareEnabled,
     microphone: one.isMicrophoneEnabled,
     speaking: one.isSpeaking,
     own,

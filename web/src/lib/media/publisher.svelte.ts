@@ -1,13 +1,7 @@
 /** What this device sends to the media room: microphone, camera and shared screen. */
-import {
-  RoomEvent,
-  Track,
-  type LocalParticipant,
-  type LocalTrack,
-  type Room,
-} from 'livekit-client';
+import { RoomEvent, type Room } from 'livekit-client';
 import { blur } from './blur/choice.svelte';
-import { roomOptions, SCREEN } from './capture';
+import { roomOptions } from './capture';
 import { screenCaptureErrorOf, captureErrorOf, type CaptureError } from './capture-errors';
 import { devices, KINDS, type Kind } from './devices.svelte';
 import type { JoinOptions } from './join-options';
@@ -22,6 +16,7 @@ import {
   type Status,
 } from './machine';
 import { MuteOrders, type Orders } from './mute-orders';
+import { ScreenShare } from './screen-share';
 import { receivedCount } from './stats';
 import { MediaStore } from './store.svelte';
 
@@ -38,6 +33,8 @@ export class Publisher {
   readonly camera = $derived(isSending(this.store.state, 'camera'));
   readonly mayKeepSpeech = $derived(mayKeepSpeech(this.store.state));
   sharing = $state(false);
+  /** The open microphone as of the last refresh, for a level meter. */
+  metered = $state.raw<MediaStreamTrack | null>(null);
   /** Why the screen could not be shared, or another device could not be chosen. */
   error = $state<CaptureError>('');
 
@@ -49,8 +46,7 @@ export class Publisher {
   #unwatch = () => {};
   #silencedTimer = 0;
   #orders = new MuteOrders();
-  /** The shared screen of a lost room, to be published in the next. */
-  #keptScreen: LocalTrack | undefined;
+  #screen = new ScreenShare();
 
   constructor(
     private readonly changed: () => void,
@@ -66,7 +62,7 @@ export class Publisher {
 
   stop() {
     this.#unwatch();
-    this.#stopKeptScreen();
+    void this.#screen.stop();
   }
 
   attach(room: Room) {
@@ -76,7 +72,7 @@ export class Publisher {
   }
 
   detach(keepTracks: boolean) {
-    if (keepTracks) this.#keptScreen ??= this.#screen;
+    this.#screen.detach(keepTracks);
     this.#room = null;
     this.sharing = false;
     for (const source of SOURCES) this.#devices[source].detach(keepTracks);
@@ -85,6 +81,7 @@ export class Publisher {
   /** Reads the local tracks again: a track can stop without an event. */
   refresh() {
     this.sharing = !!this.#room?.localParticipant.isScreenShareEnabled;
+    this.metered = this.microphoneTrack;
     for (const source of SOURCES) this.#devices[source].report();
   }
 
@@ -123,8 +120,10 @@ export class Publisher {
     if (this.#orders.recessBegan(view)) {
       void this.setMicrophone(false);
       void this.setCamera(false);
+      void this.share(false);
     }
     for (const source of this.#orders.take(view)) {
+      if (source === 'microphone') void this.#screen.stopSound();
       if (source === 'screen') void this.share(false);
       else this.#dispatch({ type: 'muted-by-chair', source });
     }
@@ -137,16 +136,16 @@ export class Publisher {
    */
   async hold(held: boolean) {
     this.store.set('slip', held);
-    await (held ? this.#screen?.mute() : this.#screen?.unmute());
+    await this.#screen.pause(held);
   }
 
   async share(on: boolean) {
-    if (on && this.store.state.slip) return;
-    if (!on) this.#stopKeptScreen();
-    await this.#attempt(
-      ({ localParticipant: me }) => (on ? shareScreen(me) : me.setScreenShareEnabled(false)),
-      screenCaptureErrorOf,
-    );
+    if (!on) return this.#screen.stop().then(this.changed);
+    if (this.store.state.slip) return;
+    await this.#attempt(async () => {
+      await this.#screen.choose();
+      await this.#publishScreen();
+    }, screenCaptureErrorOf);
   }
 
   /** Another camera, microphone or loudspeaker, from now on; '' for whatever the system takes. */
@@ -184,25 +183,14 @@ export class Publisher {
 
   /** Publishes the last room's screen in a new one, and waits for microphone and camera. */
   async connected() {
-    if (this.store.state.slip) this.#stopKeptScreen();
-    const screen = this.#keptScreen;
-    this.#keptScreen = undefined;
-    if (screen) {
-      await this.#attempt(
-        (room) => room.localParticipant.publishTrack(screen),
-        screenCaptureErrorOf,
-      );
-    }
+    if (this.store.state.slip) void this.#screen.stop();
+    await this.#attempt(() => this.#publishScreen(), screenCaptureErrorOf);
     await Promise.all(SOURCES.map((source) => this.#devices[source].settled));
   }
 
-  get #screen(): LocalTrack | undefined {
-    return this.#room?.localParticipant.getTrackPublication(Track.Source.ScreenShare)?.track;
-  }
-
-  #stopKeptScreen() {
-    this.#keptScreen?.stop();
-    this.#keptScreen = undefined;
+  async #publishScreen() {
+    await this.#screen.pause(this.store.state.slip); // it may have opened during the choice
+    if (this.#room) await this.#screen.publish(this.#room.localParticipant);
   }
 
   #dispatch(event: MediaEvent) {
@@ -229,7 +217,7 @@ export class Publisher {
       if (this.#room === room) this.error = why(error);
     }
     // A slip may have opened while a screen was being chosen or published.
-    if (this.store.state.slip) await this.#screen?.mute();
+    if (this.store.state.slip) await this.#screen.pause(true);
     this.changed();
   }
 
@@ -244,19 +232,4 @@ export class Publisher {
     }
     this.recover();
   }
-}
-
-/** Asks for a window or screen, as the browser lets one choose it, and publishes it. */
-async function shareScreen(me: LocalParticipant) {
-  const { width, height, frameRate } = SCREEN.resolution;
-  const stream = await navigator.mediaDevices.getDisplayMedia({
-    audio: false,
-    video: { width: { max: width }, height: { max: height }, frameRate },
-  });
-  const [picture] = stream.getVideoTracks();
-  if (!picture) return;
-  // A page at which nothing moves gives no new pictures, and browsers call that muted. The library
-  // would switch it off for the others; it must not hear of it, so this comes before its own.
-  picture.addEventListener('mute', (event) => event.stopImmediatePropagation());
-  await me.publishTrack(picture, { source: Track.Source.ScreenShare });
 }

@@ -15,6 +15,7 @@ import type { JoinOptions } from './join-options';
 import { toMediaParticipant, type MediaParticipant } from './participant';
 import { Publisher } from './publisher.svelte';
 import { RemoteAudio } from './remote-audio';
+import { SilenceWatch, type Silence } from './silence';
 import { StatsMeter } from './stats';
 import type { MediaStore } from './store.svelte';
 import { Subscriptions, type Turn } from './subscriptions';
@@ -47,7 +48,9 @@ export class MediaRoom {
   readonly cutOff: boolean;
   /** Another device of the same person is here, and a microphone is open: it will echo. */
   doubled = $state(false);
+  silence = $state<Silence>('');
 
+  #silence = new SilenceWatch();
   #subscriptions = new Subscriptions();
   #meter = new StatsMeter();
   #pictures: VideoPause = initialVideoPause;
@@ -128,6 +131,7 @@ export class MediaRoom {
   /** Tells whose turn it is, for a member who sees only the speaker. */
   follow(turn: Turn) {
     this.#subscriptions.turn = turn;
+    this.#checkSilence();
     this.#allow();
   }
 
@@ -189,7 +193,17 @@ export class MediaRoom {
     );
     const others = this.seats.filter((seat) => !seat.own && this.#mine(seat.identity));
     this.doubled = others.some((seat) => seat.microphone || this.publisher.microphone);
+    this.#checkSilence();
   };
+
+  #checkSilence() {
+    const room = this.#room;
+    const all = room ? [room.localParticipant, ...room.remoteParticipants.values()] : [];
+    const clip = all.some((one) => one.getTrackPublication(Track.Source.ScreenShareAudio));
+    const excused = !this.hears || this.store.state.slip;
+    const { turn } = this.#subscriptions;
+    this.silence = this.#silence.check(turn, this.seats, { excused, clip }, performance.now());
+  }
 
   /** Pictures are asked for only when they are wanted and the connection carries them. */
   #allow() {
@@ -202,6 +216,7 @@ export class MediaRoom {
   }
 
   async #measure() {
+    this.#checkSilence();
     if (this.state === 'joining' || this.state === 'lost') this.connection.diagnose();
     const room = this.#room;
     if (!room || this.state === 'joining') return;

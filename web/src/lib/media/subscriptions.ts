@@ -39,8 +39,9 @@ export class Subscriptions {
     const shown = speaker ? this.#speaker(all.filter((one) => one.isCameraEnabled)) : undefined;
     const leading = this.#holder(all.filter((one) => one.isMicrophoneEnabled));
     for (const one of all) {
-      const voice = { ...(!pictures && COMPACT), ...(one === leading && PREFERRED) };
       for (const publication of one.trackPublications.values()) {
+        const leads = one === leading && publication.source !== Track.Source.ScreenShareAudio;
+        const voice = { ...(!pictures && COMPACT), ...(leads && PREFERRED) };
         // A member who only listens still sees a shared screen.
         const whole = pictures || publication.source === Track.Source.ScreenShare;
         const audio = publication.kind === Track.Kind.Audio;

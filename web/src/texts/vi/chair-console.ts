@@ -160,6 +160,8 @@ export const chairConsole = {
   'more.ending': 'Kết thúc sớm',
 
   'act.mute.microphone': 'Tắt tiếng',
+  'share.by': '{name} đang trình chiếu',
+  'share.stop': 'Dừng trình chiếu',
   'act.mute.camera': 'Tắt hình',
   'act.remove': 'Mời rời phòng họp',
   'act.hand_chair': 'Giao quyền chủ trì',

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { needsStepUp, ApiError, errorMessage } from '$lib/api/client';
+  import PreviewDialog from '$lib/media/PreviewDialog.svelte';
   import { self } from '$lib/state/me.svelte';
   import { router } from '$lib/browser/router.svelte';
   import { checkIn, LogNotLoaded } from '$features/session/protocol/signed-commands';
@@ -146,6 +147,9 @@
       />
     {/if}
   </Frame>
+  {#if media.needsPreview}
+    <PreviewDialog name={self.me?.name ?? ''} speaks={controller.chairs} onjoin={media.join} />
+  {/if}
   {#if controller.asking}
     {@const { kind } = controller.asking}
     {@const Ask = kind in DIALOGS ? DIALOGS[kind as keyof typeof DIALOGS] : AskDialog}

@@ -82,6 +82,14 @@
     );
   }
 
+  function aboutShare(): MaybeNotice {
+    const person = media?.seats.find((seat) => seat.shares && !seat.own)?.person;
+    if (!person || !controller.may('mute')) return null;
+    const press = () => controller.do('mute', { person, source: 'screen' });
+    const title = t('share.by', { name: controller.name(person) });
+    return { priority: 'info', title, actions: [{ label: t('share.stop'), press }] };
+  }
+
   const missing = $derived(unrecorded(view));
   const device = $derived(media && stageNotice(media, view.media_down));
   const secret = $derived(
@@ -91,6 +99,7 @@
 
 <NoticeSlot
   notices={[
+    aboutShare(),
     aboutChair(),
     aboutServer(),
     aboutQuorum(),

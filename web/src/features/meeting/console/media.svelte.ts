@@ -1,24 +1,30 @@
 /** A console's pictures and sound, from the waiting room to the end of the session. */
 import { untrack } from 'svelte';
 import { loadWithRetry } from '$lib/browser/lazy-load';
-import { keepChoices, loadJoinOptions, tokenSource } from '$lib/media/join-options';
+import {
+  keepChoices,
+  loadJoinOptions,
+  tokenSource,
+  type JoinOptions,
+} from '$lib/media/join-options';
 import type { MediaRoom } from '$lib/media/room.svelte';
 import type { LiveSession } from '$features/session/protocol/live.svelte';
 import { syncMedia } from '$features/session/sync-media.svelte';
 import { isOver } from '$features/session/sessions';
 
 /** Call it while a component is being made: the room is left when that component goes. */
-export function joinMedia(live: LiveSession): { readonly room: MediaRoom | null } {
+export function joinMedia(live: LiveSession) {
   const { session } = live;
   let media = $state.raw<MediaRoom | null>(null);
-  let joining = { camera: true, microphone: true, pictures: true };
+  let joining = $state.raw(loadJoinOptions(session));
   const admitted = $derived(
     !!live.view && !['draft', 'convened'].includes(live.view.stage) && !isOver(live.view),
   );
   const oneRoom = $derived(live.view?.mode === 'in_room');
 
   $effect(() => {
-    if (!admitted || oneRoom) return;
+    const options = joining;
+    if (!admitted || oneRoom || !options) return;
     let gone = false;
     let own: MediaRoom | null = null;
     const token = untrack(() => tokenSource(session));
@@ -27,8 +33,7 @@ export function joinMedia(live: LiveSession): { readonly room: MediaRoom | null 
       if (gone) return;
       own = new module.MediaRoom(token, session);
       media = own;
-      joining = loadJoinOptions(session) ?? joining;
-      void own.join(joining);
+      void own.join(loadJoinOptions(session) ?? options);
     });
     return () => {
       gone = true;
@@ -38,12 +43,17 @@ export function joinMedia(live: LiveSession): { readonly room: MediaRoom | null 
   });
   syncMedia(live, () => media);
   $effect(() => {
-    if (media) keepChoices(session, joining, media.publisher.wanted);
+    if (media && joining) keepChoices(session, joining, media.publisher.wanted);
   });
 
   return {
     get room() {
       return media;
     },
+    /** Nothing is sent until `join` says what. */
+    get needsPreview() {
+      return admitted && !oneRoom && !joining;
+    },
+    join: (options: JoinOptions) => void (joining = options),
   };
 }

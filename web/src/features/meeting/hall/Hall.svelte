@@ -4,6 +4,7 @@
   import { untrack } from 'svelte';
   import { texts } from '$lib/i18n';
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
+  import Preview from '$lib/media/Preview.svelte';
   import type { MediaRoom, MediaParticipant } from '$lib/media/room.svelte';
   import { loadWithRetry } from '$lib/browser/lazy-load';
   import { reactiveNow } from '$lib/state/clock.svelte';
@@ -36,6 +37,7 @@
   const session = $derived(device.screen?.session ?? '');
   $effect(() => {
     if (!session) return;
+    code = ''; // or the preview would open the camera after the session
     let gone = false;
     let own: MediaRoom | null = null;
     void loadWithRetry(() => import('$lib/media/room.svelte')).then((module) => {
@@ -123,6 +125,7 @@
       />
       <Button kind="primary" type="submit" wide busy={device.pairing.busy}>{t('pair')}</Button>
     </form>
+    {#if code}<Preview name={t('title')} />{/if}
   </main>
 {:else}
   <div class="room on-stage">
@@ -168,7 +171,11 @@
             {control.label} <span>{control.state}</span>
           </button>
         {/each}
-        <DeviceChoice onchoose={(kind, id) => void room.publisher.use(kind, id)}>
+        <DeviceChoice
+          microphone={room.publisher.metered}
+          opening={room.publisher.wanted.microphone}
+          onchoose={(kind, id) => void room.publisher.use(kind, id)}
+        >
           {#snippet button(open)}<button onclick={open}>{d('open')}</button>{/snippet}
         </DeviceChoice>
       </footer>

@@ -1,11 +1,8 @@
 <!-- The test of camera, microphone, speaker and connection before entering the room. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import Mic from '@lucide/svelte/icons/mic';
-  import Play from '@lucide/svelte/icons/play';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import Users from '@lucide/svelte/icons/users-round';
-  import Volume from '@lucide/svelte/icons/volume-2';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
@@ -23,7 +20,7 @@
   import { blur } from '$lib/media/blur/choice.svelte';
   import { DeviceCheck } from '$lib/media/check.svelte';
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
-  import { devices, type Kind } from '$lib/media/devices.svelte';
+  import SoundCheck from '$lib/media/SoundCheck.svelte';
   import { inApp } from '$lib/browser/in-app';
   import { saveJoinOptions } from '$lib/media/join-options';
   import {
@@ -57,7 +54,6 @@
   let outcome = $state<Outcome | 'running' | 'untried'>('running');
   const failed = $derived(/^(untried|no_engine|no_sound|no_picture)$/.test(outcome));
   const usual = lastMode.value;
-  let playing = $state(false);
 
   $effect(() => {
     if (untrack(() => router.search.includes(ONE_ROOM))) return;
@@ -96,21 +92,6 @@
   const costs = $derived(hourlyCosts(self.installation?.compact_audio, line === 'good'));
   const cost = $derived(number(costs.full));
 
-  function play() {
-    playing = true;
-    const sample = new Audio('/loa.mp3');
-    sample.onended = sample.onerror = () => (playing = false);
-    const speaker = devices.chosen('audiooutput');
-    // Where it cannot be had, the system's own does.
-    const ready = speaker ? sample.setSinkId(speaker).catch(() => {}) : Promise.resolve();
-    void ready.then(() => sample.play()).catch(() => (playing = false));
-  }
-
-  function choose(kind: Kind, device: string) {
-    devices.choose(kind, device);
-    if (kind !== 'audiooutput') void check.start();
-  }
-
   /** Who presides has the work at the console, and is heard from the first word. */
   const chairs = $derived(!!view?.me && view.me === view.chair);
 
@@ -127,7 +108,7 @@
       speaker,
       ...(oneRoom && { here: true }),
       camera: pictures && check.camera && blur.state !== 'failed',
-      microphone: chairs && mode !== 'listenOnly' && check.microphone,
+      microphone: chairs && mode !== 'listenOnly' && !!check.microphone,
     });
     check.stop();
     go(`/phien/${id}/${chairs ? 'chu-tri' : 'phong'}`, { replace: true });
@@ -186,7 +167,7 @@
       {#if check.camera}<div class="blur on-stage"><BlurSwitch /></div>{/if}
     </div>
     <BlurFailure />
-    <ul>
+    <SoundCheck track={check.microphone}>
       <li>
         {#if outcome.startsWith('no_')}<TriangleAlert size={24} />{:else}<ConnectionBars
             {line}
@@ -202,39 +183,8 @@
         {#if failed}<Button kind="quiet" small onclick={() => check.start()}>{t('retry')}</Button
           >{/if}
       </li>
-      <li>
-        <Mic size={24} />
-        <div>
-          <b>
-            {#if !check.microphone}{t('soundNone')}{:else if check.heard}{t('soundGood')}{:else}{t(
-                'soundLow',
-              )}{/if}
-          </b>
-          <span>{t('soundTry')}</span>
-        </div>
-        <svg class="level" viewBox="0 0 88 28" aria-hidden="true">
-          {#each [8, 12, 24, 16, 28, 20, 12, 10, 8] as height, bar (bar)}
-            <rect
-              x={bar * 9.8}
-              y={14 - height / 2}
-              width="6"
-              {height}
-              rx="2"
-              class={{ lit: bar < check.bars }}
-            />
-          {/each}
-        </svg>
-      </li>
-      <li>
-        <Volume size={24} />
-        <div><b>{t('speaker')}</b><span>{t('speakerTry')}</span></div>
-        <Button kind="quiet" small onclick={play} busy={playing}>
-          {#snippet icon()}<Play size={20} />{/snippet}
-          {playing ? t('speakerPlaying') : t('speakerPlay')}
-        </Button>
-      </li>
-    </ul>
-    <DeviceChoice onchoose={choose} />
+    </SoundCheck>
+    <DeviceChoice onchoose={check.choose} microphone={check.microphone} opening />
     <GuideLink to="su-co#khong-co-tieng-hoac-hinh" />
   </main>
   <div class="foot">
@@ -285,47 +235,6 @@
     background: var(--veil);
     color: var(--on-stage);
     line-height: 1.2;
-  }
-  li {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px 12px;
-    min-height: 64px;
-    padding: 8px 0;
-  }
-  li + li {
-    border-top: 1px solid var(--line);
-  }
-  li div {
-    flex: 1;
-    min-width: min(9.375rem, 80%);
-    display: flex;
-    flex-direction: column;
-    line-height: 1.38;
-  }
-  li div span {
-    font-size: 1rem;
-    color: var(--ink-2);
-  }
-  .level {
-    width: 88px;
-    height: 28px;
-  }
-  @media (max-width: 379px) {
-    .level {
-      width: 56px;
-    }
-    li > :global(.button svg) {
-      display: none;
-    }
-  }
-  .level rect {
-    fill: var(--line);
-    transition: fill var(--fade);
-  }
-  .level .lit {
-    fill: var(--ok);
   }
   .foot {
     position: sticky;

@@ -25,6 +25,8 @@ type Cause =
   | 'stillUnheard'
   | 'covered'
   | 'doubled'
+  | 'ownSilence'
+  | 'speakerSilence'
   | 'denied'
   | 'busy'
   | 'missing'
@@ -68,6 +70,7 @@ export function mediaNotice(media: MediaRoom, down = false): Notice | null {
   const error = media.publisher.error || microphone.error || camera.error;
   if (error) return noticeOf(error);
   if (media.doubled) return noticeOf('doubled');
+  if (media.silence) return noticeOf(media.silence);
   return blur.state === 'failed' ? noticeOf('unblurred', 'warn', { minor: true }) : null;
 }
 

@@ -331,6 +331,8 @@
 {#if changingMode && media}<DataModeDialog {media} onclose={() => (changingMode = false)} />{/if}
 {#if choosing}
   <DeviceChoice
+    microphone={media?.publisher.metered}
+    opening={media?.publisher.wanted.microphone}
     onchoose={(kind, id) => void media?.publisher.use(kind, id)}
     onclose={() => (choosing = false)}
   />

@@ -60,8 +60,8 @@ export function itemAt(recording: Recording, ms: number): TimelineMark | null {
   return recording.marks.findLast((mark) => mark.kind === 'item' && covers(mark, ms)) ?? null;
 }
 
-/** The picture to show large: what is chosen, else who speaks, else the last who did, unless only
- * others can be seen now. */
+/** The picture to show large: what is chosen, else who speaks, else a clip, else who last spoke,
+ * unless only others can be seen now. */
 export function mainPerson(
   recording: Recording,
   ms: number,
@@ -70,6 +70,10 @@ export function mainPerson(
 ): string | null {
   const now = chosen ?? speakerAt(recording, ms);
   if (now) return now;
+  const clip = recording.tracks.find(
+    (track) => track.source === 'screen_share_audio' && segmentAt(track, ms),
+  );
+  if (clip) return trackKey(clip);
   const seen = seenAt(recording, ms);
   if (last && (seen.includes(last) || !seen.length)) return last;
   const pictured = recording.tracks.find((track) => track.kind === 'video');

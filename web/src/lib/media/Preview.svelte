@@ -1,0 +1,60 @@
+<!-- The own picture and sound before anything is sent. The devices are open while it is mounted. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { texts } from '$lib/i18n';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Tile from '$lib/ui/Tile.svelte';
+  import { member } from '$texts/vi/member';
+  import { t as p } from '$texts/vi/preview';
+  import BlurFailure from './blur/BlurFailure.svelte';
+  import BlurSwitch from './blur/BlurSwitch.svelte';
+  import { blur } from './blur/choice.svelte';
+  import { DeviceCheck } from './check.svelte';
+  import { devices } from './devices.svelte';
+  import DeviceSelects from './DeviceSelects.svelte';
+  import SoundCheck from './SoundCheck.svelte';
+
+  let { name, check = new DeviceCheck() }: { name: string; check?: DeviceCheck } = $props();
+  const t = texts(member);
+
+  onMount(() => {
+    void check.start();
+    return () => check.stop();
+  });
+  $effect(() => devices.watch());
+  $effect(() => blur.watch(check.preview));
+</script>
+
+{#if check.asking}
+  <Banner kind="quiet" title={t('cameraAsk')}>{t('cameraAskWhy')}</Banner>
+{:else if check.trouble}
+  <Banner title={t(`${check.trouble}.title`)}>
+    {check.trouble === 'missing' ? p('missing') : t(`${check.trouble}.why`)}
+    {#snippet action()}<Button small onclick={() => check.start()}>{t('retry')}</Button>{/snippet}
+  </Banner>
+{/if}
+<div class="picture">
+  <Tile
+    {name}
+    plate={check.camera ? '' : t('cameraOff')}
+    picture={check.picture}
+    speaker
+    mirrored
+  />
+</div>
+<SoundCheck track={check.microphone} />
+{#if check.camera}<BlurSwitch />{/if}
+<BlurFailure />
+<DeviceSelects onchoose={check.choose} />
+
+<style>
+  .picture {
+    display: grid;
+    flex: none;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    width: min(100%, 20rem);
+    aspect-ratio: 16 / 9;
+    margin-inline: auto;
+  }
+</style>
