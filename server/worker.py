@@ -28,6 +28,7 @@ from server.federation.protocol.client import PeerClient
 from server.jobs.leadership import Leadership
 from server.jobs.scheduler import Job, Scheduler
 from server.meeting.convening import jobs as convening
+from server.notebook.notices import jobs as notices
 from server.notebook.opinions import jobs as opinions
 from server.notebook.rehearsal import jobs as rehearsal
 from server.notebook.review import jobs as review
@@ -101,6 +102,7 @@ class Worker:
             *papers.jobs(services),
             *federation.jobs(services, self.reports, self.log_heads),
             *convening.jobs(services),
+            *notices.jobs(services),
             *opinions.jobs(services),
             *rehearsal.jobs(services),
             *review.jobs(services),

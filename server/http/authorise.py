@@ -14,7 +14,7 @@ from server.base.times import VIETNAM
 from server.http import administrators
 from server.http.authenticate import playback_lifetime, step_up_lifetime
 from server.http.routing import Route, StepUp, Who
-from server.store.accounts import assignments, permissions, scopes
+from server.store.accounts import assignments, paper_access, permissions, scopes
 from server.store.bodies.administration import ADMINISTRATORS
 from server.store.bodies.tree import tree_on
 from server.store.caller import Principal
@@ -95,10 +95,19 @@ async def participant(
     principal, standing = await _session_access(core, path, principal, now)
     if standing.shut_out:
         raise Forbidden(standing.shut_out)
-    on_roster = standing.member_id is not None and standing.stage != "draft"
-    if not on_roster and not standing.leads:
+    if not standing.may_read:
         raise NotFound
     return replace(principal, member_id=standing.member_id, cell_id=standing.cell_id)
+
+
+async def paper_reader(
+    core: CoreServices, path: Path, principal: Principal, now: datetime
+) -> Principal:
+    principal = await signed_in(core, path, principal, now)
+    lookup = principal.account_id or "", path["paper_id"]
+    if not await core.database.read(paper_access.readable, *lookup):
+        raise NotFound("paper_gone")
+    return principal
 
 
 async def counting_board(
@@ -396,6 +405,7 @@ CHECKS: dict[Who, Check] = {
     Who.CELL_LEADER: cell_leader,
     Who.CELL_KEEPER: cell_keeper,
     Who.PARTICIPANT: participant,
+    Who.PAPER_READER: paper_reader,
     Who.COUNTING_BOARD: counting_board,
     Who.SIGNER: signer,
     Who.SESSION_LEADER: session_leader,

@@ -19,6 +19,7 @@ class Who(Enum):
     CELL_LEADER = "cell_leader"  # secretary or deputy of {cell_id}
     CELL_KEEPER = "cell_keeper"  # leader of {cell_id}, or its administrator
     PARTICIPANT = "participant"  # on the roster of {session_id}, not removed
+    PAPER_READER = "paper_reader"  # may read {paper_id}, of a session or of a notice
     COUNTING_BOARD = "counting_board"  # a participant who holds a part of the key of {box}
     # A participant, or one who has transferred away. The latter gets only what waits for their
     # signature, which the handler finds in the session's log.

@@ -77,6 +77,7 @@ MAY: dict[Who, set[str]] = {
     Who.CELL_LEADER: LEADERS,
     Who.CELL_KEEPER: LEADERS | ADMINISTRATORS,
     Who.PARTICIPANT: ON_ROSTER,
+    Who.PAPER_READER: ON_ROSTER,
     Who.COUNTING_BOARD: {"member"},
     Who.SIGNER: ON_ROSTER | {"former"},
     Who.SESSION_LEADER: LEADERS,
@@ -161,6 +162,9 @@ class World(Site):
             values = {"id": session, "cell_id": cell, "title": session, "stage": stage}
             times = {"starts_at": now, "created_at": now, "mode": "online"}
             conn.execute(meeting_tables.session.insert().values(**values, **times, head_seq=0))
+        paper = {"id": "1", "session_id": "held", "pages": 1, "size": 1, "sha256": ""}
+        uploaded = {"uploaded_at": now, "uploaded_by": ""}
+        conn.execute(meeting_tables.document.insert().values(**paper, **uploaded))
         on_roster = {
             "held": [f"{name} a" for name in sorted(ON_ROSTER | {"former", "removed"})],
             "other": ["sibling b", "sibling secretary b", "both cells b"],

@@ -7,6 +7,7 @@ from server.accounts.messages.queries import notices
 from server.accounts.messages.queue import enqueue_news
 from server.store.database import Connection
 from server.store.tables.messages import CellNoticeRow
+from server.store.tables.papers import NoticeFileRow
 
 REMINDER_INTERVAL = timedelta(hours=24)
 
@@ -18,6 +19,13 @@ def publish(
     enqueue_news(conn, "notice", member_ids, row.sent_at, now)
 
 
+def enclose_received(conn: Connection, row: CellNoticeRow, sha256: str) -> None:
+    """Adds a dispatch's PDF to its notice. The job `notice_files` renders it once for all cells."""
+    file = NoticeFileRow(f"n{sha256[:39]}", "", 0, 0, sha256, row.sent_at)
+    notices.add_file(conn, file)
+    notices.enclose(conn, row.id, {file.id: row.title})
+
+
 def remind(conn: Connection, row: CellNoticeRow, at: datetime, now: datetime) -> None:
     """Reminds the recipients who have not read a notice. `at` is the time of the request."""
     unread = [to.member_id for to in notices.recipients(conn, [row.id]) if to.read_at is None]
@@ -27,3 +35,4 @@ def remind(conn: Connection, row: CellNoticeRow, at: datetime, now: datetime) ->
 
 def withdraw(conn: Connection, row: CellNoticeRow, now: datetime) -> None:
     notices.change(conn, row.id, {"withdrawn_at": row.withdrawn_at or now})
+    notices.drop_enclosures(conn, row.id)

@@ -1,4 +1,4 @@
-"""Background job that extracts attachments' text, using OCR for scanned pages."""
+"""Background job that extracts and indexes papers' text, using OCR for scanned pages."""
 
 from datetime import datetime
 
@@ -9,11 +9,18 @@ from server.base.errors import NotFound
 from server.documents.papers import queries
 from server.documents.papers.extraction import read_pdf
 from server.documents.papers.ocr import find_tesseract, recognise
-from server.documents.papers.stored_text import current_text, keep_text, paper_file
+from server.documents.papers.stored_text import (
+    current_text,
+    index_text,
+    keep_text,
+    paper_file,
+    paper_text,
+)
 from server.documents.reports import queries as reports
 from server.jobs.scheduler import Job
 from server.store.core import CoreServices
 
+INDEXED_PER_RUN = 50
 log = structlog.get_logger()
 
 
@@ -29,18 +36,31 @@ class PaperTextJob:
         read = self._services.database.read
         if await read(reports.running):
             return None
+        more_to_index = await self._index_stored()
         waiting = await read(queries.without_text, find_tesseract() is not None)
         self._recognised = {
             paper: self._recognised[paper] for paper in waiting if paper in self._recognised
         }
         document_id = next((paper for paper in waiting if paper not in self._missing), None)
         if document_id is None:
-            return None
+            return self._services.clock() if more_to_index else None
         try:
             await self._step(document_id)
         except NotFound:
             self._missing.add(document_id)
         return self._services.clock()
+
+    async def _index_stored(self) -> bool:
+        """Indexes texts that came with an upload, a copy or an upgrade. True if more remain."""
+        services = self._services
+        unindexed = await services.database.read(queries.without_passages)
+        waiting = [paper for paper in unindexed if paper not in self._missing]
+        for paper in waiting[:INDEXED_PER_RUN]:
+            try:
+                await index_text(services, paper, await paper_text(services, paper))
+            except NotFound:
+                self._missing.add(paper)
+        return len(waiting) > INDEXED_PER_RUN
 
     async def _step(self, document_id: str) -> None:
         services = self._services
@@ -62,4 +82,12 @@ class PaperTextJob:
 
 
 def jobs(services: CoreServices) -> list[Job]:
-    return [Job("paper_texts", PaperTextJob(services).run, ["document", "session"], 300, 1)]
+    return [
+        Job(
+            "paper_texts",
+            PaperTextJob(services).run,
+            ["document", "notice_file", "session"],
+            300,
+            1,
+        )
+    ]

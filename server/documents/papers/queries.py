@@ -1,26 +1,44 @@
-"""Queries for the job that extracts attachments' text, based on the blob inventory."""
+"""Queries for extracting and indexing the text of papers, based on the blob inventory."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from dataclasses import asdict
 
-from sqlalchemy import Connection, Exists, exists, literal, select
+from sqlalchemy import Connection, Exists, delete, exists, insert, literal, select, union_all
 
 from server.store.attachment_blobs import partial_text_blob, text_blob
 from server.store.tables.meeting import document
 from server.store.tables.ops import stored_file
+from server.store.tables.papers import PaperPassageRow, notice_file, paper_passage
+
+_LISTED = (
+    select(document.c.id, document.c.uploaded_at),
+    select(notice_file.c.id, notice_file.c.uploaded_at).where(notice_file.c.pages > 0),
+)
+_PAPERS = union_all(*_LISTED).subquery()
+_NEWEST = select(_PAPERS.c.id).order_by(_PAPERS.c.uploaded_at.desc())
 
 
-def is_listed(conn: Connection, document_id: str) -> bool:
-    return bool(conn.scalar(select(exists().where(document.c.id == document_id))))
+def put_passages(conn: Connection, paper_id: str, passages: Sequence[PaperPassageRow]) -> bool:
+    """Replaces a paper's passages. Returns False if the paper is no longer listed."""
+    if not any(conn.scalar(rows.filter_by(id=paper_id).with_for_update()) for rows in _LISTED):
+        return False
+    conn.execute(delete(paper_passage).filter_by(paper_id=paper_id))
+    conn.execute(insert(paper_passage), [asdict(row) for row in passages])
+    return True
 
 
 def without_text(conn: Connection, partial_too: bool) -> list[str]:
-    """Returns the ids of the attachments whose text is not extracted yet, newest first."""
-    query = select(document.c.id).where(~_has(text_blob))
-    if not partial_too:
-        query = query.where(~_has(partial_text_blob))
-    return list(conn.scalars(query.order_by(document.c.uploaded_at.desc())))
+    """Returns the ids of the papers whose text is not extracted yet, newest first."""
+    query = _NEWEST.where(~_has(text_blob))
+    return list(conn.scalars(query if partial_too else query.where(~_has(partial_text_blob))))
+
+
+def without_passages(conn: Connection) -> list[str]:
+    """Returns the ids of the papers whose stored text is not indexed yet, newest first."""
+    indexed = exists().where(paper_passage.c.paper_id == _PAPERS.c.id, paper_passage.c.number == 0)
+    return list(conn.scalars(_NEWEST.where(~indexed, _has(text_blob) | _has(partial_text_blob))))
 
 
 def _has(blob: Callable[[str], str]) -> Exists:
     before, after = blob("*").split("*")
-    return exists().where(stored_file.c.name == literal(before) + document.c.id + after)
+    return exists().where(stored_file.c.name == literal(before) + _PAPERS.c.id + after)

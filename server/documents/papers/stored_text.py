@@ -13,6 +13,7 @@ from server.base.threads import in_thread_pool
 from server.documents.papers import queries
 from server.documents.papers.extraction import read_pdf
 from server.documents.papers.ocr import find_tesseract
+from server.documents.papers.search_passages import passages_of
 from server.documents.papers.text import PaperText
 from server.store.attachment_blobs import (
     file_blob,
@@ -62,15 +63,22 @@ async def keep_text(services: CoreServices, document_id: str, text: PaperText) -
     if earlier and earlier.blocks and not text.blocks and not text.pending:
         text = earlier
     await _put(services, document_id, text)
-    if not (earlier and earlier.source == "ocr" and text.pending):
+    still_shown = earlier if earlier and earlier.source == "ocr" and text.pending else None
+    if not still_shown:
         for name in unchecked_text_blobs(document_id):
             await services.blobs.delete(name)
-    listed = await services.database.read(queries.is_listed, document_id)
+    listed = await index_text(services, document_id, still_shown or text)
     if not text.pending or not listed:
         await services.blobs.delete(partial_text_blob(document_id))
     if not listed:
         await services.blobs.delete(text_blob(document_id))
         raise NotFound
+
+
+async def index_text(services: CoreServices, document_id: str, text: PaperText) -> bool:
+    """Makes a paper's text searchable. Returns False if the paper is no longer listed."""
+    passages = await in_thread_pool(passages_of, document_id, text)
+    return await services.database.write(queries.put_passages, document_id, passages)
 
 
 def _as_first_read(text: PaperText) -> PaperText:

@@ -1,15 +1,17 @@
 """HTTP handler of the full-text search, for officers and for a cell's own members."""
 
 from collections.abc import Awaitable, Callable, Sized
+from itertools import islice
 
 from server.accounts.access import audit_log
 from server.base.errors import BadInput
-from server.base.search_terms import excerpt, parse_query
+from server.base.search_terms import Phrase, excerpt, parse_query
 from server.documents.search import queries
 from server.documents.search.models import SearchBody, SearchHit, SearchHits
+from server.documents.search.paper_hits import find_in_papers
 from server.documents.search.queries import FoundPassage
 from server.http.call import Call
-from server.store.accounts import assignments, permissions
+from server.store.accounts import assignments, paper_access, permissions
 from server.store.database import Connection
 
 PAGE = 20
@@ -25,21 +27,35 @@ async def search(call: Call[SearchBody], repair: Callable[[str], Awaitable[Sized
     if not phrases:
         raise BadInput("search_empty")
 
-    def read(conn: Connection) -> list[SearchHit]:
-        scope = search_scope(conn, call)
-        return [
-            SearchHit.from_row(row, pieces=excerpt(row.text, phrases), link=_link(row, scope))
-            for row in queries.find(conn, phrases, scope, body.kind, body.skip, PAGE + 1)
-        ]
-
-    hits, checked = await call.services.database.read(read), set[str]()
-    while unchecked := [hit.session_id for hit in hits[:PAGE] if hit.session_id not in checked]:
+    found, checked = await call.services.database.read(_find, call, phrases), set[str]()
+    while unchecked := [id_ for id_ in _sessions(found) if id_ not in checked]:
         checked.add(unchecked[0])
         if await repair(unchecked[0]):
-            hits = await call.services.database.read(read)
-    shown = {hit.session_id for hit in hits[:PAGE]}
-    await audit_log.log_cross_session_access(call, "searched", body.text, shown)
-    return SearchHits(hits=hits[:PAGE], more=len(hits) > PAGE)
+            found = await call.services.database.read(_find, call, phrases)
+    await audit_log.log_cross_session_access(call, "searched", body.text, set(_sessions(found)))
+    return found
+
+
+def _sessions(found: SearchHits) -> list[str]:
+    """The sessions whose record is among the hits. A cell logs no reading of papers."""
+    return [hit.session_id for hit in found.hits if hit.kind != "paper"]
+
+
+def _find(conn: Connection, call: Call[SearchBody], phrases: list[Phrase]) -> SearchHits:
+    kind, skip, me = call.body.kind, call.body.skip, call.principal.account_id or ""
+    end = skip + PAGE + 1
+    papers = paper_access.readable(conn, me) if kind in (None, "paper") else []
+    hits = list(islice(find_in_papers(conn, papers, phrases), end))
+    skipped = 0 if hits else skip  # two lists can be merged only from their beginnings
+    if kind != "paper":
+        scope = search_scope(conn, call)
+        hits += [
+            SearchHit.from_row(row, pieces=excerpt(row.text, phrases), link=_link(row, scope))
+            for row in queries.find(conn, phrases, scope, kind, skipped, end - skipped)
+        ]
+    hits = sorted(hits, key=lambda hit: hit.at, reverse=True)[skip - skipped :]
+    unread = queries.count_without_text(conn, {paper.id for paper in papers})
+    return SearchHits(hits=hits[:PAGE], more=len(hits) > PAGE, papers_without_text=unread)
 
 
 def search_scope(conn: Connection, call: Call) -> queries.SearchScope:

@@ -1,6 +1,7 @@
 """Request and response models of the search."""
 
 from datetime import datetime
+from typing import Literal
 
 from pydantic import Field
 
@@ -13,15 +14,15 @@ class SearchBody(Model):
     """In a body, because addresses stand in proxies' logs and browsers' histories."""
 
     text: OneLine = Field(max_length=200)
-    kind: Kind | None = None
+    kind: Literal[Kind, "paper"] | None = None
     skip: int = Field(default=0, ge=0, le=10_000)
 
 
 class SearchHit(Model):
-    session_id: str
+    session_id: str  # empty for a notice's file
     cell_name: str
     title: str
-    kind: Kind
+    kind: Literal[Kind, "paper"]
     name: str
     at: datetime
     pieces: list[str]  # of the text; every second one is a match
@@ -31,3 +32,4 @@ class SearchHit(Model):
 class SearchHits(Model):
     hits: list[SearchHit]  # the newest first
     more: bool
+    papers_without_text: int = 0  # of the reader's papers; only their names were searched

@@ -1,6 +1,6 @@
 """The full-text search index: FTS5 on SQLite, a text search vector on PostgreSQL."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -21,9 +21,10 @@ from server.base.access_scope import AccessScope
 from server.base.search_terms import Passage, Phrase, index_terms
 from server.documents.search.tables import PassageRow, passage
 from server.store.accounts.scopes import scope_filter
-from server.store.rows import fetch_all
+from server.store.rows import fetch_all, one_of
 from server.store.tables.meeting import session, summons
 from server.store.tables.oversight import summary
+from server.store.tables.papers import PaperPassageRow, paper_passage
 from server.store.tables.people import cell, member
 
 LONGEST = 20_000  # characters of a passage; a vector of PostgreSQL holds a megabyte
@@ -129,6 +130,29 @@ def find(
         .order_by(source.c.at.desc(), source.c.n)
     )
     return fetch_all(conn, FoundPassage, query.offset(skip).limit(limit))
+
+
+def first_matches(
+    conn: Connection, paper_ids: Collection[str], phrases: Sequence[Phrase]
+) -> dict[str, PaperPassageRow]:
+    """Returns the first passage with all phrases of each of these papers that has one."""
+    words, paper_id, number = paper_passage.c["words", "paper_id", "number"]
+    first = (
+        select(paper_id, func.min(number).label("number"))
+        .where(one_of(paper_id, paper_ids))
+        .where(*(_position(conn, words, f" {' '.join(phrase)} ") > 0 for phrase in phrases))
+        .group_by(paper_id)
+        .subquery()
+    )
+    same = (paper_id == first.c.paper_id) & (number == first.c.number)
+    rows = fetch_all(conn, PaperPassageRow, select(paper_passage).join(first, same))
+    return {row.paper_id: row for row in rows}
+
+
+def count_without_text(conn: Connection, paper_ids: set[str]) -> int:
+    having = select(func.count()).where(one_of(paper_passage.c.paper_id, paper_ids))
+    having = having.where(paper_passage.c.number == 0, paper_passage.c.text != "")
+    return len(paper_ids) - conn.execute(having).scalar_one()
 
 
 def _few_sessions(conn: Connection, scope: SearchScope) -> set[str] | None:

@@ -213,6 +213,8 @@ def apply_to_members(conn: Connection, dispatch: Dispatch, now: datetime) -> Non
         row = CellNoticeRow(dispatch.id, dispatch.cell_id, dispatch.sender, *content)
         members = [member.id for member in people.current_members(conn, dispatch.cell_id)]
         member_notices.publish(conn, row, members, now)
+        if dispatch.file:
+            member_notices.enclose_received(conn, row, dispatch.file)
         return
     notice = notices.get(conn, dispatch.about)
     if notice is None or notice.peer_id != dispatch.sender or notice.withdrawn_at:

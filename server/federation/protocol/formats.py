@@ -46,6 +46,8 @@ REVOCATION = Formats(release=VERSION, versions={"revocation": 1}, entry_types=[]
 OFFICES = Formats(release=VERSION, versions={"offices": 1}, entry_types=[])
 # Support for notices to members, with their reminders and withdrawals.
 MEMBER_NOTICES = Formats(release=VERSION, versions={"member_notices": 1}, entry_types=[])
+# Support for showing members the file of a notice.
+NOTICE_FILES = Formats(release=VERSION, versions={"notice_files": 1}, entry_types=[])
 # Support for acting as a trustee of a secret vote.
 SECRET_BALLOT = Formats(release=VERSION, versions={"secret_ballot": 1}, entry_types=[])
 # Support for health reports from lower installations.
@@ -71,6 +73,7 @@ def own_formats() -> Formats:
         **OFFICES.versions,
         **EXPLANATIONS.versions,
         **MEMBER_NOTICES.versions,
+        **NOTICE_FILES.versions,
         **SECRET_BALLOT.versions,
         **TREE.versions,
         **ACCESS_REVOCATIONS.versions,

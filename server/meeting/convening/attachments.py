@@ -36,6 +36,7 @@ from server.session.law.kinds import content_bars
 from server.session.log.events import DocumentLine
 from server.session.log.events_convened import Declared
 from server.session.log.state import State
+from server.store.accounts import paper_access
 from server.store.accounts.rulings import rules_of_cell
 from server.store.archive import disposals
 from server.store.attachment_blobs import attachment_folder, file_blob, page_blob
@@ -152,10 +153,8 @@ async def store_attachment(call: Call, upload: Upload) -> str:
     database = services.database
     await database.read(_check_upload, session_id, upload, call)
     document_id = services.new_id()
-    async with _one_at_a_time:
-        paper = await read_paper(call, upload)
-        upload = replace(upload, name=paper.name)
-        stored = await store_files(services, document_id, paper)
+    name, stored = await store_upload(call, upload, document_id)
+    upload = replace(upload, name=name)
     row = DocumentRow(
         id=document_id,
         session_id=session_id,
@@ -196,6 +195,13 @@ async def store_attachment(call: Call, upload: Upload) -> str:
     if upload.preview:
         await previews.destroy_confirmed(call, upload.preview)
     return document_id
+
+
+async def store_upload(call: Call, upload: Upload, document_id: str) -> tuple[str, dict[str, Any]]:
+    """Renders and stores an upload. Returns its name and the result of `store_files`."""
+    async with _one_at_a_time:
+        paper = await read_paper(call, upload)
+        return paper.name, await store_files(call.services, document_id, paper)
 
 
 async def store_files(
@@ -257,7 +263,7 @@ async def delete_attachment(call: Call) -> None:
 
 
 async def page_response(call: Call) -> Response:
-    document, page = await find_attachment(call), call.path["page"]
+    document, page = await find_paper(call), call.path["page"]
     if not page.isdecimal() or not 1 <= int(page) <= document.pages:
         raise NotFound()
     data = await _blob(call.services, page_blob(document.id, int(page)))
@@ -269,7 +275,7 @@ async def page_response(call: Call) -> Response:
 async def file_response(call: Call) -> Response:
     """Returns an attachment's PDF as a download, so that it never opens in our origin."""
     assert isinstance(call.request, Request)
-    document = await find_attachment(call)
+    document = await find_paper(call)
     blob, headers = file_blob(document.id), download_headers(document.name)
     try:
         return await blob_response(
@@ -289,6 +295,18 @@ def download_headers(name: str) -> dict[str, str]:
 
 
 _INERT = {"X-Content-Type-Options": "nosniff"}
+
+
+async def find_paper(call: Call) -> DocumentRow | paper_access.ReadablePaper:
+    """Returns the paper that the path names, in the library or under its session."""
+    return await (find_readable(call) if "paper_id" in call.path else find_attachment(call))
+
+
+async def find_readable(call: Call) -> paper_access.ReadablePaper:
+    lookup = call.principal.account_id or "", call.path["paper_id"]
+    if papers := await call.services.database.read(paper_access.readable, *lookup):
+        return papers[0]
+    raise NotFound("paper_gone")
 
 
 async def find_attachment(call: Call) -> DocumentRow:
@@ -363,6 +381,6 @@ async def copy_blobs(services: Services, old_id: str, new_id: str, pages: int) -
                 raise NotFound() from None
 
 
-async def delete_blobs(services: Services, document_id: str) -> None:
+async def delete_blobs(services: CoreServices, document_id: str) -> None:
     """Deletes an attachment's file and all blobs derived from it."""
     await services.blobs.clear(attachment_folder(document_id))

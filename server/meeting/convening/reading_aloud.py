@@ -19,7 +19,7 @@ from server.documents.papers.stored_text import paper_text
 from server.documents.papers.text import PaperText
 from server.documents.papers.voice import VoiceFailed, piper_program, synthesise
 from server.http.call import Call
-from server.meeting.convening.attachments import find_attachment
+from server.meeting.convening.attachments import find_paper
 from server.store.attachment_blobs import speech_blob
 from server.store.blobs import BlobMissing
 
@@ -33,14 +33,14 @@ class SpokenPassages(Model):
 
 
 async def list_passages(call: Call) -> SpokenPassages:
-    document = await find_attachment(call)
+    document = await find_paper(call)
     spoken = await _passages(call, document.id) if _voice(call) else []
     return SpokenPassages(blocks=[passage.block for passage in spoken])
 
 
 async def passage_sound(call: Call) -> Response:
     """Returns a passage (counted from 0) as MP3, synthesised on the first request."""
-    document, number, voice = await find_attachment(call), call.path["number"], _voice(call)
+    document, number, voice = await find_paper(call), call.path["number"], _voice(call)
     spoken = await _passages(call, document.id) if voice else []
     if voice is None or number not in map(str, range(len(spoken))):
         raise NotFound()
@@ -85,7 +85,7 @@ async def _make(call: Call, voice: tuple[str, Path], words: str, blob: str) -> b
     finally:
         turn.release()
     try:
-        await find_attachment(call)
+        await find_paper(call)
     except NotFound:  # withdrawn meanwhile
         await blobs.delete(blob)
         raise
@@ -93,5 +93,5 @@ async def _make(call: Call, voice: tuple[str, Path], words: str, blob: str) -> b
 
 
 async def show_text(call: Call) -> PaperText:
-    document = await find_attachment(call)
+    document = await find_paper(call)
     return await paper_text(call.services, document.id)

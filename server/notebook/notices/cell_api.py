@@ -11,7 +11,7 @@ from server.base.model import Done
 from server.base.names import name_order
 from server.base.texts import say
 from server.http.call import Call
-from server.notebook.notices import models, queries
+from server.notebook.notices import files, models, queries
 from server.notebook.notices.models import NoticeReader
 from server.store.accounts import accounts, people, permissions
 from server.store.database import Connection
@@ -34,15 +34,27 @@ def _sent(conn: Connection, cell_id: str) -> models.SentNotices:
         for row in queries.of_cell(conn, cell_id, MAX_LISTED)
         if not (row.peer_id and row.withdrawn_at)
     ]
-    readers = defaultdict[str, list[NoticeReader]](list)
+    readers = defaultdict[str, list[notices.Recipient]](list)
     everybody = notices.recipients(conn, [row.id for row in rows])
     order = {name: name_order(name) for name in {reader.name for reader in everybody}}
     for reader in sorted(everybody, key=lambda reader: order[reader.name]):
-        readers[reader.notice_id].append(NoticeReader.from_row(reader))
+        readers[reader.notice_id].append(reader)
+    enclosed = queries.files_of(conn, [row.id for row in rows])
+    marks = queries.last_pages(conn, enclosed, {reader.member_id for reader in everybody})
+
+    def with_readers(file: queries.EnclosedFile) -> models.SentFile:
+        pages = [(to.name, marks.get((file.id, to.member_id))) for to in readers[file.notice_id]]
+        unopened = [name for name, page in pages if page is None]
+        finished = sum(page == file.pages for _, page in pages)
+        return models.SentFile.from_row(file, unopened=unopened, finished=finished)
+
     return models.SentNotices(
         notices=[
             models.SentNotice.from_row(
-                row, from_committee=bool(row.peer_id), recipients=readers[row.id]
+                row,
+                from_committee=bool(row.peer_id),
+                recipients=[NoticeReader.from_row(reader) for reader in readers[row.id]],
+                files=[with_readers(file) for file in enclosed if file.notice_id == row.id],
             )
             for row in rows
         ]
@@ -67,7 +79,9 @@ async def send(call: Call[models.NoticeBody]) -> models.SentNotices:
         author = access_log.name_of(conn, call.principal.account_id or "")
         fields = cell.name, author, body.title, body.text, call.now
         row = CellNoticeRow(call.services.new_id(), cell_id, "", *fields)
+        names = files.chosen_names(conn, call)
         member_notices.publish(conn, row, chosen, call.now)
+        notices.enclose(conn, row.id, names)
         return _sent(conn, cell_id)
 
     return await call.services.database.write(write)
@@ -91,6 +105,7 @@ def _is_repeated(
         call.now - row.sent_at < RETRY_PERIOD
         and (row.title, row.text, row.withdrawn_at) == (call.body.title, call.body.text, None)
         and {reader.member_id for reader in notices.recipients(conn, [row.id])} == chosen
+        and {file.id for file in queries.files_of(conn, [row.id])} == set(call.body.files)
     )
 
 
@@ -174,10 +189,10 @@ async def mark_seen(call: Call[models.SeenBody]) -> Done:
     return Done()
 
 
-async def open_notice(call: Call) -> models.NoticeText:
+async def open_notice(call: Call) -> models.OpenedNotice:
     """Returns a notice's text to a recipient and marks it as read."""
 
-    def write(conn: Connection) -> models.NoticeText:
+    def write(conn: Connection) -> models.OpenedNotice:
         row = notices.get(conn, call.path["notice_id"])
         if row is None:
             raise NotFound
@@ -189,6 +204,12 @@ async def open_notice(call: Call) -> models.NoticeText:
         if row.withdrawn_at:
             raise NotFound("notice_withdrawn")
         queries.mark_read(conn, row.id, member_id, call.now)
-        return models.NoticeText.from_row(row)
+        enclosed = queries.files_of(conn, [row.id])
+        marks = queries.last_pages(conn, enclosed, [member_id])
+        shown = [
+            models.ReceivedFile.from_row(file, my_last_page=marks.get((file.id, member_id), 0))
+            for file in enclosed
+        ]
+        return models.OpenedNotice.from_row(row, files=shown)
 
     return await call.services.database.write(write)

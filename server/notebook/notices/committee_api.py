@@ -11,12 +11,13 @@ from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.model import Done
 from server.base.names import name_order, title_order
 from server.federation.peers.formats import has_announced
-from server.federation.protocol.formats import MEMBER_NOTICES
+from server.federation.protocol.formats import MEMBER_NOTICES, NOTICE_FILES
 from server.http.call import Call
 from server.notebook.notices import models, queries
 from server.notebook.notices.models import NoticeReader, NoticeReport, keep_readings
 from server.notebook.notices.tables import NoticeReportRow
 from server.oversight.dispatches.sender import Sender
+from server.oversight.dispatches.sending import require_uploaded
 from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.federation import dispatches
@@ -55,8 +56,9 @@ async def send(call: Call[models.CommitteeNoticeBody]) -> models.CommitteeNotice
     body = call.body
     if not body.title:
         raise BadInput("notice_untitled")
+    await require_uploaded(call, body.file)
     identity = repr((call.actor.today, call.principal.account_id, body.title, body.text))
-    notice_id = call.services.keys.mac("member-notice", identity.encode())[:32]
+    notice_id = call.services.keys.mac("member-notice", (identity + body.file).encode())[:32]
 
     def write(conn: Connection) -> models.CommitteeNotices:
         sender = Sender(conn, call)
@@ -68,7 +70,7 @@ async def send(call: Call[models.CommitteeNoticeBody]) -> models.CommitteeNotice
         if not earlier and sum(age < timedelta(days=1) for age in ages) >= MAX_PER_DAY:
             raise Conflict("notices_too_many", most=MAX_PER_DAY)
         fields = {"kind": "notice", "about": notice_id, "title": body.title, "text": body.text}
-        sender.send(to, **fields)
+        sender.send(to, **fields, **({"file": body.file} if body.file else {}))
         return _sent(conn, call)
 
     return await call.services.database.write(write)
@@ -127,6 +129,8 @@ def _at_cell(
         name=name,
         received=copy.received,
         older=report is None and not has_announced(conn, copy.peer_id, MEMBER_NOTICES),
+        without_file=bool(_dispatch(conn, copy).file)
+        and not has_announced(conn, copy.peer_id, NOTICE_FILES),
         reported_at=report.reported_at if report else None,
         recipients=sorted(readers, key=lambda reader: name_order(reader.name)),
     )

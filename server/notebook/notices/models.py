@@ -8,8 +8,15 @@ from pydantic import AwareDatetime, Field
 
 from server.base.model import Model
 from server.base.user_text import OneLine, Paragraphs
-from server.store.federation.dispatch_models import MAX_DISPATCH_TEXT, Addressee, DispatchId, Ident
+from server.store.federation.dispatch_models import (
+    MAX_DISPATCH_TEXT,
+    Addressee,
+    Digest,
+    DispatchId,
+    Ident,
+)
 
+MAX_FILES = 10  # of one notice
 MAX_REPORT_BYTES = 1024 * 1024
 
 
@@ -43,6 +50,27 @@ class NoticeText(Model):
     sent_at: datetime
 
 
+class NoticeFile(Model):
+    id: str
+    name: str
+    pages: int  # 0: a committee's file that is not rendered
+    size: int
+    unreadable: bool  # and never will be
+
+
+class ReceivedFile(NoticeFile):
+    my_last_page: int
+
+
+class SentFile(NoticeFile):
+    unopened: list[str]  # the recipients' names
+    finished: int  # recipients who reached the last page
+
+
+class OpenedNotice(NoticeText):
+    files: list[ReceivedFile]
+
+
 class NoticeWords(Model):
     title: OneLine = Field(max_length=200)
     text: Paragraphs = Field(default="", max_length=MAX_DISPATCH_TEXT)
@@ -50,6 +78,7 @@ class NoticeWords(Model):
 
 class NoticeBody(NoticeWords):
     members: list[Ident] | None = Field(default=None, max_length=2000)  # null: all
+    files: list[Ident] = Field(default=[], max_length=MAX_FILES)  # the caller's uploads
 
 
 class NoticeReader(Model):
@@ -61,6 +90,7 @@ class SentNotice(NoticeText):
     from_committee: bool
     reminded_at: datetime | None
     withdrawn_at: datetime | None
+    files: list[SentFile]
     recipients: list[NoticeReader]
 
 
@@ -71,10 +101,12 @@ class SentNotices(Model):
 class CommitteeNoticeBody(NoticeWords):
     cells: list[Addressee] = Field(default=[], max_length=5000)
     bodies: list[Ident] = Field(default=[], max_length=1000)  # with all cells in and below them
+    file: Digest = ""  # an uploaded enclosure
 
 
 class CommitteeNotice(NoticeText):
     withdrawn: bool
+    file: str = ""  # the SHA-256 of its enclosure
     from_above: bool = False  # a higher body sent it, and only that body can withdraw it
 
 
@@ -88,6 +120,7 @@ class NoticeAtCell(Model):
     name: str
     received: bool
     older: bool  # its release shows the notice to its leaders only
+    without_file: bool = False  # its release shows the file to its leaders only
     reported_at: datetime | None
     recipients: list[NoticeReader]
 

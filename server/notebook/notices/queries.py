@@ -5,16 +5,23 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, update
+from sqlalchemy import ColumnElement, Connection, delete, exists, func, insert, select, update
 
 from server.accounts.messages.queries.notices import HAS_READ, IS_CURRENT
 from server.base.access_scope import AccessScope
 from server.notebook.notices.tables import NoticeReportRow, notice_report
 from server.store import comparisons
 from server.store.accounts.scopes import cell_filter
-from server.store.rows import fetch_all, one_of
+from server.store.rows import Values, fetch_all, one_of
 from server.store.tables.federation import dispatch
 from server.store.tables.messages import CellNoticeRow, cell_notice, notice_recipient
+from server.store.tables.papers import (
+    NoticeFileRow,
+    notice_enclosure,
+    notice_file,
+    notice_read_mark,
+    paper_passage,
+)
 from server.store.tables.people import member
 
 
@@ -66,7 +73,8 @@ def _of_member() -> Any:
 def mark_read(conn: Connection, notice_id: str, member_id: str, now: datetime) -> None:
     """Records when a member first read a notice."""
     query = update(notice_recipient).filter_by(notice_id=notice_id, member_id=member_id)
-    conn.execute(query.where(~HAS_READ).values(read_at=now))
+    if not conn.execute(query.where(~HAS_READ).values(read_at=now)).rowcount:
+        return
     if peer_id := conn.scalar(select(cell_notice.c.peer_id).filter_by(id=notice_id)):
         comparisons.mark_changed(conn, peer_id, notice_id)
 
@@ -137,3 +145,72 @@ def reports(conn: Connection, notice_id: str) -> dict[str, NoticeReportRow]:
     copies = select(dispatch.c.id).where(dispatch.c.about == notice_id)
     query = select(notice_report).where(notice_report.c.dispatch_id.in_(copies))
     return {row.dispatch_id: row for row in fetch_all(conn, NoticeReportRow, query)}
+
+
+@dataclass(frozen=True, slots=True)
+class EnclosedFile:
+    id: str
+    notice_id: str
+    name: str
+    pages: int
+    size: int
+    unreadable: bool
+
+
+def files_of(conn: Connection, notice_ids: Collection[str]) -> list[EnclosedFile]:
+    query = (
+        select(*notice_file.c["id", "pages", "size", "unreadable"])
+        .add_columns(*notice_enclosure.c["notice_id", "name"])
+        .join_from(notice_enclosure, notice_file)
+        .where(one_of(notice_enclosure.c.notice_id, notice_ids))
+    )
+    return fetch_all(conn, EnclosedFile, query.order_by(notice_enclosure.c.number))
+
+
+def last_pages(
+    conn: Connection, files: Sequence[EnclosedFile], member_ids: Collection[str]
+) -> dict[tuple[str, str], int]:
+    """Returns how far these members have read, by file id and member id."""
+    query = select(notice_read_mark).where(
+        one_of(notice_read_mark.c.document_id, {file.id for file in files}),
+        one_of(notice_read_mark.c.member_id, member_ids),
+    )
+    return {(row.document_id, row.member_id): row.last_page for row in conn.execute(query)}
+
+
+def unsent_files(conn: Connection, member_id: str, since: datetime) -> dict[str, NoticeFileRow]:
+    """Returns a member's uploads that can still be sent, by id."""
+    query = select(notice_file).filter_by(unsent_by=member_id)
+    query = query.where(notice_file.c.uploaded_at > since)
+    return {row.id: row for row in fetch_all(conn, NoticeFileRow, query)}
+
+
+def unrendered_files(conn: Connection) -> list[NoticeFileRow]:
+    query = select(notice_file).filter_by(pages=0, unreadable=False).where(_is_carried())
+    return fetch_all(conn, NoticeFileRow, query)
+
+
+def change_file(conn: Connection, file_id: str, values: Values) -> None:
+    conn.execute(update(notice_file).filter_by(id=file_id).values(**values))
+
+
+def unused_files(conn: Connection, before: datetime) -> Sequence[str]:
+    """Returns the files of withdrawn notices, and the unsent uploads from `before` that time."""
+    over = notice_file.c.unsent_by.is_(None) | (notice_file.c.uploaded_at < before)
+    return conn.scalars(select(notice_file.c.id).where(over, ~_is_carried())).all()
+
+
+def unlist_file(conn: Connection, file_id: str) -> None:
+    """Deletes a file's passages. Its row stays until its blobs are gone."""
+    change_file(conn, file_id, {"pages": 0})
+    conn.execute(delete(paper_passage).filter_by(paper_id=file_id))
+
+
+def delete_file(conn: Connection, file_id: str) -> None:
+    """Deletes a file's row, unless a committee has sent the same file again meanwhile."""
+    conn.execute(delete(notice_read_mark).filter_by(document_id=file_id))
+    conn.execute(delete(notice_file).filter_by(id=file_id).where(~_is_carried()))
+
+
+def _is_carried() -> ColumnElement[bool]:
+    return exists().where(notice_enclosure.c.file_id == notice_file.c.id)

@@ -72,7 +72,7 @@ DECLARATIONS = (
         "review",
         "notebook",
         "dues_mark cell_notice notice_recipient cell_opinion record_entry record_request"
-        " yearly_review year_summary self_assessment task_report",
+        " yearly_review year_summary self_assessment task_report notice_file notice_enclosure",
         "cell",
     ),
     Declaration(
@@ -98,7 +98,11 @@ DECLARATIONS = (
         " registered_offices committee_box",
         "committee",
     ),
-    Declaration("derived", "indexes", "summary session_figures petition passage signatures_owed"),
+    Declaration(
+        "derived",
+        "indexes",
+        "summary session_figures petition passage paper_passage signatures_owed",
+    ),
     Declaration(
         "derived", "checks", "verdict_summary archive_check stored_file file_check recording_sample"
     ),
@@ -108,7 +112,9 @@ DECLARATIONS = (
     Declaration("harmless", "sign_ins", "sign_in device_key stated_purpose throttle"),
     Declaration("harmless", "live_state", "presence reminder caption rehearsal_device"),
     # A message that was waiting at the backup may be sent twice.
-    Declaration("harmless", "reminders", "notice message signing_reminder read_mark"),
+    Declaration(
+        "harmless", "reminders", "notice message signing_reminder read_mark notice_read_mark"
+    ),
     Declaration(
         "harmless",
         "operation",

@@ -130,9 +130,14 @@ async def _require_complete(call: Call, body: dispatch_models.SendBody) -> None:
         await require_step_up(call.services, call.principal, call.now)
     if body.kind == "paper" and not body.file:
         raise BadInput("dispatch_file")
-    if body.file:
+    await require_uploaded(call, body.file)
+
+
+async def require_uploaded(call: Call, sha256: str) -> None:
+    """Raises BadInput if an enclosure is named that is not stored."""
+    if sha256:
         try:
-            await call.services.blobs.get(dispatch_envelopes.enclosure_blob(body.file))
+            await call.services.blobs.get(dispatch_envelopes.enclosure_blob(sha256))
         except BlobMissing:
             raise BadInput("dispatch_file") from None
 

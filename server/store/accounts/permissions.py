@@ -77,6 +77,12 @@ class SessionRelation:
     leads: bool
     shut_out: str  # the error code; empty if the person may join
 
+    @property
+    def may_read(self) -> bool:
+        """Whether the account may read the session and its papers."""
+        on_roster = self.member_id is not None and self.stage != "draft"
+        return (on_roster or self.leads) and not self.shut_out
+
 
 @dataclass(frozen=True, slots=True)
 class ActiveSignIn:

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Connection, and_, delete, func, insert, or_, select, update
+from sqlalchemy import Connection, Table, and_, delete, func, insert, or_, select, update
 
 from server.session.log.stages import RUNNING
 from server.store.meeting.sessions import NOT_ENDED
-from server.store.rows import Values, fetch_all, fetch_first
+from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
 from server.store.tables.federation import outbox
 from server.store.tables.meeting import (
     AgendaItemRow,
@@ -26,6 +26,7 @@ from server.store.tables.meeting import (
     session,
     summons,
 )
+from server.store.tables.papers import paper_passage
 from server.store.tables.people import cell, member
 from voting.kinds import ONE_ROOM, REHEARSAL
 
@@ -102,8 +103,9 @@ def change_session(conn: Connection, session_id: str, values: Values) -> None:
 def delete_draft(conn: Connection, session_id: str) -> None:
     """Deletes a draft session and its rows, including summonses of an interrupted convening."""
     attached = select(document.c.id).where(document.c.session_id == session_id)
-    conn.execute(delete(read_mark).where(read_mark.c.document_id.in_(attached)))
-    for table in (document, draft_comment, resolution_draft, prepared_score, agenda_item, summons):
+    for document_id in conn.scalars(attached).all():
+        delete_document(conn, document_id)
+    for table in (draft_comment, resolution_draft, prepared_score, agenda_item, summons):
         conn.execute(delete(table).where(table.c.session_id == session_id))
     conn.execute(delete(session).where(session.c.id == session_id))
 
@@ -257,17 +259,21 @@ def create_document(conn: Connection, row: DocumentRow) -> None:
 def delete_document(conn: Connection, document_id: str) -> None:
     conn.execute(delete(read_mark).where(read_mark.c.document_id == document_id))
     conn.execute(delete(document).where(document.c.id == document_id))
+    conn.execute(delete(paper_passage).filter_by(paper_id=document_id))
 
 
-def mark_read(conn: Connection, document_id: str, member_id: str, page: int, now: datetime) -> None:
-    """Records the furthest page of an attachment that a member has read."""
-    mine = and_(read_mark.c.document_id == document_id, read_mark.c.member_id == member_id)
-    last = conn.execute(select(read_mark.c.last_page).where(mine).with_for_update()).scalar()
-    if last is None:
-        values = {"document_id": document_id, "member_id": member_id}
-        conn.execute(insert(read_mark).values(**values, last_page=page, at=now))
-    elif page > last:
-        conn.execute(update(read_mark).where(mine).values(last_page=page, at=now))
+def mark_read(
+    conn: Connection,
+    document_id: str,
+    member_id: str,
+    page: int,
+    now: datetime,
+    marks: Table = read_mark,
+) -> None:
+    """Records the furthest page of a paper that a member has read."""
+    key, mark = {"document_id": document_id, "member_id": member_id}, {"last_page": page, "at": now}
+    if not insert_if_absent(conn, marks, key | mark):
+        conn.execute(update(marks).filter_by(**key).where(marks.c.last_page < page).values(mark))
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,13 +1,14 @@
 """Queries that store a notice to members and list its recipients."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import asdict, dataclass
 from datetime import datetime
 
-from sqlalchemy import Connection, insert, select, update
+from sqlalchemy import Connection, delete, insert, select, update
 
-from server.store.rows import Values, fetch_all, fetch_first
+from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
 from server.store.tables.messages import CellNoticeRow, cell_notice, notice_recipient
+from server.store.tables.papers import NoticeFileRow, notice_enclosure, notice_file
 from server.store.tables.people import member
 
 IS_CURRENT = member.c.left_at.is_(None)
@@ -26,6 +27,22 @@ def create(conn: Connection, row: CellNoticeRow, member_ids: Collection[str]) ->
     conn.execute(insert(cell_notice).values(**asdict(row)))
     if rows := [{"notice_id": row.id, "member_id": member_id} for member_id in member_ids]:
         conn.execute(insert(notice_recipient), rows)
+
+
+def add_file(conn: Connection, row: NoticeFileRow) -> None:
+    insert_if_absent(conn, notice_file, asdict(row))
+
+
+def enclose(conn: Connection, notice_id: str, names: Mapping[str, str]) -> None:
+    """Adds files to a notice. `names` has their names by id, in order."""
+    for number, (file_id, name) in enumerate(names.items()):
+        link = {"notice_id": notice_id, "file_id": file_id, "number": number, "name": name}
+        conn.execute(insert(notice_enclosure).values(link))
+        conn.execute(update(notice_file).filter_by(id=file_id).values(unsent_by=None))
+
+
+def drop_enclosures(conn: Connection, notice_id: str) -> None:
+    conn.execute(delete(notice_enclosure).filter_by(notice_id=notice_id))
 
 
 def change(conn: Connection, notice_id: str, values: Values) -> None:
