@@ -5,7 +5,7 @@ const waiting = { mode: 'online', stage: 'waiting', opened_at: null } as const;
 const sitting = { mode: 'online', stage: 'items', opened_at: '2026-12-03T12:30:00Z' } as const;
 
 test('a data-saving mode preloads only once it hears, and while the cell is not sitting', () => {
-  const saving = { mode: 'speaker', hears: true } as const;
+  const saving = { mode: 'speakerOnly', hears: true } as const;
   expect(mayPreload(waiting, { ...saving, hears: false }, false)).toBe(false);
   expect(mayPreload(waiting, saving, false)).toBe(true);
   expect(mayPreload(sitting, saving, false)).toBe(false);
