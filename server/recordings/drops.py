@@ -92,7 +92,8 @@ def late_speech_deadline(
     timeline: Timeline, state: State, lost: Iterable[TimelineMark]
 ) -> datetime | None:
     """Returns the deadline to upload audio lost in dropouts, once the session ended, or None."""
-    sendable = (not _follows_mute(state, gap.person, timeline.start_ms + gap.at_ms) for gap in lost)
+    kept = (gap for gap in lost if gap.person not in state.guests)
+    sendable = (not _follows_mute(state, gap.person, timeline.start_ms + gap.at_ms) for gap in kept)
     if state.ended_at is None or not any(sendable):
         return None
     return state.ended_at + timedelta(milliseconds=AFTER_CLOSE_MS)

@@ -1,4 +1,4 @@
-"""Leases of guests who wait for admission. Each poll of a guest's page renews one."""
+"""Leases of online guests. Each poll of a guest's page renews one."""
 
 from datetime import timedelta
 
@@ -12,7 +12,7 @@ _PREFIX = "guest/"
 
 
 def renew(conn: Connection, guest: str, lasting: timedelta) -> None:
-    """Renews a waiting guest's lease and deletes the expired leases of other guests."""
+    """Renews a guest's lease and deletes the expired leases of other guests."""
     expired = job_lease.c.expires_at < database_now(conn)
     conn.execute(delete(job_lease).where(job_lease.c.name.startswith(_PREFIX), expired))
     leases.acquire(conn, _PREFIX + guest, guest, int(lasting.total_seconds()))

@@ -39,7 +39,7 @@ NOT_EDITS = """
     EndBody MergeBody MoveBody MoveCells NewBodyBody NewStaffBody SplitBody
     ConfirmChangeBody DismissChangeBody SuccessorBody
     InvitationsBody LatePiece ListConfirmation ReferralBody RestoreConfirmation
-    PassBody RulingBody SeenKeyBody SendBody SignBody VisitBody WithdrawalBody
+    PassBody RulingBody SeenKeyBody SendBody SignBody InviteGuestBody VisitBody WithdrawalBody
 
     Adjourn AddNote AgreeMinutes AgreeScore AllowChat AnswerGuest BeginStep CastBallot CheckIn
     CheckInByCode CloseVote Command Conclude ConfirmCount CorrectReport EnterHand ExtendVote

@@ -172,7 +172,7 @@ async def _screen(call: Call, row: RoomDeviceRow) -> models.RoomDevice:
         code=code,
         code_seconds_left=ROOM_CODE_STEP - int(call.now.timestamp()) % ROOM_CODE_STEP,
         qr_svg=picture,
-        names={person: member.line.name for person, member in state.members.items()},
+        names={person: state.name(person) for person in (*state.members, *state.guests)},
     )
 
 

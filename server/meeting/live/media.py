@@ -29,7 +29,7 @@ from server.session.log.chain import Entry
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.store.database import Connection, Database
-from server.store.meeting import sessions
+from server.store.meeting import guest_links, sessions
 from signaling.client.localhost import tls_context
 from signaling.shared.tasks import spawn
 
@@ -85,10 +85,12 @@ def member_token(
     return _token(config, identity, grants, TOKEN_TTL)
 
 
-def guest_token(config: Config, session_id: str, guest: str) -> str:
-    """Returns a subscribe-only media token for a guest."""
-    grants = _Grants(room_join=True, room=session_id, can_publish=False, can_publish_data=False)
-    return _token(config, f"{guests.GUEST}.{guest}", grants, TOKEN_TTL)
+def guest_token(config: Config, state: State, identity: str) -> str:
+    """Returns a guest's media token, which stays on the server. Before law 4 it only subscribes."""
+    if state.convened.under_law(4):
+        return member_token(config, state.session, identity)
+    grants = _Grants(room_join=True, room=state.session, can_publish=False, can_publish_data=False)
+    return _token(config, identity, grants, TOKEN_TTL)
 
 
 def recorder_token(config: Config, session_id: str) -> str:
@@ -118,6 +120,7 @@ class AuthorisedDevices:
 
     members: frozenset[str]  # identities `<person>.<device>` of active sign-ins
     rooms: Mapping[str, str | None]  # paired devices of the meeting room, and who paired them
+    guests: frozenset[str] = frozenset()  # who have a link; a restore ends all
 
 
 def load_authorised_devices(
@@ -127,10 +130,12 @@ def load_authorised_devices(
     ids = [session_id for session_id, _ in requests]
     active = sessions.active_sign_ins(conn, ids, max(now for _, now in requests))
     rooms = sessions.paired_rooms(conn, *ids)
+    links = guest_links.of_sessions(conn, ids)
     return [
         AuthorisedDevices(
             frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in active[key]),
             {row.id: row.person for row in rooms if row.session_id == key},
+            frozenset(link.guest for link in links if link.session_id == key),
         )
         for key in ids
     ]
@@ -145,8 +150,8 @@ def may_join_media_room(state: State, identity: str, known: AuthorisedDevices) -
     if state.stage in ENDED:
         return False
     person, _, device = identity.partition(".")
-    if person == guests.GUEST:
-        return guests.stage_of(state, device) == "in"
+    if any(guests.media_identity(state, guest) == identity for guest in known.guests):
+        return True
     if person == ROOM:
         return device in known.rooms and is_pairing_valid(state, known.rooms[device])
     if is_telephone(device):
@@ -173,7 +178,6 @@ _FOR_THE_ENGINE = (
     events.AllMuted,
     events.Removed,
     events.CallEnded,
-    events.GuestAnswered,
     events.StandingNoted,
     events.SummonsAmended,
     events.Closed,
@@ -245,6 +249,9 @@ class MediaReconciler:
                 self._orders.append((session_id, event))
             self._now.set()
         state = self._log.cached(session_id)  # a hold can follow from many types of entry
+        stays = (stay for guest in state.guests.values() for stay in guest.stays) if state else ()
+        if any(stay.end and self._clock() - stay.end <= LISTING_TTL for stay in stays):
+            self._now.set()  # and so can the end of a guest's stay
         if state is None or all(call.stage != "held" for call in state.calls.values()):
             self._holding.discard(session_id)
         elif session_id not in self._holding:
@@ -373,10 +380,14 @@ def _sources_to_mute(order: events.Muted | events.AllMuted, person: str) -> tupl
     return _SOURCES_OF[order.source] if person == order.person else ()
 
 
+def engine_connector(url: str) -> aiohttp.TCPConnector:
+    return aiohttp.TCPConnector(ssl=tls_context(url) if url.startswith("https") else True)
+
+
 def _http(url: str) -> aiohttp.ClientSession:
-    secure = url.startswith("https")
-    connector = aiohttp.TCPConnector(ssl=tls_context(url) if secure else True)
-    return aiohttp.ClientSession(connector=connector, middlewares=(_timeout_middleware,))
+    return aiohttp.ClientSession(
+        connector=engine_connector(url), middlewares=(_timeout_middleware,)
+    )
 
 
 async def _timeout_middleware(

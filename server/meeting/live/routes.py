@@ -4,7 +4,7 @@ from itertools import starmap
 
 from server.http.rate_limits import BALLOT_RATE, COMMAND_RATE, HEAVY_RATE
 from server.http.routing import Route, Who
-from server.meeting.live import api, projector
+from server.meeting.live import api, guest_invitations, guest_signalling, projector
 from server.meeting.live.api import MAX_BALLOT_BODY
 from server.session.law.case import Law
 from server.session.law.commands import LAWS
@@ -45,6 +45,12 @@ ROUTES = [
     Route("POST", "/api/room-device/paper/text", Who.ANYONE, projector.show_hall_paper_text),
     Route("POST", "/api/room-device/paper/page", Who.ANYONE, projector.show_hall_paper_page),
     Route("GET", "/api/sessions/{session_id}/projection", Who.PARTICIPANT, projector.show_projection, rehearsed=True),
+    Route("GET", "/api/sessions/{session_id}/guests", Who.SESSION_LEADER, guest_invitations.list_invitations),
+    Route("POST", "/api/sessions/{session_id}/guests", Who.SESSION_LEADER, guest_invitations.invite, rate=COMMAND_RATE),
+    Route("POST", "/api/sessions/{session_id}/guests/{guest}/link", Who.SESSION_LEADER, guest_invitations.renew_link, rate=COMMAND_RATE),
+    Route("DELETE", "/api/sessions/{session_id}/guests/{guest}", Who.SESSION_LEADER, guest_invitations.withdraw, rate=COMMAND_RATE),
+    Route("WS", "/api/guest/rtc", Who.ANYONE, guest_signalling.relay),
+    Route("WS", "/api/guest/rtc/v1", Who.ANYONE, guest_signalling.relay),
     *starmap(command_route, LAWS.items()),
     Route("POST", "/api/worker/notes", Who.WORKER, api.receive_worker_event, max_body=MAX_BALLOT_BODY),
 ]  # fmt: skip

@@ -362,7 +362,7 @@ class SessionService:
         beside: Callable[[Connection, State], None],
         joins_as: str | None = None,
     ) -> State:
-        """Logs a leader's change to a convened session that has not opened yet.
+        """Logs a leader's change to a convened session, other than by a command.
 
         `beside` writes in the same transaction. `joins_as` is the pseudonym of a leader whom this
         change adds to the roster. Raises NotFound for others off the roster, Unlawful if forbidden.

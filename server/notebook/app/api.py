@@ -19,7 +19,7 @@ from server.config import Config
 from server.http.call import Call
 from server.notebook.app import models
 from server.notebook.app.models import OfflinePaper, OfflineSummons
-from server.session.law.showing import concerns_people
+from server.session.log.personal_matters import concerns_people
 from server.session.log.stages import Stage
 from server.store.accounts import app_devices, permissions
 from server.store.database import Connection

@@ -15,7 +15,7 @@ from server.session.log.chain import GENESIS, Entry, hash_payload
 from server.store.meeting.events import entries_after
 from server.store.tables.accounts import app_device, factor, one_time_link, sign_in
 from server.store.tables.federation import enrolment_code, proposed_key
-from server.store.tables.meeting import room_device, session, telephone_code
+from server.store.tables.meeting import guest_link, room_device, session, telephone_code
 from server.store.tables.messages import message
 from voting.signing import statement_hash
 
@@ -35,6 +35,7 @@ def ending_statements(now: datetime) -> list[Update | Delete]:
         delete(enrolment_code).filter_by(used_at=None),
         delete(proposed_key),
         delete(telephone_code),
+        delete(guest_link),
         unused_invitations.values(revoked_at=now),
         unexpired_links.values(expires_at=now),
         update(confirmation_round).values(reminders=0, reminded_at=None),  # to send new links

@@ -64,7 +64,8 @@ DECLARATIONS = (
         "review",
         "sessions",
         "session agenda_item document resolution_draft draft_comment summons prepared_score event"
-        " event_payload authorisation cell_box box_ballot box_secret room_device telephone_code",
+        " event_payload authorisation cell_box box_ballot box_secret room_device telephone_code"
+        " guest_link",
         "cell",
     ),
     Declaration("review", "recordings", "recording checkpoint transcript", "cell"),

@@ -130,7 +130,8 @@ def _outcome(state: State, ended: datetime) -> dict[str, int]:
 def _contributions(state: State) -> list[tuple[str | None, datetime]]:
     """Lists who spoke and when, from speaking turns and the secretary's notes of the room."""
     noted = [(row.person, row.at) for row in state.notes if row.kind not in ("task", "conclusion")]
-    return [*noted, *((turn.person, turn.began_at) for turn in state.turns)]
+    spoken = [*noted, *((turn.person, turn.began_at) for turn in state.turns)]
+    return [(person, at) for person, at in spoken if person not in state.guests]
 
 
 def _undiscussed(state: State) -> list[tuple[datetime, int | str, int]]:

@@ -1,12 +1,10 @@
-"""Guest access for an officer to a running session, without an account at the cell.
+"""What an online guest's page calls. A guest has a key instead of an account at the cell.
 
-The committee sends a dispatch with the visitor's name and the hash of a key, and the
-officer's browser presents that key to the cell's server. The key gives no access until
-the chair admits the guest.
+The key is that of an invitation, or the committee announces an officer in a dispatch with the
+key's hash. It gives no access until the chair admits the guest.
 """
 
 from base64 import b64encode
-from datetime import datetime
 from typing import Literal
 
 from pydantic import Field
@@ -16,26 +14,33 @@ from server.base.model import Model
 from server.documents.papers.stored_text import paper_text
 from server.documents.papers.text import PaperText
 from server.http.call import Call
-from server.meeting.live.media import guest_token
-from server.meeting.live.service import session_service
+from server.http.rate_limits import RateLimit
+from server.meeting.live.guest_invitations import (
+    accept_key,
+    append,
+    link_is_valid,
+    require_officers_allowed,
+    send_out,
+)
+from server.meeting.live.guest_signalling import media_ticket
 from server.oversight.dispatches import sending
 from server.oversight.dispatches.sender import Sender
 from server.session.law import guests
-from server.session.law.case import Events
-from server.session.law.showing import is_general
 from server.session.log import events
+from server.session.log.guest_access import readable_paper
 from server.session.log.stages import RUNNING
 from server.session.log.state import State
-from server.session.view.agenda_models import ShownPlace
-from server.session.view.models import MediaToken
+from server.session.view.guest_screen import GuestScreen, guest_screen
 from server.store import waiting_guests
 from server.store.accounts import assignments
-from server.store.accounts.rulings import rules_of_session
 from server.store.attachment_blobs import page_blob
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, peers
 from server.store.federation import dispatches as store
+from server.store.meeting import guest_links
+
+HAND_RATE = RateLimit("guest_hand", 10, 0.1)  # each raised hand is a log entry
 
 
 class VisitBody(Model):
@@ -48,13 +53,8 @@ class VisitLink(Model):
 
 class GuestBody(Model):
     key: str = Field(max_length=100)
-    wish: Literal["look", "ask", "leave"] = "look"
-
-
-class GuestPaper(Model):
-    name: str
-    pages: int
-    place: ShownPlace
+    # The first `look` at a running session asks for admission. `preview` never does.
+    wish: Literal["preview", "look", "ask", "leave", "raise", "lower"] = "look"
 
 
 class GuestPaperBody(Model):
@@ -67,24 +67,8 @@ class GuestPage(Model):
     url: str  # a data URL, because an address would have to carry the guest's key
 
 
-class GuestScreen(Model):
-    stage: str  # unknown: the committee's answer has not arrived; then asking, in, out, ended
-    cell_name: str = ""
-    title: str = ""
-    item: str = ""
-    names: dict[str, str] = Field(default={})
-    media: MediaToken | None = None
-    paper: GuestPaper | None = None
-
-
 def _guest(key: str) -> str:
     return dispatch_envelopes.digest([key])[:32]
-
-
-def _require_allowed(conn: Connection, call: Call, session_id: str) -> None:
-    """Raises Forbidden unless this installation's rules let officers attend as guests."""
-    if not rules_of_session(conn, session_id, call.actor.today).flag("guest.officer_allowed"):
-        raise Forbidden("guests_not_allowed")
 
 
 async def announce_visit(call: Call[VisitBody]) -> VisitLink:
@@ -92,7 +76,7 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
     key = call.services.keys.mac("guest", f"{call.principal.account_id} {session_id}".encode())
 
     def write(conn: Connection) -> VisitLink:
-        _require_allowed(conn, call, session_id)
+        require_officers_allowed(conn, call, session_id)
         cell = assignments.cell_of(conn, session_id)
         if cell is None or cell not in Sender(conn, call, cell).followed([cell]):
             raise Forbidden("dispatch_cell")
@@ -109,57 +93,60 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
     return await call.services.database.write(write)
 
 
+async def _visit(call: Call, key: str) -> tuple[State, events.GuestAsked] | str:
+    """Returns the key's session and its holder's request, or else the stage that says why not."""
+    read, state_of = call.services.database.read, call.services.session.state
+    link = await read(guest_links.by_hash, dispatch_envelopes.digest([key]))
+    if visits := await read(store.find, kind="visit", about=_guest(key)):
+        visit = dispatch_envelopes.parse_dispatch(visits[0])
+        await read(require_officers_allowed, call, visit.session_id)
+        officer = guests.guest_id(await state_of(visit.session_id), _guest(key))
+        if link is None:  # the first use, or the first since a restore
+            await accept_key(call, visit.session_id, officer, key)
+        request = events.GuestAsked(officer, visit.by, visit.issuer, visit.id)
+        return await state_of(visit.session_id), request
+    if link is None:
+        return "unknown"
+    state = await state_of(link.session_id)
+    if not link_is_valid(state, link, call.now):
+        return "expired"
+    guest = state.guests[link.guest]
+    if not guest.is_speaker:
+        await read(require_officers_allowed, call, state.session)
+    return state, events.GuestAsked(link.guest, guest.name, guest.committee, "")
+
+
 async def attend(call: Call[GuestBody]) -> GuestScreen:
-    """Returns the guest's screen. The first poll asks the chair for admission.
+    """Does what the guest wishes and returns their screen.
 
     A guest who was turned away must ask again explicitly.
     """
-    services, guest, wish = call.services, _guest(call.body.key), call.body.wish
-    visits = await services.database.read(store.find, kind="visit", about=guest)
-    if not visits:
-        return GuestScreen(stage="unknown")
-    visit = dispatch_envelopes.parse_dispatch(visits[0])
-    await services.database.read(_require_allowed, call, visit.session_id)
+    visit = await _visit(call, call.body.key)
+    if isinstance(visit, str):
+        return GuestScreen(stage=visit)
+    state, request = visit
+    if state.stage in RUNNING:
+        state = await _act(call, state, request)
+    screen = guest_screen(state, request.guest, request.name)
+    if screen.stage in ("asking", "in"):
+        write = call.services.database.write_batched
+        await write(waiting_guests.renew, request.guest, guests.WAITING_TIMEOUT)
+    return screen.model_copy(update={"media": media_ticket(call.services, state, request.guest)})
 
-    def decided(state: State, _: datetime) -> Events:
-        if wish == "leave":
-            return guests.leave(state, guest)
-        return guests.request_admission(
-            state, events.GuestAsked(guest, visit.by, visit.issuer, visit.id)
+
+async def _act(call: Call[GuestBody], state: State, request: events.GuestAsked) -> State:
+    guest, wish, session_id = request.guest, call.body.wish, state.session
+    has_asked = guest in state.guests and state.guests[guest].asked
+    if wish == "ask" or (wish == "look" and not has_asked):
+        return await append(
+            call, session_id, events.SYSTEM, lambda now: guests.request_admission(now, request)
         )
-
-    if wish != "look" or guest not in (await services.session.state(visit.session_id)).guests:
-        await session_service(services).log.append(
-            visit.session_id, events.SYSTEM, None, call.now, decided
-        )
-    screen = _screen(call, await services.session.state(visit.session_id), guest)
-    if screen.stage == "asking":
-        await services.database.write(waiting_guests.renew, guest, guests.WAITING_TIMEOUT)
-    return screen
-
-
-def _screen(call: Call, state: State, guest: str) -> GuestScreen:
-    stage = guests.stage_of(state, guest) if state.stage in RUNNING else "ended"
-    shown = GuestScreen(stage=stage, cell_name=state.convened.cell_name, title=state.convened.title)
-    if stage != "in":
-        return shown
-    config, item = call.services.config, state.items.get(state.current or "")
-    token = guest_token(config, state.session, guest)
-    inside = {
-        "item": f"{item.label}. {item.line.title}" if item else "",
-        "names": {person: member.line.name for person, member in state.members.items()},
-        "paper": _shown_paper(state),
-        "media": MediaToken(url=config.livekit_url, token=token, ice_servers=[]),
-    }
-    return shown.model_copy(update=inside)
-
-
-def _shown_paper(state: State) -> GuestPaper | None:
-    """Returns the attachment being presented, for a guest, unless it is about individuals."""
-    paper = state.document(state.shown.document) if state.shown else None
-    if paper is None or not is_general(state, paper):
-        return None
-    return GuestPaper.from_row(paper, place=ShownPlace.from_row(state.shown))
+    if wish == "raise":
+        call.services.rate_limiter.require(guest, HAND_RATE)
+        return await append(call, session_id, guest, lambda now: guests.raise_hand(now, guest))
+    if wish in ("lower", "leave"):
+        state = await append(call, session_id, guest, lambda now: guests.lower_hand(now, guest))
+    return await send_out(call, session_id, guest) if wish == "leave" else state
 
 
 async def show_text(call: Call[GuestPaperBody]) -> PaperText:
@@ -177,12 +164,11 @@ async def show_page(call: Call[GuestPaperBody]) -> GuestPage:
 
 
 async def _require_shown(call: Call[GuestPaperBody]) -> None:
-    guest, read = _guest(call.body.key), call.services.database.read
-    if not (visits := await read(store.find, kind="visit", about=guest)):
+    visit = await _visit(call, call.body.key)
+    if isinstance(visit, str):
         raise NotFound
-    visit = dispatch_envelopes.parse_dispatch(visits[0])
-    await read(_require_allowed, call, visit.session_id)
-    state = await call.services.session.state(visit.session_id)
-    paper = _shown_paper(state) if guests.stage_of(state, guest) == "in" else None
-    if paper is None or paper.place.document != call.body.document:
+    state, request = visit
+    guest = state.guests.get(request.guest)
+    paper = readable_paper(state, guest) if guest else None
+    if paper is None or paper.id != call.body.document:
         raise NotFound

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from server.recordings.committee.assessment import SAMPLE_SIZE, Record
 from server.verify.chain import VerifiedEntry
+from server.verify.log.guests import seats_guest_in_room
 from server.verify.log.session import ENDS
 from server.verify.recording.manifest import person_of
 
@@ -54,6 +55,8 @@ def _on_stage(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
             floor = ""
         elif entry.type == "checked-in":
             (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
+        elif seats_guest_in_room(entry):
+            in_room.add(str(data.get("guest")))
         people = {chair, floor} - {""}
         yield round(entry.time.timestamp() * 1000), people | ({ROOM} if people & in_room else set())
 

@@ -12,6 +12,7 @@ from server.session.law.case import (
     present_member,
     require_no_pending_vote,
 )
+from server.session.law.guests import has_voice
 from server.session.law.kinds import require_competent
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import (
@@ -29,7 +30,7 @@ from server.session.law.requests import (
 from server.session.law.showing import opening_paper
 from server.session.log import events
 from server.session.log.decided import item_decided, pending_election_round
-from server.session.log.state import Item, ItemStage, MotionStage, Place, State
+from server.session.log.state import Item, ItemStage, MotionStage, State
 from voting.matter import ON_PAPER
 
 
@@ -146,10 +147,10 @@ def withdraw_floor(case: CommandContext) -> Events:
 def lower_hand(case: CommandContext) -> Events:
     """Removes a member from the speakers' queue. The minutes say so if the member is present."""
     body: PersonCommand = case.body
-    member = member_of(case.state, body.person)
+    member = None if has_voice(case.state, body.person) else member_of(case.state, body.person)
     if body.person not in case.state.queue:
         return []
-    if member.present and not case.state.convened.under_law(3):
+    if member and member.present and not case.state.convened.under_law(3):
         raise Unlawful("hand_of_present_member", name=member.line.name)
     return [events.HandLowered(body.person)]
 
@@ -163,8 +164,10 @@ def ready_to_give_floor(case: CommandContext) -> None:
 def give_floor(case: CommandContext) -> Events:
     body: PersonCommand = case.body
     state = case.state
-    member = present_member(state, body.person)
-    if not member.present:
+    if has_voice(state, body.person):
+        if not state.can_speak(body.person):
+            raise Unlawful("guest_gone")
+    elif not (member := present_member(state, body.person)).present:
         code = "call_not_counted" if member.call else "person_dropped"
         raise Unlawful(code, name=member.line.name)
     if state.floor is not None and state.floor.person == body.person:
@@ -189,7 +192,7 @@ def leave_floor(case: CommandContext) -> Events:
 def mute(case: CommandContext) -> Events:
     """Mutes a member or the hall device, even if disconnected: a frozen picture may remain."""
     body: MutePerson = case.body
-    if body.person != ROOM:
+    if body.person != ROOM and not has_voice(case.state, body.person):
         member_of(case.state, body.person)
     return [events.Muted(body.person, body.source)]
 
@@ -198,7 +201,7 @@ def mute_all(case: CommandContext) -> Events:
     """Mutes all except the chair, the speaker, and the hall device if either is in the room."""
     state = case.state
     spared = {state.chair, state.floor.person} if state.floor else {state.chair}
-    if any(state.members[person].place is Place.IN_ROOM for person in spared):
+    if any(map(state.sits_in_room, spared)):
         spared.add(ROOM)
     return [events.AllMuted(tuple(sorted(spared)))]
 
@@ -224,7 +227,10 @@ def add_note(case: CommandContext) -> Events:
         raise Unlawful("note_kind_too_new")
     if body.item is not None:
         item_of(state, body.item)
-    if body.person is not None:
+    if body.person is not None and has_voice(state, body.person):
+        if body.kind in ("reserved", "self_criticism", "task"):
+            raise Unlawful("guest_note_kind")
+    elif body.person is not None:
         member_of(state, body.person)
     return [_note(state, body.item, body.person, body.text, body.kind)]
 

@@ -51,10 +51,18 @@ from server.session.law.draft_commands import DRAFT_LAWS
 from server.session.law.draft_votes import require_no_draft_warning
 from server.session.law.refusal import Unlawful
 from server.session.log import events
-from server.session.log.stages import CALLED, COUNTED, ENDED, GATHERING, RUNNING, WORKING, Stage
+from server.session.log.stages import (
+    CALLED,
+    COUNTED,
+    ENDED,
+    GATHERING,
+    RUNNING,
+    SPEAKING,
+    WORKING,
+    Stage,
+)
 
 _LATE = frozenset({Stage.ITEMS, Stage.CONCLUDING, Stage.MINUTES})
-_SPEAKING = frozenset({Stage.ROLL_CALL, Stage.AGENDA}) | _LATE
 _ITEMS = frozenset({Stage.ITEMS})
 
 
@@ -248,7 +256,7 @@ LAWS: Laws = {
     ),
     "ask-floor": Law(
         _ANY,
-        _SPEAKING,
+        SPEAKING,
         requests.Command,
         agenda.ask_floor,
         useful=applicable.may_ask_floor,
@@ -275,7 +283,7 @@ LAWS: Laws = {
     ),
     "give-floor": Law(
         _CHAIR,
-        _SPEAKING,
+        SPEAKING,
         requests.PersonCommand,
         agenda.give_floor,
         agenda.ready_to_give_floor,

@@ -1,19 +1,21 @@
-"""Guests at a session: an officer asks to attend, and the chair admits or refuses them.
-
-Guests are officers of the upper committee and are not included in any count.
-"""
+"""Guests at a session: invitation, admission and their own acts. They are in no count."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
 
-from server.session.law.case import CommandContext, Events
+from server.base.texts import say
+from server.session.law.case import CommandContext, Events, item_of
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import AnswerGuest
+from server.session.log import events
 from server.session.log.events import GuestAnswered, GuestAsked, GuestLeft
-from server.session.log.stages import RUNNING
-from server.session.log.state import State
+from server.session.log.guest_access import bar_of
+from server.session.log.personal_matters import is_personal_item
+from server.session.log.stages import ENDED, RUNNING, SPEAKING
+from server.session.log.state import Guest, State
 
-GUEST = "guest"  # prefix of guests' identities in the media room
+GUEST = "guest"  # before law 4, the prefix of guests' identities in the media room
+MAX_INVITATIONS = 20
 MAX_ADMISSION_REQUESTS = 20  # in one session: each one interrupts its chair
 WAITING_TIMEOUT = timedelta(minutes=2)  # a hidden browser tab may poll only once a minute
 
@@ -22,12 +24,63 @@ def stage_of(state: State, guest: str) -> str:
     return state.guests[guest].stage if guest in state.guests and state.stage in RUNNING else "out"
 
 
+def guest_id(state: State, digest: str) -> str:
+    """Makes a guest's pseudonym from a hex digest. No member's begins with "g"."""
+    return f"g{digest[:11]}" if state.convened.under_law(4) else digest[:32]
+
+
+def media_identity(state: State, guest: str) -> str | None:
+    """Returns the identity of a guest who may be in the media room. Each admission has its own."""
+    if stage_of(state, guest) != "in" or state.guests[guest].in_room:
+        return None
+    if state.convened.under_law(4):
+        return f"{guest}.{state.guests[guest].admission}"
+    return f"{GUEST}.{guest}"
+
+
+def has_voice(state: State, person: str) -> bool:
+    """Whether this is a guest who has come, under a law that lets guests speak."""
+    guest = state.guests.get(person)
+    return guest is not None and guest.came_at is not None and state.convened.under_law(4)
+
+
+def invite(state: State, invitation: events.GuestInvited) -> Events:
+    invited = [guest for guest in state.guests.values() if guest.invitation]
+    if not state.convened.under_law(4):
+        raise Unlawful("guest_earlier_law")
+    if state.stage in ENDED or state.minutes_agreed or len(invited) >= MAX_INVITATIONS:
+        raise Unlawful("guest_invitations_over", most=MAX_INVITATIONS)
+    if not (invitation.name and invitation.organisation):
+        raise Unlawful("guest_unnamed")
+    taken = invitation.guest in state.guests or invitation.guest in state.members
+    if taken or any(old.name == invitation.name and not old.withdrawn for old in invited):
+        raise Unlawful("guest_invited_already", name=invitation.name)
+    if state.convened.one_room if invitation.place == "remote" else not state.convened.has_room:
+        raise Unlawful("guest_place")
+    for key in invitation.items:
+        label = item_of(state, key).label
+        if invitation.kind == "speaker" and is_personal_item(state, key):
+            raise Unlawful("guest_personal_item", number=label)
+    return [invitation]
+
+
+def uninvite(state: State, guest: str) -> Events:
+    known = state.guests.get(guest)
+    if known is None or known.invitation is None:
+        raise Unlawful("guest_not_invited")
+    return [] if known.withdrawn or state.stage in ENDED else [events.GuestUninvited(guest)]
+
+
 def request_admission(state: State, request: GuestAsked) -> Events:
     if stage_of(state, request.guest) != "out":
         return []
     if state.convened.one_room:
         raise Unlawful("guest_one_room")
-    count = sum(guest.asked for guest in state.guests.values())
+    known = state.guests.get(request.guest)
+    if known and (known.withdrawn or known.in_room):
+        raise Unlawful("guest_not_invited")
+    announced = sum(guest.asked for guest in state.guests.values() if not guest.invitation)
+    count = known.asked if known and known.invitation else announced
     if state.stage not in RUNNING or state.minutes_agreed or count >= MAX_ADMISSION_REQUESTS:
         raise Unlawful("guests_no_more")
     return [request]
@@ -37,28 +90,66 @@ def leave(state: State, guest: str) -> Events:
     return [] if stage_of(state, guest) == "out" else [GuestLeft(guest)]
 
 
+def raise_hand(state: State, guest: str) -> Events:
+    if not (has_voice(state, guest) and state.can_speak(guest) and state.stage in SPEAKING):
+        raise Unlawful("guest_no_floor")
+    return [] if lower_hand(state, guest) else [events.FloorAsked(guest)]
+
+
+def lower_hand(state: State, guest: str) -> Events:
+    """Withdraws the guest's request for the floor, or ends their turn."""
+    return [events.FloorWithdrawn(guest)] if guest in state.queue else _end_turn(state, guest)
+
+
+def _end_turn(state: State, guest: str) -> Events:
+    return [events.FloorEnded(guest)] if state.floor and state.floor.person == guest else []
+
+
+def events_due(state: State, line: events.LoggedEvent) -> Events | None:
+    """Recomputes an invitation or a guest's own entry; None for others. Raises Unlawful."""
+    if line.actor in state.guests:
+        act = raise_hand if isinstance(line.event, events.FloorAsked) else lower_hand
+        return act(state, line.actor)
+    if isinstance(line.event, events.GuestInvited):
+        return invite(state, line.event)
+    if isinstance(line.event, events.GuestUninvited):
+        return uninvite(state, line.event.guest)
+    return None
+
+
 def timeout_events(state: State, polling: Collection[str], now: datetime) -> Events:
-    """Ends the requests of waiting guests whose page is no longer open."""
+    """Ends the requests, and from law 4 on the visits, of guests whose page is no longer open."""
+    stages = ("asking", "in") if state.convened.under_law(4) else ("asking",)
     return [
         GuestLeft(guest)
         for guest, visit in state.guests.items()
-        if stage_of(state, guest) == "asking"
+        if stage_of(state, guest) in stages
         and guest not in polling
-        and now - (visit.asked_at or now) >= WAITING_TIMEOUT
+        and visit.asked_at is not None  # a guest in the meeting room has no page
+        and now - visit.asked_at >= WAITING_TIMEOUT
     ]
 
 
+def is_there(guest: Guest) -> bool:
+    """Whether the chair can admit or dismiss the guest. One in the meeting room does not ask."""
+    return guest.stage != "out" or (guest.in_room and not guest.withdrawn)
+
+
 def any_guest_there(case: CommandContext) -> bool:
-    return any(guest.stage != "out" for guest in case.state.guests.values())
+    return any(map(is_there, case.state.guests.values()))
 
 
 def answer_guest(case: CommandContext) -> Events:
     body: AnswerGuest = case.body
-    stage = stage_of(case.state, body.guest)
-    if stage == "out":
+    state, guest = case.state, case.state.guests.get(body.guest)
+    if guest is None or not is_there(guest):
         raise Unlawful("guest_gone")
-    if body.admitted and stage == "in":
+    if guest.stage == ("in" if body.admitted else "out"):
         return []
-    if body.admitted and case.state.minutes_agreed:  # the minutes would not name the guest
+    if not body.admitted:
+        return [*_end_turn(state, body.guest), GuestAnswered(body.guest, False)]
+    if state.minutes_agreed:  # the minutes would not name the guest
         raise Unlawful("guests_no_more")
-    return [GuestAnswered(body.guest, body.admitted)]
+    if not guest.in_room and (bar := bar_of(state, guest)):
+        raise Unlawful("guest_barred", name=guest.name, why=say(f"guests.bar.{bar}"))
+    return [GuestAnswered(body.guest, True)]

@@ -18,7 +18,7 @@ from pydantic import ValidationError
 
 from server.base.texts import in_wording
 from server.base.times import VIETNAM, from_text
-from server.session.law import box_entries, sheets, telephone
+from server.session.law import box_entries, guests, sheets, telephone
 from server.session.law.box_follow_up import follow_up_events
 from server.session.law.case import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.commands import LAWS, decide
@@ -163,8 +163,9 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
     events = [line.event for line in lines]
     try:
         telephone.require_lawful_entry(state, first)
-        if (due := box_events_due(state, first)) is not None:
-            return "" if due == events else phrase("law_replay.differs")
+        for events_due in (box_events_due, guests.events_due):
+            if (due := events_due(state, first)) is not None:
+                return "" if due == events else phrase("law_replay.differs")
     except Unlawful as refused:
         return refused.reason
     if first.actor not in state.members:

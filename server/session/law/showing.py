@@ -1,6 +1,5 @@
 """Session commands for showing an attachment on everybody's screen."""
 
-from collections.abc import Sequence
 from itertools import islice
 
 from pydantic import Field
@@ -8,11 +7,11 @@ from pydantic import Field
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
-from server.session.log.events import AgendaLine, DocumentLine, PaperPutAway, PaperShown
+from server.session.log.events import AgendaLine, PaperPutAway, PaperShown
+from server.session.log.personal_matters import is_general
 from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.session.log.telephone_hold import paper_is_barred
-from voting.decision import DecisionKind
 
 STAGES = frozenset({Stage.OPEN, Stage.AGENDA, Stage.ITEMS, Stage.CONCLUDING})
 MAX_SHOWINGS = 1000  # in one session: one move every ten seconds for almost three hours
@@ -64,15 +63,3 @@ def opening_paper(state: State, item: AgendaLine) -> Events:
         return []
     papers = (doc for doc in state.documents if doc.item_id == item.id and is_general(state, doc))
     return [PaperShown(doc.id, 1, 0) for doc in islice(papers, 1)]
-
-
-def is_general(state: State, paper: DocumentLine) -> bool:
-    """Whether neither the attachment nor its item is declared to concern individuals."""
-    item = state.items.get(paper.item_id or "")
-    personal = item is not None and concerns_people(item.line.contents, item.line.decision)
-    return not paper.contents and not personal
-
-
-def concerns_people(contents: Sequence[str], decision: str | None) -> bool:
-    """Whether an agenda item with these declared contents and this decision is about people."""
-    return bool(contents) or decision not in (None, DecisionKind.ORDINARY, DecisionKind.RESOLUTION)

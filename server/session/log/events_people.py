@@ -5,6 +5,7 @@ from typing import Any, ClassVar, Literal
 
 Standing = Literal["suspended", "prosecuted", "as_convened"]
 StatedCause = Literal["disconnected", "permitted", "unpermitted"]
+GuestKind = Literal["officer", "speaker"]
 CheckInHow = Literal["device", "code", "secretary", "vouch", "telephone"]
 
 
@@ -169,8 +170,27 @@ PeopleEvent = (
 
 
 @dataclass(frozen=True, slots=True)
+class GuestInvited:
+    """A leader invited an officer or an outside speaker. Without `items`, for the whole session."""
+
+    TYPE: ClassVar[str] = "guest-invited"
+    guest: str
+    name: str
+    organisation: str
+    kind: GuestKind
+    place: Literal["remote", "in_room"]
+    items: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class GuestUninvited:
+    TYPE: ClassVar[str] = "guest-uninvited"
+    guest: str
+
+
+@dataclass(frozen=True, slots=True)
 class GuestAsked:
-    """An officer asked to observe; `dispatch` is the committee's signed message naming them."""
+    """A guest asked to come in. Unless invited, the committee's signed `dispatch` names them."""
 
     TYPE: ClassVar[str] = "guest-asked"
     guest: str
@@ -194,4 +214,4 @@ class GuestLeft:
     guest: str
 
 
-GuestEvent = GuestAsked | GuestAnswered | GuestLeft
+GuestEvent = GuestInvited | GuestUninvited | GuestAsked | GuestAnswered | GuestLeft

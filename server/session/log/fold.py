@@ -10,6 +10,7 @@ from server.session.log import (
     fold_boxes,
     fold_corrections,
     fold_drafts,
+    fold_guests,
     fold_items,
     fold_people,
     fold_votes,
@@ -92,7 +93,7 @@ def apply(state: State, logged: LoggedEvent) -> State:
     if logged.seq != state.seq + 1:
         raise BrokenLog(f"event {logged.seq} after {state.seq}")
     changed = put_away_if_over(state, _changed(state, logged), logged.time)
-    changed = update_calls(changed, logged)
+    changed = fold_guests.update_guests(update_calls(changed, logged), logged.time)
     commands = changed.commands
     if logged.command is not None:
         commands = {**commands, (logged.actor, logged.command): logged.seq}
@@ -135,7 +136,7 @@ def _changed(state: State, logged: LoggedEvent) -> State:
         _record,
         fold_items.apply_work_event,
         fold_drafts.apply_draft_event,
-        fold_people.apply_guest_event,
+        fold_guests.apply_guest_event,
         apply_showing_event,
         apply_telephone_event,
     ):

@@ -34,7 +34,7 @@ def apply_correction_event(state: State, logged: LoggedEvent) -> State | None:
             return _noted(_reopened(state, item, now), CorrectedStep(event, now))
         case events.ItemAdded():
             return _noted(_with_item(state, event), CorrectedStep(event, now))
-        case events.HandLowered(person) if state.members[person].present:
+        case events.HandLowered(person) if person not in state.guests and state.can_speak(person):
             return _noted(leave_queue(state, person), CorrectedStep(event, now))
         case events.HandLowered(person):
             return leave_queue(state, person)

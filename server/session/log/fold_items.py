@@ -68,6 +68,8 @@ def leave_queue(state: State, person: str) -> State:
 
 
 def _asked(state: State, person: str, at: Any) -> State:
+    if person in state.guests:
+        return state
     member = replace(state.members[person], asked_at=at)
     return replace(state, members={**state.members, person: member})
 

@@ -1,4 +1,4 @@
-"""Applies events about people: roster, connections, check-ins, device keys, removal, guests."""
+"""Applies events about people: roster, connections, check-ins, device keys, removal."""
 
 from collections.abc import Callable
 from datetime import datetime
@@ -12,7 +12,6 @@ from server.session.log.state import (
     Arrival,
     Attendance,
     Certificate,
-    Guest,
     Interval,
     Member,
     Place,
@@ -273,20 +272,3 @@ def _member(state: State, line: events.RosterLine) -> Member:
         return replace(known, line=noted)
     connected = known.connected and fresh.barred is None
     return replace(known, line=line, barred=fresh.barred, connected=connected)
-
-
-def apply_guest_event(state: State, logged: LoggedEvent) -> State | None:
-    """Applies a guest event to the state; returns None for any other event."""
-    match logged.event:
-        case events.GuestAsked(guest, name, committee):
-            old = state.guests.get(guest, Guest(name, committee))
-            new = replace(old, stage="asking", asked=old.asked + 1, asked_at=logged.time)
-        case events.GuestAnswered(guest, True):
-            old = state.guests[guest]
-            new = replace(old, stage="in", came_at=old.came_at or logged.time)
-            state = replace(state, minutes_stale=state.minutes_stale or old.came_at is None)
-        case events.GuestAnswered(guest) | events.GuestLeft(guest):
-            new = replace(state.guests[guest], stage="out")
-        case _:
-            return None
-    return replace(state, guests={**state.guests, guest: new})

@@ -44,6 +44,7 @@ ENDED = frozenset({Stage.CLOSED, *BROKEN_OFF})
 GATHERING = frozenset({Stage.CONVENED, Stage.WAITING})
 RUNNING = frozenset(Stage) - ENDED - GATHERING  # opened and not ended: must be recorded
 WORKING = RUNNING - {Stage.RECESS}
+SPEAKING = WORKING - {Stage.OPEN}
 COUNTED = RUNNING - {Stage.OPEN}  # roll call begun: attendance is kept
 CALLED = COUNTED - {Stage.ROLL_CALL}  # the roll was called: who has not answered is not here
 

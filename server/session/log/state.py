@@ -10,6 +10,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from server.base.months import month_of
+from server.base.texts import say
 from server.session.log.ballot_ledger import LogLedger
 from server.session.log.box_state import Box, PaperCountProgress
 from server.session.log.call_state import CallStep, TelephoneCall
@@ -23,6 +24,7 @@ from server.session.log.events import (
     DocumentLine,
     DraftQuestion,
     EligibilitySum,
+    GuestInvited,
     HandLowered,
     HeadWitnessed,
     ItemAdded,
@@ -341,14 +343,30 @@ class Message:
 
 @dataclass(frozen=True, slots=True)
 class Guest:
-    """An officer of the upper committee who asked to observe the session."""
+    """Somebody outside the roster: invited, or an officer whom the committee announced."""
 
     name: str
-    committee: str
-    stage: str = "asking"  # in, out
+    committee: str  # or a speaker's organisation
+    invitation: GuestInvited | None = None
+    stage: str = "out"  # asking, in
+    withdrawn: bool = False  # the invitation
     asked: int = 0  # times
     asked_at: datetime | None = None  # the last time
-    came_at: datetime | None = None  # when first let in
+    stays: tuple[Interval, ...] = ()
+    admission: str = ""  # from the hash of the entry that last let them in
+    attended: tuple[str, ...] = ()  # items
+
+    @property
+    def came_at(self) -> datetime | None:
+        return self.stays[0].start if self.stays else None
+
+    @property
+    def is_speaker(self) -> bool:
+        return self.invitation is not None and self.invitation.kind == "speaker"
+
+    @property
+    def in_room(self) -> bool:
+        return self.invitation is not None and self.invitation.place == "in_room"
 
 
 class RecorderStage(StrEnum):
@@ -592,7 +610,18 @@ class State:
         person = self.planned(self.convened.minute_taker_id)
         return None if person == self.chair else person
 
+    def can_speak(self, person: str) -> bool:
+        """Whether this member or guest is there to take the floor."""
+        guest = self.guests.get(person)
+        return guest.stage == "in" if guest else self.members[person].present
+
+    def sits_in_room(self, person: str) -> bool:
+        guest = self.guests.get(person)
+        return guest.in_room if guest else self.members[person].place is Place.IN_ROOM
+
     def name(self, person: str | None) -> str:
+        if guest := self.guests.get(person or ""):
+            return say("guests.name", name=guest.name)
         member = self.members.get(person or "") or self.former.get(person or "")
         return member.line.name if member else ""
 

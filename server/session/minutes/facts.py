@@ -323,7 +323,9 @@ def session_facts(
         roll=state.roll,
         struck=tuple((state.name(p), at.start, at.end or ended_at) for p, at in state.struck),
         officers=tuple(
-            (g.name, g.committee, g.came_at) for g in state.guests.values() if g.came_at
+            (g.name, g.committee, g.came_at)
+            for g in state.guests.values()
+            if g.came_at and not g.is_speaker
         ),
         standings=tuple(_standing(state, note, at) for at, note in state.standings),
         attended=sums.attended,

@@ -250,12 +250,14 @@ class Delivery(Model):
 
 
 class GuestShown(Model):
-    """An officer of the upper committee who sits in, or asks to."""
+    """A guest who attends, waits, or is expected in the meeting room."""
 
     id: str
     name: str
     committee: str
     admitted: bool
+    in_room: bool = False
+    bar: str = ""  # why the present part is closed to them
 
 
 class SessionView(Model):
@@ -296,6 +298,7 @@ class SessionView(Model):
     recorder: RecorderState
     chat_allowed: bool
     guests: tuple[GuestShown, ...] = ()
+    guest_people: tuple[Person, ...] = ()  # guests who have come, for the floor, stage and notes
     telephones: Telephones | None = None  # None: nobody may attend by telephone
     chat: list[Message]
     notes: list[Note]

@@ -247,7 +247,7 @@ def _draft_step(case: CommandContext, offers: list[Offer], others: list[Act]) ->
 def _floor_acts(state: State) -> list[Act]:
     if state.floor is not None:
         return [make_act("end_floor", "end-floor")]
-    if first := next((person for person in state.queue if state.members[person].present), None):
+    if first := next(filter(state.can_speak, state.queue), None):
         return [make_act("give_floor", "give-floor", {"person": first}, name=state.name(first))]
     return []
 

@@ -138,7 +138,7 @@ def _own_check_in(case: CommandContext) -> Act:
 def _next_speaker(case: CommandContext, passed_over: tuple[str, ...] = ()) -> Act | None:
     state = case.state
     waiting = (member for member in state.queue if member not in passed_over)
-    person = next((member for member in waiting if state.members[member].present), None)
+    person = next(filter(state.can_speak, waiting), None)
     if person is None or not allowed_commands(case, ["give-floor"]):
         return None
     return make_act("give_floor", "give-floor", {"person": person}, name=state.name(person))

@@ -25,6 +25,7 @@ from server.session.view.closing_check import ClosingCheck, closing_check
 from server.session.view.context import PersonConnection, ViewContext
 from server.session.view.drafts import drafts_view
 from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
+from server.session.view.guests import guest_people, guests_shown
 from server.session.view.motions import MotionVisibility, motion_view
 from server.session.view.tasks import work_view
 from server.session.view.telephone import telephones_view
@@ -76,15 +77,16 @@ class SharedViewParts:
             "current_item": state.current,
             "shown": state.shown and ShownPlace.from_row(state.shown),
             "shown_at": state.shown and state.showings[-1].start,
-            "all_muted": _mute_order(state),
-            "floor": _floor(state),
+            "all_muted": mute_order(state),
+            "floor": floor_view(state),
             "queue": list(state.queue),
             "spoke_on_item": len({t.person for t in state.turns if t.item == state.current}),
             "contributions": _contributions(state),
             "recorder": _recorder(state, context, self.now),
             "drafts": drafts_view(state),
             "work": work_view(state),
-            "guests": _guests(state),
+            "guests": guests_shown(state),
+            "guest_people": guest_people(state, context),
             "telephones": telephones_view(state),
             "chat_allowed": state.chat_allowed,
             "chat": _chat(state),
@@ -229,14 +231,14 @@ def _items(state: State) -> list[models.ItemState]:
     return shown
 
 
-def _mute_order(state: State) -> models.MuteOrder | None:
+def mute_order(state: State) -> models.MuteOrder | None:
     if state.all_muted is None:
         return None
     seq, order = state.all_muted
     return models.MuteOrder(seq=seq, spared=order.spared)
 
 
-def _floor(state: State) -> models.Speaking | None:
+def floor_view(state: State) -> models.Speaking | None:
     if state.floor is None:
         return None
     return models.Speaking(
@@ -335,16 +337,6 @@ def _contributions(state: State) -> list[models.Contribution]:
         )
         for t in state.turns
     ]
-
-
-def _guests(state: State) -> tuple[models.GuestShown, ...]:
-    return tuple(
-        models.GuestShown(
-            id=key, name=who.name, committee=who.committee, admitted=who.stage == "in"
-        )
-        for key, who in state.guests.items()
-        if who.stage != "out" and state.stage not in ENDED
-    )
 
 
 def _chat(state: State) -> list[models.Message]:

@@ -258,6 +258,17 @@ class TelephoneCodeRow:
 telephone_code = table("telephone_code", TelephoneCodeRow)
 
 
+@dataclass(frozen=True, slots=True)
+class GuestLinkRow:
+    session_id: Annotated[str, ref("session", index=False, primary_key=True)]
+    guest: Annotated[str, Sql(40, primary_key=True)]
+    key_hash: Annotated[str, Sql(64, unique=True)]
+    moves: int  # how often the session's time had changed when the link was made
+
+
+guest_link = table("guest_link", GuestLinkRow)
+
+
 # A person's device has reported that it sends from this source.
 @dataclass(frozen=True, slots=True)
 class RehearsalDeviceRow:

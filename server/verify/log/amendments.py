@@ -8,6 +8,7 @@ from typing import Any
 from server.verify.catalogue import Text, join, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
+from server.verify.log.guests import guest_names
 
 AMENDED = "summons-amended"
 Row = Mapping[str, Any]
@@ -48,7 +49,7 @@ def names_of(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     """Maps each person's id in the log to their latest name, even if taken off the roster."""
     summonses = (row for row in log[: last_summons(log).seq] if row.type in ("convened", AMENDED))
     rows = (row for entry in summonses for row in (entry.data or {}).get("roster", ()))
-    return {str(row["id"]): str(row["name"]) for row in rows}
+    return guest_names(log) | {str(row["id"]): str(row["name"]) for row in rows}
 
 
 def listed_names(log: Sequence[VerifiedEntry]) -> dict[str, str]:

@@ -38,6 +38,8 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "score-claimed": ("chair", "secretary"),
     "score-agreed": ("chair",),
     "step-begun": ("chair",),
+    "guest-invited": ("leader",),
+    "guest-uninvited": ("leader",),
     "guest-asked": (SYSTEM,),
     "guest-answered": ("chair",),
     "guest-left": (SYSTEM,),

@@ -10,6 +10,7 @@ from server.verify.log import tasks
 from server.verify.log.authors import AUTHORS, CONVENER, ITSELF, SYSTEM
 from server.verify.log.box_reader import CELL, COMMITTEE
 from server.verify.log.drafts import DraftChecker
+from server.verify.log.guests import SPEECH_ENTRY_TYPES, GuestList
 from server.verify.log.people import AttendanceChecker
 from server.verify.log.vacancy import BEFORE_OPENING, ChairVacancyChecker, parse_log_time
 from voting.kinds import ONE_ROOM
@@ -91,6 +92,7 @@ class ProcedureChecker:
         self.scores_in_items = first.get("law", 0) >= 2
         self.closes_itself = first.get("law", 0) >= 4
         self.drafts = DraftChecker(first)
+        self.guests = GuestList(first)
         self.one_room = first["mode"] == ONE_ROOM
         self.conveners = {CONVENER} if first.get("kind") == "group" else set()
         self.leaders = {*roll.people, *self.conveners}
@@ -118,6 +120,7 @@ class ProcedureChecker:
             self.blind or kind in _FOLLOWED or kind in _MOVES or kind in tasks.WORK_ENTRY_TYPES
         )
         self.blind = self.blind or self.drafts.needs(kind)
+        self.blind = self.blind or (self.guests.may_speak and kind.startswith("guest-"))
         self.vouching_known = self.vouching_known and kind != "vouched"
         if kind in ("paper-shown", "paper-put-away"):
             self.shown = None
@@ -141,6 +144,7 @@ class ProcedureChecker:
             self.shown = None
         self.work.follow(line, data)
         self.drafts.follow(line, data)
+        self.guests.follow(line)
         self.vacancy.read(line, data)
         if line.type == "summons-amended":
             self.chair, self.deputy = self.vacancy.chair, self.vacancy.deputy
@@ -203,7 +207,8 @@ class ProcedureChecker:
         item, person = str(data.get("item", "")), str(data.get("person", ""))
         room = line.type == "muted" and person == "room"  # the meeting room's own device
         named = data.get("person") is not None  # a note may be of nobody
-        if named and person not in self.roll.people and not room:
+        guest = line.type in SPEECH_ENTRY_TYPES and person in self.guests.came
+        if named and person not in self.roll.people and not (room or guest):
             return _STRANGER
         if line.type in tasks.WORK_ENTRY_TYPES:
             return self.work.contradiction(line, data, self.current)
@@ -303,7 +308,9 @@ class ProcedureChecker:
                 ]
             case "floor-asked" | "floor-given":
                 known = self.roll.people.get(person)
-                absent = known is None or not (known.here or known.dropped)
+                absent = not (
+                    known.here or known.dropped if known else person in self.guests.inside
+                )
                 taken = line.type == "floor-given" and self.floor is not None
                 checks = [
                     (absent, phrase("course.speaker_absent")),

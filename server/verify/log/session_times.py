@@ -12,6 +12,7 @@ from typing import Any
 from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import names_of
+from server.verify.log.guests import seats_guest_in_room
 from server.verify.log.session import ENDS, VIETNAM
 
 Span = tuple[float, float]
@@ -124,6 +125,8 @@ def _people(times: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
             floor = None
         if entry.type == "checked-in":
             (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
+        elif seats_guest_in_room(entry):
+            in_room.add(str(data.get("guest")))
         elif entry.type == "floor-given":
             floor = (person, at)
         elif entry.type in ("vote-announced", "count-announced"):

@@ -9,6 +9,7 @@ from itertools import pairwise
 from typing import Any
 
 from server.verify.chain import VerifiedEntry
+from server.verify.log.guests import is_guest
 from server.verify.log.session import ENDS
 from server.verify.log.session_times import (
     Span,
@@ -43,7 +44,7 @@ def speaking_times(log: Sequence[VerifiedEntry]) -> dict[str, list[Span]]:
     turns = defaultdict[str, list[Span]](list)
     changes = [*_speakers(log), (float("inf"), "")]
     for (begin, person), (end, _) in pairwise(changes):
-        if person:
+        if person and not is_guest(person):  # a guest's device keeps no speech
             turns[person].append((begin, end))
     times = {person: merge_spans(spans) for person, spans in turns.items()}
     for by_person in slip_pauses(log, until=float("inf")).values():

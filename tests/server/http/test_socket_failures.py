@@ -16,7 +16,8 @@ from tests.support.live_session import SESSION, inhabited
 from tests.support.settings import GATEWAY_KEY, GATEWAY_ON, settings
 from tests.support.waiting import until
 
-SOCKETS = [route for route in ROUTES if route.method == "WS"]
+# A guest's sockets need a media engine: see tests/server/meeting/live/test_guest_media.py.
+SOCKETS = [route for route in ROUTES if route.method == "WS" and route.who is not Who.ANYONE]
 
 
 @pytest.mark.parametrize("path", [route.path for route in SOCKETS if route.who is not Who.GATEWAY])

@@ -56,6 +56,8 @@ def spoken() -> Meeting:
     m.give("p01", "answer-guest", guest="g", admitted=True).append(
         [events.GuestLeft("g")], events.SYSTEM
     )
+    m.append([events.GuestInvited("g2", "Vũ Văn Tư", "Trạm y tế", "speaker", "remote", ())], "p01")
+    m.append([events.GuestUninvited("g2")], "p01")
     m.give("p01", "recess").give("p01", "resume").item("i1")
     m.give("p01", "show-paper", document="d2").give("p01", "put-paper-away")
     m.give("p04", "ask-floor").drop("p04").give("p01", "lower-hand", person="p04").connect("p04")

@@ -43,7 +43,7 @@ def waiting_screen(name: str) -> Screen:
 
 def session_screen(view: SessionView, hall: Hall, paper: Paper, turns: int) -> Screen:
     """Returns the screen for a view from `for_audience`. `turns` selects a long text's page."""
-    names = {person.id: person.name for person in view.people}
+    names = {person.id: person.name for person in (*view.people, *view.guest_people)}
     code = say("room_screen.code", digits=hall.code) if hall.code else ""
     if view.stage == "roll_call":
         lines = [say("room_screen.scan"), hall.code, _present(view)]

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from datetime import timedelta
-from itertools import groupby
+from itertools import cycle, groupby
 
 from server.base.texts import say
 from server.session.log import events
@@ -79,22 +79,25 @@ def office_sentences(record: SessionRecord) -> Iterator[str]:
 
 def guest_sentences(state: State) -> Iterator[str]:
     for guest in state.guests.values():
-        if guest.came_at:
-            time = time_vi(guest.came_at)
-            yield say("desk.sat_in", name=guest.name, committee=guest.committee, time=time)
+        if guest.came_at is None:
+            continue
+        about = {"name": guest.name, "committee": guest.committee, "time": time_vi(guest.came_at)}
+        if (invitation := guest.invitation) is None:
+            yield say("desk.sat_in", **about)
+            continue
+        labels = ", ".join(str(state.items[item].label) for item in guest.attended)
+        items = text("guest.items", labels=labels) if labels else ""
+        place = text(f"guest.{invitation.place}")
+        yield text(f"guest.{invitation.kind}", **about, place=place, items=items)
 
 
 def guest_departures(record: SessionRecord) -> Iterator[str]:
-    inside, seen = set[str](), set[str]()
-    for step in record.steps(events.GuestAnswered, events.GuestLeft):
-        assert isinstance(step.event, events.GuestAnswered | events.GuestLeft)
-        guest = step.event.guest
-        enters = isinstance(step.event, events.GuestAnswered) and step.event.admitted
-        if guest in seen and enters != (guest in inside) and step.at <= record.ended_at:
-            name = record.state.guests[guest].name
-            yield text("guest_back" if enters else "guest_left", name=name, time=time_vi(step.at))
-        inside = inside | {guest} if enters else inside - {guest}
-        seen |= inside
+    for guest in record.state.guests.values():
+        times = [at for stay in guest.stays for at in (stay.start, stay.end)][1:]
+        keys = ("guest.left", "guest.back") if guest.invitation else ("guest_left", "guest_back")
+        for at, key in zip(times, cycle(keys)):
+            if at and at <= record.ended_at:
+                yield text(key, name=guest.name, time=time_vi(at))
 
 
 def _standings(people: list[Person]) -> dict[str, int]:

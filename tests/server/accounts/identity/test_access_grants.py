@@ -294,4 +294,6 @@ def test_routes_returning_secrets_are_listed_as_privilege_grants() -> None:
     harmless.add("POST /api/peer/boxes/{box}/key")  # the public half of a trustee's key
     # A telephone code leads only to the waiting room, from which the chair admits the caller.
     harmless |= {f"POST /api/sessions/{{session_id}}/telephone/{to}" for to in ("my-code", "codes")}
+    # So does a guest's link.
+    harmless |= {f"POST /api/sessions/{{session_id}}/guests{to}" for to in ("", "/{guest}/link")}
     assert giving - redeemed - harmless <= {way.route for way in access_grants.PRIVILEGE_GRANTS}

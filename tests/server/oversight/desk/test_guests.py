@@ -3,13 +3,13 @@
 from datetime import timedelta
 
 import httpx
-import jwt
 import pytest
 from sqlalchemy import delete
 
 from server.meeting.live.media import AuthorisedDevices, may_join_media_room
 from server.meeting.live.service import session_service
 from server.session.log import events
+from server.store.tables.meeting import guest_link
 from server.store.tables.ops import job_lease
 from tests.server.oversight.portal.grants import standing
 from tests.support.correspondence import exchange, of_cell
@@ -20,14 +20,15 @@ from tests.support.meeting import at_vote
 
 
 def test_guest_joins_media_only_while_admitted_and_visibly_listed() -> None:
-    m, nobody = at_vote(), AuthorisedDevices(frozenset(), {})
+    m, known = at_vote(), AuthorisedDevices(frozenset(), {}, frozenset("g"))
     quorum = m.view("p04").quorum
     m.append([events.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], events.SYSTEM)
-    assert not may_join_media_room(m.state, "guest.g", nobody)
+    assert not may_join_media_room(m.state, "g.", known)
     m.refused("p04", "answer-guest", guest="g", admitted=True)
     for wanted in (True, False):
         view = m.give("p01", "answer-guest", guest="g", admitted=wanted).view("p04")
-        assert may_join_media_room(m.state, "guest.g", nobody) == bool(view.guests) == wanted
+        identity = f"g.{m.state.guests['g'].admission}"
+        assert may_join_media_room(m.state, identity, known) == bool(view.guests) == wanted
         assert view.quorum == quorum
     m.voted(p01="approve", p02="approve", p03="approve").to_close()
     assert "Hà Thị Mến (Đảng ủy xã Thử)" in m.state.minutes_text
@@ -43,7 +44,7 @@ def test_guest_cannot_be_admitted_after_minutes_are_agreed() -> None:
     assert m.state.guests["g"].stage == "out"
 
 
-async def test_visiting_officer_joins_listen_only_after_chair_admits(
+async def test_visiting_officer_joins_only_after_chair_admits(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     m = meeting_of(pair[0]).gather().open()
@@ -79,12 +80,14 @@ async def test_visiting_officer_joins_listen_only_after_chair_admits(
         (asking,) = ok(await chair.get("/api/sessions/s1/view"))["guests"]
         answer = {"command_id": "come-in-1", "guest": asking["id"], "admitted": True}
         ok(await chair.post("/api/sessions/s1/commands/answer-guest", json=answer))
-        rights = jwt.decode((await screen())[1]["token"], "s" * 40, ["HS256"])["video"]
-        assert (rights["canSubscribe"], rights["canPublish"], rights.get("hidden")) == (
-            True,
-            False,
-            None,
+        stage, media = await screen()
+        assert (stage, media["url"]) == (
+            "in",
+            services.config.public_url.replace("http", "ws") + "/api/guest",
         )
+        await services.database.write(lambda conn: conn.execute(delete(guest_link)))  # a restore
+        assert await screen() == ("out", None)
+        assert await screen(wish="ask") == ("asking", None)
         assert await screen(key=asking["id"]) == ("unknown", None)
         assert await screen(wish="leave") == await screen() == ("out", None)
         await standing(pair[1], "another", "cell")

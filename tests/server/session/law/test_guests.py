@@ -71,4 +71,4 @@ def test_answer_is_offered_while_a_guest_is_there(command, script, people):
 )
 def test_request_from_a_closed_page_lapses_after_two_minutes(now, expected):
     m = after("opened, knock g1, knock g2, knock g3, answer-guest g3")
-    assert timeout_events(m.state, {"g2"}, clock(now)) == expected
+    assert timeout_events(m.state, {"g2", "g3"}, clock(now)) == expected

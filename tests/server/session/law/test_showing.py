@@ -5,8 +5,9 @@ from dataclasses import replace
 import pytest
 
 from server.session.law.drafts import circulate
-from server.session.law.showing import is_general, opening_paper
+from server.session.law.showing import opening_paper
 from server.session.log.events import PaperPutAway, PaperShown
+from server.session.log.personal_matters import is_general
 from tests.server.session.law.drafted import logged, offered
 from tests.server.session.showing import REPORT
 from tests.support.callers import dial, hang_up, with_callers

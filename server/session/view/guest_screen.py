@@ -1,0 +1,87 @@
+"""All that a guest's browser is told about a session."""
+
+from datetime import datetime
+from typing import Literal
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.session.log.guest_access import readable_paper
+from server.session.log.stages import ENDED, GATHERING, SPEAKING, Stage
+from server.session.log.state import State
+from server.session.view.agenda_models import ShownPlace
+from server.session.view.models import MediaToken, MuteOrder, Speaking
+from server.session.view.shared_parts import floor_view, mute_order
+
+
+class GuestPaper(Model):
+    name: str
+    pages: int
+    place: ShownPlace
+
+
+class GuestTurn(Model):
+    """The floor and the chair's orders, under the names of a member's view."""
+
+    me: str
+    floor: Speaking | None
+    all_muted: MuteOrder | None
+    my_mutes: dict[str, int]
+    stage: Literal["items", "recess"]  # "items" stands for every other stage
+    hand: Literal["unavailable", "down", "up", "floor"]
+
+
+class GuestScreen(Model):
+    stage: str  # unknown (the key), expired, early, out, asking, in, ended
+    cell_name: str = ""
+    title: str = ""
+    starts_at: datetime | None = None
+    name: str = ""
+    speaks: bool = False
+    item: str = ""
+    names: dict[str, str] = Field(default={})
+    turn: GuestTurn | None = None
+    media: MediaToken | None = None
+    paper: GuestPaper | None = None
+
+
+def guest_screen(state: State, key: str, name: str) -> GuestScreen:
+    guest = state.guests.get(key)
+    stage = "early" if state.stage in GATHERING else guest.stage if guest else "out"
+    screen = GuestScreen(
+        stage="ended" if state.stage in ENDED else stage,
+        cell_name=state.convened.cell_name,
+        title=state.convened.title,
+        starts_at=state.starts_at,
+        name=name,
+        speaks=state.convened.under_law(4),
+    )
+    if guest is None or screen.stage != "in":
+        return screen
+    item, paper = state.items.get(state.current or ""), readable_paper(state, guest)
+    named = [state.chair, *([state.floor.person] if state.floor else [])]
+    if not guest.is_speaker:
+        named += [*state.members, *filter(state.can_speak, state.guests)]
+    inside = {
+        "item": f"{item.label}. {item.line.title}" if item else "",
+        "names": {person: state.name(person) for person in named},
+        "turn": _turn(state, key) if screen.speaks else None,
+        "paper": paper and GuestPaper.from_row(paper, place=ShownPlace.from_row(state.shown)),
+    }
+    return screen.model_copy(update=inside)
+
+
+def _turn(state: State, key: str) -> GuestTurn:
+    hand: Literal["unavailable", "down", "up", "floor"] = "unavailable"
+    if state.floor and state.floor.person == key:
+        hand = "floor"
+    elif state.stage in SPEAKING:
+        hand = "up" if key in state.queue else "down"
+    return GuestTurn(
+        me=key,
+        floor=floor_view(state),
+        all_muted=mute_order(state),
+        my_mutes={source: seq for (person, source), seq in state.muted.items() if person == key},
+        stage="recess" if state.stage is Stage.RECESS else "items",
+        hand=hand,
+    )

@@ -1,0 +1,54 @@
+"""What members see of the guests."""
+
+from server.base.texts import say
+from server.session.law.guests import has_voice, is_there
+from server.session.log.guest_access import bar_of
+from server.session.log.stages import RUNNING
+from server.session.log.state import State
+from server.session.view import models
+from server.session.view.context import ViewContext
+
+
+def guests_shown(state: State) -> tuple[models.GuestShown, ...]:
+    return tuple(
+        models.GuestShown(
+            id=key,
+            name=guest.name,
+            committee=guest.committee,
+            admitted=guest.stage == "in",
+            in_room=guest.in_room,
+            bar=say(f"guests.bar.{bar}") if (bar := bar_of(state, guest)) else "",
+        )
+        for key, guest in state.guests.items()
+        if is_there(guest) and state.stage in RUNNING
+    )
+
+
+def guest_people(state: State, context: ViewContext) -> tuple[models.Person, ...]:
+    return tuple(_person(state, key, context) for key in state.guests if has_voice(state, key))
+
+
+def _person(state: State, key: str, context: ViewContext) -> models.Person:
+    guest = state.guests[key]
+    online = guest.stage == "in" and not guest.in_room
+    return models.Person(
+        id=key,
+        name=guest.name,
+        title=say("guests.title"),
+        honour="",
+        official=False,
+        votes=False,
+        attendance="present" if guest.stage == "in" else "left",
+        place="in_room" if guest.in_room else "remote",
+        connected=online,
+        devices=int(online),
+        since=guest.came_at,
+        checked_in=False,
+        vouched_by=[],
+        reason="",
+        line="none",
+        key_id=None,
+        microphone=(key, "microphone") in context.switched_on,
+        camera=(key, "camera") in context.switched_on,
+        asked_floor_at=None,
+    )
