@@ -69,6 +69,14 @@ LOUDNESS = """async () => {
   return loudest;
 }"""
 
+PREVIEWED = """{
+  const read = Storage.prototype.getItem, on = '{"camera":true,"microphone":true,"pictures":true}';
+  Storage.prototype.getItem = function (key) {
+    const asked = /^join:/.test(key) && /(chu-tri|thu-ky)$/.test(location.pathname);
+    return read.call(this, key) ?? (asked ? on : null);
+  };
+}"""
+
 # The receipt is shown; on the chair's console the ballot closes instead.
 VOTED = """() => {
   const sheet = document.querySelector('dialog[open]');
@@ -161,9 +169,19 @@ class Screen:
 
     @classmethod
     async def open(
-        cls, stack: Stack, browser: Browser, name: str, size: Any, path: str = ""
+        cls,
+        stack: Stack,
+        browser: Browser,
+        name: str,
+        size: Any,
+        path: str = "",
+        *,
+        previewed: bool = True,
     ) -> "Screen":
-        """Opens a browser for a demo person at their start page or at `path`."""
+        """Opens a browser for a demo person at their start page or at `path`.
+
+        With `previewed`, a console opens as after its preview, with camera and microphone on.
+        """
         phone = size == PHONE
         context = await browser.new_context(
             viewport=size,
@@ -174,6 +192,8 @@ class Screen:
             permissions=["camera", "microphone", "screen-wake-lock"],
         )
         await context.add_init_script("try { localStorage.setItem('capture', 'small') } catch {}")
+        if previewed:
+            await context.add_init_script(PREVIEWED)
         context.set_default_timeout(PATIENCE)
         screen = cls(stack, stack.people()[name], context, await context.new_page())
         await screen.page.goto(screen.person.url.rstrip("/") + (path or "/"))

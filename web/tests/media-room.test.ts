@@ -329,6 +329,40 @@ test('a shared page that does not move stays, and who cancels sharing is told no
   expect(told()).toBe('Chưa trình chiếu được.');
 });
 
+async function shareClip() {
+  const seen = engine();
+  const [picture, sound] = [new Source('video'), new Source('audio')];
+  seen.devices.getDisplayMedia = async () => new Stream([picture, sound]);
+  await enter();
+  room.publisher.obey(ordered(0));
+  return { seen, picture, sound, shared: room.publisher.share(true) };
+}
+
+test.each<[string, (picture: Source) => unknown, string]>([
+  ['the share', () => room.publisher.share(false), 'ended'],
+  ['the picture', (picture) => picture.dispatchEvent(new Event('ended')), 'ended'],
+  ['a recess', () => room.publisher.obey({ ...ordered(0), stage: 'recess' }), 'ended'],
+  ['an order', () => room.publisher.obey({ ...ordered(0), my_mutes: { screen: 3 } }), 'ended'],
+  ['muting all', () => room.publisher.obey(ordered(3)), 'live'],
+])('shared sound ends with %s', async (_, end, pictureState) => {
+  const { seen, picture, sound, shared } = await shareClip();
+  await shared;
+  expect(seen.senders.map(({ track }) => track)).toEqual([picture, sound]);
+  await end(picture);
+  expect([picture.readyState, sound.readyState]).toEqual([pictureState, 'ended']);
+});
+
+test('shared sound pauses for a slip and returns after a drop', async () => {
+  const { seen, sound, shared } = await shareClip();
+  await shared;
+  await room.publisher.hold(true);
+  expect(sound.enabled).toBe(false);
+  await room.publisher.hold(false);
+  seen.say({ case: 'leave', value: new LeaveRequest({ action: LeaveRequest_Action.RECONNECT }) });
+  await vi.waitFor(() => expect(seen.senders[3]?.track).toBe(sound), 5000);
+  expect([sound.enabled, sound.readyState]).toEqual([true, 'live']);
+});
+
 const sending = () => [room.publisher.camera, room.publisher.microphone];
 
 test('a secret slip pauses camera, microphone and screen, and they come back as they were', async () => {

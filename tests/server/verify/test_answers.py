@@ -78,6 +78,14 @@ def test_screen_share_does_not_count_as_being_on_camera(five_to_two: Meeting):
     )
 
 
+def test_shared_sound_does_not_count_as_being_heard(five_to_two: Meeting):
+    picture, voices = manifest(seen=["p01"]), manifest(heard=ALL)
+    clips = [segment | {"source": "screen_share_audio"} for segment in voices]
+    silent = answers(five_to_two, recording=picture).witnesses
+    assert answers(five_to_two, recording=picture + clips).witnesses == silent
+    assert answers(five_to_two, recording=picture + voices).witnesses != silent
+
+
 def test_tracks_found_to_be_empty_do_not_prove_presence(five_to_two: Meeting):
     examined = Outside(presence={person: Presence(False, person == "p01") for person in ALL})
     witnesses = answers(five_to_two, examined).witnesses
