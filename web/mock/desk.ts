@@ -105,5 +105,6 @@ export const answers = {
       },
     ],
     more: true,
+    papers_without_text: 0,
   }),
 };

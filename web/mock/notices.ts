@@ -35,6 +35,7 @@ export const ofCell: Record<string, () => unknown> = {
     notices: [
       {
         ...notice(),
+        files: [],
         from_committee: false,
         reminded_at: null,
         withdrawn_at: null,

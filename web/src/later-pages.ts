@@ -63,6 +63,10 @@ export const laterPages: readonly Page[] = [
   },
   { path: '/van-ban', load: library, place: 'documents' },
   { path: '/van-ban/:part', load: library, place: 'documents' },
+  {
+    path: '/tai-lieu/:document',
+    load: () => import('$features/documents/papers/DocumentPage.svelte'),
+  },
   { path: '/dang-vien', load: roster, place: 'members', guide: 'bi-thu#danh-sach-dang-vien' },
   { path: '/dang-vien/nhap', load: importing, place: 'members' },
   {

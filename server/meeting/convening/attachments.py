@@ -384,3 +384,4 @@ async def copy_blobs(services: Services, old_id: str, new_id: str, pages: int) -
 async def delete_blobs(services: CoreServices, document_id: str) -> None:
     """Deletes an attachment's file and all blobs derived from it."""
     await services.blobs.clear(attachment_folder(document_id))
+    await services.database.clear_journal()  # it still has the text of the deleted passages

@@ -1,4 +1,4 @@
-<!-- One search over ended sessions; the server knows what this reader may find. -->
+<!-- One search over ended sessions and papers; the server knows what this reader may find. -->
 <script lang="ts">
   import { Action } from '$lib/state/action.svelte';
   import { post } from '$lib/api/client';
@@ -27,6 +27,7 @@
     'conclusion',
     'petition',
     'document',
+    'paper',
   ] as const;
   type Kind = (typeof KINDS)[number];
 
@@ -41,6 +42,7 @@
   let hits = $state.raw<SearchHit[]>([]);
   let cells = $state(0);
   let people = $state(0);
+  let withoutText = $state(0);
   let more = $state(false);
 
   const find = (text: string, kind: Kind, shown: SearchHit[] = []) =>
@@ -50,6 +52,7 @@
       const found = await post('/api/search', body);
       hits = [...shown, ...found.hits];
       more = found.more;
+      withoutText = found.papers_without_text ?? 0;
       asked = text;
       askedKind = kind;
     });
@@ -70,7 +73,10 @@
     <div>
       <Select
         label={t('where')}
-        options={KINDS.map((value) => ({ value, label: t(value) }))}
+        options={KINDS.filter((one) => one !== 'paper' || cell.id).map((value) => ({
+          value,
+          label: t(value),
+        }))}
         bind:value={chosen}
       />
       <Button kind="primary" type="submit" busy={action.busy}>{t('go')}</Button>
@@ -82,8 +88,9 @@
   {#if asked && cell.leads}<People text={asked} bind:count={people} />{/if}
   <p role="status">
     {#if hits.length}{t(more ? 'some' : 'found', { n: hits.length })}
-    {:else if asked && !people && !cells}{t('none', { text: asked })}{/if}
+    {:else if asked && !people && !cells}{t(cell.id ? 'none.papers' : 'none', { text: asked })}{/if}
   </p>
+  {#if withoutText}<p class="meta">{t('withoutText', { n: withoutText })}</p>{/if}
   {#if hits.length}
     <Rows>
       {#each hits as hit, i (i)}

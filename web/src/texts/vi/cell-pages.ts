@@ -22,6 +22,12 @@ export const cellPages = {
 
   documents: 'Văn bản',
   'documents.none': 'Chưa có văn bản nào. Nghị quyết và biên bản sẽ hiện ở đây sau khi được ký.',
+  'documents.signed': 'Đã ký',
+  papers: 'Tài liệu',
+  'papers.none': 'Chưa có tài liệu họp hay tệp kèm thông báo nào.',
+  'papers.session': 'Buổi họp, {day}',
+  'papers.notice': 'Thông báo, {day}',
+  'papers.earlier': 'Xem các tài liệu trước',
   'documents.year': 'Năm {year}',
   numbering: 'Số văn bản',
   review: 'Tổng kết năm',

@@ -10,6 +10,19 @@ export const notices = {
   from: '{issuer}, {day}',
   by: 'Người gửi: {name}',
   receipt: 'Người gửi và chi ủy biết đồng chí đã mở thông báo này.',
+  'receipt.files': 'Chi ủy cũng biết đồng chí đã đọc tệp kèm hay chưa.',
+
+  'file.add': 'Kèm tệp',
+  'file.hint': 'Không kèm tài liệu mật, kỷ luật hay nhân sự.',
+  'file.confirm': 'Kèm vào thông báo',
+  'file.remove': 'Bỏ tệp',
+  'file.large': 'Tệp lớn quá {megabytes} MB. Mời đồng chí quét lại ở 200 dpi, hoặc tách tệp.',
+  'file.mixed': 'Mỗi lần chọn một tệp, hoặc các ảnh chụp của cùng một văn bản.',
+  'file.uploading': 'Đã tải lên {percent}%',
+  'file.preparing': 'Máy chủ đang chuẩn bị tệp kèm…',
+  'file.unreadable': 'Máy chủ không mở được tệp kèm. Mời đồng chí đề nghị cấp trên gửi bản khác.',
+  'file.finished': '{finished}/{n} đã xem tới trang cuối',
+  'file.unopened': 'Chưa mở: {names}',
 
   received: 'Đã nhận',
   sent: 'Đã gửi',
@@ -42,7 +55,8 @@ export const notices = {
   withdraw: 'Thu hồi',
   withdrawn: 'Đã thu hồi',
   'withdraw.title': 'Thu hồi thông báo',
-  'withdraw.ask': 'Đảng viên sẽ không mở được “{title}” nữa. Ai đã đọc thì vẫn biết nội dung.',
+  'withdraw.ask':
+    'Đảng viên sẽ không mở được “{title}” và tệp kèm nữa. Ai đã đọc thì vẫn biết nội dung.',
 
   'committee.title': 'Thông báo tới đảng viên',
   'committee.word': 'Ai đã đọc là do máy chủ của chi bộ báo lên; cấp trên không kiểm chứng được.',
@@ -52,6 +66,8 @@ export const notices = {
   'cell.reported': 'Chi bộ báo lúc {time}, {day}: {count}',
   'cell.waiting': 'Máy chủ của chi bộ chưa nhận.',
   'cell.silent': 'Máy chủ của chi bộ đã nhận, chưa báo ai đã đọc.',
+  'committee.file': 'Có tệp kèm. Chi bộ chỉ báo ai đã mở thông báo, không báo ai đã đọc tệp.',
+  'cell.withoutFile': 'Chi bộ dùng phiên bản cũ: chỉ bí thư, phó bí thư mở được tệp kèm.',
   'cell.older':
     'Chi bộ dùng phiên bản cũ: chỉ bí thư, phó bí thư thấy thông báo; không nhắc hay thu hồi được.',
 } as const;

@@ -1,12 +1,15 @@
-/** Searching what sessions wrote down. */
+/** Searching what sessions wrote down, and papers. */
 export const search = {
-  title: 'Tìm trong các buổi họp',
+  title: 'Tìm kiếm',
   words: 'Từ cần tìm',
   hint: 'Gõ có dấu hay không dấu đều được. Muốn tìm đúng cụm từ thì đặt trong ngoặc kép.',
   where: 'Tìm trong',
   go: 'Tìm',
   recorded: 'Máy chủ ghi lại ai đã tìm, lúc nào và tìm từ gì.',
   none: 'Không thấy “{text}” trong văn bản của các buổi họp đã kết thúc mà đồng chí được xem.',
+  'none.papers':
+    'Không thấy “{text}” trong tài liệu và các buổi họp đã kết thúc mà đồng chí được xem.',
+  withoutText: '{n} tài liệu chỉ tìm được theo tên, vì máy chưa lấy được chữ.',
   found: '{n} kết quả, mới nhất ở trên',
   some: '{n} kết quả mới nhất',
   more: 'Xem các kết quả cũ hơn',
@@ -18,5 +21,6 @@ export const search = {
   task: 'Việc được giao',
   conclusion: 'Kết luận',
   document: 'Văn bản ban hành',
+  paper: 'Tài liệu',
   petition: 'Kiến nghị',
 } as const;

@@ -3,13 +3,13 @@
   import Check from '@lucide/svelte/icons/check';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import FileText from '@lucide/svelte/icons/file-text';
-  import type { Document } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { bytes } from '$lib/i18n/written';
   import { member } from '$texts/vi/member';
+  import type { ListedPaper } from './paper';
 
   interface Props {
-    document: Document;
+    document: ListedPaper & { late_reason?: string | null };
     href?: string;
     onclick?: () => void;
   }

@@ -2,30 +2,36 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { post } from '$lib/api/client';
-  import type { Document } from '$lib/api/types';
   import { t } from '$texts/vi/reader';
-  import { paperUrl, sessionPaper } from './paper';
+  import { paperUrl, sessionPaper, type ListedPaper } from './paper';
   import ReadAloud from './ReadAloud.svelte';
   import Reader from './Reader.svelte';
 
   interface Props {
     session: string;
     /** Another one needs another reader: key it. */
-    document: Document;
+    document: ListedPaper;
+    /** The page of a search hit. */
+    hit?: number;
     under?: number;
     onread?: (page: number) => void;
     lead?: Snippet;
   }
-  let { session, document, under, onread, lead }: Props = $props();
+  let { session, document, hit = 0, under, onread, lead }: Props = $props();
   const url = $derived(paperUrl(session, document.id));
   // svelte-ignore state_referenced_locally
   const paper = sessionPaper(url, document);
   // svelte-ignore state_referenced_locally
   let reached = document.my_last_page;
-  const start = reached < paper.pages ? Math.max(1, reached) : 1;
+  // svelte-ignore state_referenced_locally
+  const start = Math.min(hit, paper.pages) || (reached < paper.pages ? Math.max(1, reached) : 1);
+  /** The pages before a hit were not read, so the paper only counts as opened. */
+  let skipped = start > reached + 1;
   let current = $state<number | null>(null);
 
-  async function reach(page: number) {
+  async function reach(seen: number) {
+    skipped &&= seen > reached + 1;
+    const page = skipped ? 1 : seen;
     if (page <= reached) return;
     reached = page;
     onread?.(page);

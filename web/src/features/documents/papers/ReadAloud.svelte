@@ -7,10 +7,11 @@
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/read-aloud';
+  import type { PaperUrl } from './paper';
   import { Playlist } from './playlist.svelte';
 
   interface Props {
-    url: `/api/sessions/${string}/documents/${string}`;
+    url: PaperUrl;
     /** The paper's text, which grows while a scan is recognised. */
     blocks: readonly unknown[];
     /** The block that is being read. Reading starts at it. */

@@ -8,7 +8,11 @@ export type PaperText = S['PaperText'];
 export type TextBlock = S['TextBlock'];
 export type Doubt = S['Doubt'];
 export type Place = Omit<S['ShownPlace'], 'document'>;
-type PaperUrl = `/api/sessions/${string}/documents/${string}`;
+export type PaperUrl = `/api/sessions/${string}/documents/${string}` | `/api/papers/${string}`;
+export type ListedPaper = Pick<
+  S['LibraryPaper'],
+  'id' | 'name' | 'pages' | 'size' | 'my_last_page'
+>;
 
 interface Named {
   name: string;
@@ -21,8 +25,9 @@ export interface Paper extends Named {
   picture: (page: number) => Promise<string>;
 }
 
+/** Without a session, the address in the library. */
 export const paperUrl = (session: string, id: string): PaperUrl =>
-  `/api/sessions/${session}/documents/${id}`;
+  session ? `/api/sessions/${session}/documents/${id}` : `/api/papers/${id}`;
 
 export const sessionPaper = (url: PaperUrl, { name, pages }: Named): Paper => ({
   name,

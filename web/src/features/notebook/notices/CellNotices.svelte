@@ -7,11 +7,14 @@
   import { self } from '$lib/state/me.svelte';
   import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import LinkRows from '$lib/ui/LinkRows.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { notices as words } from '$texts/vi/notices';
   import Readers from './Readers.svelte';
   import SentNotice from './SentNotice.svelte';
+  import UnreadyFile from './UnreadyFile.svelte';
   import WriteNotice from './WriteNotice.svelte';
+  import { atCell } from './enclosing';
   import { readCount } from './readers';
 
   const t = texts(words);
@@ -25,8 +28,12 @@
       .map((one) => ({ value: one.id, label: one.name }));
   }
 
-  async function send(said: { title: string; text: string }, members: string[] | null) {
-    sent.value = await post(`/api/cells/${cell.id}/notices`, { ...said, members });
+  async function send(
+    said: { title: string; text: string },
+    members: string[] | null,
+    files: string[],
+  ) {
+    sent.value = await post(`/api/cells/${cell.id}/notices`, { ...said, members, files });
   }
 
   const remind = async (id: string) =>
@@ -35,7 +42,13 @@
     (sent.value = await post(`/api/cells/${cell.id}/notices/${id}/withdraw`));
 </script>
 
-<WriteNotice title={t('sent.title')} to="members" {choices} onsend={send} />
+<WriteNotice
+  title={t('sent.title')}
+  to="members"
+  {choices}
+  enclosing={atCell(cell.id)}
+  onsend={send}
+/>
 <Loaded of={sent}>
   {#snippet children({ notices })}
     {#each notices.slice(0, most) as notice (notice.id)}
@@ -49,6 +62,19 @@
         onwithdraw={withdrawn_at || from_committee ? null : () => withdraw(id)}
       >
         <Readers {recipients} />
+        {#each notice.files as file (file.id)}
+          {#if file.pages}
+            <LinkRows rows={[file]} href={() => `/tai-lieu/${file.id}?thong-bao=gui`}>
+              {#snippet children({ name, finished, unopened })}
+                <b>{name}</b>
+                <span class="meta">{t('file.finished', { finished, n: recipients.length })}</span>
+                {#if unopened.length}<span class="meta"
+                    >{t('file.unopened', { names: unopened.join(', ') })}</span
+                  >{/if}
+              {/snippet}
+            </LinkRows>
+          {:else}<UnreadyFile unreadable={file.unreadable} />{/if}
+        {/each}
         {#if reminded_at}
           <p class="meta" role="status">
             {t('reminded', { time: clock(reminded_at), day: day(reminded_at) })}

@@ -23,7 +23,7 @@
         <p class="meta">{t('body.sums', { ...body })}</p>
       </div>
     {/each}
-    {#each cells as { name, received, older, reported_at: at, recipients }, i (i)}
+    {#each cells as { name, received, older, without_file, reported_at: at, recipients }, i (i)}
       <div>
         <h3>{name}</h3>
         <p class="meta">
@@ -34,6 +34,7 @@
             })}
           {:else}{t(!received ? 'cell.waiting' : older ? 'cell.older' : 'cell.silent')}{/if}
         </p>
+        {#if without_file && !older}<p class="meta">{t('cell.withoutFile')}</p>{/if}
         <Readers {recipients} />
       </div>
     {/each}

@@ -9,6 +9,7 @@
   import CellReports from './CellReports.svelte';
   import SentNotice from './SentNotice.svelte';
   import WriteNotice from './WriteNotice.svelte';
+  import { atCommittee } from './enclosing';
 
   const t = texts(words);
   const sent = resource(() => get('/api/officer/notices'));
@@ -18,9 +19,13 @@
   const to = $derived(addressees.value?.bodies?.length ? 'bodies' : 'cells');
   const choices = async () => choicesOf(await known());
 
-  async function send(said: { title: string; text: string }, chosen: string[] | null) {
+  async function send(
+    said: { title: string; text: string },
+    chosen: string[] | null,
+    [file = '']: string[],
+  ) {
     const to = addressed(await known(), chosen);
-    sent.value = await post('/api/officer/notices', { ...said, ...to });
+    sent.value = await post('/api/officer/notices', { ...said, ...to, file });
   }
 
   async function remind(id: string) {
@@ -32,7 +37,7 @@
     (sent.value = await post(`/api/officer/notices/${id}/withdraw`));
 </script>
 
-<WriteNotice title={t('committee.title')} {to} {choices} onsend={send} />
+<WriteNotice title={t('committee.title')} {to} {choices} enclosing={atCommittee} onsend={send} />
 <Loaded of={sent}>
   {#snippet children({ notices })}
     {#each notices as notice (notice.id)}
@@ -44,6 +49,7 @@
         onremind={withdrawn ? null : () => remind(id)}
         onwithdraw={withdrawn || from_above ? null : () => withdraw(id)}
       >
+        {#if notice.file}<p>{t('committee.file')}</p>{/if}
         <CellReports {id} />
         {#if reminded.includes(id)}<p role="status">{t('committee.reminded')}</p>{/if}
       </SentNotice>

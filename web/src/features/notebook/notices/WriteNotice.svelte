@@ -1,37 +1,67 @@
 <!-- The heading of the sent notices, and the dialog that sends one to all or to those chosen. -->
 <script lang="ts">
   import { ApiError } from '$lib/api/client';
+  import type { Preview } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { Action } from '$lib/state/action.svelte';
   import { resource } from '$lib/state/resource.svelte';
   import { keepUnsent } from '$lib/state/unsent.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { notices } from '$texts/vi/notices';
+  import { uploadForm } from '$features/documents/papers/attachment-files';
+  import ChooseFiles from './ChooseFiles.svelte';
+  import type { Enclosed, Enclosing } from './enclosing';
 
   interface Props {
     title: string;
     to: 'members' | 'cells' | 'bodies';
     choices: () => Promise<{ value: string; label: string }[]>;
+    enclosing: Enclosing;
     /** `chosen` is null for all. */
-    onsend: (words: { title: string; text: string }, chosen: string[] | null) => Promise<void>;
+    onsend: (
+      words: { title: string; text: string },
+      chosen: string[] | null,
+      files: string[],
+    ) => Promise<void>;
   }
-  let { title, to, choices, onsend }: Props = $props();
+  let { title, to, choices, enclosing, onsend }: Props = $props();
   const t = texts(notices);
 
   let step = $state<'closed' | 'open' | 'sent'>('closed');
   let words = $state({ title: '', text: '' });
   let whom = $state<'all' | 'some'>('all');
   let chosen = $state<string[]>([]);
+  let files = $state.raw<Enclosed[]>([]);
+  let preview = $state.raw<Preview | null>(null);
+  const action = new Action();
   const known = resource(() => (whom === 'some' ? choices() : null));
 
   async function send() {
     if (whom === 'some' && !chosen.length) throw new ApiError('nobody', t('nobody'));
-    await onsend(words, whom === 'all' ? null : chosen);
+    await onsend(
+      words,
+      whom === 'all' ? null : chosen,
+      files.map((one) => one.id),
+    );
+    files = [];
     [words, whom, chosen, step] = [{ title: '', text: '' }, 'all', [], 'sent'];
+  }
+
+  async function enclose(shown: Preview) {
+    const id = await enclosing.store(uploadForm([], { preview: shown.id }));
+    files = [...files, { id, name: shown.name }];
+    preview = null;
+  }
+
+  function open() {
+    action.error = '';
+    step = 'open';
   }
 
   keepUnsent(
@@ -43,7 +73,7 @@
 
 <header>
   <h2>{title}</h2>
-  <Button kind="primary" small onclick={() => (step = 'open')}>{t('write')}</Button>
+  <Button kind="primary" small onclick={open}>{t('write')}</Button>
 </header>
 {#if step === 'sent'}<p role="status">{t('done')}</p>{/if}
 {#if step === 'open'}
@@ -51,6 +81,7 @@
     title={t('write')}
     act={t('send')}
     cancel={t('cancel')}
+    {action}
     onact={send}
     onclose={() => (step = 'closed')}
   >
@@ -62,6 +93,7 @@
       maxlength={4000}
       bind:value={words.text}
     />
+    <ChooseFiles {enclosing} {action} bind:files onpreview={(made) => (preview = made)} />
     <Select
       label={t('to')}
       options={[
@@ -80,6 +112,18 @@
       </Loaded>
     {/if}
   </FormDialog>
+{/if}
+{#if preview}
+  {@const shown = preview}
+  <Lazy
+    of={() => import('$features/documents/papers/PaperPreview.svelte')}
+    given={{
+      preview,
+      act: t('file.confirm'),
+      onconfirm: () => enclose(shown),
+      onclose: () => (preview = null),
+    }}
+  />
 {/if}
 
 <style>
