@@ -21,7 +21,7 @@ from signaling.shared.connection_limits import (
 )
 from signaling.tls_reload import ReloadingServer
 
-MAX_FRAME = 64 * 1024  # bytes; nothing a member's client sends on the live socket is larger
+MAX_FRAME = 1 << 20  # bytes, as at the media engine: a guest's SDP grows with each camera
 STOP_SECONDS = 2  # for requests under way; live sockets reconnect by themselves
 # Phones send few requests, and a new connection costs three round trips. Under TLS, data still
 # unread 30 seconds after this timeout is cut off. Load balancers keep connections for 60

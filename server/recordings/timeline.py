@@ -167,16 +167,23 @@ def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Ite
         else:
             parts.append([speech.from_ms, speech.to_ms])
     for person, parts in spans.items():
-        member = state.member(person)
+        who, name = speaker(state, person)
         for from_ms, to_ms in parts:
             yield TimelineMark(
                 at_ms=clock.clamp(from_ms - timeline.start_ms),
                 end_ms=clock.clamp(to_ms - timeline.start_ms),
                 kind="speech",
-                label=member.line.name if member else say("recordings.room"),
+                label=name,
                 detail="",
-                person=member.line.id if member else None,
+                person=who,
             )
+
+
+def speaker(state: State, participant: str) -> tuple[str | None, str]:
+    """Returns the pseudonym and name behind a media identity. The meeting room has no pseudonym."""
+    person = person_of(participant)
+    known = person in state.members or person in state.guests
+    return (person, state.name(person)) if known else (None, say("recordings.room"))
 
 
 def gap_reason(reason: str) -> str:
@@ -250,11 +257,11 @@ def _presence_marks(
 
 def _track(track: PlaybackTrack, state: State, clock: RecordingClock, base: str) -> TrackListed:
     start_ms = round(clock.start.timestamp() * 1000)
-    person = state.member(person_of(track.participant))
+    person, name = speaker(state, track.participant)
     return TrackListed(
         id=track.track,
-        person=person.line.id if person else None,
-        name=person.line.name if person else say("recordings.room"),
+        person=person,
+        name=name,
         kind=track.kind,
         source=track.source,
         segments=[

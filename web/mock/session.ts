@@ -77,6 +77,7 @@ export function baseView(): SessionView {
       disk_free: 40_000_000_000,
     },
     guests: [],
+    guest_people: [],
     telephones: null,
     chat_allowed: false,
     chat: [],

@@ -30,7 +30,7 @@ from server.session.log import events
 from server.session.log.guest_access import readable_paper
 from server.session.log.stages import RUNNING
 from server.session.log.state import State
-from server.session.view.guest_screen import GuestScreen, guest_screen
+from server.session.view.guest_screen import GuestScreen, KeyFault, guest_screen
 from server.store import waiting_guests
 from server.store.accounts import assignments
 from server.store.attachment_blobs import page_blob
@@ -93,7 +93,7 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
     return await call.services.database.write(write)
 
 
-async def _visit(call: Call, key: str) -> tuple[State, events.GuestAsked] | str:
+async def _visit(call: Call, key: str) -> tuple[State, events.GuestAsked] | KeyFault:
     """Returns the key's session and its holder's request, or else the stage that says why not."""
     read, state_of = call.services.database.read, call.services.session.state
     link = await read(guest_links.by_hash, dispatch_envelopes.digest([key]))

@@ -14,6 +14,7 @@ from server.verify.answers import Ground, Outside, Presence, ground
 from server.verify.catalogue import join, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import names_of
+from server.verify.log.guests import is_guest
 from server.verify.recording.manifest import person_of
 
 Found = Mapping[str, Mapping[str, str]]  # the results of `sample.sum_up`
@@ -47,11 +48,21 @@ def _from_evidence(
         return Outside()
     if results is None and recording.destroyed:
         return Outside(presence=presence_of(log, manifest.segments, {}))
+    results = results and _without_guests(results)
     grounds = list(sample_grounds(results)) if manifest.segments else []
     cameras = {person_of(row) for row in manifest.segments if row.get("source") == "camera"}
+    cameras = {person for person in cameras if not is_guest(person)}
     if results and (unseen := cameras - results.get("camera", {}).keys()):
         grounds.append(ground("committee_sample.sample_left", count=len(unseen)))
     return Outside(grounds=grounds, presence=presence_of(log, manifest.segments, results or {}))
+
+
+def _without_guests(results: Found) -> Found:
+    """A guest's voice or face is no evidence that members attended."""
+    return {
+        source: {person: result for person, result in found.items() if not is_guest(person)}
+        for source, found in results.items()
+    }
 
 
 def presence_of(

@@ -8,8 +8,8 @@ from typing import Any
 from server.base.texts import say
 from server.base.times import epoch_ms
 from server.base.user_text import shorten
-from server.meeting.live.context import person_of
 from server.recordings.drops import late_reason
+from server.recordings.timeline import speaker as speaker
 from server.recordings.transcription.models import Likely, SpokenLine, Transcript, Utterance
 from server.recordings.transcription.names import Capitaliser, apply_name_corrections
 from server.recordings.transcription.protocol import Recognised, TrackText
@@ -61,11 +61,6 @@ def _name_and_notice(utterance: Utterance) -> dict[str, Any]:
         return {"name": utterance.name}
     name, _, notice = utterance.name.rpartition(NOTICE_SEPARATOR)
     return {"name": name, "late": notice}
-
-
-def speaker(state: State, participant: str) -> tuple[str | None, str]:
-    member = state.member(person_of(participant))
-    return (member.line.id, member.line.name) if member else (None, say("recordings.room"))
 
 
 def transcript_digest(text: Transcript) -> str:

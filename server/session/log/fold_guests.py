@@ -7,7 +7,7 @@ from server.session.log.copying import replace
 from server.session.log.events import LoggedEvent
 from server.session.log.guest_access import bar_of
 from server.session.log.stages import RUNNING
-from server.session.log.state import Guest, Interval, State
+from server.session.log.state import Guest, GuestStage, Interval, State
 
 
 def apply_guest_event(state: State, logged: LoggedEvent) -> State | None:
@@ -48,7 +48,7 @@ def update_guests(state: State, now: datetime) -> State:
     return state
 
 
-def _outside(guest: Guest, stage: str, now: datetime) -> Guest:
+def _outside(guest: Guest, stage: GuestStage, now: datetime) -> Guest:
     stays = tuple(Interval(stay.start, stay.end or now) for stay in guest.stays)
     return replace(guest, stage=stage, stays=stays)
 

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
+from typing import Literal
 
 from server.base.months import month_of
 from server.base.texts import say
@@ -50,6 +51,8 @@ from voting.matter import Matter
 from voting.paper import PaperResult, Slip
 from voting.ruleset import RuleSet
 from voting.tally import Tally
+
+GuestStage = Literal["out", "asking", "in"]
 
 
 class Attendance(StrEnum):
@@ -348,7 +351,7 @@ class Guest:
     name: str
     committee: str  # or a speaker's organisation
     invitation: GuestInvited | None = None
-    stage: str = "out"  # asking, in
+    stage: GuestStage = "out"
     withdrawn: bool = False  # the invitation
     asked: int = 0  # times
     asked_at: datetime | None = None  # the last time

@@ -8,10 +8,12 @@ from pydantic import Field
 from server.base.model import Model
 from server.session.log.guest_access import readable_paper
 from server.session.log.stages import ENDED, GATHERING, SPEAKING, Stage
-from server.session.log.state import State
+from server.session.log.state import GuestStage, State
 from server.session.view.agenda_models import ShownPlace
 from server.session.view.models import MediaToken, MuteOrder, Speaking
 from server.session.view.shared_parts import floor_view, mute_order
+
+KeyFault = Literal["unknown", "expired"]
 
 
 class GuestPaper(Model):
@@ -32,7 +34,7 @@ class GuestTurn(Model):
 
 
 class GuestScreen(Model):
-    stage: str  # unknown (the key), expired, early, out, asking, in, ended
+    stage: KeyFault | GuestStage | Literal["early", "ended"]
     cell_name: str = ""
     title: str = ""
     starts_at: datetime | None = None
@@ -47,9 +49,9 @@ class GuestScreen(Model):
 
 def guest_screen(state: State, key: str, name: str) -> GuestScreen:
     guest = state.guests.get(key)
-    stage = "early" if state.stage in GATHERING else guest.stage if guest else "out"
+    stage: GuestStage = guest.stage if guest else "out"
     screen = GuestScreen(
-        stage="ended" if state.stage in ENDED else stage,
+        stage="ended" if state.stage in ENDED else "early" if state.stage in GATHERING else stage,
         cell_name=state.convened.cell_name,
         title=state.convened.title,
         starts_at=state.starts_at,

@@ -5,6 +5,9 @@ type S = components['schemas'];
 
 export type Problem = S['Problem'];
 
+export type GuestScreen = S['GuestScreen'];
+export type GuestWish = S['GuestBody']['wish'];
+export type GuestInvitations = S['GuestInvitations'];
 export type Preview = S['Preview'];
 export type Disposal = S['Disposal'];
 export type IssuedDocuments = S['IssuedDocuments'];

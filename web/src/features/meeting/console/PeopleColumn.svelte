@@ -15,6 +15,7 @@
   import { t } from '$texts/vi/chair';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { groupPeople, motionAtWork, type GroupKey } from './groups';
+  import GuestPanel from '../guest/GuestPanel.svelte';
   import RosterRow from './RosterRow.svelte';
   import QuorumPanel from './QuorumPanel.svelte';
 
@@ -71,6 +72,7 @@
       {/each}
     </ul>
   {/each}
+  <GuestPanel {controller} />
 </div>
 
 <style>

@@ -26,6 +26,7 @@
   import DraftResolutions from './DraftResolutions.svelte';
   import ShareSummons from '$features/notebook/checklist/ShareSummons.svelte';
   import SaveBar from './SaveBar.svelte';
+  import Invitations from '../guest/Invitations.svelte';
   import SummonsList from './SummonsList.svelte';
   import Earlier from '../followup/Earlier.svelte';
   import { itemPlan, plannedRoles } from '$features/session/planned';
@@ -157,6 +158,7 @@
         {/if}
         {#if session.stage !== 'draft'}
           <DiskSpaceWarning {session} />
+          <Invitations session={session.id} startsAt={session.starts_at} />
           <Changes bind:this={changes} {session} onchange={(answer) => (detail.value = answer)} />
         {/if}
         <DraftResolutions {session} />

@@ -1,126 +1,91 @@
-<!-- The page on which an officer attends a cell's session as a guest, on the cell's server. -->
+<!-- A guest's page on the cell's server: the preview, the waiting room, then the call. -->
 <script lang="ts">
-  import { Action } from '$lib/state/action.svelte';
   import { post } from '$lib/api/client';
-  import { lookUp, texts } from '$lib/i18n';
-  import { MediaRoom } from '$lib/media/room.svelte';
+  import type { GuestWish } from '$lib/api/types';
+  import { inApp } from '$lib/browser/in-app';
+  import { texts } from '$lib/i18n';
+  import { clock, day } from '$lib/i18n/format';
+  import { blur } from '$lib/media/blur/choice.svelte';
+  import { DeviceCheck } from '$lib/media/check.svelte';
+  import Preview from '$lib/media/Preview.svelte';
+  import { Action } from '$lib/state/action.svelte';
   import { resource } from '$lib/state/resource.svelte';
-  import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Header from '$lib/ui/Header.svelte';
-  import Tile from '$lib/ui/Tile.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
-  import { guest } from '$texts/vi/guest';
-  import { untrack } from 'svelte';
-  import { mediaNotice } from '../room/media-notice';
-  import { guestPaper } from '$features/documents/papers/paper';
-  import Reader from '$features/documents/papers/Reader.svelte';
+  import InApp from '$lib/ui/InApp.svelte';
+  import { guestPage } from '$texts/vi/guest-page';
+  import GuestCall from './GuestCall.svelte';
 
-  const t = texts(guest);
+  const t = texts(guestPage);
   const POLL_MS = 2000;
   const key = location.hash.slice(1);
   const action = new Action();
-  const visit = resource(() => post('/api/guest', { key, wish: 'look' }));
+  const check = new DeviceCheck();
+  /** The guest has seen the notice and the preview, and wants to come in. */
+  let ready = $state(false);
+  /** Holds for one admission: a later one may come while the guest is doing something else. */
+  let camera = $state(false);
+  const visit = resource(() => post('/api/guest', { key, wish: ready ? 'look' : 'preview' }));
   const screen = $derived(visit.value);
-  let media = $state.raw<MediaRoom | null>(null);
-
   const stage = $derived(screen?.stage ?? 'unknown');
+  const invited = $derived(['early', 'out', 'asking', 'in'].includes(stage));
 
   // A guest who waits in another tab is to hear the session as soon as the chair admits them.
   visit.poll(() => stage !== 'ended' && POLL_MS, { whileHidden: true });
-  const send = async (wish: 'look' | 'ask' | 'leave') =>
-    (visit.value = await post('/api/guest', { key, wish }));
+  const send = (wish: GuestWish) =>
+    action.run(async () => (visit.value = await post('/api/guest', { key, wish })));
 
-  $effect(() => {
-    if (stage !== 'in') return;
-    const room = new MediaRoom(
-      async () => (await send('look')).media ?? Promise.reject(new Error(stage)),
-    );
-    media = room;
-    untrack(() => void room.join({ camera: false, microphone: false, pictures: true }));
-    return () => {
-      media = null;
-      void room.leave();
-    };
-  });
-
-  const wrong = $derived(media && mediaNotice(media));
-  const seats = $derived(media?.seats ?? []);
-  const shown = $derived(
-    seats.find((one) => one.screen) ??
-      seats.find((one) => one.speaking) ??
-      seats.find((one) => one.camera),
-  );
+  async function enter(seen: boolean) {
+    camera = seen && check.camera && blur.state !== 'failed';
+    ready = await send('ask');
+  }
 </script>
 
 <svelte:head><title>{t('title')}</title></svelte:head>
+<svelte:window onhashchange={() => location.reload()} />
 
+{#if inApp(navigator.userAgent)}<InApp />{/if}
 <main class="page">
-  <Header />
   <h1>{screen?.cell_name || t('title')}</h1>
   {#if screen?.title}<h2>{screen.item || screen.title}</h2>{/if}
   <ErrorText text={visit.error || action.error} />
-  {#if !visit.error}<p role="status">{lookUp(guest, `stage.${stage}`)}</p>{/if}
-  {#if wrong}
-    <Banner title={wrong.title}>
-      {#snippet action()}{#if wrong.act}<Button small onclick={wrong.press}>{wrong.act}</Button
-          >{/if}{/snippet}
-    </Banner>
-  {/if}
-  {#if media}
-    <div class={['stage on-stage', { small: screen?.paper }]}>
-      {#if shown}
-        {@const name = screen?.names[shown.person ?? ''] ?? t('room')}
-        <Tile
-          {name}
-          plate={name}
-          speaker
-          speaking={shown.speaking}
-          picture={shown.screen ?? shown.camera}
-          paused={shown.paused}
-          whole
-        />
-      {:else if !wrong}<p>{t('nobody')}</p>{/if}
-    </div>
-  {/if}
-  {#if screen?.paper}
-    {@const { name, place } = screen.paper}
-    <div class="paper">
-      {#key place.document}
-        <Reader paper={guestPaper(key, place.document, screen.paper)} {place} under={2}>
-          {#snippet lead()}<b>{name}</b>{/snippet}
-        </Reader>
-      {/key}
-    </div>
-  {/if}
-  {#if stage === 'out'}
-    <Button kind="primary" onclick={() => action.run(() => send('ask'))}>{t('visit')}</Button>
-  {:else if stage === 'in' || stage === 'asking'}
-    <Button onclick={() => action.run(() => send('leave'))}>{t('leave')}</Button>
+  {#if screen}
+    {#if stage === 'early'}
+      {@const at = screen.starts_at ?? ''}
+      <p role="status">{t('stage.early', { time: clock(at), day: day(at) })}</p>
+    {:else if stage !== 'in' && (ready || !invited)}
+      <p role="status">{t(`stage.${stage}`)}</p>
+    {/if}
+    {#if invited && !ready}
+      <p><b>{screen.name}.</b> {t(screen.speaks ? 'recorded' : 'listens')}</p>
+      {#if screen.speaks}<Preview name={screen.name} {check} />{/if}
+      <Button kind="primary" onclick={() => enter(screen.speaks)}>{t('enter')}</Button>
+      {#if screen.speaks}<Button kind="quiet" onclick={() => enter(false)}
+          >{t('enterUnseen')}</Button
+        >{/if}
+    {:else if stage === 'out'}
+      <Button kind="primary" onclick={() => enter(false)}>{t('enter')}</Button>
+    {:else if stage === 'asking' || stage === 'in'}
+      {#if screen.media}
+        {#key screen.media.token}
+          <GuestCall
+            {key}
+            {screen}
+            ticket={screen.media}
+            {camera}
+            onjoin={() => (camera = false)}
+            onwish={send}
+          />
+        {/key}
+      {/if}
+      <Button kind="quiet" onclick={() => send('leave')}>{t('leave')}</Button>
+    {/if}
   {/if}
 </main>
 
 <style>
   main {
     max-width: 960px;
-  }
-  .stage {
-    display: grid;
-    height: min(55vh, 70vw);
-    border-radius: var(--r-control);
-    background: var(--stage);
-    color: var(--on-stage);
-  }
-  .small {
-    height: 10rem;
-  }
-  .paper {
-    height: max(70vh, 20rem);
-    border: 1px solid var(--line);
-    border-radius: var(--r-control);
-  }
-  .stage p {
-    place-self: center;
-    padding: 16px;
+    padding-top: 16px;
   }
 </style>

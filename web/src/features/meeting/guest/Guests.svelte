@@ -1,30 +1,48 @@
-<!-- The officers who attend as guests; the chair also sees who asks to. -->
+<!-- The console's notices about guests: who attends, who may come in, and who must go out. -->
 <script lang="ts">
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import PostNotice from '$features/session/PostNotice.svelte';
   import { guest } from '$texts/vi/guest';
+  import { guestHosting } from '$texts/vi/guest-hosting';
 
   interface Props {
     view: SessionView;
-    onanswer?: (body: { guest: string; admitted: boolean }) => void;
+    onanswer: (body: { guest: string; admitted: boolean }) => void;
   }
   let { view, onanswer }: Props = $props();
   const t = texts(guest);
-  const decides = $derived(onanswer && view.may.includes('answer-guest'));
+  const h = texts(guestHosting);
+  const decides = $derived(view.may.includes('answer-guest'));
+  const answer = (label: string, id: string, admitted: boolean) =>
+    decides ? [{ label, press: () => onanswer({ guest: id, admitted }) }] : [];
 </script>
 
-{#each view.guests ?? [] as { id, name, committee, admitted } (id)}
-  {#if admitted || decides}
-    {@const admit = { label: t('admit'), press: () => onanswer?.({ guest: id, admitted: true }) }}
-    {@const refuse = {
-      label: t(admitted ? 'dismiss' : 'refuse'),
-      press: () => onanswer?.({ guest: id, admitted: false }),
-    }}
+{#each view.guests ?? [] as { id, name, committee, admitted, in_room, bar } (id)}
+  {#if admitted && bar}
     <PostNotice
-      priority={admitted ? 'info' : 'answer'}
-      title={t(admitted ? 'in' : 'asking', { name, committee })}
-      actions={!decides ? [] : admitted ? [refuse] : [admit, refuse]}
+      priority="answer"
+      title={h('mustLeave', { name })}
+      text={bar}
+      actions={answer(h('gone'), id, false)}
+    />
+  {:else if admitted}
+    <PostNotice
+      priority="info"
+      title={t('in', { name, committee })}
+      actions={answer(h('dismiss'), id, false)}
+    />
+  {:else if decides && !bar && in_room}
+    <PostNotice
+      priority="info"
+      title={h('expected', { name })}
+      actions={answer(h('arrived'), id, true)}
+    />
+  {:else if decides && !bar}
+    <PostNotice
+      priority="answer"
+      title={t('asking', { name, committee })}
+      actions={[...answer(h('admit'), id, true), ...answer(h('refuse'), id, false)]}
     />
   {/if}
 {/each}

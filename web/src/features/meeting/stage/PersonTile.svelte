@@ -33,7 +33,7 @@
       ? t('chairRole')
       : spot.person?.id === view.secretary
         ? t('secretaryRole')
-        : '',
+        : (view.guest_people?.find(({ id }) => id === spot.person?.id)?.title ?? ''),
   );
   const why = $derived.by(() => {
     if (spot.screen) return t('sharing');

@@ -3,12 +3,11 @@
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { roomStage } from '$texts/vi/room-stage';
+  import { personOf } from './layout';
 
   let { view }: { view: SessionView } = $props();
   const t = texts(roomStage);
-  const waiting = $derived(
-    view.queue.flatMap((id) => view.people.find((one) => one.id === id) ?? []),
-  );
+  const waiting = $derived(view.queue.flatMap((id) => personOf(view, id) ?? []));
 </script>
 
 <h2>{t('queue')} {waiting.length}</h2>

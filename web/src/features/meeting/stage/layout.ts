@@ -29,7 +29,7 @@ function spot(
   id: string | null,
   screen = false,
 ): Spot {
-  const person = view.people.find((one) => one.id === (id ?? seat?.person)) ?? null;
+  const person = personOf(view, id ?? seat?.person) ?? null;
   const own = !!person && person.id === view.me;
   const key = `${person?.id ?? seat?.identity ?? 'none'}${screen ? SCREEN : ''}`;
   return { key, person, seat, room: seat?.room ?? false, own, screen };
@@ -48,8 +48,10 @@ const inHall = (person: Person | undefined, seats: readonly MediaParticipant[]):
 export const hallCount = (view: SessionView): number =>
   view.people.filter((one) => one.place === 'in_room' && one.attendance === 'present').length;
 
-const personOf = (view: SessionView, id: string | undefined) =>
-  view.people.find((one) => one.id === id);
+const withGuests = (view: SessionView) => view.people.concat(view.guest_people ?? []);
+
+export const personOf = (view: SessionView, id: string | null | undefined) =>
+  withGuests(view).find((one) => one.id === id);
 
 function ofPerson(view: SessionView, seats: readonly MediaParticipant[], id: string): Spot {
   const hall = inHall(personOf(view, id), seats) && seats.find((seat) => seat.room);
@@ -76,7 +78,7 @@ function kept(view: SessionView, seats: readonly MediaParticipant[], key: string
   }
   const room = seats.find((seat) => seat.room && seat.identity === key);
   if (room) return spot(view, room, null);
-  const person = view.people.find((one) => one.id === key);
+  const person = personOf(view, key);
   return person?.connected || seatOf(seats, key) ? ofPerson(view, seats, key) : null;
 }
 
@@ -136,7 +138,7 @@ export function everybody(view: SessionView, seats: readonly MediaParticipant[])
     (person.connected || person.attendance === 'dropped' || !!seatOf(seats, person.id));
   return [
     ...(halls.length || !hallCount(view) ? halls : [{ ...spot(view, null, null), room: true }]),
-    ...view.people
+    ...withGuests(view)
       .filter((person) => online(person) && !inHall(person, seats))
       .toSorted((a, b) => rank(view, a) - rank(view, b))
       .map((person) => ofPerson(view, seats, person.id)),

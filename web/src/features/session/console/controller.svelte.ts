@@ -108,7 +108,7 @@ export class ConsoleController {
   }
 
   person(id: string | null | undefined): Person | undefined {
-    return this.view.people.find((person) => person.id === id);
+    return this.view.people.concat(this.view.guest_people ?? []).find((person) => person.id === id);
   }
 
   name(id: string | null | undefined): string {

@@ -82,7 +82,8 @@ export class LiveSession {
   }
 
   name(person: string | null): string {
-    return this.view?.people.find((one) => one.id === person)?.name ?? '';
+    const all = this.view?.people.concat(this.view.guest_people ?? []);
+    return all?.find((one) => one.id === person)?.name ?? '';
   }
 
   may(command: string): boolean {

@@ -1,0 +1,145 @@
+<!-- The call during one admission of a guest. -->
+<script lang="ts">
+  import Hand from '@lucide/svelte/icons/hand';
+  import { onMount, untrack } from 'svelte';
+  import type { GuestScreen, GuestWish, MediaToken } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { MediaRoom } from '$lib/media/room.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Tile from '$lib/ui/Tile.svelte';
+  import { guestPaper } from '$features/documents/papers/paper';
+  import Reader from '$features/documents/papers/Reader.svelte';
+  import { guestPage } from '$texts/vi/guest-page';
+  import { mediaNotice } from '../room/media-notice';
+  import ControlButton from '../stage/ControlButton.svelte';
+  import { captureControls, shareControls } from '../stage/media-controls';
+
+  interface Props {
+    key: string;
+    screen: GuestScreen;
+    ticket: MediaToken;
+    camera: boolean;
+    onjoin: () => void;
+    onwish: (wish: GuestWish) => unknown;
+  }
+  let { key, screen, ticket, camera, onjoin, onwish }: Props = $props();
+  const t = texts(guestPage);
+  const media = new MediaRoom(() => Promise.resolve(ticket));
+  const turn = $derived(screen.turn);
+  const hand = $derived(turn?.hand ?? 'unavailable');
+  const hasFloor = $derived(hand === 'floor');
+
+  onMount(() => {
+    void media.join({ camera, microphone: false, pictures: true });
+    onjoin();
+    return () => void media.leave();
+  });
+  $effect(() => {
+    const now = turn;
+    if (!now) return;
+    untrack(() => {
+      media.follow(now);
+      media.publisher.obey(now);
+    });
+  });
+  $effect(() => {
+    if (!hasFloor) untrack(() => void media.publisher.setMicrophone(false));
+  });
+
+  const wrong = $derived(mediaNotice(media));
+  const others = $derived(media.seats.filter((seat) => !seat.own));
+  const shown = $derived(
+    media.seats.find((seat) => seat.screen) ??
+      media.seats.find((seat) => seat.person === turn?.floor?.person) ??
+      others.find((seat) => seat.speaking) ??
+      others.find((seat) => seat.camera),
+  );
+  const toggleHand = () => void onwish(hand === 'down' ? 'raise' : 'lower');
+  const controls = $derived([
+    ...captureControls(media),
+    ...(hand === 'unavailable'
+      ? []
+      : [{ id: 'hand', label: t(`hand.${hand}`), icon: Hand, press: toggleHand }]),
+    ...shareControls(media),
+  ]);
+</script>
+
+<p role="status">
+  {#if hasFloor}<b>{t('yourTurn')}</b>{/if}
+  {t(turn ? 'recording' : 'listens')}
+</p>
+{#if wrong}
+  <Banner title={wrong.title}>
+    {wrong.text}
+    {#snippet action()}{#if wrong.act}<Button small onclick={wrong.press}>{wrong.act}</Button
+        >{/if}{/snippet}
+  </Banner>
+{/if}
+<div class="call on-stage">
+  <div class={['stage', { small: screen.paper }]}>
+    {#if shown}
+      {@const name = screen.names[shown.person ?? ''] ?? t(shown.room ? 'room' : 'somebody')}
+      <Tile
+        {name}
+        plate={name}
+        speaker
+        speaking={shown.speaking}
+        picture={shown.screen ?? shown.camera}
+        paused={shown.paused}
+        whole
+      />
+    {:else if !wrong}<p>{t('nobody')}</p>{/if}
+  </div>
+  {#if turn}
+    <div class="controls">
+      {#each controls as control (control.id)}<ControlButton {control} stacked />{/each}
+    </div>
+  {/if}
+</div>
+{#if hasFloor && !media.publisher.wanted.microphone}
+  <Button kind="primary" onclick={() => media.publisher.press('microphone', true)}
+    >{t('unmute')}</Button
+  >
+{/if}
+{#if screen.paper}
+  {@const { name, place } = screen.paper}
+  <div class="paper">
+    {#key place.document}
+      <Reader paper={guestPaper(key, place.document, screen.paper)} {place} under={2}>
+        {#snippet lead()}<b>{name}</b>{/snippet}
+      </Reader>
+    {/key}
+  </div>
+{/if}
+
+<style>
+  .call {
+    border-radius: var(--r-control);
+    background: var(--stage);
+    color: var(--on-stage);
+  }
+  .stage {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    height: min(50vh, 70vw);
+  }
+  .small {
+    height: 10rem;
+  }
+  .stage p {
+    place-self: center;
+    padding: 16px;
+  }
+  .controls {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-evenly;
+    padding: 4px;
+  }
+  .paper {
+    height: max(70vh, 20rem);
+    border: 1px solid var(--line);
+    border-radius: var(--r-control);
+  }
+</style>

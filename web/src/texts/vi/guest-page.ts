@@ -1,0 +1,27 @@
+/** A guest's own page. */
+export const guestPage = {
+  title: 'Dự họp với chi bộ',
+  'stage.unknown':
+    'Đường dẫn này chưa hoặc không còn dùng được. Nếu vừa xin dự, mời đồng chí chờ ít phút; nếu chờ lâu, xin gọi bí thư chi bộ.',
+  'stage.expired':
+    'Đường dẫn đã hết hạn, buổi họp đã đổi giờ hoặc lời mời đã rút. Mời đồng chí gọi bí thư chi bộ.',
+  'stage.early': 'Buổi họp chưa khai mạc. Giờ họp: {time}, {day}.',
+  'stage.asking': 'Đang chờ chủ trì mời vào. Chi bộ không nghe, không thấy đồng chí.',
+  'stage.out': 'Đồng chí đang ở ngoài buổi họp.',
+  'stage.ended': 'Buổi họp đã kết thúc.',
+  recorded:
+    'Buổi họp được ghi âm, ghi hình và có thể chép thành chữ. Tên, tiếng và hình của đồng chí được lưu vào hồ sơ gửi cấp ủy cấp trên.',
+  listens: 'Cả chi bộ thấy tên đồng chí. Đồng chí nghe và xem; máy này không gửi tiếng, hình.',
+  enter: 'Xin vào họp',
+  enterUnseen: 'Xin vào, tắt hình',
+  recording: 'Buổi họp có ghi âm, ghi hình.',
+  yourTurn: 'Mời đồng chí phát biểu.',
+  unmute: 'Bật tiếng để nói',
+  'hand.down': 'Xin phát biểu',
+  'hand.up': 'Hạ tay',
+  'hand.floor': 'Tôi nói xong',
+  nobody: 'Chưa có ai gửi hình hoặc đang nói.',
+  room: 'Phòng họp',
+  somebody: 'Người dự',
+  leave: 'Thôi dự họp',
+} as const;
