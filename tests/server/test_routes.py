@@ -24,6 +24,7 @@ from server.routes import ROUTES
 from server.session.law.requests import ProposeMotion
 from server.store.columns import whole_schema
 from server.store.database import Connection
+from server.store.federation.dispatch_envelopes import digest
 from server.store.tables import accounts as accounts_tables
 from server.store.tables import meeting as meeting_tables
 from server.store.tables import people as people_tables
@@ -56,7 +57,9 @@ OF_CELL = ON_ROSTER | {"removed", "newcomer"}
 ACCOUNTS = OF_CELL | {"former", "sibling", "sibling secretary", "stranger", "both cells"} | {
     "officer", "stale officer", "administrator", "stale administrator",
 }  # fmt: skip
+GUEST_KEY = "g" * 43  # of an invitation to our session; the handlers under /api/guest check it
 CALLERS = [
+    "guest",
     "nobody",
     "expired",
     "half",
@@ -81,6 +84,7 @@ MAY: dict[Who, set[str]] = {
     Who.COUNTING_BOARD: {"member"},
     Who.SIGNER: ON_ROSTER | {"former"},
     Who.SESSION_LEADER: LEADERS,
+    Who.GROUP_HEAD: LEADERS | {"member"},
     Who.LEADER_OF_MEMBER: LEADERS,
     Who.SECRETARY_OF_MEMBER: LEADERS,
     Who.KEEPER_OF_MEMBER: LEADERS | ADMINISTRATORS,
@@ -165,6 +169,9 @@ class World(Site):
         paper = {"id": "1", "session_id": "held", "pages": 1, "size": 1, "sha256": ""}
         uploaded = {"uploaded_at": now, "uploaded_by": ""}
         conn.execute(meeting_tables.document.insert().values(**paper, **uploaded))
+        of_round = {"id": "held", "group": "g", "groups": []}
+        held = meeting_tables.session.update().filter_by(id="held")
+        conn.execute(held.values(round=of_round, chair_id="member a"))
         on_roster = {
             "held": [f"{name} a" for name in sorted(ON_ROSTER | {"former", "removed"})],
             "other": ["sibling b", "sibling secretary b", "both cells b"],
@@ -176,6 +183,8 @@ class World(Site):
                 person = "p99" if member == "removed a" else f"p{n:02d}"
                 values = {"session_id": session, "member_id": member, "person": person}
                 conn.execute(meeting_tables.summons.insert().values(**values, sent_at=now))
+        link = {"session_id": "held", "guest": "g1", "key_hash": digest([GUEST_KEY]), "moves": 0}
+        conn.execute(meeting_tables.guest_link.insert().values(**link))
         header = {"prev": "0", "type": "removed", "time": now.isoformat(), "actor": "p01"}
         hashes = {"payload_hash": "0", "hash": "0"}
         conn.execute(
@@ -254,7 +263,10 @@ class World(Site):
     async def status(self, caller: str, route: Route, path: str) -> int:
         """Returns the caller's refusal status for the route, or REACHED if permitted."""
         headers = headers_of(self.browsers[caller]) if caller in self.browsers else {}
+        if caller == "guest":
+            headers["cookie"] = f"chibo={GUEST_KEY}"
         service_keys = {
+            "guest": GUEST_KEY,
             "recorder": self.config.recorder_service_key.value,
             "gateway": self.config.gateway.service_key,
             "worker": worker_key(self.services.keys),

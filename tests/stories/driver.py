@@ -4,6 +4,7 @@ from collections import Counter
 from dataclasses import replace
 from datetime import UTC
 
+from server.session.law import guests
 from server.session.law.case import ROOM, TrackFact
 from server.session.law.leaderless import leaderless_timeout_events
 from server.session.log import events
@@ -39,6 +40,9 @@ def play(story: Story, seal: PrivateKey | None = None, **versions: int) -> Meeti
         replace(first, title=title, place="Nhà văn hóa" if hall else first.place, **versions)
     )
     for act in story.acts:
+        about = act.body.get("guest") or act.body.get("person", "")
+        if about.startswith("g") and not m.state.convened.under_law(4):
+            continue  # earlier laws have no invitations
         m.now = story.time(act.at - 1).astimezone(UTC)  # Meeting adds a second before each act
         _perform(m, act)
     return m
@@ -62,6 +66,15 @@ def _perform(m: Meeting, act: Act) -> None:
             hall = [TrackFact(ROOM, "microphone", True, True)] if act.body["hall"] else []
             m.recorder_on = True
             m.wait(1).confirm(*tracks, *hall)
+        case "invite-guest":
+            who = act.body["guest"], act.body["called"], "Xã Thử"
+            invitation = events.GuestInvited(*who, act.body["kind"], "remote", act.body["items"])
+            m.wait(1).append(guests.invite(m.state, invitation), act.actor)
+            m.append(guests.request_admission(m.state, events.GuestAsked(*who, "")), events.SYSTEM)
+        case "guest-hand":
+            m.wait(1).append(guests.raise_hand(m.state, act.body["guest"]), act.body["guest"])
+        case "guest-done":
+            m.wait(1).append(guests.lower_hand(m.state, act.body["guest"]), act.body["guest"])
         case "stop-recorder":
             m.recorder_on_off("stopped", "disk")
         case "agree-minutes":

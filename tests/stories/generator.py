@@ -53,6 +53,7 @@ class RandomWriter(Writer):
     def __init__(self, story: Story, random: Random) -> None:
         super().__init__(story)
         self.random = random
+        self.guest_draws = Random(story.opened.second)
         self.hall = any(member.in_hall for member in story.members.values())
 
     def chance(self, probability: float) -> bool:
@@ -114,6 +115,8 @@ class RandomWriter(Writer):
         self.debate()
 
     def debate(self) -> None:
+        if kind := self.guest_draws.choice(("", "", "speaker", "officer")):
+            self.hear_guest(kind)
         self.speak()
         usual = (self.move, self.move, self.vote, self.reconnect)
         rare = (self.speak, self.recess, self.hand_over, self.change_media, self.outage)

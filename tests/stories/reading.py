@@ -62,6 +62,8 @@ def _in_both(text: str) -> Facts:
         "disconnected": {a[0] for a in _stated_absences(text) if a[1] == "disconnected"},
         "no quorum": set(map(_period, _all(f"không đủ số lượng có mặt ({PERIOD})", text))),
         "hall outages": set(map(_period, _all(f"Phòng họp mất kết nối ({PERIOD})", text))),
+        "guests": _all(rf"^(?:- )?(Báo cáo viên|Cán bộ).* (Khách \d+) .* tuyến từ ({CLOCK})", text),
+        "guests left": _all(rf"Khách mời (.*?) rời họp lúc ({CLOCK})", text),
         "postponed": _all(r"Mục (\w+) chưa giải quyết", text),
         "void": _all(rf"Lần biểu quyết lúc ({CLOCK}) ở mục (.*?) về .* đã hủy", text),
         "unrecorded votes": _last(r"tiếng hay hình lúc biểu quyết mục ([^.]+)", text),
@@ -111,7 +113,8 @@ def read_minutes(text: str) -> Facts:
         "recesses": set(map(_period, _all(f"giải lao ({PERIOD})", text))),
         "items": _all(rf"^(\d\w?)\. .* \((?:bàn tiếp )?từ ({CLOCK})(?:{DAY})?\)", text),
         "adopted": _last(r"nội dung, nêu tại mục ([^.]+)", text),
-        "speeches": _all("Đồng chí (.*?) phát biểu: “(.*?)”", text),
+        "speeches": _all("Đồng chí (?!Khách )(.*?) phát biểu: “(.*?)”", text),
+        "speeches of guests": _all(r"Đồng chí (.*?) \(khách mời\) phát biểu: “(.*?)”", text),
     }
 
 

@@ -18,6 +18,15 @@ class Member:
 
 
 @dataclass
+class Guest:
+    name: str
+    kind: str  # an officer stays; a speaker is invited for one item
+    came: int
+    words: str
+    left: int = NEVER
+
+
+@dataclass
 class Absence:
     person: str
     cause: str  # late, disconnected, left or removed
@@ -61,6 +70,7 @@ class Story:
     items: list[tuple[int, str]] = field(default_factory=list)
     postponed: list[str] = field(default_factory=list)
     speeches: list[tuple[str, str]] = field(default_factory=list)
+    guests: list[Guest] = field(default_factory=list)
     roll: int = NEVER
     reading: int = NEVER
     approval: int = NEVER

@@ -8,6 +8,7 @@ from tests.stories.story import NEVER, Absence, Story, Vote
 
 Facts = dict[str, Any]
 SHORT_RECONNECT = 120
+GUEST_KINDS = {"speaker": "Báo cáo viên", "officer": "Cán bộ"}
 
 
 class Truth:
@@ -176,6 +177,9 @@ class Truth:
             "adopted": ", ".join(result[0] for result in results if result[-1]),
             "void": [(self.clock(v.start), self.vote_name(v)) for v in story.votes if v.void],
             "speeches": [(self.name(person), words) for person, words in story.speeches],
+            "guests": [(GUEST_KINDS[g.kind], g.name, self.clock(g.came)) for g in story.guests],
+            "guests left": [(g.name, self.clock(g.left)) for g in story.guests if g.left != NEVER],
+            "speeches of guests": [(guest.name, guest.words) for guest in story.guests],
             "speakers": len({person for person, _ in story.speeches}),
         }
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from tests.stories.story import NEVER, Absence, Act, Story, Vote
+from tests.stories.story import NEVER, Absence, Act, Guest, Story, Vote
 
 SECRETARY = "p03"
 CLOSE_WITHIN = 15 * 60
@@ -27,6 +27,9 @@ class Writer:
     def command(self, name: str, by: str = "", **body: Any) -> int:
         self.now = self.last_command = self.now + 1
         self.story.acts.append(Act(self.now, by or self.chair, name, body))
+        if name in ("finish-item", "open-vote", "recess"):
+            for speaker in (guest for guest in self.story.guests if guest.kind == "speaker"):
+                speaker.left = min(speaker.left, self.now)
         return self.now
 
     def open(self, people: list[str]) -> None:
@@ -103,6 +106,19 @@ class Writer:
     def note(self, person: str, words: str) -> None:
         self.command("note", SECRETARY, item=self.item, person=person, text=words)
         self.story.speeches.append((person, words))
+
+    def hear_guest(self, kind: str) -> None:
+        n = len(self.story.guests) + 1
+        guest, name, words = f"g{n}", f"Khách {n}", f"Xin góp ý lần {n}."
+        items = (self.item,) if kind == "speaker" else ()
+        self.command("invite-guest", guest=guest, called=name, kind=kind, items=items)
+        came = self.command("answer-guest", guest=guest, admitted=True)
+        self.story.guests.append(Guest(name, kind, came, words))
+        self.happen("guest-hand", guest=guest)
+        self.command("give-floor", person=guest)
+        self.wait(90)
+        self.command("note", SECRETARY, item=self.item, person=guest, text=words)
+        self.happen("guest-done", guest=guest)
 
     @property
     def motion(self) -> str:

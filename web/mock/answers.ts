@@ -227,6 +227,7 @@ const verdicts: Record<string, () => unknown> = {
 };
 
 const bySession: Record<string, (id: string) => unknown> = {
+  guests: () => ({ guests: [], items: [], mode: 'online', may_invite: true }),
   drafts: (session: string) =>
     session.includes('du-thao') ? draftsInSession() : preparedDrafts(session),
   'resolutions/m5/versions/1': () => ({ ...draft(), version: 1 }),

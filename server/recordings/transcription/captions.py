@@ -18,12 +18,13 @@ from server.http.sockets import wait_for_revocation
 from server.meeting.live.service import session_service
 from server.recordings.keys.session_keys import SessionKey, session_key
 from server.recordings.queries import transcripts
+from server.recordings.timeline import speaker
 from server.recordings.transcription import consent
 from server.recordings.transcription import health as transcription_health
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import CaptionLine, CaptionLines, MissedWords
 from server.recordings.transcription.protocol import HeardLines, Span
-from server.recordings.transcription.transcript import display_lines, speaker
+from server.recordings.transcription.transcript import display_lines
 from server.session.log.events import Readmitted
 from server.session.log.stages import ENDED
 from server.session.log.state import Attendance, Member, State

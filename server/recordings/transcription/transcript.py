@@ -9,7 +9,7 @@ from server.base.texts import say
 from server.base.times import epoch_ms
 from server.base.user_text import shorten
 from server.recordings.drops import late_reason
-from server.recordings.timeline import speaker as speaker
+from server.recordings.timeline import speaker
 from server.recordings.transcription.models import Likely, SpokenLine, Transcript, Utterance
 from server.recordings.transcription.names import Capitaliser, apply_name_corrections
 from server.recordings.transcription.protocol import Recognised, TrackText

@@ -23,7 +23,7 @@ from server.session.law.case import CommandContext
 from server.session.law.commands import LAWS, allowed_commands
 from server.session.law.leaderless import leaderless_timeout_events
 from server.session.law.refusal import Unlawful
-from server.session.log.events import SYSTEM, Convened, Event, GuestAsked
+from server.session.log.events import SYSTEM, Convened, Event, GuestAsked, GuestInvited
 from tests.support import callers
 from tests.support.meeting import AGENDA, START, Meeting, convened
 
@@ -122,6 +122,19 @@ class Scripted(Meeting):
     def knock(self, guest: str) -> None:
         request = GuestAsked(guest, "Cán bộ", "Đảng ủy xã Thử", "dispatch")
         self.append(guests.request_admission(self.state, request), SYSTEM)
+
+    def invite(self, guest: str, kind: str = "speaker", place: str = "remote", *items: str) -> None:
+        invitation = GuestInvited(guest, f"Khách {guest}", "Trạm y tế", kind, place, items)
+        self.append(guests.invite(self.state, invitation), "p01")
+
+    def uninvite(self, guest: str) -> None:
+        self.append(guests.uninvite(self.state, guest), "p01")
+
+    def let_in(self, guest: str) -> None:
+        self.play(f"knock {guest}, answer-guest {guest}")
+
+    def hand(self, guest: str) -> None:
+        self.append(guests.raise_hand(self.state, guest), guest)
 
     def depart(self, guest: str) -> None:
         self.append(guests.leave(self.state, guest), SYSTEM)

@@ -1,0 +1,135 @@
+"""A guest's link and media ticket, through the application, on both media engines."""
+
+import asyncio
+from contextlib import AsyncExitStack
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from livekit import api
+from livekit.protocol.rtc import SignalRequest, SignalResponse
+from websockets.asyncio.client import connect
+from websockets.exceptions import InvalidStatus
+
+from server.base.times import to_text
+from server.config import Config
+from server.meeting.live.guest_invitations import link_is_valid
+from server.ops.backup.queries import end_outstanding
+from server.session.log.events import Rescheduled
+from server.store.tables.meeting import GuestLinkRow
+from tests.recording.recorder_rig import KEY, SECRET, livekit_server, own_engine, running
+from tests.server.session.law.scripted import after
+from tests.support.live_session import SESSION, Person, heard, inhabited, recorder
+from tests.support.meeting import START
+from tests.support.settings import settings
+from tests.support.waiting import until
+
+
+def test_link_ends_after_twelve_hours_and_when_the_time_is_changed():
+    m, link = after("convened, invite g1"), GuestLinkRow("s1", "g1", "", 0)
+    assert link_is_valid(m.state, link, START + timedelta(hours=11, minutes=59))
+    assert not link_is_valid(m.state, link, START + timedelta(hours=12))
+    for days, valid in ((0, True), (1, False)):
+        moved = Rescheduled(to_text(START + timedelta(days)), "Trạm", "Mưa", m.state.authorisation)
+        m.append([moved], "p01")
+        assert link_is_valid(m.state, link, START) is valid
+    assert link_is_valid(m.state, replace(link, moves=1), START)
+
+
+class Visitor:
+    def __init__(self, chair: Person, invitation: dict[str, str]) -> None:
+        self.chair, self.origin = chair, f"http://{chair.address}"
+        self.id, self.key = invitation["guest"], invitation["link"].partition("#")[2]
+
+    async def screen(self, wish: str = "look") -> dict:
+        body, headers = {"key": self.key, "wish": wish}, {"Origin": self.origin}
+        answer = await self.chair.http.post(f"{self.origin}/api/guest", json=body, headers=headers)
+        return answer.raise_for_status().json()
+
+    def socket(self, ticket: str, base: str = "") -> connect:
+        base = base or f"ws://{self.chair.address}/api/guest"
+        url = f"{base}/rtc?protocol=15&publish=other&access_token={ticket}"
+        return connect(url, origin=self.origin, proxy=None)
+
+    async def is_refused(self, ticket: str, base: str = "") -> None:
+        with pytest.raises(InvalidStatus, match=r"HTTP 40[13]"):
+            await self.socket(ticket, base)
+
+    async def is_put_out_by(self, act) -> str:
+        """Joins, and checks that `act` has the engine remove the guest. Returns the old ticket."""
+        assert (await self.screen("ask"))["media"] is None
+        await self.chair.give("answer-guest", guest=self.id, admitted=True)
+        ticket = (await self.screen())["media"]["token"]
+        await self.is_refused(f"{ticket}0")
+        async with self.socket(ticket) as socket, asyncio.timeout(40):
+            me = SignalResponse.FromString(await socket.recv()).join.participant
+            assert (me.identity, me.permission.can_publish) == (ticket.split("~")[1], True)
+            await socket.send(SignalRequest(ping=1).SerializeToString())
+            told = []
+            while not (told and told[-1].pong):
+                told.append(SignalResponse.FromString(await socket.recv()))
+            await act()
+            told += [SignalResponse.FromString(frame) async for frame in socket]
+        assert not any(message.refresh_token for message in told)
+        assert (await self.screen())["media"] is None
+        await self.is_refused(ticket)
+        return ticket
+
+
+async def begin_first_item(people: list[Person], leaving: AsyncExitStack) -> None:
+    chair = people[0]
+    for person in people:
+        await heard(await leaving.enter_async_context(person.live()), "snapshot")
+
+    async def opened() -> bool:
+        return (await chair.post("commands/open", {"command_id": "open-0001"})).is_success
+
+    await until(opened, 40)
+    await chair.give("name-secretary", person="p03")
+    await chair.give("start-roll-call")
+    await chair.give("mark-all-in-room", people=["p01", "p02", "p03", "p04", "p05"])
+    await chair.give("finish-roll-call")
+    await chair.give("approve-agenda")
+    await chair.give("start-item", item="i1")
+
+
+@pytest.mark.interop
+@pytest.mark.parametrize("start", [own_engine, livekit_server])
+async def test_old_ticket_opens_nothing_once_the_guest_is_out(tmp_path, start):
+    async with AsyncExitStack() as leaving:
+        engine = leaving.enter_context(running(start(tmp_path)))
+        url = engine.url.replace("ws:", "http:")
+        media = {"LIVEKIT_API_KEY": KEY, "LIVEKIT_API_SECRET": SECRET, "LIVEKIT_INTERNAL_URL": url}
+        config = Config.load(settings(tmp_path, LIVEKIT_URL=engine.url, **media))
+        people, services = await leaving.enter_async_context(inhabited(config))
+        rooms = (await leaving.enter_async_context(api.LiveKitAPI(url, KEY, SECRET))).room
+        leaving.enter_context(recorder(services))
+        chair = people["p01"]
+
+        async def invite(name: str) -> Visitor:
+            body = {"name": name, "organisation": "Trạm y tế", "kind": "speaker", "place": "remote"}
+            return Visitor(chair, (await chair.post("guests", body)).raise_for_status().json())
+
+        async def empty() -> bool:
+            listed = await rooms.list_participants(api.ListParticipantsRequest(room=SESSION))
+            return not listed.participants
+
+        first, second, third = [await invite(name) for name in ("An", "Bình", "Châu")]
+        assert (await first.screen("ask"))["stage"] == "early"
+        await begin_first_item([chair, people["p03"]], leaving)
+        assert (await first.screen("preview"))["stage"] == "out"
+        old = await first.is_put_out_by(lambda: chair.give("recess"))
+        await first.is_refused(old, engine.url)
+        await chair.give("resume")
+
+        async def renew() -> None:
+            await first.is_refused(old)  # although admitted again
+            (await chair.post(f"guests/{first.id}/link", {})).raise_for_status()
+
+        await first.is_put_out_by(renew)
+        path = f"{second.origin}/api/sessions/{SESSION}/guests/{second.id}"
+        await second.is_put_out_by(lambda: chair.http.delete(path, headers=chair.headers))
+        assert [(await one.screen())["stage"] for one in (first, second)] == ["unknown", "expired"]
+        now = datetime.now(UTC)
+        await third.is_put_out_by(lambda: services.database.write(end_outstanding, now))
+        await until(empty, 20)
