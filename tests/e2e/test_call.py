@@ -13,6 +13,7 @@ from sqlalchemy import select
 from server.demo.headless import HeadlessMember
 from server.demo.run import make_plans
 from server.store.database import Database
+from server.store.tables.recordings import handed_file
 from tests.e2e.chairing import MEMBERS, joined
 from tests.e2e.meeting import CALM, CHAIR, SECRETARY
 from tests.e2e.playback import seek
@@ -53,6 +54,8 @@ NOTE_SENDERS = """{
     return added;
   };
 }"""
+FRAME_RATE = """async () => [...(await senders[0].getStats()).values()]
+  .find(row => row.type === 'outbound-rtp').framesPerSecond"""
 SENT = "senders.filter(s => s.track?.readyState === 'live').map(s => s.track.kind).join()"
 
 
@@ -73,6 +76,9 @@ async def test_shared_tab_is_heard_live_and_at_the_committee_but_is_no_speech(st
 
         chair = await at_preview(stack, browser, CHAIR, f"/phien/{session}/chu-tri")
         await chair.look("call-preview")
+        await expect(chair.button("Để tắt")).to_be_in_viewport(ratio=1)
+        await chair.press("Chọn máy ảnh, micrô, loa")
+        await chair.press("Xong")
         await chair.press("Bật hình và tiếng")
         await drive.start_roll_call(leader, person)
         await drive.everyone(members, "check_in")
@@ -92,6 +98,7 @@ async def test_shared_tab_is_heard_live_and_at_the_committee_but_is_no_speech(st
         await drive.give(leader, "give-floor", person=person)
         await sharer.sees("Micrô của đồng chí chưa có tiếng")  # although the clip is loud
         await chair.sees("Micrô của người được mời chưa có tiếng")
+        print(f"frames sent a second: {await sharer.page.evaluate(FRAME_RATE)}")
         await chair.picture("call-silent-speaker")
         await drive.give(members[0], "leave-floor")
         await expect(chair.page.get_by_text("Micrô của người được mời")).to_have_count(0)
@@ -175,13 +182,14 @@ async def officer_hears_the_clip(officer: Screen, person: str) -> None:
     async with page.expect_response(lambda r: r.ok and bool(described.search(r.url))) as answer:
         await officer.press("Xét báo cáo của chi bộ")
     recording = await (await answer.value).json()
+    await officer.press("Dừng")
     own = [track for track in recording["tracks"] if track["person"] == person]
     assert {track["source"] for track in own} == {"screen_share", "screen_share_audio"}
     assert not [m for m in recording["marks"] if (m["kind"], m["person"]) == ("speech", person)]
     await asyncio.to_thread(officer.stack.wait, lambda: are_kept(officer.stack, own), 120)
-    await officer.button("Dừng").wait_for()
     sounds = [track for track in own if track["kind"] == "audio"]
     await seek(officer, min(track["segments"][0]["start_ms"] for track in sounds) + 2000)
+    await officer.press("Phát")
     await hears_tone(officer)
     await page.wait_for_function(
         "() => [...document.querySelectorAll('.main video')].some(video => video.videoWidth)"
@@ -193,7 +201,7 @@ def are_kept(stack: Stack, tracks: list[dict[str, Any]]) -> bool:
     database = Database(make_plans(stack.data, stack.env, None)[1].config.database_url)
     try:
         with database.engine.begin() as conn:
-            kept = [row.name for row in conn.execute(select(received_file)) if row.kept_at]
+            kept = [row.name for row in conn.execute(select(handed_file)) if row.kept_at]
     finally:
         database.close()
     return all(

@@ -11,8 +11,7 @@
   import BlurSwitch from './blur/BlurSwitch.svelte';
   import { blur } from './blur/choice.svelte';
   import { DeviceCheck } from './check.svelte';
-  import { devices } from './devices.svelte';
-  import DeviceSelects from './DeviceSelects.svelte';
+  import DeviceChoice from './DeviceChoice.svelte';
   import SoundCheck from './SoundCheck.svelte';
 
   let { name, check = new DeviceCheck() }: { name: string; check?: DeviceCheck } = $props();
@@ -22,7 +21,6 @@
     void check.start();
     return () => check.stop();
   });
-  $effect(() => devices.watch());
   $effect(() => blur.watch(check.preview));
 </script>
 
@@ -46,14 +44,14 @@
 <SoundCheck track={check.microphone} />
 {#if check.camera}<BlurSwitch />{/if}
 <BlurFailure />
-<DeviceSelects onchoose={check.choose} />
+<DeviceChoice onchoose={check.choose} microphone={check.microphone} opening />
 
 <style>
   .picture {
     display: grid;
     flex: none;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    width: min(100%, 20rem);
+    width: min(100%, 20rem, 40vh);
     aspect-ratio: 16 / 9;
     margin-inline: auto;
   }

@@ -2,7 +2,7 @@
 import { texts } from '$lib/i18n';
 
 export const t = texts({
-  title: 'Chưa ai thấy, nghe đồng chí',
+  title: 'Xem trước hình và tiếng',
   both: 'Bật hình và tiếng',
   camera: 'Bật hình',
   neither: 'Để tắt',
