@@ -23,7 +23,7 @@ ONE_ROOM = "in_room"  # the mode of a session without remote members
 REGULAR = frozenset({"monthly", "monthly_thematic"})
 THEMATIC = frozenset({"thematic", "monthly_thematic"})
 PARTIAL = frozenset({"committee", "group"})  # only some of the cell are summoned
-MONTHLY = REGULAR | {"group"}  # the month's session, which has a least length and a score
+MONTHLY = REGULAR | {"group"}  # these have a least length and a score
 
 _REHEARSED: dict[str, RuleValue] = {
     "recording.required": False,

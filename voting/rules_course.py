@@ -37,6 +37,11 @@ _KINDS = (
         "Tỷ lệ đảng viên của tổ phải dự buổi họp tổ đảng, ngoài mức quá nửa.",
     ),
     _cautious(
+        "kind.group.votes_added",
+        False,
+        "Có cộng phiếu của các tổ đảng trong một đợt sinh hoạt, khi cùng một văn bản, không?",
+    ),
+    _cautious(
         "kind.part_min_members",
         2,
         "Số đảng viên chính thức ít nhất của buổi họp chi ủy hoặc tổ đảng.",

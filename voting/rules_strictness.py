@@ -39,6 +39,7 @@ _LESS = (
     "eligibility.student_break_months",
     *("factor.fresh_minutes", "factor.passkey_alone", "factor.step_up_minutes"),
     "hybrid.paper_contents",
+    "kind.group.votes_added",
     "online.secret_ballot_allowed",
     "opening.early_minutes",
     *("reading.grant_days", "reading.many_dossiers"),

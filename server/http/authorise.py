@@ -21,6 +21,7 @@ from server.store.caller import Principal
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation.routing import recording_reader
+from server.store.meeting.convening import session_by_id
 from server.store.meeting.rehearsals import is_rehearsal
 
 Path = dict[str, str]
@@ -144,6 +145,16 @@ async def session_leader(
     if standing.shut_out:
         raise Forbidden(standing.shut_out)
     return replace(principal, member_id=standing.member_id, cell_id=standing.cell_id)
+
+
+async def group_head(
+    core: CoreServices, path: Path, principal: Principal, now: datetime
+) -> Principal:
+    principal = await participant(core, path, principal, now)
+    session = await core.database.read(session_by_id, path["session_id"])
+    if session and session.round and session.chair_id == principal.member_id:
+        return principal
+    return await session_leader(core, path, principal, now)
 
 
 async def leader_of_member(
@@ -409,6 +420,7 @@ CHECKS: dict[Who, Check] = {
     Who.COUNTING_BOARD: counting_board,
     Who.SIGNER: signer,
     Who.SESSION_LEADER: session_leader,
+    Who.GROUP_HEAD: group_head,
     Who.LEADER_OF_MEMBER: leader_of_member,
     Who.SECRETARY_OF_MEMBER: leader_of_member,
     Who.KEEPER_OF_MEMBER: keeper_of_member,

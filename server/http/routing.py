@@ -25,6 +25,7 @@ class Who(Enum):
     # signature, which the handler finds in the session's log.
     SIGNER = "signer"
     SESSION_LEADER = "session_leader"  # secretary or deputy of the cell that holds {session_id}
+    GROUP_HEAD = "group_head"  # such a leader, or the head whose group meets in it for a round
     LEADER_OF_MEMBER = "leader_of_member"  # secretary or deputy of {member_id}'s cell
     KEEPER_OF_MEMBER = "keeper_of_member"  # leader of {member_id}'s cell, or an administrator
     SECRETARY_OF_MEMBER = "secretary_of_member"  # that leader, subject to `account_control`

@@ -61,7 +61,10 @@ def _drafts(state: State) -> Iterator[Passage]:
     """Yields search passages for adopted resolution texts and proposed amendments."""
     for adopted in adopted_texts(state):
         at = state.motions[adopted.motion].opened_at or state.time
-        yield from (Passage("resolution", part.text, at) for part in adopted.text.parts)
+        yield from (
+            Passage("motion" if state.convened.round else "resolution", part.text, at)
+            for part in adopted.text.parts
+        )
     for draft in state.drafts.values():
         for change in draft.amendments:
             if change.new is not None:

@@ -359,6 +359,7 @@ class CellTile(Model):
     signatures: Literal["", "missing", "unchecked", "broken"] = ""  # missing: past the deadline
     overdue: bool = False  # the start time has passed, and the session has not begun
     has_reported: bool = False  # on some session of this month, whatever the tile shows
+    groups_awaited: bool | None = None  # this month, only some of its party groups have reported
     contact: str = ""  # whom to phone about it, as this committee wrote it down
     phone: str = ""
     followed: bool = True  # by this officer; of others' cells only the status is shown

@@ -33,12 +33,17 @@ def validate_month(month: str | None, starts_at: datetime) -> str:
     return month or month_of(starts_at)
 
 
-def validate_session(body: SessionBody) -> dict[str, Any]:
-    title, place = validate_title(body.title), one_line(body.place)
-    if not 2 <= len(place) <= 200:
+def validate_place_and_start(text: str, starts_at: datetime) -> str:
+    """Returns the place as one line. Raises BadInput."""
+    if not 2 <= len(place := one_line(text)) <= 200:
         raise BadInput("bad_place")
-    if body.starts_at.tzinfo is None or body.starts_at.year not in YEARS:
+    if starts_at.tzinfo is None or starts_at.year not in YEARS:
         raise BadInput("bad_start")
+    return place
+
+
+def validate_session(body: SessionBody) -> dict[str, Any]:
+    title, place = validate_title(body.title), validate_place_and_start(body.place, body.starts_at)
     return {
         "title": title,
         "starts_at": body.starts_at,
@@ -94,7 +99,8 @@ def validate_items(
         }
         if bars := item_bars(decision, contents, draft.mode, rules):
             raise Conflict("item_barred", number=number, why=bars[0])
-        if body.kind == "vote" and not may_decide(draft.kind, body.decision, rules):
+        for_round = draft.kind == "group" and not draft.participants and decision == "resolution"
+        if body.kind == "vote" and not (for_round or may_decide(draft.kind, decision, rules)):
             raise Conflict("item_for_the_cell", number=number)
         items.append(item)
     return items

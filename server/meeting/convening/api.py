@@ -1,6 +1,7 @@
 """HTTP handlers for drafting and convening sessions, and for their attachments."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -10,13 +11,20 @@ from starlette.responses import Response
 from server.accounts.messages.queue import enqueue_notifications
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
+from server.base.months import fitting_month, month_vi
+from server.base.texts import say
 from server.federation.protocol.models import ScheduleBody
 from server.http.authorise import leads
 from server.http.call import Call
-from server.meeting.convening import attachments, models
-from server.meeting.convening.agenda import validate_items, validate_session
+from server.meeting.convening import attachments, models, round_drafts, round_papers
+from server.meeting.convening.agenda import (
+    validate_items,
+    validate_place_and_start,
+    validate_session,
+)
+from server.meeting.convening.changes import move_session
 from server.meeting.convening.kinds import validate_participants
-from server.meeting.convening.notifications import queue_schedule
+from server.meeting.convening.notifications import notify_head, queue_schedule
 from server.meeting.convening.planned_roles import drop_lapsed_chair, require_fit_choices
 from server.meeting.convening.preparation import (
     Preparation,
@@ -30,15 +38,16 @@ from server.meeting.convening.preparation import (
 from server.meeting.convening.replies import record_reply
 from server.meeting.convening.resolution.agenda_tie import follow_agenda
 from server.meeting.convening.resolution.circulation import drop_circulated_rows, first_versions
+from server.meeting.convening.resolution.views import find_session
 from server.meeting.convening.views import (
-    attachment_views,
     latest_signed_resolution,
     require_session_revision,
     session_detail,
     session_list_item,
 )
+from server.meeting.rounds.groups import round_sessions
 from server.session.log.events import CONVENER
-from server.session.log.stages import GATHERING, RUNNING
+from server.session.log.stages import BROKEN_OFF, GATHERING, RUNNING
 from server.session.log.state import State
 from server.session.view.agenda_models import Document
 from server.store.accounts import permissions
@@ -98,6 +107,8 @@ async def change_session(call: Call[models.SessionBody]) -> models.SessionDetail
         attachments.require_draft(store.lock_session(conn, session_id))
         require_session_revision(conn, session_id, body.revision)
         before, known = store.session_by_id(conn, session_id), store.agenda(conn, session_id)
+        if before and before.round:
+            raise Conflict("round_fixed")
         rules = rules_of_session(conn, session_id, day)
         items = validate_items(body, known, rules, call.services.new_id)
         attachments.require_none_secret(conn, session_id, items)
@@ -123,6 +134,8 @@ async def delete_draft(call: Call) -> Done:
             raise NotFound()
         if session.stage != "draft" or session.head_seq > 0:
             raise Conflict("already_convened").with_message("convened_not_deleted")
+        if session.round:
+            raise Conflict("round_fixed")
         documents = store.documents(conn, session_id, None)
         store.delete_draft(conn, session_id)
         call.actor.audit(conn, "session.delete", session.title)
@@ -144,11 +157,16 @@ async def show_session(call: Call) -> models.SessionDetail:
 
 async def upload_document(call: Call) -> Document:
     assert isinstance(call.request, Request)
+    session_id, read = call.path["session_id"], call.services.database.read
     async with attachments.parse_upload(call.request) as upload:
+        replaced = await read(store.document_by_id, session_id, upload.replaces or "")
         document_id = await attachments.store_attachment(call, upload)
-    session_id, member_id = call.path["session_id"], call.principal.member_id
-    rows = await call.services.database.read(store.documents, session_id, member_id)
-    return next(shown for shown in attachment_views(rows) if shown.id == document_id)
+    rows = await read(store.documents, session_id, call.principal.member_id)
+    added = next(row for row in rows if row.id == document_id)
+    if replaced:
+        await round_papers.withdraw_from_other_groups(call, replaced, upload.reason)
+    await round_papers.add_to_other_groups(call, added)
+    return Document.from_row(added)
 
 
 async def delete_document(call: Call) -> Done:
@@ -178,6 +196,37 @@ async def mark_read(call: Call[models.ReadBody]) -> Done:
 
 async def convene(call: Call) -> models.SessionDetail:
     """Summons the members, starts the log and notifies the upper committee. Safe to retry."""
+    session_id, read = call.path["session_id"], call.services.database.read
+    if (await read(find_session, session_id)).is_round_draft:
+        await round_drafts.divide_draft(call)
+    of_round = await read(round_sessions, await read(find_session, session_id))
+    for each in [row.id for _, row in of_round if row.convened_at is None] or [session_id]:
+        await _convene(replace(call, path={"session_id": each}))
+    return await _detail(call, session_id)
+
+
+async def choose_group_time(call: Call[models.GroupTimeBody]) -> models.SessionDetail:
+    """Moves a party group's session in a round, or convenes it again if it was broken off."""
+    body, database = call.body, call.services.database
+    session = await database.read(find_session, session_id := call.path["session_id"])
+    place = validate_place_and_start(body.place, body.starts_at)
+    if not session.round:
+        raise Conflict("round_none")
+    if not fitting_month(session.month, body.starts_at):
+        raise BadInput("round_month", month=month_vi(session.month))
+    if session.stage in BROKEN_OFF:
+        session_id = await round_drafts.draft_again(call, session, body.starts_at, place)
+    elif session.stage == "draft":
+        moved = replace(session, starts_at=body.starts_at, place=place)
+        await database.write(round_drafts.move_draft, call, moved)
+    else:
+        move = models.RescheduleBody.from_row(body, reason=say("round.time_chosen"))
+        return await move_session(call, move)
+    await _convene(replace(call, path={"session_id": session_id}))
+    return await _detail(call, session_id)
+
+
+async def _convene(call: Call) -> None:
     services, session_id = call.services, call.path["session_id"]
     prepared = await services.database.write(_begin_convening, call)
     if prepared is not None:
@@ -199,7 +248,6 @@ async def convene(call: Call) -> models.SessionDetail:
                 await services.database.write(store.delete_summonses, session_id)
             raise
     await services.database.write(_finish_convening, call)
-    return await _detail(call, session_id)
 
 
 async def reply(call: Call[models.ReplyBody]) -> Done:
@@ -267,4 +315,6 @@ def _finish_convening(conn: Connection, call: Call) -> None:
     )
     queue_schedule(conn, call.actor, message)
     enqueue_notifications(conn, call.actor, session_id, session.starts_at, "summons")
+    if session.round:
+        notify_head(conn, call.actor, session)
     call.actor.audit(conn, "session.convene", session.title)

@@ -11,14 +11,14 @@ from server.accounts.messages.queries import messages
 from server.accounts.messages.queue import News, enqueue_notifications
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done, Model
-from server.base.months import fitting_month, month_of
+from server.base.months import fitting_month, month_of, month_vi
 from server.base.revisions import require_revision
 from server.base.texts import say
 from server.base.times import clock_vi, date_vi, to_text
 from server.base.user_text import one_line
 from server.http.call import Call
-from server.meeting.convening import amendments, attachments
-from server.meeting.convening.agenda import YEARS, validate_month, validate_title
+from server.meeting.convening import amendments, attachments, round_papers
+from server.meeting.convening.agenda import validate_month, validate_place_and_start, validate_title
 from server.meeting.convening.models import ReasonBody, RescheduleBody, SessionDetail
 from server.meeting.convening.notifications import (
     SessionNotice,
@@ -52,11 +52,12 @@ from voting.electorate import barred_from_attending
 
 async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
     """Changes a session's time or place. Members reply again only if the time changes."""
-    body, place, reason = call.body, one_line(call.body.place), validate_reason(call.body.reason)
-    if not 2 <= len(place) <= 200:
-        raise BadInput("bad_place")
-    if body.starts_at.tzinfo is None or body.starts_at.year not in YEARS:
-        raise BadInput("bad_start")
+    return await move_session(call, call.body)
+
+
+async def move_session(call: Call, body: RescheduleBody) -> SessionDetail:
+    reason = validate_reason(body.reason)
+    place = validate_place_and_start(body.place, body.starts_at)
     session_id = call.path["session_id"]
     before = await _state(call)
     await call.services.database.write(require_session_revision, session_id, body.revision)
@@ -64,6 +65,8 @@ async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
     implied = before.convened.month or month_of(body.starts_at)
     wanted = fitting_month(implied, body.starts_at) if body.month is None else body.month
     month = validate_month(wanted, body.starts_at)
+    if before.convened.round and month != implied:
+        raise BadInput("round_month", month=month_vi(implied))
     title = None if body.title is None else validate_title(body.title)
     roster = await call.services.database.read(_preparation_at, session_id, body.starts_at, month)
     prepared = with_noted_standings(roster, before)
@@ -178,22 +181,12 @@ async def cancel(call: Call[ReasonBody]) -> SessionDetail:
 
 async def withdraw_document(call: Call[ReasonBody]) -> SessionDetail:
     """Destroys a mistaken attachment; its name, hash and the reason stay in the log."""
-    session_id, document_id = call.path["session_id"], call.path["document_id"]
     reason = validate_reason(call.body.reason)
     document = await attachments.find_attachment(call)
-
-    def beside(conn: Connection, state: State) -> None:
-        store.delete_document(conn, document_id)
-        words = {"title": state.convened.title, "name": document.name, "reason": reason}
-        notice = SessionNotice("document_withdrawn", words)
-        notify_summoned(conn, call.actor, session_id, notice)
-        call.actor.audit(conn, "document.withdraw", document.name)
-
-    detail = await _change(
-        call, lambda state, actor: law.withdraw_document(state, actor, document_id, reason), beside
-    )
-    await attachments.delete_blobs(call.services, document_id)
-    return detail
+    await _state(call)
+    state = await round_papers.withdraw(call, document, reason)
+    await round_papers.withdraw_from_other_groups(call, document, reason)
+    return await session_detail(call, state.session, state)
 
 
 def validate_reason(text: str) -> str:

@@ -109,6 +109,8 @@ def _load_called_off(
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
+    if session.round:
+        raise Conflict("round_fixed")
     if session.stage != "adjourned" and (session.stage != "abandoned" or session.opened_at):
         raise Conflict("not_called_off")
     documents = store.documents(conn, session_id, None)

@@ -35,7 +35,7 @@ def participating_members(
 
     Secretary and deputy belong to the cell's committee without being named.
     """
-    if session.kind not in PARTIAL:
+    if session.kind not in PARTIAL or session.is_round_draft:
         return list(members)
     leading = {
         grant.account_id

@@ -36,7 +36,7 @@ class SessionBody(Edit):
     mode: SessionMode
     items: list[AgendaItemBody]
     kind: SessionKind = "monthly"
-    # Member ids of a committee or a group; the first of a group presides.
+    # Member ids of a committee or a group; the first of a group presides. No ids: every group.
     participants: list[str] = Field(default_factory=list, max_length=1000)
     month: str | None = None  # that it is for, such as 2026-12; None: that of `starts_at`
     # Member ids. An omitted one stays as it is.
@@ -87,6 +87,13 @@ class RescheduleBody(Edit):
     reason: str
     month: str | None = None  # None: it stays, unless the new day is more than a month from it
     title: str | None = None
+
+
+class GroupTimeBody(Edit):
+    """When and where a party group meets in a round."""
+
+    starts_at: datetime
+    place: str
 
 
 class CopyBody(Model):
@@ -180,6 +187,7 @@ class SessionDetail(Model):
     mode: SessionMode
     kind: SessionKind = "monthly"
     participants: list[str] = Field(default_factory=list)
+    in_round: bool | None = None  # a group's session in a round of party groups
     # The planned roles, without anybody who can no longer fill one. Empty once it has ended.
     chair_id: str | None = None  # None: by office
     chair_name: str = ""

@@ -14,11 +14,12 @@ from server.federation.protocol.models import ScheduleBody
 from server.meeting.convening.queries.summonses import REPLY_NOTICES
 from server.session.log.stages import ENDED, Stage
 from server.session.log.state import State
-from server.store.accounts import accounts
+from server.store.accounts import accounts, people
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation import outbox, routing
 from server.store.meeting import convening as store
+from server.store.tables.meeting import CellSession
 
 # Each says when or whether a session is held; it supersedes the earlier notices.
 SCHEDULE_NOTICE_CODES = (
@@ -73,6 +74,15 @@ def notify_summoned(conn: Connection, actor: Actor, session_id: str, notice: Ses
         ],
         push=notice.code not in _ALSO_IN_MESSAGES,
     )
+
+
+def notify_head(conn: Connection, actor: Actor, session: CellSession) -> None:
+    """Tells the head of a party group that they chair its session and may choose its time."""
+    head = people.member_by_id(conn, session.chair_id or "")
+    if head and head.account_id not in (None, actor.account_id):
+        row = {"id": actor.new_id(), "account_id": head.account_id, "created_at": actor.now}
+        params = {"title": session.title, "session": session.id}
+        accounts.notify(conn, [{**row, "code": "round_head", "params": params}], push=False)
 
 
 def notify_session_ending(conn: Connection, actor: Actor, state: State) -> None:

@@ -54,10 +54,11 @@ def require_fit_choices(
 
 
 def drop_lapsed_chair(conn: Connection, state: State) -> None:
-    """Forgets the chosen chair once the summons names another."""
+    """Forgets the chosen chair once the summons names another. A round's session keeps that one."""
     session = store.session_by_id(conn, state.session)
     if session and session.chair_id and state.person_of(session.chair_id) != state.convened.chair:
-        store.change_session(conn, session.id, {"chair_id": None})
+        head = state.members[state.convened.chair].line.member_id
+        store.change_session(conn, session.id, {"chair_id": head if session.round else None})
 
 
 def role_fields(

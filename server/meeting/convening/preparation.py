@@ -5,8 +5,8 @@ still prevents it.
 """
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
-from datetime import date, datetime
+from dataclasses import asdict, dataclass, replace
+from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 from server.accounts.people.roster import (
@@ -20,6 +20,7 @@ from server.base.errors import Conflict
 from server.base.keys import Keyring
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi, to_text
+from server.base.user_text import shorten
 from server.meeting.convening.admission import (
     SEARCH_RANGE,
     CapacitySlot,
@@ -34,9 +35,18 @@ from server.meeting.convening.kinds import (
 )
 from server.meeting.convening.queries import drafts
 from server.meeting.followup.open_tasks import answers_for, tasks_for
+from server.meeting.rounds.groups import (
+    current_groups,
+    division_obstacles,
+    has_other_round,
+    shared_text,
+    stored_line,
+    with_current_group,
+)
 from server.session.law.convened import needs_late_reason
 from server.session.law.kinds import content_bars, kind_bars
 from server.session.log import events
+from server.session.log.events_convened import RoundLine
 from server.session.log.resolution import ResolutionText
 from server.session.log.rosters import COUNTED_FIELDS, compare_rosters
 from server.session.log.state import State
@@ -175,6 +185,7 @@ def load_preparation(
 ) -> Preparation:
     """Loads the data needed to convene a session; a preview may pass its own `roster`."""
     members, roles = roster or current_roster(conn, session.cell_id)
+    session = with_current_group(conn, session, members)
     day = vietnamese_day(session.starts_at)
     return Preparation(
         session=session,
@@ -204,7 +215,9 @@ def convening_obstacles(
     `at_once` is how many sessions the installation carries at the same time; 0: any number.
     """
     session = prepared.session
-    obstacles: list[str] = []
+    if session.is_round_draft:
+        return _round_obstacles(conn, prepared, now, at_once)
+    obstacles = [say("round.second")] if has_other_round(conn, session) else []
     if session.starts_at <= now:
         obstacles.append(say("convening.time_past"))
     obstacles += capacity_obstacles(conn, prepared, now, at_once)
@@ -223,6 +236,67 @@ def convening_obstacles(
             say("convening.draft_task_person", number=n) for n in stray_tasks(text, summoned)
         ]
     return obstacles
+
+
+def group_preparations(conn: Connection, prepared: Preparation, at_once: int) -> list[Preparation]:
+    """Returns the session that each party group gets from a round's draft; [] for other drafts.
+
+    A group for which the installation has no capacity is summoned for the next free day.
+    """
+    draft, minutes = prepared.session, sum(item.minutes for item in prepared.items)
+    if not draft.is_round_draft:
+        return []
+    roster = current_roster(conn, draft.cell_id)
+    groups = current_groups(conn, draft.cell_id, roster.members)
+    texts = {item: shared_text(text, roster.members) for item, text in prepared.drafts.items()}
+    near = store.sessions_near(conn, draft.starts_at, timedelta(days=31), draft.id)
+    booked, starts_at, result = (
+        [CapacitySlot.for_session(*row) for row in near],
+        draft.starts_at,
+        [],
+    )
+    for group in groups:
+        while at_once and not (
+            prepared.one_room or has_capacity(booked, starts_at, minutes, at_once)
+        ):
+            starts_at += timedelta(days=1)
+        booked.append(CapacitySlot.for_session(starts_at, minutes))
+        session = replace(
+            draft,
+            title=say(
+                "round.title", title=shorten(draft.title, 150), group=shorten(group.name, 45)
+            ),
+            starts_at=starts_at,
+            for_month=draft.month,
+            participants=list(group.members),
+            chair_id=group.members[0],
+            round=asdict(RoundLine(draft.id, group.id, groups)),
+        )
+        result.append(replace(load_preparation(conn, session, roster), drafts=texts))
+    return result
+
+
+def _round_obstacles(
+    conn: Connection, prepared: Preparation, now: datetime, at_once: int
+) -> list[str]:
+    """Lists the obstacles of all groups. One that only some have names the group."""
+    groups = current_groups(conn, prepared.session.cell_id, prepared.members)
+    if undivided := list(division_obstacles(groups, prepared.members)):
+        return [
+            *group_rule_violations(prepared.cell_members, prepared.group_months, prepared.rules),
+            *undivided,
+        ]
+    each = [
+        convening_obstacles(conn, own, now, at_once)
+        for own in group_preparations(conn, prepared, at_once)
+    ]
+    common = [why for why in each[0] if all(why in own for own in each)]
+    return common + [
+        say("round.of_group", group=group.name, why=why)
+        for group, own in zip(groups, each, strict=True)
+        for why in own
+        if why not in common
+    ]
 
 
 def stray_tasks(text: ResolutionText, member_ids: Collection[str]) -> list[int]:
@@ -337,6 +411,7 @@ def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> eve
         answers=prepared.answers,
         kind=session.kind,
         month=session.month,
+        round=stored_line(session.round),
         minute_taker_id=prepared.minute_taker_id,
         cell_members=prepared.cell_members,
     )

@@ -38,6 +38,7 @@ ROUTES = [
     Route("POST", "/api/sessions/{session_id}/convene", Who.SESSION_LEADER, api.convene),
     Route("POST", "/api/sessions/{session_id}/resend", Who.SESSION_LEADER, changes.resend),
     Route("POST", "/api/sessions/{session_id}/reschedule", Who.SESSION_LEADER, changes.reschedule),
+    Route("POST", "/api/sessions/{session_id}/round/time", Who.GROUP_HEAD, api.choose_group_time, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/amend", Who.SESSION_LEADER, changes.amend),
     Route("POST", "/api/sessions/{session_id}/cancel", Who.SESSION_LEADER, changes.cancel),
     Route("POST", "/api/sessions/{session_id}/copy", Who.SESSION_LEADER, copying.copy_session, rate=HEAVY_RATE),

@@ -11,7 +11,7 @@ from server.base.errors import NotFound
 from server.base.months import month_vi
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
-from server.base.times import date_vi
+from server.base.times import date_vi, hour_vi
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.http.authorise import leads
@@ -24,6 +24,7 @@ from server.meeting.convening.planned_roles import lapsed_choices, role_fields
 from server.meeting.convening.preparation import (
     Preparation,
     convening_obstacles,
+    group_preparations,
     load_preparation,
     members_changed_since,
     with_open_work,
@@ -84,6 +85,7 @@ def _detail(
         {
             **{name: getattr(session, name) for name in (*own, "stage", "kind", "participants")},
             "month": session.month,
+            "in_round": bool(session.round),
             "meets_at": session.meets_at,
             **role_fields(session, agenda, prepared or state, viewer.member_id),
             "revision": session_revision(session, agenda),
@@ -170,6 +172,11 @@ def _readiness(
         "obstacles": convening_obstacles(conn, prepared, now, at_once),
         "warnings": [
             *_schedule_warnings(conn, prepared, now),
+            *(
+                say("round.later", title=group.session.title, when=hour_vi(group.session.starts_at))
+                for group in group_preparations(conn, prepared, at_once)
+                if group.session.starts_at != prepared.session.starts_at
+            ),
             *size_warnings(prepared),
             *lapsed_choices(prepared).values(),
         ],
@@ -193,7 +200,7 @@ def session_list_item(
     return models.SessionListed.from_row(
         row,
         cancelled=_cancelled(row),
-        i_chair=chairs and row.kind != "group",
+        i_chair=chairs and (row.kind != "group" or bool(row.round)),
         report_received_at=json.loads(receipt)["received_at"] if receipt else None,
         report_returned=json.loads(answer)["state"] == "returned" if answer else False,
     )

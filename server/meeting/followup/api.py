@@ -84,7 +84,15 @@ def _since(call: Call) -> datetime:
 def _calendar_session(row: CalendarEntry) -> CalendarSession:
     stored_roll = (row.figures or {}).get("roll")
     roll = Roll.model_validate(stored_roll) if stored_roll else None
-    kind = roll.kind if roll else row.kind
+    kind, part = (roll.kind, roll.round) if roll else (row.kind, row.part)
     return CalendarSession(
-        row.title, kind, row.meets_at, row.stage, row.received, roll, row.session_id, row.for_month
+        row.title,
+        kind,
+        row.meets_at,
+        row.stage,
+        row.received,
+        roll,
+        row.session_id,
+        row.for_month,
+        part,
     )

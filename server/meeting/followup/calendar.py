@@ -16,6 +16,7 @@ from server.base.times import VIETNAM, stamp_vi
 from server.meeting.followup.days_off import day_off
 from server.meeting.followup.models import Duty, Topic, Urgency
 from server.meeting.followup.session_summary import Roll
+from server.meeting.rounds.month import RoundPart, sessions_meeting_month
 from server.session.log.stages import BROKEN_OFF, ENDED
 from voting.kinds import MONTHLY, REGULAR, THEMATIC
 from voting.ruleset import RuleSet
@@ -35,6 +36,7 @@ class CalendarSession:
     roll: Roll | None  # once it has ended and its log was read
     id: str | None = None
     for_month: str | None = None
+    part: RoundPart | None = None
 
     @property
     def month(self) -> int:
@@ -106,7 +108,7 @@ def _monthly(
         off = day_off(due, rules)
         params = {"month": f"{due:%m/%Y}", "usual": usual, "last": last, "off": off}
         within = [row for row in held if row.month == month]
-        session = next((row for row in within if row.kind in MONTHLY), None)
+        session = _month_session(within)
         begun = [row for row in broken_off if row.month == month and row.kind in MONTHLY]
         late = over or (month == month_number(today) and today.day > last)
         if session is not None:
@@ -118,6 +120,8 @@ def _monthly(
             elif not over:
                 key = "usual_day" if session.day == due else "moved" if off else "other_day"
                 yield _duty("month", "met" if done else "due", key, session, **params, what=what)
+        elif unfinished := _round_duty([*within, *begun], late, f"{due:%m/%Y}"):
+            yield unfinished
         elif unknown := next((row for row in within if not row.kind), None):
             yield _duty("month", "due", "unreported", **params, day=f"{unknown.day:%d/%m}")
         elif begun:
@@ -125,10 +129,36 @@ def _monthly(
             yield _duty(
                 "month", "missed" if late else "due", "broken_off", begun[-1], **params, day=day
             )
+        elif lone := next((row for row in within if row.kind == "group"), None):
+            day = f"{lone.day:%d/%m}"
+            yield _duty("month", "missed" if late else "due", "lone_group", lone, **params, day=day)
         elif late:
             yield _duty("month", "missed", "not_held", **params)
         else:
             yield _duty("month", "due", "day_off" if off else "ahead", **params)
+
+
+def _month_session(within: Sequence[CalendarSession]) -> CalendarSession | None:
+    """Returns the session with which the month was met, or else its convened regular one."""
+    done = [row for row in within if row.stage == "closed" and (row.received or not row.part)]
+    completing = (row for n, row in enumerate(done, 1) if sessions_meeting_month(done[:n]))
+    return next(completing, None) or next((row for row in within if row.kind in REGULAR), None)
+
+
+def _round_duty(sessions: Sequence[CalendarSession], late: bool, month: str) -> Duty | None:
+    """Returns how many groups have reported, if these sessions of a month include a round."""
+    first = next((row for row in sessions if row.part), None)
+    if first is None or first.part is None:
+        return None
+    key, _, groups = first.part
+    closed = [row for row in sessions if row.stage == "closed"]
+    own = [row for row in closed if row.part and row.part.key == key]
+    # A group that has met, and whose report is on its way, has missed nothing.
+    unmet = len(own) + sum(not row.kind for row in closed) < groups
+    counts = {"n": len({row.part for row in own if row.received}), "groups": groups}
+    return _duty(
+        "month", "missed" if late and unmet else "due", "round", first, month=month, **counts
+    )
 
 
 def _themes(closed: Sequence[CalendarSession], months: range, rules: RuleSet) -> Iterator[Duty]:

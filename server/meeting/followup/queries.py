@@ -8,10 +8,12 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, and_, exists, literal, select
+from sqlalchemy import Connection, and_, exists, literal, null, select
 
 from server.base.access_scope import AccessScope
 from server.base.months import month_number
+from server.meeting.rounds.groups import stored_line
+from server.meeting.rounds.month import RoundPart, part_of
 from server.store.accounts.scopes import scope_filter
 from server.store.rows import fetch_all
 from server.store.tables.meeting import event, event_payload, meets_at, session, summons
@@ -90,6 +92,11 @@ class CalendarEntry:
     stage: str
     figures: dict[str, Any] | None
     received: bool  # the upper committee has its report
+    round: dict[str, Any] | None  # of a local session
+
+    @property
+    def part(self) -> RoundPart | None:
+        return part_of(stored_line(self.round))
 
     @property
     def month(self) -> int:
@@ -102,6 +109,7 @@ def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Ca
         select(*session.c["cell_id", "title", "kind", "starts_at", "stage"], summary.c.figures)
         .add_columns(literal("").label("peer_id"), received.label("received"))
         .add_columns(session.c.id.label("session_id"), session.c.for_month, meets_at(session))
+        .add_columns(session.c.round)
         .outerjoin(summary, summary.c.session_id == session.c.id)
         .where(
             session.c.cell_id == cell_id,
@@ -123,6 +131,7 @@ def followed_sessions(
         select(*followed.c["peer_id", "cell_id", "title", "starts_at", "stage"], summary.c.figures)
         .add_columns(literal("").label("kind"), exists().where(reported).label("received"))
         .add_columns(followed.c.session_id, followed.c.for_month, meets_at(followed))
+        .add_columns(null().label("round"))
         .outerjoin(summary, summed)
         .where(followed.c.starts_at >= since, scope_filter(scope, followed))
     )

@@ -4,8 +4,11 @@ The cell and the upper committee store the same summary.
 """
 
 from datetime import datetime
+from typing import Annotated
 
 from server.base.model import Model
+from server.meeting.rounds.month import RoundPart, part_of
+from server.session.log.resolution import OMITTED_IF_NONE
 from server.session.record.record import SessionRecord
 from voting.electorate import not_expected
 
@@ -22,12 +25,14 @@ class Roll(Model):
     ended_at: datetime
     came: list[str]
     absent: dict[str, Absent]
+    round: Annotated[RoundPart | None, OMITTED_IF_NONE] = None
 
 
 def roll_of(record: SessionRecord) -> Roll:
     people = {person.member.line.member_id: person for person in record.people.values()}
     return Roll(
         kind=record.state.convened.kind,
+        round=part_of(record.state.convened.round),
         ended_at=record.ended_at,
         came=[member_id for member_id, person in people.items() if person.attended],
         absent={

@@ -5,11 +5,12 @@ from dataclasses import asdict, replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from server.base.months import month_number, month_of
+from server.base.months import month_number, month_of, month_vi
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.base.user_text import shorten
 from server.http.call import Call
+from server.meeting.rounds.groups import stored_line
 from server.notebook.attention import Attention, Source
 from server.notebook.checklist import schedule
 from server.notebook.checklist.models import MonthNote, MonthSession, MonthView
@@ -77,6 +78,7 @@ async def show_month(call: Call) -> MonthView:
     attention = [
         *held_sessions([row for row in held if row is not current], owed, returned),
         *skipped_month(sessions, month, now),
+        *unfinished_groups(sessions, now),
         *[other_session(await load_progress(call, row, None), now) for row in others],
         *await read(from_committee, cell_id, call.actor.today),
         *await read(needs_attention, cell_id, call.actor.today),
@@ -161,6 +163,16 @@ def skipped_month(sessions: Sequence[SessionRow], shown: int, now: datetime) -> 
     if not met_here or shown <= month or schedule.monthly_session(sessions, month):
         return []
     return [_note("skipped", "/buoi-hop/moi", urgent=True, month=f"{schedule.day_of(month):%m/%Y}")]
+
+
+def unfinished_groups(sessions: Sequence[SessionRow], now: datetime) -> Iterator[Attention]:
+    for month in range(month_number(now) - 1, month_number(now) + 2):
+        for row in schedule.groups_to_reconvene(sessions, month):
+            if line := stored_line(row.round):
+                link = f"/phien/{row.id}/cac-to"
+                yield _note(
+                    "round", link, urgent=True, group=line.group_name, month=month_vi(row.month)
+                )
 
 
 def from_committee(conn: Connection, cell_id: str, today: date) -> list[Attention]:

@@ -8,7 +8,7 @@ from server.base.times import VIETNAM
 from server.meeting.followup.days_off import day_off
 from server.session.log.stages import BROKEN_OFF, ENDED, GATHERING, RUNNING
 from server.store.tables.meeting import SessionRow
-from voting.kinds import MONTHLY, REGULAR
+from voting.kinds import REGULAR
 from voting.ruleset import RuleSet
 
 USUAL_HOUR = time(19, 30)  # until the cell has met once
@@ -34,7 +34,8 @@ def ahead(sessions: Sequence[SessionRow], now: datetime) -> list[SessionRow]:
 
 def monthly_session(sessions: Sequence[SessionRow], month: int) -> SessionRow | None:
     """Returns the month's regular session that was not called off, preferring a convened one."""
-    own = (s for s in sessions if s.kind in MONTHLY and month_number(s.month) == month)
+    for_cell = (s for s in sessions if s.kind in REGULAR or s.round or s.is_round_draft)
+    own = (s for s in for_cell if month_number(s.month) == month)
     standing = (s for s in own if s.stage not in BROKEN_OFF)
     return min(standing, key=lambda s: (s.stage == "draft", s.starts_at), default=None)
 
@@ -68,6 +69,22 @@ def broken_off(sessions: Sequence[SessionRow], month: int) -> SessionRow | None:
     """Returns the month's last regular session if it was cancelled, adjourned or abandoned."""
     own = [s for s in sessions if s.kind in REGULAR and month_number(s.month) == month]
     return own[-1] if own and not monthly_session(sessions, month) else None
+
+
+def groups_to_reconvene(sessions: Sequence[SessionRow], month: int) -> list[SessionRow]:
+    """Returns the last session of each group that the month's round still needs, if broken off."""
+    own = [s for s in sessions if month_number(s.month) == month]
+    standing = [s for s in own if s.stage not in BROKEN_OFF]
+    if any(s.kind in REGULAR and s.stage != "draft" for s in standing):
+        return []
+    lines = [s.round for s in standing if s.round]
+    rounds = {line["id"] for line in lines}
+    last = {
+        s.round["group"]: s
+        for s in own
+        if s.round and s.round["id"] in rounds and s.round not in lines
+    }
+    return list(last.values())
 
 
 def last_regular(sessions: Sequence[SessionRow]) -> SessionRow | None:

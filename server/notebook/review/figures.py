@@ -9,6 +9,7 @@ from server.base.times import VIETNAM, vietnam_day
 from server.meeting.followup import queries as followup_queries
 from server.meeting.followup.open_tasks import GivenTask, event_of, given_tasks, list_petitions
 from server.meeting.followup.queries import CalendarEntry, EndedSessionEntry
+from server.meeting.rounds.month import RoundPart, sessions_meeting_month
 from server.notebook.dues import queries as dues_queries
 from server.notebook.dues.ledger import DuesCount, count
 from server.oversight.desk.figures import StoredFigures, compute_figures
@@ -36,6 +37,7 @@ class HeldSession:
     attended: int
     excused: int
     score: log_events.ScoreClaimed | None  # if the cell agreed to it
+    part: RoundPart | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +51,12 @@ class YearFigures:
     answered: int
     members: Sequence[MemberHistory]  # all that the cell ever had
     dues: dict[int, DuesCount]  # of the months for which anything is recorded
+
+    @property
+    def monthly(self) -> list[HeldSession]:
+        """The sessions with which the cell met its monthly duty."""
+        by_month = ([row for row in self.sessions if row.month == month] for month in range(1, 13))
+        return [row for held in by_month for row in sessions_meeting_month(held)]
 
     @property
     def months(self) -> list[int]:
@@ -111,27 +119,20 @@ def _session(
             score = claim
     when = vietnam_day(row.meets_at), row.month % 12 + 1
     attendance = stored.figures.expected, stored.figures.attended, stored.excused or 0
-    return HeldSession(*when, row.kind, *attendance, score)
+    return HeldSession(*when, row.kind, *attendance, score, row.part)
 
 
 def _resolutions(log: Sequence[EndedSessionEntry]) -> int:
     resolutions, passed = set[str](), set[str]()
     for event in map(event_of, log):
         match event:
-            case log_events.MotionProposed() if _is_resolution(event):
+            case log_events.MotionProposed(decision="resolution"):
                 resolutions.add(event.motion)
             case log_events.VoteAnnounced(passed=True) | log_events.CountAnnounced(passed=True):
                 passed.add(event.motion)
             case _:
                 pass
     return len(resolutions & passed)
-
-
-def _is_resolution(motion: log_events.MotionProposed) -> bool:
-    """Checks if a motion is on a whole resolution, rather than on one point or amendment."""
-    if motion.draft:
-        return motion.draft.amendment is None and motion.draft.part is None
-    return motion.decision == "resolution"
 
 
 def _tasks(tasks: Iterable[GivenTask], year: int) -> Counter[str]:

@@ -21,7 +21,7 @@ from server.session.minutes.document import (
     superior_of,
 )
 from server.store.accounts.member_history import roster_on
-from voting.kinds import MONTHLY, PARTIAL
+from voting.kinds import PARTIAL
 
 
 def text(key: str, **params: object) -> str:
@@ -49,7 +49,7 @@ def _sessions(figures: YearFigures) -> Iterator[str]:
     parts = (text("of_kind", count=n, kind=text(f"kind.{kind}")) for kind, n in kinds.items())
     if kinds:
         yield text("held", year=figures.year, count=kinds.total(), kinds=", ".join(parts))
-    held = {session.month for session in figures.sessions if session.kind in MONTHLY}
+    held = {session.month for session in figures.monthly}
     if missing := [month for month in figures.months if month not in held]:
         yield text("months_missing", months=_listed(missing))
     elif len(held) == 12:
@@ -60,6 +60,7 @@ def _sessions(figures: YearFigures) -> Iterator[str]:
 
 def _attendance(figures: YearFigures) -> Iterator[str]:
     whole = [session for session in figures.sessions if session.kind not in PARTIAL]
+    whole += [session for session in figures.monthly if session.part]
     members, attended = sum(row.expected for row in whole), sum(row.attended for row in whole)
     if members:
         excused, share = sum(row.excused for row in whole), percent_vi(attended, members)

@@ -211,7 +211,10 @@ def put_session(conn: Connection, state: State, now: datetime) -> None:
     values |= {"starts_at": state.starts_at, "place": state.place, "for_month": first.month}
     chair = state.members[first.chair].line
     chosen = chair.title == TITLES["deputy"] and first.kind != "group"
-    values["chair_id"] = chair.member_id if chosen else None
+    if first.round:
+        others = (line.member_id for line in first.roster if line.id != first.chair)
+        values |= {"round": asdict(first.round), "participants": [chair.member_id, *others]}
+    values["chair_id"] = chair.member_id if chosen or first.round else None
     values["minute_taker_id"] = first.minute_taker_id
     if convening.lock_session(conn, session_id) is None:
         convening.create_session(

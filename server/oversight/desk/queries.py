@@ -2,12 +2,13 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from sqlalchemy import Connection, delete, exists, insert, literal, select
 
 from server.base.access_scope import AccessScope, Cell
+from server.meeting.rounds.month import RoundPart, stored_part
 from server.oversight.desk.tables import session_figures
 from server.session.log.stages import ENDED
 from server.store.accounts.scopes import cell_filter, figures_filter
@@ -15,6 +16,7 @@ from server.store.federation.verdicts import IDS_PER_QUERY
 from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.meeting import session
 from server.store.tables.oversight import (
+    InboxRow,
     ReviewState,
     SummaryRow,
     followed,
@@ -25,6 +27,7 @@ from server.store.tables.oversight import (
 from server.store.tables.people import cell
 
 NAMED = ("session_id", "peer_id", "cell_id", "cell_name", "title", "starts_at")
+ROUND_SPAN = timedelta(days=93)  # a group may meet in the month before or after that of its round
 MAX_FIGURE = 10_000  # no session has more members, points or tasks
 
 
@@ -143,6 +146,33 @@ def review_states(
     }
 
 
+def round_parts(conn: Connection, month: str) -> dict[str, RoundPart | None]:
+    """Returns the month's reported sessions of party groups, each with its place in a round."""
+    query = select(*session_figures.c["session_id", "round"]).where(
+        session_figures.c.session_id.in_(select(followed.c.session_id).filter_by(for_month=month)),
+        session_figures.c.kind == "group",
+    )
+    return {row.session_id: stored_part(row.round) for row in conn.execute(query)}
+
+
+def group_reports_near(conn: Connection, peer_id: str, session_id: str) -> list[InboxRow]:
+    """Returns the cell's other reports that may belong to the same round as this session."""
+    own = conn.execute(select(followed).filter_by(peer_id=peer_id, session_id=session_id)).one()
+    near = select(followed.c.session_id).filter_by(peer_id=peer_id, cell_id=own.cell_id)
+    span = followed.c.starts_at.between(own.starts_at - ROUND_SPAN, own.starts_at + ROUND_SPAN)
+    other_kind = exists().where(
+        session_figures.c.session_id == inbox.c.session_id, session_figures.c.kind != "group"
+    )
+    query = (
+        select(inbox)
+        .filter_by(peer_id=peer_id)
+        .where(
+            inbox.c.session_id.in_(near.where(span)), inbox.c.session_id != session_id, ~other_kind
+        )
+    )
+    return fetch_all(conn, InboxRow, query.order_by(inbox.c.number))
+
+
 def _visible_sessions(scope: AccessScope) -> Any:
     """Returns a query for the reported sessions whose figures the officer may see."""
     query = select(summary).where(summary.c.peer_id != "", figures_filter(scope, summary))
@@ -158,9 +188,10 @@ def figures_row(peer_id: str, session_id: str, stored: Any) -> dict[str, Any] | 
     numbers["score"] = stored["figures"].get("score_reckoned")
     if not all(0 <= (number or 0) <= MAX_FIGURE for number in numbers.values()):
         return None
-    kind = (stored.get("roll") or {}).get("kind", "")
+    roll = stored.get("roll") or {}
+    kind = {"kind": roll.get("kind", ""), "round": roll.get("round")}
     tasks = stored.get("tasks", [])[:MAX_FIGURE]
-    return {"session_id": session_id, "peer_id": peer_id, "kind": kind, "tasks": tasks, **numbers}
+    return {"session_id": session_id, "peer_id": peer_id, **kind, "tasks": tasks, **numbers}
 
 
 def put_figures(conn: Connection, peer_id: str, session_id: str, stored: Any) -> None:

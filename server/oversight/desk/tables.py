@@ -18,6 +18,7 @@ class SessionFiguresRow:
     tasks_due: int | None
     tasks_done: int | None
     tasks: list[Any] | None  # each a `CountedTask`; null until the session is indexed again
+    round: list[Any] | None  # a `RoundPart`
 
 
 session_figures = table("session_figures", SessionFiguresRow)

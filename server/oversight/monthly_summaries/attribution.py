@@ -9,8 +9,10 @@ from server.base.times import vietnam_day
 from server.base.tree import Cell, Placements, Tree
 from server.base.user_text import shorten
 from server.meeting.followup.task_counting import count_once
+from server.meeting.rounds.month import sessions_meeting_month
 from server.oversight.monthly_summaries.figures import (
     MAX_NAME,
+    ROUND,
     CountedSession,
     Judged,
     MonthCell,
@@ -28,7 +30,7 @@ from server.oversight.monthly_summaries.queries import (
 from server.oversight.monthly_summaries.topics import TOPICS, Topic, classify
 from server.session.log.stages import BROKEN_OFF, GATHERING, RUNNING
 from server.store.tables.bodies import CellPeriod
-from voting.kinds import REGULAR
+from voting.kinds import PARTIAL
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +81,7 @@ def session_rows(
     for dispute in disputes:
         disputed[dispute.session_id].append(dispute)
     by_cell = defaultdict[Cell, list[CountedSession]](list)
-    for session in _with_tasks_counted_once(sessions):
+    for session in _counted_by_cell(sessions):
         if progress := _progress(session):
             row = _row(
                 session,
@@ -91,14 +93,16 @@ def session_rows(
     return by_cell
 
 
-def _with_tasks_counted_once(sessions: Iterable[AnnouncedSession]) -> Iterator[AnnouncedSession]:
-    """Yields the sessions with each of a cell's tasks counted in only one of them."""
+def _counted_by_cell(sessions: Iterable[AnnouncedSession]) -> Iterator[AnnouncedSession]:
+    """Yields the sessions with each of a cell's tasks counted once, and complete rounds marked."""
     by_cell = defaultdict[Cell, list[AnnouncedSession]](list)
     for session in sessions:
         by_cell[session.peer_id, session.cell_id].append(session)
     for held in by_cell.values():
         counts = count_once([session.tasks or () for session in held])
-        for session, (due, done) in zip(held, counts, strict=True):
+        meeting = sessions_meeting_month(row for row in held if _progress(row) == "reported")
+        marked = (replace(row, kind=ROUND) if row.round and row in meeting else row for row in held)
+        for session, (due, done) in zip(marked, counts, strict=True):
             same = not session.tasks or (due, done) == (session.tasks_due, session.tasks_done)
             yield session if same else replace(session, tasks_due=due, tasks_done=done)
 
@@ -196,15 +200,19 @@ def trend_counts(
 ) -> dict[str, MonthCounts]:
     """Returns each Party body's sums for a month's trend, without building the cell rows."""
     sums, met_in = defaultdict[str, Counter[str]](Counter), dict[Cell, str]()
+    by_cell = defaultdict[Cell, list[MeasuredMeeting]](list)
     for meeting in meetings:
-        if (cell := (meeting.peer_id, meeting.cell_id)) in known:
+        by_cell[meeting.peer_id, meeting.cell_id].append(meeting)
+    for cell in by_cell.keys() & known.keys():
+        monthly = sessions_meeting_month(by_cell[cell])
+        for meeting in (row for row in by_cell[cell] if row.kind not in PARTIAL or row in monthly):
             body_id = history.counted_in(tree, cell, vietnam_day(meeting.meets_at))
             of_body = sums[body_id]
             of_body["expected"] += meeting.expected
             of_body["attended"] += meeting.attended
             of_body["scored"] += meeting.score is not None
             of_body["score_sum"] += meeting.score or 0
-            if meeting.kind in REGULAR:
+            if meeting in monthly:
                 met_in.setdefault(cell, body_id)
     span = month_span(month)
     for cell, info in known.items():

@@ -8,6 +8,7 @@ from typing import get_args
 from server.base.months import month_vi
 from server.base.texts import say
 from server.oversight.monthly_summaries.figures import (
+    ROUND,
     CountedSession,
     Judged,
     LowerBody,
@@ -260,6 +261,8 @@ def verdict_label(session: CountedSession) -> str:
 
 def session_note(session: CountedSession) -> str:
     """Returns a label for a session's status or kind; empty for a reported regular session."""
+    if session.kind == ROUND:
+        return _text("kind.group")
     if session.is_regular:
         return ""
     if session.progress != "reported":

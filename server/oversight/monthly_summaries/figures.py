@@ -19,6 +19,9 @@ from server.oversight.monthly_summaries.topics import TOPICS, Topic
 from voting.kinds import PARTIAL, REGULAR
 
 MAX_NAME, MAX_CELLS, MAX_BODIES = 300, 20_000, 2000
+# The kind of a group's session once its round is complete. Earlier releases take any kind that
+# they do not know for a meeting of the whole cell, and so arrive at the same sums.
+ROUND = "round"
 MONTH_PATTERN = r"^20[0-9]{2}-(0[1-9]|1[0-2])$"
 Month = Annotated[str, Field(pattern=MONTH_PATTERN)]
 Name = Annotated[str, Field(max_length=MAX_NAME)]
@@ -60,7 +63,7 @@ class CountedSession(Model):
     @property
     def is_regular(self) -> bool:
         """Whether this is a reported regular monthly session. Other kinds do not meet that duty."""
-        return self.progress == "reported" and self.kind in REGULAR
+        return self.progress == "reported" and self.kind in (*REGULAR, ROUND)
 
 
 class MonthCell(Model):

@@ -22,6 +22,7 @@ from sqlalchemy import (
 
 from server.base.months import month_of
 from server.federation.tables import registered_cell
+from server.meeting.rounds.month import RoundPart, stored_part
 from server.oversight.confirmations.tables import confirmation, confirmation_answer
 from server.oversight.desk.tables import session_figures
 from server.oversight.monthly_summaries.tables import monthly_draft, monthly_summary, petition_topic
@@ -32,7 +33,6 @@ from server.store.tables.bodies import CellPeriod, body, cell_body
 from server.store.tables.federation import dispatch, told_cell
 from server.store.tables.meeting import meets_at
 from server.store.tables.oversight import followed, inbox, petition, verdict_summary
-from voting.kinds import PARTIAL
 
 _table = monthly_summary
 _HEADS = select(*(column for column in _table.c if column.name != "cells")).order_by(
@@ -152,11 +152,16 @@ class AnnouncedSession:
     tasks_done: int | None
     tasks: list[Any] | None
     marks: list[dict[str, str]] | None
+    round: list[Any] | None
+
+    @property
+    def part(self) -> RoundPart | None:
+        return stored_part(self.round)
 
 
 @dataclass(frozen=True, slots=True)
 class MeasuredMeeting:
-    """A reported session of a whole cell that was held to its end, and whose figures are known."""
+    """A reported session that was held to its end, and whose figures are known."""
 
     peer_id: str
     cell_id: str
@@ -165,6 +170,11 @@ class MeasuredMeeting:
     expected: int
     attended: int
     score: int | None
+    round: list[Any] | None
+
+    @property
+    def part(self) -> RoundPart | None:
+        return stored_part(self.round)
 
 
 @dataclass(frozen=True, slots=True)
@@ -219,7 +229,7 @@ def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
             reported.label("reported"),
             case((~reported, followed.c.status)).label("status"),
             *session_figures.c["kind", "expected", "attended", "score", "tasks_due", "tasks_done"],
-            session_figures.c.tasks,
+            *session_figures.c["tasks", "round"],
             verdict_summary.c.marks,
         )
         .outerjoin_from(followed, inbox, _same(inbox))
@@ -232,16 +242,14 @@ def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
 
 
 def meetings(conn: Connection, span: Span) -> list[MeasuredMeeting]:
-    """Returns the completed whole-cell sessions in the span that have figures, oldest first."""
+    """Returns the completed sessions in the span that have figures, oldest first."""
     query = select(
         *followed.c["peer_id", "cell_id"],
         meets_at(followed),
-        *session_figures.c["kind", "expected", "attended", "score"],
+        *session_figures.c["kind", "expected", "attended", "score", "round"],
     ).join_from(followed, session_figures, _same(session_figures))
-    whole = followed.c.stage.not_in(list(map(str, BROKEN_OFF))) & session_figures.c.kind.not_in(
-        PARTIAL
-    )
-    ordered = query.where(span.condition(), whole).order_by(followed.c.starts_at)
+    completed = followed.c.stage.not_in(list(map(str, BROKEN_OFF)))
+    ordered = query.where(span.condition(), completed).order_by(followed.c.starts_at)
     return fetch_all(conn, MeasuredMeeting, ordered)
 
 

@@ -9,13 +9,14 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from server.base.keys import fingerprint
 from server.base.months import month_of
 from server.base.names import fold_for_matching, title_order
 from server.base.times import VIETNAM
 from server.federation.protocol.models import CellBoard, CellTile, DossierListed
+from server.meeting.rounds.month import RoundPart, sessions_meeting_month
 from server.oversight.desk.models import verdict_summary
 from server.session.log.stages import BROKEN_OFF, ENDED, GATHERING, RUNNING, Stage
 from server.store.federation.peers import BoardSession
@@ -134,6 +135,43 @@ def build_board(
         unsigned=tuple(unsigned),
         updated_at=now,
     )
+
+
+class _Reported(NamedTuple):
+    kind: str
+    part: RoundPart | None
+
+
+def with_rounds(
+    board: CellBoard, sessions: Iterable[BoardSession], groups: Mapping[str, RoundPart | None]
+) -> CellBoard:
+    """Marks the cells whose only reports of this month are those of some of their party groups.
+
+    `groups` has the month's reported sessions of party groups.
+    """
+    month, reported = (
+        month_of(board.updated_at),
+        defaultdict[tuple[str, str], list[BoardSession]](list),
+    )
+    for row in sessions if groups else ():
+        if row.review is not None and row.month == month:
+            reported[row.peer_id, row.cell_id].append(row)
+    awaited = {
+        cell
+        for cell, rows in reported.items()
+        if all(row.session_id in groups for row in rows)
+        and not sessions_meeting_month(
+            _Reported("group", groups[row.session_id])
+            for row in rows
+            if row.stage not in BROKEN_OFF
+        )
+    }
+    marks = {"has_reported": False, "groups_awaited": True}
+    tiles = [
+        tile.model_copy(update=marks) if (tile.peer_id, tile.cell_id) in awaited else tile
+        for tile in board.tiles
+    ]
+    return board.model_copy(update={"tiles": tiles})
 
 
 def with_secret_vote(tile: CellTile, uncounted: Mapping[tuple[str, str], bool]) -> CellTile:

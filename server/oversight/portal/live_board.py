@@ -10,6 +10,7 @@ from typing import NoReturn
 from starlette.websockets import WebSocket
 
 from server.base.access_scope import AccessScope, Cell
+from server.base.months import month_of
 from server.base.names import name_order, title_order
 from server.base.times import VIETNAM
 from server.base.tree import Tree
@@ -18,11 +19,13 @@ from server.http.call import Call
 from server.http.services import Services
 from server.http.sockets import wait_for_revocation
 from server.oversight.confirmations import queries as confirmations_queries
+from server.oversight.desk.queries import round_parts
 from server.oversight.portal.board import (
     EMPTY_TILE,
     CellInstallation,
     build_board,
     month_start,
+    with_rounds,
     with_secret_vote,
 )
 from server.secret_ballots.queries import committee_boxes
@@ -49,6 +52,7 @@ PUBLIC_TILE_FIELDS = (
     "hours_late",
     "overdue",
     "has_reported",
+    "groups_awaited",
 )
 
 
@@ -65,6 +69,7 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
         listed = assignments.listed_cells(conn, scope).items()
         title = _own_bodies_name(tree_on(conn, today), scope, services.config.name)
         whole = build_board(title, _installations(conn, scope), sessions, days, now, marks, listed)
+        whole = with_rounds(whole, sessions, round_parts(conn, month_of(now)))
         own = OwnRules(conn)
         boxes = committee_boxes.uncounted(conn)
         tiles = [with_secret_vote(own.with_quorum(tile, today), boxes) for tile in whole.tiles]

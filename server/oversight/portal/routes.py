@@ -4,7 +4,14 @@ from server.documents.papers.limits import MAX_PDF
 from server.documents.signatures.messages import MAX_SIGNED_BYTES
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE, PLAYBACK_RATE, PREVIEW_RATE
 from server.http.routing import Route, StepUp, Who
-from server.oversight.portal import api, attachments, attendance_api, documents, leaders_api
+from server.oversight.portal import (
+    api,
+    attachments,
+    attendance_api,
+    documents,
+    leaders_api,
+    round_api,
+)
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 
 ROUTES = [
@@ -12,6 +19,8 @@ ROUTES = [
     Route("GET", "/api/sessions/{session_id}/attendance", Who.SESSION_LEADER, attendance_api.show_own_attendance, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/explanations", Who.SESSION_LEADER, leaders_api.list_explanations),
     Route("POST", "/api/sessions/{session_id}/explanations", Who.SESSION_LEADER, leaders_api.explain, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/round", Who.SESSION_LEADER, round_api.show_own_round, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/round", Who.READER, round_api.show_reported_round, rate=HEAVY_RATE),
     Route("GET", "/api/peer/papers", Who.PEER, attachments.list_stored_attachments, rate=PEER_RATE),
     Route("POST", "/api/peer/papers/{session_id}", Who.PEER, attachments.receive_attachment, max_body=MAX_PDF, rate=PEER_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/papers", Who.READER, attachments.list_reported_attachments, rate=HEAVY_RATE),

@@ -11,7 +11,9 @@ from datetime import datetime
 
 from server.base.times import stamp_vi
 from server.base.user_text import shorten
+from server.meeting.rounds.groups import stored_line
 from server.session.log import events
+from server.session.log.events_convened import RoundLine
 from server.session.log.rosters import RosterChanges, compare_rosters
 from server.verify.catalogue import join, phrase
 from server.verify.chain import VerifiedEntry
@@ -41,6 +43,7 @@ class RelatedSessions:
     earlier: Sequence[
         Sequence[VerifiedEntry]
     ] = ()  # the logs of those reported before, the last first
+    same_round: Sequence[Log] = ()  # the other reported sessions of its round of party groups
 
 
 def check_against_other_sessions(
@@ -49,11 +52,56 @@ def check_against_other_sessions(
     for other in beside.others:
         key = "same_day" if other.reported or other.stage in BROKEN_OFF else "same_day_unreported"
         yield finding(f"committee_sessions.{key}", at=stamp_vi(other.opened_at))
-    if not beside.earlier or log[0].data is None:
+    if log[0].data is None:
         return
+    yield from _round(log, beside.same_round)
     if whole := next((old for old in beside.earlier if session_kind(old) not in PARTIAL), None):
         yield from _people(log, whole)
-    yield from _numbers(log, beside.earlier[0])
+    if before := _numbered_before(log, beside):
+        yield from _numbers(log, before)
+
+
+def round_of(log: Log) -> RoundLine | None:
+    """Returns the round of party groups that a log states, if it is readable."""
+    try:
+        return stored_line((log[0].data or {}).get("round")) if log else None
+    except ValueError:
+        return None
+
+
+def _round(log: Log, others: Sequence[Log]) -> Iterator[Finding]:
+    """Checks that a round's groups are the whole cell, and that nobody counts in two sessions."""
+    if (line := round_of(log)) is None:
+        return
+    own = {member.member_id: member.name for member in _roster(log)}
+    listed = len(line.in_other_groups | own.keys())
+    if listed < (members := (last_summons(log).data or {}).get("cell_members", 0)):
+        yield finding("committee_sessions.round_size", listed=listed, members=members)
+    for other in filter(_is_closed, others if _is_closed(log) else ()):
+        if twice := sum(member.member_id in own for member in _roster(other)):
+            yield finding("committee_sessions.round_twice", count=twice, at=_opening(other))
+        if (theirs := round_of(other)) and theirs.groups != line.groups:
+            yield finding("committee_sessions.round_differs", at=_opening(other))
+
+
+def _is_closed(log: Log) -> bool:
+    return any(entry.type == "closed" for entry in log)
+
+
+def _numbered_before(log: Log, beside: RelatedSessions) -> Log | None:
+    """Returns the log whose document numbers this one's should follow.
+
+    The groups of a round meet side by side, so they end in another order than they begin.
+    """
+    last = beside.earlier[0] if beside.earlier else None
+    if not (round_of(log) or round_of(last or ())):
+        return last
+
+    def order(of: Log) -> tuple[datetime, int]:
+        return _time_of(of, "documents-numbered"), max(_register(of).values(), default=0)
+
+    before = (old for old in (*beside.earlier, *beside.same_round) if order(old) <= order(log))
+    return max(before, key=order, default=last)
 
 
 def _people(log: Sequence[VerifiedEntry], whole: Sequence[VerifiedEntry]) -> Iterator[Finding]:
@@ -65,6 +113,8 @@ def _people(log: Sequence[VerifiedEntry], whole: Sequence[VerifiedEntry]) -> Ite
         if claimed_size != had:
             yield finding("committee_sessions.size", at=_opening(whole), said=claimed_size, had=had)
         summoned = {member.member_id for member in now}
+        if line := round_of(log):  # whoever is in no other group should be in this one
+            summoned |= {member.member_id for member in before} - line.in_other_groups
         before = [member for member in before if member.member_id in summoned]
     if changes := join(_describe_changes(compare_rosters(before, now)), "; "):
         yield finding("committee_sessions.roster", at=_opening(whole), changes=changes)

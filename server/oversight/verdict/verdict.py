@@ -33,6 +33,7 @@ from server.federation.committee.key_directory import DeviceKeyEvent, check_devi
 from server.federation.queries import key_directory as directory
 from server.federation.tables import KeyDirectoryRow
 from server.oversight.confirmations import queries as confirmations
+from server.oversight.desk.queries import group_reports_near
 from server.oversight.verdict import other_sessions, permits
 from server.oversight.verdict.arrivals import check_arrival_times, classify_arrivals
 from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS, check_documents_against_log
@@ -106,6 +107,7 @@ class CommitteeEvidence:
     permits: Sequence[Dispatch] = ()  # that we sent to its installation
     downtimes: Sequence[Downtime] = ()  # when we were not running
     boxes: BoxEvidence = field(default_factory=BoxEvidence)  # of secret votes on devices
+    same_round: Sequence[Sequence[VerifiedEntry]] = ()  # the other logs of its round
 
 
 def _key_event(row: KeyDirectoryRow) -> DeviceKeyEvent:
@@ -138,6 +140,10 @@ async def verify_received_report(
     senders = await read(peer_keys.keys_of, row.peer_id)
     sent = await read(lambda conn: dispatches.find(conn, peer_id=row.peer_id, kind="permit"))
     notes = {old.sha256: old.review_note for old in await read(store.returned_reports, *session)}
+    same_round, own_round = await _round_logs(services, row, log), other_sessions.round_of(log)
+    other_groups = {
+        old[0].session for old in same_round if other_sessions.round_of(old) != own_round
+    }
     known = CommitteeEvidence(
         await countersigned_hashes(services, row),
         times,
@@ -150,10 +156,11 @@ async def verify_received_report(
         ),
         notes | {row.sha256: row.review_note},
         await read(store.reported_live_results, *session),
-        await read(_same_day_sessions, row),
+        await read(_same_day_sessions, row, other_groups),
         await _earlier_logs(services, *session),
         pages,
         [dispatch_envelopes.parse_dispatch(envelope) for envelope in sent],
+        same_round=same_round,
         downtimes=await read(all_downtimes),
         boxes=BoxEvidence(
             await read(ballots.of_session, row.session_id),
@@ -194,7 +201,9 @@ async def verify_received_report(
     return build_verdict(checks, answers, now).model_copy(update=more)
 
 
-def _same_day_sessions(conn: Connection, row: ReceivedReport) -> list[SameDaySession]:
+def _same_day_sessions(
+    conn: Connection, row: ReceivedReport, but: set[str]
+) -> list[SameDaySession]:
     return [
         SameDaySession(
             store.opening_time(conn, other),
@@ -202,6 +211,7 @@ def _same_day_sessions(conn: Connection, row: ReceivedReport) -> list[SameDaySes
             store.inbox_row(conn, other.peer_id, other.session_id) is not None,
         )
         for other in store.opened_around(conn, row.peer_id, row.session_id, SAME_DAY)
+        if other.session_id not in but
     ]
 
 
@@ -267,6 +277,21 @@ async def _earlier_logs(
             logs += [log] if log and log[0].data else []
         if sum(other_sessions.session_kind(earlier) in REGULAR for earlier in logs) == 2:
             break
+    return logs
+
+
+async def _round_logs(
+    services: CoreServices, row: ReceivedReport, log: Sequence[VerifiedEntry]
+) -> list[list[VerifiedEntry]]:
+    """Loads the other reported logs that name the same round of party groups."""
+    if (own := other_sessions.round_of(log)) is None:
+        return []
+    logs = []
+    for report in await services.database.read(group_reports_near, row.peer_id, row.session_id):
+        with suppress(BlobMissing):
+            other = await in_long_task_pool(log_of_package, await services.blobs.get(report.blob))
+            if (line := other_sessions.round_of(other)) and line.id == own.id:
+                logs.append(other)
     return logs
 
 
@@ -338,7 +363,7 @@ def package_checks(
         try:
             _compare(log, known, own_keys, row.received_at, more)
             more.found += check_against_other_sessions(
-                log, RelatedSessions(known.others, known.earlier)
+                log, RelatedSessions(known.others, known.earlier, known.same_round)
             )
             more.found += other_sessions.check_carried_tasks(log, known.earlier)
             more.found += permits.check_permit(log, known.permits)

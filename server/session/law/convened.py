@@ -71,6 +71,8 @@ def reschedule(state: State, actor: str, to: events.Rescheduled, now: datetime) 
     same = (from_text(to.starts_at), to.place) == (state.starts_at, state.place)
     if (to.month or to.title) and not state.convened.under_law(4):
         raise Unlawful("heading_fixed")
+    if to.month and state.convened.round:
+        raise Unlawful("month_unfit")
     if (to.month or to.title) and same:
         raise Unlawful("heading_without_move")
     require_fit_month(to.month or state.convened.month, from_text(to.starts_at))

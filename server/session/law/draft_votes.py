@@ -21,6 +21,7 @@ from server.session.law.drafts import (
     require_askable,
     require_version,
 )
+from server.session.law.kinds import draft_decision
 from server.session.law.refusal import Unlawful
 from server.session.log.drafts import Draft, DraftAmendment
 from server.session.log.events import DraftQuestion, MotionProposed
@@ -40,7 +41,8 @@ def put_draft(case: CommandContext) -> Events:
 
 def _whole_proposal(state: State, draft: Draft) -> MotionProposed:
     version = draft.current
-    text = say("drafts.motion.whole", title=version.text.title.rstrip("."), version=version.number)
+    key = "drafts.motion.of_group" if state.convened.round else "drafts.motion.whole"
+    text = say(key, title=version.text.title.rstrip("."), version=version.number)
     return _proposal(state, draft, text)
 
 
@@ -96,7 +98,7 @@ def _proposal(
 ) -> MotionProposed:
     """Builds the motion on a draft, replacing an undecided motion on the same question."""
     question = DraftQuestion(draft.current.number, draft.current.hash, amendment, part)
-    kind = DecisionKind.RESOLUTION if question.whole else DecisionKind.ORDINARY
+    kind = draft_decision(state) if question.whole else DecisionKind.ORDINARY
     event = proposal(state, draft.item, text, kind.value)
     for before in state.motions_on(draft.item):
         if before.draft == question and before.result is None and before.repeated_by is None:

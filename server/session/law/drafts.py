@@ -9,7 +9,7 @@ from server.session.law.case import CommandContext, Events, item_of, member_of
 from server.session.law.convened import require_before_opening, require_leader
 from server.session.law.draft_requests import EditDraft
 from server.session.law.draft_text import require_fit_text, require_summoned
-from server.session.law.kinds import require_competent
+from server.session.law.kinds import draft_decision, require_competent
 from server.session.law.motions import PLAIN
 from server.session.law.opening import abbreviate_names
 from server.session.law.refusal import Unlawful
@@ -21,7 +21,6 @@ from server.session.log.resolution_nesting import flattened, nested
 from server.session.log.resolution_tree import branch, without_branch
 from server.session.log.state import ItemStage, Motion, State
 from server.session.minutes.phrases import place_at, place_of
-from voting.decision import DecisionKind
 
 MAX_VERSIONS = 200  # of one item's draft
 
@@ -90,7 +89,7 @@ def require_draftable(state: State, item: str) -> None:
         raise Unlawful("draft_item_unfit", number=number)
     if target.stage is ItemStage.DONE:
         raise Unlawful("draft_item_done", number=number)
-    require_competent(state, DecisionKind.RESOLUTION)
+    require_competent(state, draft_decision(state))
 
 
 def any_draftable(case: CommandContext) -> bool:

@@ -85,6 +85,30 @@ class EligibilitySum:
     sentence: str
 
 
+@dataclass(frozen=True, slots=True)
+class GroupLine:
+    id: str
+    name: str
+    members: tuple[str, ...]  # member ids, the head first
+
+
+@dataclass(frozen=True, slots=True)
+class RoundLine:
+    """A round of party groups as it was convened. Its sessions differ only in `group`."""
+
+    id: str
+    group: str  # the id of the one that meets
+    groups: tuple[GroupLine, ...]
+
+    @property
+    def group_name(self) -> str:
+        return next((group.name for group in self.groups if group.id == self.group), "")
+
+    @property
+    def in_other_groups(self) -> set[str]:
+        return {id_ for group in self.groups if group.id != self.group for id_ in group.members}
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Convened:
     """The log's first event: roster, agenda and the full rules, so that it is self-contained."""
@@ -118,6 +142,7 @@ class Convened:
     answers: tuple[AnswerLine, ...] = ()
     month: Annotated[str | None, OMITTED_IF_NONE] = None  # that it is for, such as 2026-12
     minute_taker_id: Annotated[str | None, OMITTED_IF_NONE] = None  # a member id; only a plan
+    round: Annotated[RoundLine | None, OMITTED_IF_NONE] = None  # from law 4 on
 
     def under_law(self, version: int) -> bool:
         """Whether the session uses this version of the rules of procedure, or a later one."""

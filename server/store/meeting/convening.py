@@ -63,12 +63,17 @@ def sessions_near(
     return [(starts_at, minutes) for starts_at, minutes in conn.execute(query)]
 
 
-def other_sessions(conn: Connection, of: CellSession, kinds: Iterable[str]) -> list[CellSession]:
-    """Returns the cell's other convened or completed sessions of these kinds, oldest first."""
+def other_sessions(
+    conn: Connection,
+    of: CellSession,
+    kinds: Iterable[str],
+    stages: Sequence[str] = (*NOT_ENDED, "closed"),
+) -> list[CellSession]:
+    """Returns the cell's other sessions of these kinds and stages, oldest first."""
     query = _sessions().where(
         session.c.cell_id == of.cell_id,
         session.c.kind.in_(list(kinds)),
-        session.c.stage.in_((*NOT_ENDED, "closed")),
+        session.c.stage.in_(stages),
         session.c.id != of.id,
     )
     return fetch_all(conn, CellSession, query.order_by(session.c.starts_at))

@@ -37,6 +37,7 @@ class SessionRow:
     for_month: Annotated[str | None, Sql(7)]  # null: the month in which it meets
     chair_id: Id | None  # the member chosen to preside; null: by office
     minute_taker_id: Id | None  # as planned
+    round: dict[str, Any] | None  # a `RoundLine`
 
     @property
     def meets_at(self) -> dt.datetime:
@@ -46,6 +47,13 @@ class SessionRow:
     def month(self) -> str:
         """The month that the session is for, like `State.month`."""
         return self.for_month or month_of(self.meets_at)
+
+    @property
+    def is_round_draft(self) -> bool:
+        """Whether convening this draft summons every party group, because it names none."""
+        return (self.kind, self.stage) == ("group", "draft") and not (
+            self.participants or self.round
+        )
 
 
 session = table(

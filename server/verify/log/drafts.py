@@ -72,6 +72,7 @@ class DraftChecker:
         self.items = {
             row["id"] for row in first["items"] if "state_secret" not in row.get("contents", ())
         }
+        self.in_round = "round" in first  # a party group's vote adopts no resolution
         self.versions: dict[str, Version] = {}  # the last one, by item
         self.withdrawn: set[str] = set()
         self.amendments: dict[str, Data] = {}
@@ -171,7 +172,7 @@ class DraftChecker:
         )
         if version is None or (about["version"], about["hash"]) != (version.number, version.hash):
             return phrase("drafts.votes_on_other")
-        if _is_whole(motion) != (motion["decision"] == "resolution"):
+        if (_is_whole(motion) and not self.in_round) != (motion["decision"] == "resolution"):
             return phrase("drafts.wrong_decision")
         return ""
 

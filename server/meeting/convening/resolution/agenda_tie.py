@@ -58,7 +58,9 @@ def add_item(conn: Connection, prepared: Preparation, new_id: Callable[[], str])
     session, items = prepared.session, list(prepared.items)
     if len(items) >= MAX_ITEMS:
         raise BadInput("too_many_items", most=MAX_ITEMS)
-    if not may_decide(session.kind, DecisionKind.RESOLUTION, prepared.rules):
+    if not (
+        session.is_round_draft or may_decide(session.kind, DecisionKind.RESOLUTION, prepared.rules)
+    ):
         raise Conflict("draft_not_for_this_kind")
     at = len(items)
     while at > 1 and items[at - 1].kind == "other":

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.revisions import require_revision
@@ -17,12 +18,15 @@ from server.meeting.convening.resolution.views import (
     prepared_drafts,
     quote_of,
 )
+from server.meeting.rounds.groups import shared_text
+from server.meeting.rounds.waiting import waiting_groups
 from server.session.law.case import Events
 from server.session.law.draft_text import require_fit_size, require_fit_text
-from server.session.log.resolution import EMPTY
+from server.session.log.resolution import EMPTY, ResolutionText
 from server.session.log.resolution_nesting import nested
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
+from server.store.accounts.people import current_members
 from server.store.database import Connection
 from server.store.meeting import convening, sessions
 from server.store.tables.meeting import DraftCommentRow
@@ -45,6 +49,11 @@ async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
     session_id, body, text = call.path["session_id"], call.body, call.body.text.to_text()
     require_fit_size(text)
     item_id = ""
+    session = await call.services.database.read(find_session, session_id)
+    if session.round:
+        text = shared_text(
+            text, await call.services.database.read(current_members, session.cell_id)
+        )
 
     def in_row(conn: Connection) -> None:
         nonlocal item_id
@@ -60,7 +69,10 @@ async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
 
     def in_log(state: State, actor: str) -> Events:
         nonlocal item_id
-        item_id = agenda_tie.chosen_item(state.convened.items, body.item_id) or ""
+        if state.convened.round:  # its items decide nothing, so only the shared drafts can change
+            item_id = next((item for item in state.drafts if body.item_id in (None, item)), "")
+        else:
+            item_id = agenda_tie.chosen_item(state.convened.items, body.item_id) or ""
         if not item_id:
             raise Conflict("draft_item_missing")
         require_revision(body.revision, draft_revision(logged_texts(state).get(item_id)))
@@ -73,7 +85,9 @@ async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
             _bring_comments(conn, body.continues, session_id, item_id)
         call.actor.audit(conn, "draft.save", find_session(conn, session_id).title)
 
-    return await _change(call, in_row, in_log, beside)
+    saved = await _change(call, in_row, in_log, beside)
+    await _share_with_round(call, item_id, text)
+    return saved
 
 
 async def withdraw_draft(call: Call) -> PreparedDrafts:
@@ -95,7 +109,19 @@ async def withdraw_draft(call: Call) -> PreparedDrafts:
     def beside(conn: Connection) -> None:
         call.actor.audit(conn, "draft.withdraw", find_session(conn, session_id).title)
 
-    return await _change(call, in_row, in_log, beside)
+    left = await _change(call, in_row, in_log, beside)
+    await _share_with_round(call, item_id, None)
+    return left
+
+
+async def _share_with_round(call: Call, item_id: str, text: ResolutionText | None) -> None:
+    """Circulates the same text in the groups of the session's round that have yet to meet."""
+    services = call.services
+    for row, item in await services.database.read(waiting_groups, call.path["session_id"], item_id):
+        decided = partial(circulated, item_id=item or "", text=text)
+        await services.session.change_convened(
+            row.id, call.principal.member_id, call.now, decided, lambda _conn, _state: None
+        )
 
 
 async def _change(

@@ -102,11 +102,12 @@ def prepared_drafts(
     named = {task.person for text in texts.values() for task in text.tasks}
     gathering = state is not None and state.stage in GATHERING
     before_opening = state is None or (gathering and state.convened.under_law(2))
+    shared = session.is_round_draft or bool(session.round and state and state.drafts)
     return models.PreparedDrafts(
         drafts=shown,
         people=[who for who in _numbered_people(conn, session, state) if i_lead or who.id in named],
         free_items=[item_id for item_id in resolution_items(items) if item_id not in texts],
-        may_edit=i_lead and before_opening and session.kind not in PARTIAL,
+        may_edit=i_lead and before_opening and (shared or session.kind not in PARTIAL),
         may_comment=gathering and person is not None,
     )
 

@@ -48,6 +48,8 @@ def kind_sentences(state: State) -> Iterator[str]:
         sizes = {"summoned": len(state.members), "members": course.cell_members}
         quorum = course.quorum and say("course.minutes.quorum", share=course.quorum)
         yield joined(say(f"course.minutes.kind.{course.kind}", **sizes), quorum)
+    if line := state.convened.round:
+        yield say("course.minutes.round", group=line.group_name, groups=len(line.groups))
     if course.secretary_unelected:
         yield say("course.minutes.secretary_unelected")
     if course.secret_items:

@@ -1,0 +1,144 @@
+"""Creates the draft sessions of a round: one for each party group, or a group's second one."""
+
+from collections.abc import AsyncIterator, Mapping, Sequence
+from contextlib import asynccontextmanager
+from dataclasses import asdict, replace
+from datetime import datetime
+
+from server.base.errors import Conflict
+from server.base.texts import say
+from server.http.call import Call
+from server.meeting.convening import attachments
+from server.meeting.convening.preparation import (
+    Preparation,
+    convening_obstacles,
+    group_preparations,
+    load_preparation,
+)
+from server.meeting.convening.queries import drafts
+from server.meeting.convening.resolution.circulation import logged_texts
+from server.meeting.convening.resolution.views import find_session
+from server.meeting.rounds.groups import round_sessions
+from server.session.law.draft_text import require_fit_text
+from server.session.log.stages import BROKEN_OFF, GATHERING
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from server.store.tables.meeting import CellSession, DocumentRow
+
+_COPIED = (
+    *("cell_id", "title", "starts_at", "place", "mode", "kind"),
+    *("participants", "for_month", "minute_taker_id", "round"),
+)
+
+
+async def divide_draft(call: Call) -> None:
+    """Turns a round's draft into one draft for each group. The first group keeps its id."""
+    services, session_id = call.services, call.path["session_id"]
+
+    def plan(conn: Connection) -> list[Preparation]:
+        prepared = load_preparation(conn, find_session(conn, session_id))
+        _require_no_obstacle(conn, call, prepared)
+        return group_preparations(conn, prepared, services.config.sessions_at_once)
+
+    if not (groups := await services.database.read(plan)):
+        return
+    first, *others = groups
+    for text in first.drafts.values():
+        require_fit_text(text)
+
+    def divide(conn: Connection, copies: Sequence[Mapping[str, str]]) -> None:
+        attachments.require_draft(store.lock_session(conn, session_id))
+        if plan(conn) != groups:
+            raise Conflict("cannot_convene", why=say("convening.draft_saved_meanwhile"))
+        # A group adopts no resolution, and a round's draft has no other kind of decision.
+        items = [replace(item, decision="ordinary") for item in first.items]
+        store.change_session(conn, session_id, _values(first))
+        store.put_agenda(conn, session_id, [asdict(item) for item in items])
+        drafts.put_texts(conn, session_id, first.drafts)
+        for group, document_ids in zip(others, copies, strict=True):
+            _create(conn, call, replace(group, items=items), document_ids)
+
+    async with copied_files(call, first.documents, len(others)) as copies:
+        await services.database.write(divide, copies)
+
+
+async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: str) -> str:
+    """Drafts the whole agenda again for a group whose session was broken off; returns its id.
+
+    Papers and draft are those of a group that has yet to meet, or else the group's own.
+    """
+    database = call.services.database
+    rows = [row for _, row in await database.read(round_sessions, old)]
+    source = next((row for row in rows if row.stage in GATHERING), old)
+    own = await database.read(load_preparation, replace(old, starts_at=starts_at, place=place))
+    prepared = replace(
+        own,
+        items=await database.read(store.agenda, source.id),
+        documents=await database.read(store.documents, source.id, None),
+        drafts=logged_texts(await call.services.session.state(source.id)),
+    )
+
+    def create(conn: Connection, document_ids: Mapping[str, str]) -> str:
+        store.lock_schedule(conn)
+        sessions = (row for _, row in round_sessions(conn, old) if row.round == old.round)
+        if any(row.stage not in BROKEN_OFF for row in sessions):
+            raise Conflict("round_group_convened")
+        _require_no_obstacle(conn, call, prepared)
+        return _create(conn, call, prepared, document_ids)
+
+    async with copied_files(call, prepared.documents, 1) as (document_ids,):
+        return await database.write(create, document_ids)
+
+
+def move_draft(conn: Connection, call: Call, moved: CellSession) -> None:
+    """Sets the time and place of a group whose convening was interrupted."""
+    attachments.require_draft(store.lock_session(conn, moved.id))
+    _require_no_obstacle(conn, call, prepared := load_preparation(conn, moved))
+    store.change_session(conn, moved.id, _values(prepared))
+
+
+@asynccontextmanager
+async def copied_files(
+    call: Call, documents: Sequence[DocumentRow], times: int
+) -> AsyncIterator[list[dict[str, str]]]:
+    """Copies attachments' files, and yields the new ids by the old. Deletes them on failure."""
+    copies = [{row.id: call.services.new_id() for row in documents} for _ in range(times)]
+    pairs = [(row, ids[row.id]) for ids in copies for row in documents]
+    try:
+        for row, new_id in pairs:
+            await attachments.copy_blobs(call.services, row.id, new_id, row.pages)
+        yield copies
+    except Exception:
+        for _, new_id in pairs:
+            await attachments.delete_blobs(call.services, new_id)
+        raise
+
+
+def _require_no_obstacle(conn: Connection, call: Call, prepared: Preparation) -> None:
+    at_once = call.services.config.sessions_at_once
+    if obstacles := convening_obstacles(conn, prepared, call.now, at_once):
+        raise Conflict("cannot_convene", why=" ".join(obstacles))
+
+
+def _values(group: Preparation) -> dict[str, object]:
+    return {name: getattr(group.session, name) for name in _COPIED} | {"chair_id": group.chair_id}
+
+
+def _create(
+    conn: Connection, call: Call, group: Preparation, document_ids: Mapping[str, str]
+) -> str:
+    new_id = call.services.new_id()
+    ids = {item.id: call.services.new_id() for item in group.items}
+    store.create_session(
+        conn, _values(group) | {"id": new_id, "stage": "draft", "created_at": call.now}
+    )
+    store.put_agenda(conn, new_id, [asdict(replace(item, id=ids[item.id])) for item in group.items])
+    drafts.put_texts(
+        conn, new_id, {ids[id_]: text for id_, text in group.drafts.items() if id_ in ids}
+    )
+    for row in group.documents:
+        item_id = ids.get(row.item_id or "")
+        store.create_document(
+            conn, replace(row, id=document_ids[row.id], session_id=new_id, item_id=item_id)
+        )
+    return new_id

@@ -1,0 +1,102 @@
+"""Who meets in which group of a round, and which sessions a round has at the cell."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from pydantic import TypeAdapter
+
+from server.accounts.people import queries as roster_queries
+from server.base.names import title_order
+from server.base.texts import say
+from server.session.law.opening import abbreviate_names
+from server.session.log.events_convened import GroupLine, RoundLine
+from server.session.log.resolution import DraftTask, ResolutionText
+from server.session.log.stages import Stage
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from server.store.tables.meeting import CellSession
+from server.store.tables.people import MemberRow
+
+_LINE = TypeAdapter(RoundLine)
+
+
+def stored_line(stored: Mapping[str, Any] | None) -> RoundLine | None:
+    return _LINE.validate_python(stored) if stored else None
+
+
+def current_groups(
+    conn: Connection, cell_id: str, members: Sequence[MemberRow]
+) -> tuple[GroupLine, ...]:
+    """Returns the cell's groups by name, each member in one. A head who has left stays first."""
+    free, groups = {row.id for row in members}, []
+    for row in sorted(roster_queries.groups(conn, cell_id), key=lambda row: title_order(row.name)):
+        own = free & {row.head_id, *row.member_ids}
+        free -= own
+        if own:
+            groups.append(GroupLine(row.id, row.name, (row.head_id, *sorted(own - {row.head_id}))))
+    return tuple(groups)
+
+
+def division_obstacles(groups: Sequence[GroupLine], members: Sequence[MemberRow]) -> Iterator[str]:
+    """Yields why these groups cannot meet in place of the whole cell."""
+    placed = [member for group in groups for member in group.members]
+    if len(groups) < 2:
+        yield say("round.too_few_groups")
+    elif names := [row.name for row in members if placed.count(row.id) != 1]:
+        yield say("round.unplaced", names=abbreviate_names(names))
+
+
+def round_sessions(conn: Connection, of: CellSession) -> list[tuple[str, CellSession]]:
+    """Returns every session of this one's round with its group's id, in order of creation."""
+    if not of.round:
+        return []
+    others = store.other_sessions(conn, of, ["group"], ("draft", *map(str, Stage)))
+    rows = sorted([of, *others], key=lambda row: (row.created_at, row.id))
+    return [
+        (row.round["group"], row) for row in rows if row.round and row.round["id"] == of.round["id"]
+    ]
+
+
+def has_other_round(conn: Connection, session: CellSession) -> bool:
+    """Whether another round for the same month has a session that is convened or completed."""
+    own = session.round and session.round["id"]
+    return bool(own) and any(
+        other.round and other.round["id"] != own and other.month == session.month
+        for other in store.other_sessions(conn, session, ["group"])
+    )
+
+
+def with_current_group(
+    conn: Connection, session: CellSession, members: Sequence[MemberRow]
+) -> CellSession:
+    """Returns a round's session with its group's newcomers and present head.
+
+    Whoever has a place in the round keeps it, even after moving to another group.
+    """
+    if (line := stored_line(session.round)) is None:
+        return session
+    places = {
+        summons.member_id: group_id
+        for group_id, row in round_sessions(conn, session)
+        for summons in store.summonses(conn, row.id)
+    }
+    places |= {member: group.id for group in line.groups for member in group.members}
+    groups = current_groups(conn, session.cell_id, members)
+    now = next((group.members for group in groups if group.id == line.group), ())
+    ordered = dict.fromkeys((*now[:1], *session.participants, *now, *places))
+    own = [member for member in ordered if places.get(member, line.group) == line.group]
+    return replace(session, participants=own)
+
+
+def shared_text(text: ResolutionText, members: Sequence[MemberRow]) -> ResolutionText:
+    """Names a draft's assignees in words, so that it is the same text in every group."""
+    names = {row.id: row.name for row in members}
+
+    def named(task: DraftTask) -> DraftTask:
+        if task.person is None or task.person not in names:
+            return task
+        words = say("round.task", text=task.text, name=names[task.person])
+        return replace(task, person=None, text=words)
+
+    return replace(text, tasks=tuple(map(named, text.tasks)))

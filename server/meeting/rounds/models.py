@@ -1,0 +1,56 @@
+"""Response models for the summary of a round of party groups."""
+
+from datetime import datetime
+from typing import Literal
+
+from server.base.model import Model
+
+GroupProgress = Literal["awaited", "convened", "running", "broken_off", "closed", "reported"]
+
+
+class RoundAttendance(Model):
+    expected: int
+    attended: int
+    excused: int
+
+
+class RoundGroup(Model):
+    name: str
+    progress: GroupProgress  # `awaited`: no log of it is here
+    session_id: str | None = None
+    meets_at: datetime | None = None
+    chair: str = ""
+    attendance: RoundAttendance | None = None  # once it has closed
+
+
+class RoundOpinion(Model):
+    group: str
+    item: str  # its title
+    source: str  # who said it and what it is, in words
+    text: str
+
+
+class GroupVote(Model):
+    group: str
+    approve: int
+    base: int
+
+
+class RoundVote(Model):
+    """The groups' votes on one text."""
+
+    text: str
+    groups: list[GroupVote]
+    approve: int | None = None  # the sums, if the votes are added up
+    base: int | None = None
+    sentence: str  # the sum, or why there is none
+
+
+class RoundSummary(Model):
+    month: str
+    met: bool
+    groups: list[RoundGroup]
+    attendance: RoundAttendance  # of the groups that have closed, each member once
+    warnings: list[str]
+    votes: list[RoundVote]
+    opinions: list[RoundOpinion]

@@ -1,0 +1,22 @@
+"""Finds the groups of a round that still get a change to its papers or draft."""
+
+from server.meeting.rounds.groups import round_sessions
+from server.session.log.stages import GATHERING
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from server.store.tables.meeting import CellSession
+
+
+def waiting_groups(
+    conn: Connection, session_id: str, item_id: str | None
+) -> list[tuple[CellSession, str | None]]:
+    """Returns the round's other unopened sessions, each with its own id of that agenda item."""
+    session = store.session_by_id(conn, session_id)
+    if session is None or not session.round:
+        return []
+    number = {item.id: item.number for item in store.agenda(conn, session_id)}.get(item_id or "")
+    return [
+        (row, next((item.id for item in store.agenda(conn, row.id) if item.number == number), None))
+        for _, row in round_sessions(conn, session)
+        if row.id != session_id and row.stage in GATHERING
+    ]
