@@ -34,6 +34,7 @@ export type Card = S['Card'];
 export type Invitation = S['Invitation'];
 export type SignInListed = S['SignInListed'];
 export type SignIns = S['SignIns'];
+export type RefusedCallCount = S['RefusedCallCount'];
 export type Reset = S['Reset'];
 export type Resets = S['Resets'];
 export type Notice = S['Notice'];
