@@ -22,7 +22,7 @@ function size(file) {
 
 /** A page that several others import is listed under its chunk's name. */
 const shared = (key) =>
-  Object.values(manifest).find((chunk) => chunk.name === key.replace(/^.*\/|\.svelte$/g, ''));
+  Object.values(manifest).find((chunk) => chunk.name === key.replace(/^.*\/|\.(svelte|ts)$/g, ''));
 
 /** What the page loads by itself: the manifest does not list the script that sets the theme. */
 const head = readFileSync(join(DIST, 'index.html'), 'utf8').match(/assets\/[\w-]+\.js/g);

@@ -1,5 +1,4 @@
 /** Loads the code of a session's screens before a step needs it, one screen at a time. */
-import { onMount } from 'svelte';
 import { SvelteSet } from 'svelte/reactivity';
 import type { SessionView } from '$lib/api/types';
 import { loadWithRetry } from '$lib/browser/lazy-load';
@@ -8,8 +7,9 @@ import type { LiveSession } from '$features/session/protocol/live.svelte';
 
 type Load = () => Promise<unknown>;
 
-/** The media connection is set up first. */
+/** The media connection is set up first, which takes long on a slow network. */
 const DELAY_MS = 3000;
+const SAVING_DELAY_MS = 60_000;
 
 const FOR_PAPERS = [() => import('./ShownPaper.svelte')];
 const ALWAYS = [
@@ -38,20 +38,27 @@ export function preloadScreens(
   own: readonly Load[] = [],
 ) {
   const requested = new SvelteSet<Load>();
-  let idle = $state(false);
-  onMount(() => {
-    const timer = setTimeout(() => (idle = true), DELAY_MS);
+  let due = $state(false);
+  let loading = $state(false);
+  const delay = $derived.by(() => {
+    const { live, media, here = false } = page();
+    if (!live.view || live.link === 'lost' || !mayPreload(live.view, media, here)) return null;
+    return media && media.mode !== 'full' ? SAVING_DELAY_MS : DELAY_MS;
+  });
+  $effect(() => {
+    due = false;
+    if (delay === null) return;
+    const timer = setTimeout(() => (due = true), delay);
     return () => clearTimeout(timer);
   });
   $effect(() => {
-    const { live, media, here = false } = page();
-    const { view } = live;
-    if (!idle || !view || live.link === 'lost' || !mayPreload(view, media, here)) return;
+    const { view } = page().live;
+    if (!due || loading || !view) return;
     const wanted = [...(view.documents.length ? FOR_PAPERS : []), ...ALWAYS, ...own];
     const next: Load | undefined = wanted.find((load) => !requested.has(load));
     if (!next) return;
     requested.add(next);
-    idle = false;
-    void loadWithRetry(next, true).then(() => (idle = true));
+    loading = true;
+    void loadWithRetry(next, true).then(() => (loading = false));
   });
 }
