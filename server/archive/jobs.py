@@ -90,6 +90,7 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
                 await require_no_committee_hold(services, client, row.session_id)
                 done = await database.write(_mark_destroyed, *key, services.clock())
             await _wipe(services, row.session_id, done)
+            await database.clear_journal()
         except (Refused, PeerUnavailable) as error:
             reason = error.message if isinstance(error, Refused) else say("vault.waits.away")
             await database.write(disposals.change, *key, {"waits": reason})
