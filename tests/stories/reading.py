@@ -62,7 +62,7 @@ def _in_both(text: str) -> Facts:
         "disconnected": {a[0] for a in _stated_absences(text) if a[1] == "disconnected"},
         "no quorum": set(map(_period, _all(f"không đủ số lượng có mặt ({PERIOD})", text))),
         "hall outages": set(map(_period, _all(f"Phòng họp mất kết nối ({PERIOD})", text))),
-        "guests": _all(rf"^(?:- )?(Báo cáo viên|Cán bộ).* (Khách \d+) .* tuyến từ ({CLOCK})", text),
+        "guests": _all(rf"(Báo cáo viên|Cán bộ)[^.]* (Khách \d+) [^.]* tuyến từ ({CLOCK})", text),
         "guests left": _all(rf"Khách mời (.*?) rời họp lúc ({CLOCK})", text),
         "postponed": _all(r"Mục (\w+) chưa giải quyết", text),
         "void": _all(rf"Lần biểu quyết lúc ({CLOCK}) ở mục (.*?) về .* đã hủy", text),

@@ -329,6 +329,8 @@ class MediaReconciler:
         known = await self._database.read_batched(
             load_authorised_devices, (session_id, self._clock())
         )
+        if known.guests:  # one may have been admitted while the engine was answering
+            state = await self._log.state(session_id)
         for person in listed.participants:
             if not may_join_media_room(state, person.identity, known):
                 who = api.RoomParticipantIdentity(room=session_id, identity=person.identity)

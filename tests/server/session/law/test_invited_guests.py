@@ -38,7 +38,7 @@ def test_chair_admits_a_guest_only_to_their_parts(invitation, moments):
         ("report, invite g1 speaker remote i1, let_in g1, finish-item i1", False),
         (f"{SPEAKING}, recess", False),
         (f"{SPEAKING}, recess, resume", False),
-        (f"{SPEAKING}, begin-step step=self_criticism", False),
+        (f"{SPEAKING}, begin-step i1 step=self_criticism", False),
         (f"{SPEAKING}, propose-motion i1 decision=admit_member", False),
         (f"{SPEAKING}, uninvite g1", False),
         (f"{SPEAKING}, abandon", False),
