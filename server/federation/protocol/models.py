@@ -438,6 +438,7 @@ class Dossier(Model):
     reviewed_at: datetime | None = None
     access: ReadingRecord | None = None
     read_only: bool = False  # the cell is in another body than the officer's
+    in_round: bool | None = None  # a group's session in a round of party groups
 
 
 class ReviewBody(Model):

@@ -188,6 +188,7 @@ class SessionDetail(Model):
     kind: SessionKind = "monthly"
     participants: list[str] = Field(default_factory=list)
     in_round: bool | None = None  # a group's session in a round of party groups
+    may_choose_time: bool | None = None  # of that group, or convene it again
     # The planned roles, without anybody who can no longer fill one. Empty once it has ended.
     chair_id: str | None = None  # None: by office
     chair_name: str = ""

@@ -18,9 +18,9 @@ from server.meeting.convening.preparation import (
 from server.meeting.convening.queries import drafts
 from server.meeting.convening.resolution.circulation import logged_texts
 from server.meeting.convening.resolution.views import find_session
-from server.meeting.rounds.groups import round_sessions
+from server.meeting.rounds.groups import awaits_time, round_sessions
 from server.session.law.draft_text import require_fit_text
-from server.session.log.stages import BROKEN_OFF, GATHERING
+from server.session.log.stages import GATHERING
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.tables.meeting import CellSession, DocumentRow
@@ -80,8 +80,7 @@ async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: 
 
     def create(conn: Connection, document_ids: Mapping[str, str]) -> str:
         store.lock_schedule(conn)
-        sessions = (row for _, row in round_sessions(conn, old) if row.round == old.round)
-        if any(row.stage not in BROKEN_OFF for row in sessions):
+        if not awaits_time(conn, old):
             raise Conflict("round_group_convened")
         _require_no_obstacle(conn, call, prepared)
         return _create(conn, call, prepared, document_ids)

@@ -30,6 +30,7 @@ from server.meeting.convening.preparation import (
     with_open_work,
 )
 from server.meeting.convening.queries import drafts
+from server.meeting.rounds.groups import awaits_time
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
 from server.session.minutes.amendments import amendment_sentence
@@ -86,6 +87,8 @@ def _detail(
             **{name: getattr(session, name) for name in (*own, "stage", "kind", "participants")},
             "month": session.month,
             "in_round": bool(session.round),
+            "may_choose_time": (i_lead or session.chair_id == viewer.member_id)
+            and awaits_time(conn, session),
             "meets_at": session.meets_at,
             **role_fields(session, agenda, prepared or state, viewer.member_id),
             "revision": session_revision(session, agenda),

@@ -12,7 +12,7 @@ from server.base.texts import say
 from server.session.law.opening import abbreviate_names
 from server.session.log.events_convened import GroupLine, RoundLine
 from server.session.log.resolution import DraftTask, ResolutionText
-from server.session.log.stages import Stage
+from server.session.log.stages import BROKEN_OFF, Stage
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.tables.meeting import CellSession
@@ -56,6 +56,14 @@ def round_sessions(conn: Connection, of: CellSession) -> list[tuple[str, CellSes
     return [
         (row.round["group"], row) for row in rows if row.round and row.round["id"] == of.round["id"]
     ]
+
+
+def awaits_time(conn: Connection, session: CellSession) -> bool:
+    """Whether a round's session can be moved, or was broken off and has no successor."""
+    if not session.round or session.stage in ("draft", "convened"):
+        return bool(session.round)
+    of_group = (row for _, row in round_sessions(conn, session) if row.round == session.round)
+    return all(row.stage in BROKEN_OFF for row in of_group)
 
 
 def has_other_round(conn: Connection, session: CellSession) -> bool:

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from datetime import datetime, timedelta
 
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Unavailable
-from server.base.months import month_of
+from server.base.months import month_number
 from server.base.threads import in_thread_pool
 from server.base.times import to_millisecond, vietnam_day
 from server.documents.issuing.record import fault_finding, signature_findings
@@ -91,7 +91,7 @@ def _verified(
         and record.unsigned_size < len(pdf)
         and midnight(first_day(month)) <= record.signed_at <= now + CLOCKS_DIFFER
         and len(days) <= MAX_SESSIONS
-        and all(month_of(day) == month for day in days)
+        and all(abs(month_number(day) - month_number(month)) <= 1 for day in days)
         and figures.counts == count(figures.cells, figures.counts.bodies_missing)
     )
     if not sound:

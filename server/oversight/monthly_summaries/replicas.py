@@ -4,7 +4,7 @@ from server.base.texts import say
 from server.federation.cell.formats import exchange_formats
 from server.federation.outbox import PeerError, RetryLater, explain_error
 from server.federation.protocol.client import PeerRefused
-from server.federation.protocol.formats import MONTHLY_SUMMARY
+from server.federation.protocol.formats import MONTHLY_SUMMARY, SESSION_MONTH
 from server.federation.queries.holdings import Held
 from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope, inventory
 from server.oversight.monthly_summaries import queries
@@ -25,7 +25,10 @@ PATH, OUTBOX_KIND = "/api/peer/summaries", "summary"
 
 async def _send(link: Link, summary_id: str, _item: str) -> None:
     services, peer = link.services, link.peer
-    if (await exchange_formats(services, link.client, peer)).lacks(MONTHLY_SUMMARY):
+    formats = await exchange_formats(services, link.client, peer)
+    if formats.lacks(MONTHLY_SUMMARY) or (
+        formats.lacks(SESSION_MONTH) and await services.database.read(_spans_months, summary_id)
+    ):
         raise RetryLater(say("outbox.error.old"))
     files = [await services.blobs.get(blob_name(summary_id, form)) for form in ("json", "pdf")]
     receipt = await link.upload(PATH, b"\n".join(files), SummaryReceipt)
@@ -34,6 +37,13 @@ async def _send(link: Link, summary_id: str, _item: str) -> None:
         raise RetryLater(say("monthly.receipt_invalid"))
     signed = receipt.model_dump_json()
     await services.database.write(queries.put_receipt, summary_id, peer.id, at, signed)
+
+
+def _spans_months(conn: Connection, summary_id: str) -> bool:
+    """Whether a session met outside the summary's month, which earlier releases refuse."""
+    summary, cells = queries.get(conn, summary_id), queries.cells_of(conn, summary_id)
+    days = (row["day"] for cell in cells for row in cell["sessions"])
+    return summary is not None and not all(day.startswith(summary.month) for day in days)
 
 
 def _root_summaries(conn: Connection) -> list[StoredSummary]:

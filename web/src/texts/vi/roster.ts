@@ -89,7 +89,6 @@ export const roster = {
   'group.delete': 'Xóa tổ',
   'group.delete.sure': 'Xóa {name}?',
   'group.delete.line': 'Đảng viên của tổ vẫn ở trong danh sách chi bộ.',
-  'group.choose': 'Chọn tổ',
 
   offices: 'Bí thư, phó bí thư',
   'offices.told': 'Chi bộ báo ngày {day}',

@@ -12,5 +12,6 @@ export const sessionPage = {
   recording: 'Bản ghi',
   assessment: 'Cấp trên sẽ thấy',
   readers: 'Ai đã xem',
+  round: 'Các tổ',
   chair: 'Vào điều hành',
 } as const;

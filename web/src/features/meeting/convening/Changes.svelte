@@ -104,6 +104,8 @@
 
 {#if session.cancelled}
   <Banner title={t('change.cancelled')}>{t('change.why', { reason: session.end_reason })}</Banner>
+{/if}
+{#if session.cancelled && !session.in_round}
   <div class="acts">
     <Button small onclick={() => (asking = 'copy')}>
       {#snippet icon()}<Copy size={20} />{/snippet}

@@ -89,6 +89,7 @@
       asking = false;
     });
     if (convening.error) void detail.reload();
+    else if (session?.in_round) go(`/phien/${id}/cac-to`);
   }
 
   const blocked = $derived(

@@ -37,6 +37,7 @@
   function fill(id: string) {
     const one = groups.find((each) => each.id === id);
     if (one) group(one.head_id, ...one.member_ids);
+    else group();
   }
 </script>
 
@@ -46,7 +47,7 @@
   bind:value={() => draft.kind, choose}
 />
 {#if draft.kind !== 'monthly'}<div>
-    <p class="meta">{t(`${draft.kind}.help`)}</p>
+    <p class="meta">{t(draft.kind === 'group' && !chair ? 'round.help' : `${draft.kind}.help`)}</p>
     {#if draft.kind === 'committee'}
       <Checkboxes
         label={t('committee.who')}
@@ -62,16 +63,18 @@
         <Select
           label={years('groups')}
           options={named(groups)}
-          empty={years('group.choose')}
+          empty={t('group.all')}
           bind:value={() => chosen?.id ?? '', fill}
         />
       {/if}
-      <Select
-        label={t('group.chair')}
-        options={named(official)}
-        empty={t('choose')}
-        bind:value={() => chair, (id) => group(id, ...draft.participants.slice(1))}
-      />
+      {#if chair || !groups.length}
+        <Select
+          label={t('group.chair')}
+          options={named(official)}
+          empty={t('choose')}
+          bind:value={() => chair, (id) => group(id, ...draft.participants.slice(1))}
+        />
+      {/if}
       {#if chair}
         <Checkboxes
           label={t('group.who')}

@@ -7,7 +7,7 @@ export function candidates(members: Member[], { kind, participants, chair }: Dra
   const leaders = (['secretary', 'deputy'] as const).flatMap((role) =>
     able.filter((one) => kind !== 'group' && one.roles.includes(role)),
   );
-  const whole = kind !== 'committee' && kind !== 'group';
+  const whole = kind !== 'committee' && (kind !== 'group' || !participants.length);
   const summoned = able.filter(
     (one) => whole || participants.includes(one.id) || leaders.includes(one),
   );

@@ -76,6 +76,13 @@
   narrow={!session?.i_lead && !name && (!shown || shown === 'own' || shown === 'documents')}
 >
   {#snippet end()}
+    <!-- A leader moves a convened session below its summons. -->
+    {#if session?.may_choose_time && !(session.i_lead && session.stage === 'convened' && shown !== 'own')}
+      <Lazy
+        of={() => import('../convening/GroupTime.svelte')}
+        given={{ session, onchange: detail.reload }}
+      />
+    {/if}
     {#if session && shown === 'summons' && session.stage !== 'draft' && !isOver(session) && !barLeadsIn}
       <Button small href="{address}/chu-tri">{t('chair')}</Button>
     {/if}
@@ -100,6 +107,10 @@
 {:else if shown === 'assessment'}
   <main class="page">
     <Lazy of={() => import('../closed/Assessment.svelte')} given={{ id }} />
+  </main>
+{:else if shown === 'round'}
+  <main class="page">
+    <Lazy of={() => import('$features/oversight/dossier/RoundSummary.svelte')} given={{ id }} />
   </main>
 {:else if shown === 'own'}
   <Session {id} {detail} />

@@ -12,16 +12,22 @@ export const SECTIONS = {
   attendance: 'co-mat',
   assessment: 'cap-tren',
   readers: 'truy-cap',
+  round: 'cac-to',
 } as const;
 export type Section = keyof typeof SECTIONS;
 
-type Session = Pick<SessionDetail, 'stage' | 'cancelled' | 'i_lead' | 'mode'>;
+type Session = Pick<SessionDetail, 'stage' | 'cancelled' | 'i_lead' | 'mode' | 'in_round'>;
 
 export const sectionAt = (path: string): Section | undefined =>
   (Object.keys(SECTIONS) as Section[]).find((one) => SECTIONS[one] === path.split('/')[3]);
 
 /** The first is the present one, which `/phien/:id` shows. */
 export function sectionsOf(session: Session): [Section, ...Section[]] {
+  const own = ownSections(session);
+  return session.in_round && session.i_lead ? [...own, 'round'] : own;
+}
+
+function ownSections(session: Session): [Section, ...Section[]] {
   const held = isOver(session) && !session.cancelled;
   if (!session.i_lead) return held ? ['own', 'documents', 'readers'] : ['own'];
   if (held) {

@@ -14,6 +14,7 @@
   import Tabs from '$lib/ui/Tabs.svelte';
   import { t as points } from '$texts/vi/chapters';
   import { t as course } from '$texts/vi/course';
+  import { t as round } from '$texts/vi/round';
   import { access } from '$texts/vi/access';
   import { answers as words } from '$texts/vi/answers';
   import { desk } from '$texts/vi/desk';
@@ -36,6 +37,7 @@
   import Remind from './Remind.svelte';
   import Witnesses from '../confirmations/Witnesses.svelte';
   import Review from './Review.svelte';
+  import RoundSummary from './RoundSummary.svelte';
   import StepBar from './StepBar.svelte';
   import { nextStep, type Step } from '$features/verify/verdict';
   import Votes from './Votes.svelte';
@@ -63,6 +65,7 @@
     'bieu-quyet',
     'van-ban',
     'nhan-xet',
+    'cac-to',
     'viec-khac',
   ] as const;
   const part = $derived(new URLSearchParams(router.search).get('phan'));
@@ -133,6 +136,7 @@
     { value: 'bieu-quyet', label: t('dossier.votes', { n: answers?.votes.length ?? '' }) },
     { value: 'van-ban', label: t('dossier.documents', { n: documents.length }) },
     { value: 'nhan-xet', label: t('dossier.findings') },
+    ...(dossier?.in_round ? [{ value: 'cac-to', label: round('groups') } as const] : []),
     { value: 'viec-khac', label: t('dossier.other') },
   ] as const);
 
@@ -309,6 +313,8 @@
             <TallySheets {base} />
           </div>
           <Attachments {base} />
+        {:else if tab === 'cac-to'}
+          <RoundSummary {id} officer />
         {:else if tab === 'viec-khac'}
           <OtherTasks {base} {dossier} {viewing} {unrecorded} />
         {/if}

@@ -26,7 +26,7 @@
 
   function facts(one: CountedSession): string {
     const { expected, attended, score, progress } = one;
-    const kind = KINDS.find((kind) => kind === one.kind);
+    const kind = one.kind === 'round' ? 'group' : KINDS.find((kind) => kind === one.kind);
     const left = (one.tasks_due ?? 0) - (one.tasks_done ?? 0);
     const came =
       expected === null || attended === null

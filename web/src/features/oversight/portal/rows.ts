@@ -132,7 +132,7 @@ function cellRow(sorted: [Row, ...Row[]], month: string, current: boolean): Row 
   const report = sorted.find(
     (row) => hasDossier(row) && (isIn(row, month) || isRestricted(row.tile)),
   );
-  if (report) return report;
+  if (report && !(current && sorted.some((row) => row.tile?.groups_awaited))) return report;
   const blank = (status: Status) =>
     rowOf({ ...sorted[0], session_id: null, meets_at: null }, sorted[0].name, status);
   // The board lists every report that this officer has yet to accept.

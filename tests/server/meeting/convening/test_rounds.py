@@ -1,0 +1,113 @@
+"""Convening a round of party groups, and what changes before its groups meet."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from server.base.errors import BadInput, Conflict
+from server.meeting.convening import api
+from server.ops.recovery.queries import put_session
+from server.store.meeting import convening
+from tests.support.convening import SESSION
+from tests.support.desk import Desk
+from tests.support.rounds import EVENING, GroupedCell, grouped_cell
+
+WHY = {"reason": "Theo chi ủy"}
+
+
+@pytest.fixture
+async def large(desk: Desk) -> GroupedCell:
+    return await grouped_cell(desk, 51)
+
+
+async def test_each_member_keeps_one_place_while_the_groups_change(large: GroupedCell) -> None:
+    async def amended(session: str) -> set[int]:
+        summoned = {
+            row.member_id for row in (await large.at(session, "POST", "/amend", WHY)).summons
+        }
+        return {n for n, member in enumerate(large.members) if member.id in summoned}
+
+    first, second = set(range(0, 51, 3)), set(range(1, 51, 3))
+    await large.set_group(0, 3, *first - {9})
+    draft = await large.round_draft()
+    with pytest.raises(Conflict) as refused:
+        await large.convene(draft.id)
+    assert "một tổ đảng: Lò A M." in refused.value.message
+    await large.set_group(0, 3, *first)
+    one, two, _ = await large.convene(draft.id)
+    await large.add_member()
+    await large.set_group(0, 6, *first - {9}, 51)
+    assert await amended(one) == first | {51}
+    await large.set_group(0, 6, *first - {9})
+    await large.set_group(1, 9, *second, 51)
+    assert (await amended(one), await amended(two)) == (first | {51}, second)
+
+    write = large.desk.services.database.write  # as after a restore
+    await write(
+        convening.change_session, two, {"round": None, "participants": [], "chair_id": None}
+    )
+    await write(put_session, await large.state(two), large.desk.now)
+    assert await amended(two) == second
+    for member, session, heads in ((3, one, False), (6, one, True), (4, two, True)):
+        large.become(member)
+        assert (await large.at(session, "GET")).may_choose_time == heads
+
+
+async def test_papers_and_draft_stay_the_same_in_all_groups(large: GroupedCell, pdf) -> None:
+    draft = await large.round_draft()
+    old = await large.upload(draft.id, pdf(1), item_id=draft.items[0].id)
+    await large.save_resolution(draft.id, "Góp hai ngày công.")
+    one, two, three = await large.convene(draft.id)
+    await large.at(three, "POST", "/cancel", WHY)
+    new = pdf(1, 20)
+    await large.upload(one, new, item_id=draft.items[0].id, replaces=old.id, **WHY)
+    mistake = await large.upload(two, pdf(1, 10))
+    path = f"{SESSION}/documents/{{document_id}}/withdraw"
+    await large.desk("POST", path, WHY, session_id=two, document_id=mistake.id)
+    await large.save_resolution(two, "Góp ba ngày công.")
+    for session in (one, two, await large.choose_time(three, 1)):
+        state = await large.state(session)
+        (paper,), (shared,) = state.documents, state.drafts.values()
+        assert await large.desk.services.blobs.get(f"document/{paper.id}/file.pdf") == new
+        assert state.items[paper.item_id].line.number == 1
+        assert shared.current.text.parts[0].text == "Góp ba ngày công."
+        assert shared.current.text.tasks[0].text == "Mua ống (đồng chí Lò A K)"
+    with pytest.raises(Conflict, match="round_group_convened"):
+        await large.choose_time(three, 2)
+    with pytest.raises(Conflict, match="round_fixed"):
+        await large.at(three, "POST", "/copy", {"starts_at": EVENING})
+    with pytest.raises(BadInput, match="round_month"):
+        await large.choose_time(one, 60)
+
+
+async def test_a_year_has_three_rounds_and_a_month_one(large: GroupedCell) -> None:
+    days = [EVENING.replace(year=2027, month=month) for month in (1, 2, 3, 4)]
+    for day in days[:3]:
+        await large.convene((await large.round_draft(day)).id)
+    for day, why in ((days[2], "đã có một đợt"), (days[3], "các tháng 1, 2, 3")):
+        (obstacle,) = (await large.round_draft(day)).obstacles
+        assert why in obstacle
+
+
+async def test_round_fits_the_capacity_and_survives_an_interruption(
+    large: GroupedCell, monkeypatch
+) -> None:
+    services, begin = large.desk.services, api._begin_convening
+    large.desk.services = replace(services, config=replace(services.config, sessions_at_once=2))
+    await large.authorise()
+    draft = await large.round_draft(mode="online")
+    assert "(Tổ 3)" in draft.warnings[0]
+
+    def fails_later(conn, call):
+        if call.path["session_id"] != draft.id:
+            raise OSError("disk")
+        return begin(conn, call)
+
+    large.desk.now += timedelta(minutes=1)
+    with monkeypatch.context() as patch:
+        patch.setattr(api, "_begin_convening", fails_later)
+        with pytest.raises(OSError, match="disk"):
+            await large.convene(draft.id)
+    times = [(await large.state(id_)).starts_at for id_ in await large.convene(draft.id)]
+    assert times == [EVENING, EVENING, EVENING + timedelta(days=1)]
