@@ -18,12 +18,28 @@ REALM = "chibo"  # of SIP digest authentication
 STATUS_INTERVAL = 5.0  # seconds
 RECONNECT_WITHIN = 60.0  # seconds without its socket after which a call ends
 
+RefusalCause = Literal[
+    "certificate",  # the caller rejected ours
+    "tls",  # the handshake failed for another reason
+    "sender",  # neither the exchange nor over TLS
+    "password",
+    "no_srtp",
+    "codec",
+    "malformed",
+    "extension",
+    "full",
+    "no_ports",
+    "no_prompts",
+    "application_away",
+]
+
 
 class RoomSystem(Model):
     id: str
     user: str
     digest: str = Field(repr=False)  # MD5 of `user:realm:password` in hex (RFC 2617)
-    address: str  # the SIP URI at which it is called, or "" if it only dials in
+    address: str  # the SIP URI at which it is called while it has no SIP registration, or ""
+    fingerprint: str = ""  # SHA-256 in hex of the only certificate accepted at that address
 
 
 class Directory(Model):
@@ -47,6 +63,8 @@ class Status(Model):
     type: Literal["status"] = "status"
     telephones: int
     room_systems: int
+    registered: list[str] = Field(default=[])  # ids of the systems with a SIP registration
+    refused: dict[RefusalCause, int] = Field(default={})  # since the previous status
 
 
 class DialFailed(Model):

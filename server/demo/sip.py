@@ -69,7 +69,9 @@ def show_sip_addresses(cell: Config) -> None:
         "  Call from a softphone on this machine.\n"
         f"  As a telephone:   sip:hop@{settings.host}:{settings.port}\n"
         "                    Sessions convened before the first --sip allow no telephones.\n"
+        "                    The first start refuses them until its prompts are ready.\n"
         f"  As a room system: {settings.dial_in_address}, with SRTP\n"
         f"                    user {system['user']}, password {system['password']}\n"
         f"                    authority {settings.trusted_ca}\n"
+        "  A softphone's settings are in docs/operating/gateway.md.\n"
     )

@@ -2,6 +2,7 @@
 
 import asyncio
 import signal
+from collections import Counter
 from contextlib import suppress
 
 import structlog
@@ -30,7 +31,7 @@ async def serve(config: Config) -> None:
     """Takes calls until SIGINT or SIGTERM, then hangs them up."""
     calls = Calls(config, prompts_folder(config))
     await calls.stack.open()
-    proxy, stop = Proxy(config, calls.stack), asyncio.Event()
+    proxy, stop = Proxy(config, calls.stack, calls.registrations.clear), asyncio.Event()
     for number in (signal.SIGINT, signal.SIGTERM):
         asyncio.get_running_loop().add_signal_handler(number, stop.set)
 
@@ -94,5 +95,7 @@ class _Control:
     async def _send_status(self, socket: ClientConnection) -> None:
         while True:
             await self._proxy.ready.wait()
-            await socket.send(self._calls.status().model_dump_json())
+            status = self._calls.status()
+            await socket.send(status.model_dump_json())
+            self._calls.stack.refused -= Counter(status.refused)
             await asyncio.sleep(STATUS_INTERVAL)

@@ -9,7 +9,7 @@ from websockets.asyncio.client import connect
 
 from server.base.gateway_protocol import ROOM_SYSTEM_PATH, HangUp, Hearing
 from server.config import Config
-from server.meeting.calls.room_systems import queries
+from server.meeting.calls.room_systems import queries, refusals
 from server.store import key_values
 from tests.e2e.counting_board import seat
 from tests.e2e.eyes import flaws
@@ -47,8 +47,13 @@ async def test_room_system_is_registered_admitted_and_removed(tmp_path: Path):
         await press(admin, "Đăng ký")
         await shows(admin, "không đúng dạng", "form")
         await admin.get_by_label("Địa chỉ SIP").fill("hall@127.0.0.1")
+        await admin.get_by_label("Mã đối chiếu chứng thư").fill("AB" * 32)
+        refused = {"certificate": 3, "full": 1}
+        await services.database.write(refusals.record, refused, datetime.now(UTC))
         await press(admin, "Đăng ký")
         await shows(admin, "Mật khẩu chỉ hiện lần này", "registered")
+        await expect(admin.get_by_text("ab" * 32)).to_be_visible()
+        await expect(admin.get_by_text("3 lần, gần nhất")).to_be_visible()
 
         (system,) = await services.database.read(queries.all_rows)
         url = f"ws://{address}{ROOM_SYSTEM_PATH.format(system_id=system.id, call_id='1')}"

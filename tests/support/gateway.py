@@ -45,9 +45,11 @@ def short_prompts(folder: Path) -> dict[str, str]:
     return {"CHIBO_SIP_PROMPTS_DIR": str(folder)}
 
 
-def room_system(address: str = "", user: str = USER) -> RoomSystem:
+def room_system(address: str = "", user: str = USER, fingerprint: str = "") -> RoomSystem:
     digest = hashlib.md5(f"{user}:{REALM}:{PASSWORD}".encode()).hexdigest()
-    return RoomSystem(id=f"id-{user}", user=user, digest=digest, address=address)
+    return RoomSystem(
+        id=f"id-{user}", user=user, digest=digest, address=address, fingerprint=fingerprint
+    )
 
 
 class Gateway:

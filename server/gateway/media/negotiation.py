@@ -20,7 +20,8 @@ EVENTS = "telephone-event"
 SUITES = {"AES_CM_128_HMAC_SHA1_80": 30, "AES_CM_128_HMAC_SHA1_32": 30, "AEAD_AES_128_GCM": 28}
 
 _FEEDBACK = ("nack", "nack pli", "ccm fir")
-_H264 = "profile-level-id={}1f;packetization-mode={};level-asymmetry-allowed=1"  # up to 720p
+_H264 = "profile-level-id={}{:02x};packetization-mode={};level-asymmetry-allowed=1"
+_LEVEL, _LEVEL_LIMITS = 31, ";max-fs=3600;max-mbps=108000"  # up to 720p
 _OURS = {
     "audio": (
         Codec(111, "opus", 48000, 2),
@@ -31,8 +32,8 @@ _OURS = {
         Codec(102, EVENTS, 48000, fmtp="0-15"),
     ),
     "video": (
-        Codec(97, "h264", 90000, 1, _H264.format("42e0", 1), _FEEDBACK),
-        Codec(98, "h264", 90000, 1, _H264.format("42e0", 0), _FEEDBACK),
+        Codec(97, "h264", 90000, 1, _H264.format("42e0", _LEVEL, 1), _FEEDBACK),
+        Codec(98, "h264", 90000, 1, _H264.format("42e0", _LEVEL, 0), _FEEDBACK),
     ),
 }
 _STATIC = {codec.payload_type: codec for codec in _OURS["audio"] if codec.payload_type < 96}
@@ -41,6 +42,10 @@ _REVERSED = {"sendonly": "recvonly", "recvonly": "sendonly"}
 
 class Unsupported(Exception):
     """The description is malformed or has no usable sound. The message never quotes it."""
+
+
+class Unencrypted(Unsupported):
+    """SRTP is required, and the description has no usable key."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,6 +123,8 @@ class Negotiation:
                 raise Unsupported("an address or an attribute is malformed") from None
             sections.append(section)
         if "audio" not in streams:
+            if self._requires_srtp and not any(map(_crypto, parts)):
+                raise Unencrypted("no SRTP key")
             encryption = " over SRTP" if self._requires_srtp else ""
             raise Unsupported(f"no G.711, G.722 or Opus{encryption}")
         return sections, streams
@@ -220,8 +227,15 @@ def _with_static_codecs(section: _Section) -> _Section:
 def _as_answered(codec: Codec) -> Codec:
     if codec.name != "h264":
         return replace(codec, fmtp="0-15" if codec.name == EVENTS else "", feedback=())
-    profile = codec.parameter("profile-level-id")[:4] or "4200"
-    fmtp = _H264.format(profile, codec.parameter("packetization-mode") or 0)
+    # The level may exceed the offer's only if both sides allow that (RFC 6184, 8.2.2).
+    offered, level = codec.parameter("profile-level-id") or "42000a", _LEVEL
+    if codec.parameter("level-asymmetry-allowed") != "1":
+        level = min(int(offered[4:], 16), _LEVEL)
+    fmtp = _H264.format(offered[:4], level, codec.parameter("packetization-mode") or 0)
+    if level < _LEVEL:
+        fmtp += _LEVEL_LIMITS
+    if level < 20:  # from level 2 on, the level's own bitrate is above ours
+        fmtp += f";max-br={MAX_BITRATE // 1000}"
     return replace(codec, fmtp=fmtp, feedback=tuple(f for f in _FEEDBACK if f in codec.feedback))
 
 

@@ -4,10 +4,10 @@ from collections.abc import Callable
 from typing import Any
 
 from sippy.CCEvents import CCEventTry
-from sippy.SipURL import SipURL
 from sippy.UA import UA
 from sippy.UaStateConnected import UaStateConnected
 
+from server.gateway.sip.addresses import VerbatimUrl
 from server.gateway.sip.messages import (
     CAPABILITIES,
     Message,
@@ -21,6 +21,8 @@ from server.gateway.sip.messages import (
     value,
 )
 from server.gateway.sip.stack import Link, Stack, log_failure
+
+DEFAULT_PORT = 5060  # of a Via that names none (RFC 3261, 18.2.2)
 
 
 class _Connected(UaStateConnected):
@@ -49,26 +51,32 @@ class Agent(UA):
         peer: Source,
         on_event: Callable[[Any], None],
         on_request: Callable[[Message], None],
+        *,
+        sips: bool,
     ) -> None:
         super().__init__(stack.context, lambda event, _: on_event(event), nh_address=link.remote)
         self._stack, self._link, self.peer, self.on_request = stack, link, peer, on_request
         settings = stack.settings
         port = settings.tls_port if peer.transport == "tls" else settings.port
-        self.contact = (
-            f"Contact: <sip:chibo@{settings.public_ip}:{port};transport={peer.transport}>"
-        )
+        place = f"chibo@{settings.public_ip}:{port}"
+        if sips and peer.transport == "tls":
+            self.contact = f"Contact: <sips:{place}>"
+        else:
+            self.contact = f"Contact: <sip:{place};transport={peer.transport}>"
         self.lContact = header(self.contact).getBody()
         self.last_response: Message = None
 
-    def invite(self, address: str, offer: str) -> None:
+    def invite(self, target: str, to: str, offer: str) -> None:
         def set_addresses(_agent: object) -> None:
-            self.rTarget = SipURL(address)
-            self.rUri = header(f"To: <{address.partition(';')[0]}>").getBody()
+            self.rTarget = VerbatimUrl(target)
+            self.rUri = header(f"To: <{to.partition(';')[0]}>").getBody()
             sender = f"From: <sip:chibo@{self._stack.settings.public_ip}>;tag={self.lTag}"
             self.lUri = header(sender).getBody()
 
         event = CCEventTry((new_call_id(), "chibo", None, body(offer), None, None))
         event.extra_headers = list(map(header, CAPABILITIES))
+        if self.peer.connection:
+            event.extra_headers.append(header(f"Chibo-Connection: {self.peer.connection}"))
         event.onUacSetupComplete = set_addresses
         self.recvEvent(event)
 
@@ -103,7 +111,8 @@ class Agent(UA):
                 return response(request, 403), None, None
             if source.transport == "udp" and "rport" not in value(request, "via").split(",")[1]:
                 # Some exchanges send from another port than the one at which they listen.
-                source = source._replace(port=str(request.getHFBody("via", 1).getAddr()[1]))
+                port = request.getHFBody("via", 1).port or DEFAULT_PORT
+                source = source._replace(port=str(port))
             self._link, self.peer = transaction.userv, source  # the peer may have reconnected
         elif transaction.userv is not self._link:
             return response(request, 403), None, None
@@ -114,11 +123,12 @@ class Agent(UA):
         super().recvResponse(reply, transaction)
 
     def newTransaction(self, request: Message, **options: Any) -> Any:
-        transport, ip, port = self.peer
+        transport, ip, port, _ = self.peer
         target = header(f"Chibo-Target: sip:{ip}:{port};transport={transport}")
         routing = [target] if self._link is self._stack.proxy_link else []
         request.appendHeaders(routing)
         transaction = super().newTransaction(request, userv=self._link, **options)
         if transaction.ack:
             transaction.ack.appendHeaders(routing)
+            transaction.cancel.appendHeaders(routing)
         return transaction

@@ -13,7 +13,7 @@ from sippy.CCEvents import (
 )
 
 from server.gateway.call import Call, Dialog
-from server.gateway.media.negotiation import Unsupported
+from server.gateway.media.negotiation import Unencrypted, Unsupported
 from server.gateway.sip import info
 from server.gateway.sip.agent import Agent
 from server.gateway.sip.messages import (
@@ -21,6 +21,7 @@ from server.gateway.sip.messages import (
     Message,
     Refusal,
     Source,
+    asks_for_sips,
     body,
     header,
     response,
@@ -51,16 +52,16 @@ class SipDialog:
     def accept(self, request: Message, transaction: Any) -> Any:
         """Answers an INVITE, and returns sippy's callbacks for it. Raises Refusal."""
         sdp, headers = self._negotiate(request)
-        self._begin(self._stack.proxy_link, source_of(request))
+        self._begin(self._stack.proxy_link, source_of(request), sips=asks_for_sips(request))
         _, on_cancel, _ = self._agent.recvRequest(request, transaction)
         event = CCEventPreConnect((200, "OK", body(sdp)))
         event.extra_headers = list(map(header, headers))
         self._agent.recvEvent(event)
         return None, on_cancel, self._on_missing_ack
 
-    def invite(self, link: Link, address: str) -> None:
-        self._begin(link, Source("tls", *map(str, link.remote)))
-        self._agent.invite(address, self._offer())
+    def invite(self, link: Link, peer: Source, target: str, to: str) -> None:
+        self._begin(link, peer, sips=target.lower().startswith("sips:"))
+        self._agent.invite(target, to, self._offer())
 
     def hang_up(self) -> None:
         self.ended.set()
@@ -83,8 +84,8 @@ class SipDialog:
         finally:
             await self._call.close()
 
-    def _begin(self, link: Link, peer: Source) -> None:
-        self._agent = Agent(self._stack, link, peer, self._on_event, self._on_request)
+    def _begin(self, link: Link, peer: Source, *, sips: bool) -> None:
+        self._agent = Agent(self._stack, link, peer, self._on_event, self._on_request, sips=sips)
         self._begun = True
 
     def _is_active(self) -> bool:
@@ -143,7 +144,7 @@ class SipDialog:
     def _negotiate(self, request: Message) -> tuple[str, list[str]]:
         """Returns the SDP and headers with which an INVITE or UPDATE is accepted."""
         if unknown := set(value(request, "require").replace(",", " ").split()) - {"timer"}:
-            raise Refusal(420, f"Unsupported: {', '.join(sorted(unknown))}")
+            raise Refusal(420, f"Unsupported: {', '.join(sorted(unknown))}", cause="extension")
         supports = "timer" in value(request, "supported", "k", "require")
         timer = SessionTimer.parse(value(request, "session-expires", "x"), "uas", supports)
         if timer and timer.seconds < SHORTEST:
@@ -154,8 +155,10 @@ class SipDialog:
                 raise Refusal(491)
             try:
                 sdp = self._call.answer(offer) if offer else self._offer()
+            except Unencrypted:
+                raise Refusal(488, cause="no_srtp") from None
             except Unsupported:
-                raise Refusal(488) from None
+                raise Refusal(488, cause="codec") from None
         if allowed := value(request, "allow"):
             self._peer_allows_update = "update" in allowed
         self._set_timer(timer)

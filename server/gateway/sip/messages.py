@@ -1,13 +1,17 @@
 """Reads and builds sippy's messages."""
 
+import re
 import secrets
 from typing import Any, NamedTuple
 
 from sippy.MsgBody import MsgBody
 from sippy.SipHeader import SipHeader
 
+from server.base.gateway_protocol import RefusalCause
+
 Message = Any  # sippy has no type annotations
 CAPABILITIES = ("Allow: INVITE, ACK, CANCEL, BYE, OPTIONS, INFO, UPDATE", "Supported: timer")
+_REPEATED = re.compile(r"^(?:via|v|from|f|to|t|call-id|i|cseq)[ \t]*:[^\r\n]*", re.I | re.M)
 _REASONS = {
     200: "OK",
     400: "Bad Request",
@@ -27,21 +31,29 @@ _REASONS = {
 class Refusal(Exception):
     """A request is answered with this status and these headers, and changes nothing."""
 
-    def __init__(self, status: int, *headers: str) -> None:
+    def __init__(self, status: int, *headers: str, cause: RefusalCause | None = None) -> None:
         super().__init__(status)
         self.status, self.headers = status, headers
+        self.cause = cause  # None for a normal step of SIP, such as a challenge
 
 
 class Source(NamedTuple):
     transport: str
     ip: str
     port: str
+    connection: str = ""  # Kamailio's number for a TCP or TLS connection
 
 
 def source_of(request: Message) -> Source:
     """Returns the sender that Kamailio noted in a request."""
     (noted,) = request.getHFs("chibo-source")
     return Source(*str(noted.body).split())
+
+
+def asks_for_sips(request: Message) -> bool:
+    """Whether our Contact in this request's dialog must be a `sips:` URI (RFC 3261, 12.1.1)."""
+    next_hop = request.getHFBody("record-route" if request.countHFs("record-route") else "contact")
+    return "sips" in (request.getRURI().scheme, next_hop.getUrl().scheme)
 
 
 def header(line: str) -> Any:
@@ -73,3 +85,9 @@ def response(request: Message, status: int, *headers: str, sdp: str = "") -> Mes
     reply = request.genResponse(status, _REASONS[status], body(sdp))
     reply.appendHeaders(map(header, headers))
     return reply
+
+
+def bad_request(text: str) -> str:
+    """Returns the response to a request that sippy cannot parse."""
+    repeated = _REPEATED.findall(text.partition("\r\n\r\n")[0])
+    return "\r\n".join(["SIP/2.0 400 Bad Request", *repeated, "Content-Length: 0", "", ""])

@@ -1,14 +1,18 @@
-"""Keeps Kamailio running, with the current certificate."""
+"""Keeps Kamailio running, with the current certificate, and counts what it refuses."""
 
 import asyncio
 import os
+import re
 import signal
+import socket
 from asyncio.subprocess import DEVNULL
+from collections.abc import Callable
 from contextlib import suppress
 
 import structlog
 
 from server.base.child_processes import child_command
+from server.base.gateway_protocol import RefusalCause
 from server.config import Config
 from server.gateway.sip.proxy_config import PROXY_FOLDER, proxy_command, write_proxy_config
 from server.gateway.sip.stack import Stack
@@ -17,24 +21,36 @@ from signaling.shared.tasks import first_result
 log = structlog.get_logger()
 PROBE_EVERY = 2.0  # seconds
 MAX_BACKOFF = 30.0  # seconds
+MAX_LINE = 1000  # bytes of Kamailio's output
+# The first match counts. A failed handshake shows only in the output, in OpenSSL's words.
+_REFUSAL_LINES: dict[RefusalCause, re.Pattern[bytes]] = {
+    "certificate": re.compile(rb"TLS accept:.*alert [a-z ]*(unknown ca|certificate)"),
+    "tls": re.compile(rb"TLS accept:"),
+    "sender": re.compile(rb"chibo refused: sender"),
+    "malformed": re.compile(rb"chibo refused: malformed"),
+}
 
 
 class Proxy:
-    def __init__(self, config: Config, stack: Stack) -> None:
-        self._config, self._stack = config, stack
+    def __init__(self, config: Config, stack: Stack, on_exit: Callable[[], None]) -> None:
+        self._config, self._stack, self._on_exit = config, stack, on_exit
         self.ready = asyncio.Event()
 
     async def run(self) -> None:
         """Starts Kamailio, and restarts it when it exits or hangs, until cancelled."""
         pause = 0.5
         while True:
-            status = await self._run_once()
+            # With asyncio's own pipe, waiting for Kamailio would also wait for its workers.
+            ours, theirs = socket.socketpair()
+            with ours, theirs:
+                status = await self._run_once(ours, theirs)
+            self._on_exit()
             pause = 0.5 if self.ready.is_set() else min(pause * 2, MAX_BACKOFF)
             self.ready.clear()
             log.error("kamailio_ended", status=status, again_in=pause)
             await asyncio.sleep(pause)
 
-    async def _run_once(self) -> int | None:
+    async def _run_once(self, output: socket.socket, stderr: socket.socket) -> int | None:
         folder = self._config.data_dir / PROXY_FOLDER
         write_proxy_config(self._config.gateway, folder)
         certificate = self._certificate()
@@ -43,16 +59,27 @@ class Proxy:
             env={name: value for name, value in os.environ.items() if name.startswith("PYTHON")},
             stdin=DEVNULL,
             stdout=DEVNULL,
-            stderr=DEVNULL,  # its errors quote whole messages, with numbers and keys
+            stderr=stderr.fileno(),
             start_new_session=True,
         )
         try:
-            await first_result(process.wait(), self._watch(certificate))
+            await first_result(process.wait(), self._watch(certificate), self._count(output))
         finally:
             with suppress(ProcessLookupError):  # its workers would keep the ports
                 os.killpg(process.pid, signal.SIGKILL)
             await process.wait()
         return process.returncode
+
+    async def _count(self, output: socket.socket) -> None:
+        """Counts refusals and discards the output, which quotes messages with numbers and keys."""
+        output.setblocking(False)
+        rest = b""
+        while data := await asyncio.get_running_loop().sock_recv(output, 65536):
+            *lines, rest = (line[:MAX_LINE] for line in (rest + data).split(b"\n"))
+            for line in lines:
+                causes = [cause for cause, sign in _REFUSAL_LINES.items() if sign.search(line)]
+                self._stack.refused.update(causes[:1])
+            await asyncio.sleep(0)  # `sock_recv` does not yield while there is more
 
     async def _watch(self, loaded: bytes) -> None:
         """Returns when Kamailio no longer answers."""

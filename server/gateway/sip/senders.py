@@ -22,12 +22,12 @@ def identify(
     if not claims_system and any(IPv4Address(source.ip) in net for net in settings.exchanges):
         return None
     if source.transport != "tls":
-        raise Refusal(403)
+        raise Refusal(403, cause="sender")
     if proof is None or not _NONCES.validate_challenge(proof.nonce, (DGST_MD5,)):
         nonce = _NONCES.emit_challenge((DGST_MD5,))
         challenge = f'Digest realm="{REALM}", nonce="{nonce}", algorithm=MD5, qop="auth"'
         raise Refusal(401, f"WWW-Authenticate: {challenge}{', stale=true' if proof else ''}")
     system, proof.algorithm = by_user.get(proof.username), "MD5"  # some write it in lower case
     if system is None or not proof.verifyHA1(system.digest.encode(), request.getMethod(), None):
-        raise Refusal(403)
+        raise Refusal(403, cause="password")
     return system.id

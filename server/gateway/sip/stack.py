@@ -1,8 +1,11 @@
 """Runs sippy's transaction layer on asyncio, in place of its own threads and sockets."""
 
 import asyncio
+import hashlib
 import re
+import ssl
 import traceback
+from collections import Counter
 from collections.abc import Callable
 from contextlib import closing, suppress
 from types import SimpleNamespace
@@ -17,8 +20,10 @@ from sippy.SipTransactionManager import SipTransactionManager
 from sippy.SipURL import SipURL
 from sippy.Time.MonoTime import MonoTime
 
+from server.base.gateway_protocol import RefusalCause
 from server.base.settings.gateway import LOOPBACK, GatewaySettings
-from server.gateway.sip.messages import Message, header, new_call_id, response
+from server.gateway.sip.addresses import keep_uris_verbatim
+from server.gateway.sip.messages import Message, bad_request, header, new_call_id, response
 from signaling.shared.tasks import spawn
 from signaling.shared.tls import client_context
 
@@ -54,12 +59,14 @@ class Stack(asyncio.DatagramProtocol):
 
     def __init__(self, settings: GatewaySettings, on_request: Callable[[Message, Any], Any]):
         self.settings, self._on_request = settings, on_request
+        self.refused = Counter[RefusalCause]()  # not yet reported to the application
         self._local = (LOOPBACK, settings.stack_port)
         proxy = (LOOPBACK, settings.proxy_port)
         self.proxy_link = link = Link(
             "udp", self._local, proxy, lambda data: self._socket.sendto(data)
         )
-        SipConf.my_uaname, SipConf.autoconvert_tel_url = "chibo", True
+        SipConf.my_uaname = "chibo"
+        keep_uris_verbatim()
 
         class Manager(SipTransactionManager):
             model_udp_server = (lambda *_: link, Network_server_opts)
@@ -104,17 +111,26 @@ class Stack(asyncio.DatagramProtocol):
         )
         return await statuses.get() == 200
 
-    async def connect(self, host: str, port: int) -> tuple[Link, asyncio.Task[None]]:
+    async def connect(
+        self, host: str, port: int, fingerprint: str
+    ) -> tuple[Link, asyncio.Task[None]]:
         """Opens a verified TLS connection, which lasts as long as the returned task.
 
         It bypasses Kamailio, which does not compare a certificate with the host's name.
+        A fingerprint replaces the checks of authority, name and dates.
         """
         settings = self.settings
         trust = await asyncio.to_thread(client_context, settings.trusted_ca)
+        if fingerprint:
+            trust.check_hostname, trust.verify_mode = False, ssl.CERT_NONE
         async with asyncio.timeout(CONNECT_WITHIN):
             reader, writer = await asyncio.open_connection(
                 host, port, ssl=trust, local_addr=(settings.host, 0)
             )
+        shown = writer.get_extra_info("ssl_object").getpeercert(binary_form=True)
+        if fingerprint and hashlib.sha256(shown).hexdigest() != fingerprint:
+            writer.transport.abort()
+            raise ssl.SSLCertVerificationError("the certificate has another fingerprint")
 
         def send(data: bytes) -> None:
             if not writer.is_closing():
@@ -135,21 +151,38 @@ class Stack(asyncio.DatagramProtocol):
         link = Link("tls", local, writer.get_extra_info("peername"), send)
         return link, spawn(read())
 
+    def count_refusal(self, method: str, cause: RefusalCause) -> None:
+        if method in ("INVITE", "REGISTER"):
+            self.refused[cause] += 1
+
     def datagram_received(self, data: bytes, _address: object) -> None:
         self._receive(data, self.proxy_link)
 
     def _receive(self, data: bytes, link: Link) -> None:
         sender = Remote_address(link.remote, link.transport)
+        text = data.translate(_TO_ASCII).decode()
         try:
-            self.transactions.handleIncoming(data.translate(_TO_ASCII), sender, link, MonoTime())
+            if not text.startswith(("SIP/2.0 ", "ACK ")):
+                self._require_readable(text, link)
+            self.transactions.handleIncoming(text, sender, link, MonoTime())
         except Exception as error:
             log_failure(error)
+
+    def _require_readable(self, request: str, link: Link) -> None:
+        """Refuses a request that sippy would drop without a response."""
+        try:
+            SipRequest(request).getTIds()
+        except Exception:
+            self.count_refusal(request.partition(" ")[0], "malformed")
+            link.send_to(bad_request(request), None)
+            raise
 
     def _handle_request(self, request: Message, transaction: Any) -> Any:
         try:
             return self._on_request(request, transaction)
         except Exception as error:  # sippy parses a header at its first use
             log_failure(error)
+            self.count_refusal(request.getMethod(), "malformed")
             return response(request, 400), None, None
 
 

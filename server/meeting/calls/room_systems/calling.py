@@ -15,7 +15,7 @@ from server.store.tables.meeting import RoomDeviceRow
 class CallableRoomSystem(Model):
     id: str
     name: str
-    has_address: bool
+    has_address: bool  # entered by the administrator, or known from its SIP registration
     status: CallStatus
     device: str | None  # while this session holds it; unpairing this device hangs up
     muted: bool
@@ -28,6 +28,7 @@ class CallableRoomSystems(Model):
 async def list_callable(call: Call) -> CallableRoomSystems:
     """Lists the room systems that this session may use, with the status of each one's call."""
     state, _ = await require_chair_or_secretary(call)
+    registered = await call.services.database.read(queries.with_sip_registration, call.now)
     systems = []
     for system in await call.services.database.read(_usable, call, state):
         holder = system.holder(call.now)
@@ -35,7 +36,7 @@ async def list_callable(call: Call) -> CallableRoomSystems:
         systems.append(
             CallableRoomSystem.from_row(
                 system.row,
-                has_address=bool(system.row.address),
+                has_address=bool(system.row.address) or system.row.id in registered,
                 status=system.status(state.session, call.now),
                 device=device,
                 muted=bool(device) and system.row.muted,
@@ -76,6 +77,7 @@ def _call(conn: Connection, call: Call, state: State, person: str) -> None:
         queries.pair(conn, row, device, now)
         queries.change(conn, row.id, {"muted": False, "mute_seq": state.seq})
     if status != "waiting":
-        call_state = "queued" if row.address else "expected"
+        has_address = row.address or row.id in queries.with_sip_registration(conn, now)
+        call_state = "queued" if has_address else "expected"
         values = {"call_id": new_id(), "call_state": call_state, "call_at": now}
         queries.change(conn, row.id, values)

@@ -11,7 +11,7 @@ from server.base.errors import Unavailable
 from server.http.call import Call
 from server.http.services import Services
 from server.meeting.calls.gateway_socket import GatewaySocket
-from server.meeting.calls.room_systems import queries
+from server.meeting.calls.room_systems import queries, refusals
 from server.store import key_values
 from server.store.database import Connection
 from signaling.shared.tasks import first_result
@@ -32,7 +32,13 @@ async def _receive(services: Services, gateway: GatewaySocket) -> None:
             if isinstance(report, protocol.DialFailed):
                 await services.database.write(queries.record_failure, report.call_id, report.reason)
             else:
-                await services.database.write(key_values.put, "gateway", {}, services.clock())
+                await services.database.write(_store_status, report, services.clock())
+
+
+def _store_status(conn: Connection, status: protocol.Status, now: datetime) -> None:
+    key_values.put(conn, "gateway", {"registered": status.registered}, now)
+    if status.refused:
+        refusals.record(conn, status.refused, now)
 
 
 async def _send(services: Services, gateway: GatewaySocket) -> None:

@@ -23,6 +23,12 @@ def is_gateway_up(conn: Connection, now: datetime) -> bool:
     return heartbeat is not None and abs(now - heartbeat[1]) < HEARTBEAT_LASTS
 
 
+def with_sip_registration(conn: Connection, now: datetime) -> list[str]:
+    """Returns the ids of the systems that the gateway can call over their own connection."""
+    heartbeat = key_values.get(conn, "gateway")
+    return heartbeat[0].get("registered", []) if heartbeat and is_gateway_up(conn, now) else []
+
+
 def add(conn: Connection, row: RoomSystemRow) -> None:
     conn.execute(insert(room_system).values(**asdict(row)))
 

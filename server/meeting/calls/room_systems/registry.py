@@ -12,7 +12,7 @@ from server.base.gateway_protocol import REALM
 from server.base.model import Done, Model
 from server.base.user_text import OneLine
 from server.http.call import Call
-from server.meeting.calls.room_systems import queries
+from server.meeting.calls.room_systems import queries, refusals
 from server.store import revocations
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
@@ -32,7 +32,8 @@ _ADDRESS = re.compile(
 class NewRoomSystem(Model):
     name: OneLine = Field(max_length=80)
     body_id: str = Field(default="", max_length=40)  # empty: all cells of the installation
-    address: str = Field(default="", max_length=200)  # empty: it only dials in
+    address: str = Field(default="", max_length=200)  # empty: it registers or dials in
+    fingerprint: str = Field(default="", max_length=200)  # SHA-256 of its certificate
 
 
 class RegisteredRoomSystem(Model):
@@ -40,12 +41,15 @@ class RegisteredRoomSystem(Model):
     name: str
     body_name: str
     address: str
+    fingerprint: str
     user: str
+    has_sip_registration: bool
 
 
 class RegisteredRoomSystems(Model):
     systems: list[RegisteredRoomSystem]
     dial_in_address: str
+    refused: list[refusals.RefusedCallCount]  # in the last seven days, telephones included
 
 
 class RoomSystemCredentials(Model):
@@ -62,6 +66,14 @@ def sip_address(typed: str) -> str:
     return f"sip:{match['target']}"
 
 
+def sha256_fingerprint(typed: str) -> str:
+    """Returns 64 hex digits, also from a line that OpenSSL printed. Raises BadInput."""
+    digits = re.sub(r"[\s:-]", "", typed.rpartition("=")[2]).lower()
+    if not re.fullmatch("[0-9a-f]{64}", digits):
+        raise BadInput("room_system_fingerprint")
+    return digits
+
+
 def _is_host(text: str) -> bool:
     try:
         ip = ip_address(text)
@@ -71,16 +83,21 @@ def _is_host(text: str) -> bool:
 
 
 async def list_registered(call: Call) -> RegisteredRoomSystems:
-    """Lists the registered room systems, and the address that they dial."""
+    """Lists the registered room systems, the address that they dial, and refused calls."""
     tree = await call.services.database.read(tree_on, call.actor.today)
+    registered = await call.services.database.read(queries.with_sip_registration, call.now)
     systems = [
         RegisteredRoomSystem.from_row(
-            row, user=row.sip_user, body_name=tree.bodies[tree.heir(row.body_id)].name
+            row,
+            user=row.sip_user,
+            body_name=tree.bodies[tree.heir(row.body_id)].name,
+            has_sip_registration=row.id in registered,
         )
         for row in await call.services.database.read(queries.all_rows)
     ]
     address = call.services.config.gateway.dial_in_address
-    return RegisteredRoomSystems(systems=systems, dial_in_address=address)
+    refused = await call.services.database.read(refusals.recent, call.now)
+    return RegisteredRoomSystems(systems=systems, dial_in_address=address, refused=refused)
 
 
 async def register_system(call: Call[NewRoomSystem]) -> RoomSystemCredentials:
@@ -91,6 +108,9 @@ async def register_system(call: Call[NewRoomSystem]) -> RoomSystemCredentials:
     if not name:
         raise BadInput("room_system_name")
     address = sip_address(typed) if typed else ""
+    fingerprint = sha256_fingerprint(call.body.fingerprint) if call.body.fingerprint.strip() else ""
+    if fingerprint and not address:
+        raise BadInput("room_system_fingerprint_alone")
     system_id, user, password = actor.new_id(), f"phong{_random(8)}", _random(PASSWORD_LENGTH)
     digest = hashlib.md5(f"{user}:{REALM}:{password}".encode()).hexdigest()
 
@@ -103,8 +123,11 @@ async def register_system(call: Call[NewRoomSystem]) -> RoomSystemCredentials:
             same_name = (other.body_id, other.name.casefold()) == (body_id, name.casefold())
             if same_name or (address and other.address.lower() == address.lower()):
                 raise Conflict("room_system_exists", name=other.name)
-        queries.add(conn, RoomSystemRow(system_id, name, body_id, address, user, digest, call.now))
-        subject = filter(None, (name, tree.bodies[body_id].name, address))
+        row = RoomSystemRow(
+            system_id, name, body_id, address, user, digest, call.now, fingerprint=fingerprint
+        )
+        queries.add(conn, row)
+        subject = filter(None, (name, tree.bodies[body_id].name, address, fingerprint))
         actor.audit(conn, "room_system.register", ", ".join(subject))
 
     await call.services.database.write(add)

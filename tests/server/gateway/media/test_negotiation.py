@@ -83,6 +83,21 @@ def test_picture_keeps_within_the_callers_level(limits, size):
 
 
 @pytest.mark.parametrize(
+    ("offered", "answered", "limits"),
+    [
+        ("0d;max-fs=8160", "0d", ["fs=3600", "mbps=108000", "br=1500"]),
+        ("16", "16", ["fs=3600", "mbps=108000"]),
+        ("16;level-asymmetry-allowed=1", "1f", []),
+        ("28", "1f", []),
+    ],
+)
+def test_answer_exceeds_the_offers_level_only_if_allowed(offered, answered, limits):
+    answer = room_system().answer(re.sub("=4280.*", f"=4280{offered}", ROOM_SYSTEM))
+    assert f"profile-level-id=4280{answered};" in answer
+    assert re.findall(r"max-(\w+=\d+)", answer) == limits
+
+
+@pytest.mark.parametrize(
     "held", [f"{TELEPHONE}a=sendonly", f"{TELEPHONE}a=inactive", f"{TELEPHONE}c=IN IP4 0.0.0.0"]
 )
 def test_every_form_of_hold_ends_with_an_invitation_without_offer(held):

@@ -4,12 +4,14 @@ import asyncio
 import ssl
 import tempfile
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, closing, suppress
+from contextlib import ExitStack, asynccontextmanager, closing, suppress
 from pathlib import Path
 
+from signaling.shared.tasks import first_result
 from tests.support.gateway import PASSWORD, USER
 from tests.support.ports import free_port
 
+Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 CALLER = "caller912345678"  # not a pattern that the log's masking would hide
 SRTP_KEY = "WVNfX19z/W1jdGwgKCkgewkyMjA7/QpnCnVubGVz"
 SESSION = "v=0\no=- 1 1 IN IP4 127.0.0.1\ns=-\nc=IN IP4 127.0.0.1\nt=0 0\n"
@@ -106,13 +108,14 @@ async def sipp(
     source: str = "127.0.0.1",
     host: str = "127.0.0.1",
     listens: bool = False,
+    source_port: int = 0,
 ) -> None:
     """Runs one call to the port or, with `listens`, at it. Fails unless every step succeeds."""
     with tempfile.TemporaryDirectory() as folder:
         scenario, messages = Path(folder, "scenario.xml"), Path(folder, "messages")
         text = f'<?xml version="1.0"?>\n<scenario name="test">{"".join(steps)}</scenario>'
         await asyncio.to_thread(scenario.write_text, text)
-        own = f"-p {port}" if listens else f"-p {free_port()} {host}:{port}"
+        own = f"-p {port}" if listens else f"-p {source_port or free_port()} {host}:{port}"
         process = await asyncio.create_subprocess_exec(
             *f"sipp -sf {scenario} -m 1 -r 1000 -s {user} -t {'t1' if tcp else 'u1'}".split(),
             *f"-i {source} -bind_local -mi 127.0.0.1 -mp {free_port()} {own}".split(),
@@ -127,6 +130,40 @@ async def sipp(
                 process.kill()
 
 
+async def _copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    with suppress(OSError):
+        while data := await reader.read(65536):
+            writer.write(data)
+
+
+async def _connect(port: int, context: ssl.SSLContext | None = None) -> Streams:
+    async with asyncio.timeout(20):
+        while True:
+            with suppress(ConnectionRefusedError):  # SIPp may not listen yet
+                return await asyncio.open_connection("127.0.0.1", port, ssl=context)
+            await asyncio.sleep(0.05)
+
+
+async def _relay(near: Streams, far: Streams) -> None:
+    """Relays until either side ends, and closes only `near`."""
+    with closing(near[1]):
+        await first_result(_copy(near[0], far[1]), _copy(far[0], near[1]))
+
+
+async def sipp_on(connection: Streams, *steps: str, listens: bool = False) -> None:
+    """Runs a room system's scenario over a connection that stays open afterwards."""
+    port, accepted = free_port(), asyncio.Queue[Streams]()
+
+    async def relay() -> None:
+        await _relay(await (_connect(port) if listens else accepted.get()), connection)
+
+    with ExitStack() as leaving:
+        if not listens:
+            server = await asyncio.start_server(lambda *s: accepted.put(s), "127.0.0.1", port)
+            leaving.callback(server.close)
+        await asyncio.gather(sipp(port, *steps, tcp=True, user=USER, listens=listens), relay())
+
+
 @asynccontextmanager
 async def tls_relay(
     port: int, context: ssl.SSLContext, host: str = "127.0.0.1"
@@ -134,20 +171,10 @@ async def tls_relay(
     """Yields a port that relays to `port`, adding the TLS that Debian's SIPp lacks."""
     serves = context.protocol == ssl.PROTOCOL_TLS_SERVER
 
-    async def copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        with closing(writer), suppress(OSError):
-            while data := await reader.read(65536):
-                writer.write(data)
-
     async def relay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        for _ in range(100):
-            with suppress(ConnectionRefusedError):  # SIPp may not listen yet
-                far = await asyncio.open_connection(
-                    "127.0.0.1", port, ssl=None if serves else context
-                )
-                await asyncio.gather(copy(reader, far[1]), copy(far[0], writer))
-                return
-            await asyncio.sleep(0.05)
+        far = await _connect(port, None if serves else context)
+        with closing(far[1]):
+            await _relay((reader, writer), far)
 
     with closing(
         await asyncio.start_server(relay, host, 0, ssl=context if serves else None)

@@ -5,12 +5,17 @@ import os
 import signal
 import socket
 import ssl
+import struct
 import subprocess
 from base64 import b64decode
+from collections import Counter
+from contextlib import asynccontextmanager
 from pathlib import Path
 
 import pytest
 import pytest_asyncio
+from cryptography import x509
+from cryptography.hazmat.primitives.hashes import SHA256
 from pylibsrtp import Policy, Session
 
 from server.base.gateway_protocol import CONTROL_PATH, Admission, Dial, Directory, HangUp
@@ -38,6 +43,7 @@ from tests.server.gateway.sip.sipp import (
     reply,
     request,
     sipp,
+    sipp_on,
     tls_relay,
 )
 from tests.support import media_engine
@@ -50,13 +56,15 @@ pytestmark = [pytest.mark.needs("kamailio", "sipp"), pytest.mark.asyncio(loop_sc
 G729 = SESSION + "m=audio [media_port] RTP/AVP 18\n"
 TIMER = "Supported: timer"
 CHALLENGED = invite(body=SECURE) + refused(401)
+DECLINES = expect("INVITE") + reply(603, tag=True) + expect("ACK")
 ROOM_CALL = CHALLENGED + invite(credentials(), body=SECURE) + accepted("a=crypto", "transport=tls")
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def running(tmp_path_factory):
     folder = tmp_path_factory.mktemp("cổng sip")
-    async with gateway_with_stand_in(folder, CHIBO_SIP_TELEPHONES="1") as pair:
+    more = {"CHIBO_SIP_TELEPHONES": "1", "CHIBO_SIP_EXCHANGE": "127.0.0.1,127.68.0.0/16"}
+    async with gateway_with_stand_in(folder, **more) as pair:
         yield pair
 
 
@@ -82,6 +90,17 @@ def port(gateway):
 
 def calls(app):
     return [path for path in app.sockets if path != CONTROL_PATH]
+
+
+def refusals(app):
+    return sum((Counter(status["refused"]) for status in app.reported("status")), Counter())
+
+
+async def fresh_status(app):
+    """Makes the gateway reconnect, after which it reports at once."""
+    await app.sockets[CONTROL_PATH].close()
+    app.reports.clear()
+    return (await until(lambda: app.reported("status")))[0]
 
 
 async def hang_up(app):
@@ -187,6 +206,43 @@ async def test_unknown_sender_is_refused(port, tcp):
     await sipp(port, invite(), refused(403), source="127.0.0.9", tcp=tcp)
 
 
+@pytest.mark.parametrize(
+    "sender", ["<tel:0900000199;npdi;phone-context=x>", "tel:0900000199", "sips:a@b.test"]
+)
+async def test_from_and_to_are_repeated_as_they_came(port, sender):
+    def steps(text):
+        text = text.replace("<sip:[service]@[local_ip]>", sender)
+        return text.replace("<sip:hop@[remote_ip]>", "<tel:100;npdi>")
+
+    caller, called = sender.replace("<", ".").replace(">", ".") + ";tag", ".tel:100;npdi.;tag"
+    await sipp(
+        port,
+        steps(request("INVITE", new=True, uri="tel:100;npdi")),
+        steps(accepted(f"From: {caller}", f"To: {called}", answer=G729)),
+        expect("BYE", f"To: {caller}", f"From: {called}") + reply(200),
+    )
+
+
+async def test_exchange_whose_via_names_no_port_gets_requests_at_5060(port):
+    steps = (invite(body="") + accepted(answer=G729)).replace(":[local_port];branch", ";branch")
+    own_address = f"127.68.{port // 256}.{port % 256}"  # other runs need port 5060 too
+    await sipp(port, steps, HUNG_UP, source=own_address, source_port=5060)
+
+
+@pytest.mark.slow(slice=8)
+async def test_sound_goes_to_the_carrier_when_the_exchange_uses_direct_media(port, app):
+    with socket.socket(type=socket.SOCK_DGRAM) as carrier:
+        carrier.bind(("127.0.0.9", free_port()))
+        carrier.settimeout(20)
+        direct = AUDIO.replace("127.0.0.1", "127.0.0.9")
+        direct = direct.replace("[media_port]", str(carrier.getsockname()[1]))
+        steps = (CALL, request("INVITE", body=direct), accepted(), HUNG_UP)
+        call = asyncio.create_task(sipp(port, *steps))
+        packet = await asyncio.to_thread(carrier.recv, 2000)
+        await asyncio.gather(call, hang_up(app))
+    assert packet[1] & 127 == 8  # G.711 A-law
+
+
 async def test_call_begins_although_its_first_ack_is_lost(port, app):
     again = request("INVITE", body=AUDIO) + accepted()
     await sipp(port, invite(), expect(200), again, keys("1"))
@@ -230,29 +286,53 @@ async def test_calls_are_refused_while_application_is_away(port, app):
     await sipp(port, pause(0.2), invite(), refused(503))
     app.away, app.reports = False, []
     await until(lambda: app.reported("status"))
+    assert refusals(app)["application_away"] == 1
     await sipp(port, CALL, BYE)
 
 
-async def test_room_system_registers(gateway):
-    await over_tls(
-        gateway,
-        request("OPTIONS", new=True) + expect(200),
-        request("REGISTER", new=True) + expect(401),
-        request("REGISTER", credentials(), "Expires: 3600", new=True) + expect(200, "expires=120"),
-    )
+def shake_hands(gateway, context):
+    address = (gateway.settings.host, gateway.settings.tls_port)
+    with socket.create_connection(address, 20) as plain, pytest.raises(ssl.SSLError):
+        context.wrap_socket(plain.dup(), server_hostname=address[0])
 
 
-@pytest.mark.parametrize(
-    ("proof", "offer", "status"),
-    [
+async def test_refusals_are_counted_once_by_cause(gateway, app, port):
+    await fresh_status(app)
+    app.reports.clear()
+    without_root, old_cipher = (ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT) for _ in range(2))
+    old_cipher.maximum_version = ssl.TLSVersion.TLSv1_2
+    old_cipher.set_ciphers("AES128-SHA")
+    for context in (without_root, old_cipher):
+        await asyncio.to_thread(shake_hands, gateway, context)
+    for proof, offer, status in (
         (credentials(password="sai"), SECURE, 403),
         (credentials("ai"), SECURE, 403),
         (credentials(), AUDIO, 488),
-    ],
-    ids=["password", "user", "no SRTP"],
-)
-async def test_room_system_is_refused(gateway, proof, offer, status):
-    await over_tls(gateway, CHALLENGED, invite(proof, body=offer), refused(status))
+    ):
+        await over_tls(gateway, CHALLENGED, invite(proof, body=offer), refused(status))
+    probe = request("OPTIONS", new=True) + expect(403)
+    await sipp(port, probe, invite(), refused(403), source="127.0.0.9")
+    for name in ("unsupported codec", "unknown extension", "malformed request"):
+        await sipp(port, *SCENARIOS[name])
+    await sipp(port, request("INVITE", new=True, uri="sip:hop@127.0.0.1?a"), refused(400))
+    await until(lambda: refusals(app)["malformed"] >= 2)
+    once = dict.fromkeys(("certificate", "tls", "no_srtp", "sender", "codec", "extension"), 1)
+    assert refusals(app) == once | {"password": 2, "malformed": 2}
+    assert (await fresh_status(app))["refused"] == {}
+
+
+@pytest.mark.parametrize("place", ["INVITE sip", "Contact: <sip"])
+async def test_sips_call_gets_a_sips_contact(gateway, place):
+    call = invite(credentials(), body="").replace(place, f"{place}s")
+    answered = accepted("Contact: .sips:chibo@", answer=G729)
+    await over_tls(gateway, CHALLENGED, call, answered, HUNG_UP)
+
+
+async def test_picture_is_answered_at_the_callers_level(gateway):
+    offer = SECURE.replace("video 0", "video [media_port+2]") + CRYPTO
+    offer += "a=rtpmap:96 H264/90000\na=fmtp:96 profile-level-id=428016;max-fs=8160\n"
+    answered = accepted("profile-level-id=428016;", "max-fs=3600")
+    await over_tls(gateway, CHALLENGED, invite(credentials(), body=offer), answered, BYE)
 
 
 async def test_room_system_replaces_only_its_own_call(gateway, app):
@@ -270,9 +350,9 @@ def serving(folder: Path) -> ssl.SSLContext:
     return context
 
 
-async def dial(app, address):
+async def dial(app, address, fingerprint=""):
     app.reports.clear()
-    await app.order(Directory(systems=[room_system(address), app.systems[1]]))
+    await app.order(Directory(systems=[room_system(address, USER, fingerprint), app.systems[1]]))
     await app.order(Dial(call_id="c1", system_id=f"id-{USER}"))
 
 
@@ -311,6 +391,91 @@ async def test_certificate_of_another_authority_or_host_is_refused(gateway, app,
             assert await failure(app) == "certificate"
 
 
+async def test_pinned_certificate_is_the_only_one_accepted(gateway, app, tmp_path):
+    prepare_certificate(tmp_path, "127.0.0.1")  # of an unknown authority, for another host
+    certificate = x509.load_pem_x509_certificate((tmp_path / "server.pem").read_bytes())
+    pinned, port = certificate.fingerprint(SHA256()).hex(), free_port()
+    async with tls_relay(port, serving(tmp_path), "127.0.0.9") as tls_port:
+        await dial(app, f"sip:127.0.0.9:{tls_port}", pinned)
+        await sipp(port, DECLINES, tcp=True, listens=True)
+        assert await failure(app) == "declined"
+    trusted = serving(gateway.settings.tls_cert.parent)
+    async with await asyncio.start_server(
+        lambda _, w: w.close(), "127.0.0.1", 0, ssl=trusted
+    ) as other:
+        await dial(app, f"sip:127.0.0.1:{other.sockets[0].getsockname()[1]}", pinned)
+        assert await failure(app) == "certificate"
+
+
+def register(seconds=3600, proof=None, status=200):
+    granted = [f"expires={min(seconds, 120)}"] if seconds and status == 200 else []
+    signed = request("REGISTER", proof or credentials(), f"Expires: {seconds}", new=True)
+    steps = request("REGISTER", new=True) + expect(401) + signed + expect(status, *granted)
+    return steps.replace("sipp@[local_ip]:[local_port]", "hall@equipment.invalid")
+
+
+@asynccontextmanager
+async def equipment(gateway, *steps, own_port=0):
+    """Yields the connection of a room system that listens at no port, after these steps."""
+    trust = ssl.create_default_context(cafile=gateway.settings.trusted_ca)
+    reader, writer = await asyncio.open_connection(
+        "127.0.0.1", gateway.settings.tls_port, ssl=trust, local_addr=("127.0.0.1", own_port)
+    )
+    reset = struct.pack("ii", 1, 0)  # frees the port at once
+    writer.get_extra_info("socket").setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, reset)
+    try:
+        await sipp_on((reader, writer), *steps)
+        yield reader, writer
+    finally:
+        writer.transport.abort()
+        await asyncio.sleep(0.1)
+
+
+async def test_room_system_is_called_over_its_registered_connection(gateway, app):
+    intruder = register(proof=credentials(password="sai"), status=403)
+    async with equipment(gateway, register()) as hall, equipment(gateway, intruder):
+        assert (await fresh_status(app))["registered"] == [f"id-{USER}"]
+        await dial(app, "")
+        await sipp_on(hall, DECLINES, listens=True)
+        assert await failure(app) == "declined"
+
+        await dial(app, f"sip:127.0.0.1:{free_port()}")
+        rings = expect("INVITE", "INVITE sip:hall@equipment.invalid", "SIP/2.0/TLS", "RTP/SAVP")
+        steps = (rings, reply(200, body=SECURE, tag=True), expect("ACK"), HUNG_UP)
+        _, path = await asyncio.gather(sipp_on(hall, *steps, listens=True), hang_up(app))
+        assert path.endswith(f"/id-{USER}/c1")
+
+        await sipp_on(hall, register(0))
+        assert (await fresh_status(app))["registered"] == []
+        await sipp_on(hall, register(1), pause(1))
+        assert (await fresh_status(app))["registered"] == []
+
+
+async def test_ringing_over_the_registered_connection_is_cancelled_by_dialling_in(gateway, app):
+    async with equipment(gateway, register()) as hall:
+        await dial(app, "")
+        steps = (expect("INVITE"), reply(180, tag=True), expect("CANCEL"), reply(200))
+        await asyncio.gather(sipp_on(hall, *steps, listens=True), over_tls(gateway, ROOM_CALL, BYE))
+
+
+async def test_later_connection_from_the_registered_port_is_not_called(gateway, app):
+    own_port, probe = free_port(), request("OPTIONS", new=True) + expect(200)
+    async with equipment(gateway, register(), own_port=own_port):
+        pass
+    async with equipment(gateway, probe, own_port=own_port) as (stranger, _):
+        await answer_call(gateway, app, reply(603, tag=True), expect("ACK"))  # at its address
+        with pytest.raises(TimeoutError):
+            await asyncio.wait_for(stranger.read(1), 0.1)
+    assert (await fresh_status(app))["registered"] == []
+
+
+@pytest.mark.slow(slice=8)
+async def test_silent_registered_connection_is_given_up(gateway, app):
+    async with equipment(gateway, register()):
+        await dial(app, "")
+        assert await failure(app) == "unreachable"
+
+
 async def test_renewed_certificate_is_served_without_ending_calls(gateway, app):
     settings = gateway.settings
     call = asyncio.create_task(over_tls(gateway, ROOM_CALL, HUNG_UP))
@@ -323,10 +488,11 @@ async def test_renewed_certificate_is_served_without_ending_calls(gateway, app):
 
 
 async def test_killed_kamailio_is_restarted(gateway, app, port):
+    await over_tls(gateway, register())
     os.kill(children(gateway.process.pid)[0], signal.SIGKILL)
     await until(lambda: "kamailio_ended" in gateway.log.read_text())
     app.reports.clear()
-    await until(lambda: app.reported("status"))
+    assert (await until(lambda: app.reported("status")))[-1]["registered"] == []
     await sipp(port, CALL, BYE)
 
 

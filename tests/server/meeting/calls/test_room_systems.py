@@ -21,7 +21,7 @@ from server.base.gateway_protocol import CONTROL_PATH, ROOM_SYSTEM_PATH
 from server.base.tree import Body
 from server.config import Config
 from server.http.services import Services
-from server.meeting.calls.room_systems import call_socket, control, queries
+from server.meeting.calls.room_systems import call_socket, control, queries, refusals
 from server.meeting.calls.room_systems.display import Display
 from server.meeting.calls.room_systems.registry import sip_address
 from server.meeting.calls.room_systems.status import WAIT_LIMIT
@@ -166,6 +166,51 @@ async def test_chair_calls_a_registered_system_and_hangs_up(site: Site):
             assert not await site.may_join(admission)
         async with site.call("again") as call:
             assert not (await order(call, "admission"))["token"]
+
+
+async def test_system_without_address_is_called_while_it_has_a_sip_registration(site: Site):
+    await site.register()
+    assert not (await site.becomes("idle"))["has_address"]
+    async with site.socket(CONTROL_PATH) as gateway, asyncio.timeout(30):
+        news = {"registered": [site.system], "refused": {"password": 2}}
+        await report(gateway, "status", telephones=0, room_systems=0, **news)
+        while not (await site.becomes("idle"))["has_address"]:
+            pass
+        listed = (await site.request("GET", REGISTRY, ADMINISTRATOR)).json()
+        assert listed["systems"][0]["has_sip_registration"]
+        assert [(one["cause"], one["count"]) for one in listed["refused"]] == [("password", 2)]
+        await site.press()
+        assert (await order(gateway, "dial"))["system_id"] == site.system
+    later = datetime.now(UTC) + timedelta(minutes=1)
+    assert await site.services.database.read(queries.with_sip_registration, later) == []
+
+
+async def test_refusals_add_up_over_seven_days(site: Site):
+    database, times = (
+        site.services.database,
+        [datetime(2026, 3, d, tzinfo=UTC) for d in (1, 2, 2, 8)],
+    )
+    for now, counts in zip(
+        times, ({"full": 50}, {"full": 1, "tls": 9}, {"full": 2}, {"full": 4}), strict=True
+    ):
+        await database.write(refusals.record, counts, now)
+    totals = await database.read(refusals.recent, times[3])
+    assert [(one.cause, one.count, one.last_at.day) for one in totals] == [
+        ("full", 7, 8),
+        ("tls", 9, 2),
+    ]
+    assert await database.read(refusals.recent, times[3] + timedelta(days=7)) == []
+
+
+async def test_fingerprint_is_checked_and_reaches_the_gateway(site: Site):
+    printed = "sha256 Fingerprint=" + ":".join(["AB"] * 32)
+    sha1 = await site.register(address=ADDRESS, fingerprint="ab" * 20)
+    assert sha1["code"] == "room_system_fingerprint"
+    assert (await site.register(fingerprint=printed))["code"] == "room_system_fingerprint_alone"
+    await site.register(address=ADDRESS, fingerprint=printed)
+    async with site.socket(CONTROL_PATH) as gateway:
+        (listed,) = (await order(gateway, "directory"))["systems"]
+    assert listed["fingerprint"] == "ab" * 32
 
 
 async def test_call_and_mute_outlast_a_process_and_a_redial_but_not_the_session(site: Site):

@@ -13,9 +13,11 @@
   import BodyPicker from '$features/accounts/bodies/BodyPicker.svelte';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import { t } from '$texts/vi/room-systems';
+  import RefusedCalls from './RefusedCalls.svelte';
 
-  const EMPTY = { name: '', address: '', body_id: '' };
-  const registered = resource(() => get('/api/admin/room-systems'));
+  const AGAIN_MS = 5000;
+  const EMPTY = { name: '', address: '', fingerprint: '', body_id: '' };
+  const registered = resource(() => get('/api/admin/room-systems')).poll(AGAIN_MS);
   const tree = resource(() => (self.me?.has_bodies ? get('/api/admin/bodies') : null));
   const action = new Action({ stepUp: true });
   let form = $state(EMPTY);
@@ -58,7 +60,7 @@
   </Card>
 {/if}
 <Loaded of={registered}>
-  {#snippet children({ systems, dial_in_address })}
+  {#snippet children({ systems, dial_in_address, refused })}
     {#if systems.length}
       <p>{t('dial')} <code>{dial_in_address}</code></p>
       <Rows>
@@ -67,7 +69,13 @@
             <div class="system">
               <b>{system.name}</b>
               {#if self.me?.has_bodies}<span class="meta">{system.body_name}</span>{/if}
-              <span class="meta">{system.address || t('dialsIn')}</span>
+              {#if system.has_sip_registration || !system.address}
+                <span class="meta">{t(system.has_sip_registration ? 'signedIn' : 'dialsIn')}</span
+                >{/if}
+              {#if system.address}<span class="meta">{system.address}</span>{/if}
+              {#if system.fingerprint}<span class="meta"
+                  >{t('fingerprint')}: {system.fingerprint}</span
+                >{/if}
               <span class="meta">{t('user')} {system.user}</span>
             </div>
             <Button small kind="quiet" onclick={() => (removing = system)}>
@@ -79,6 +87,7 @@
     {:else}
       <p class="second">{t('none')}</p>
     {/if}
+    {#if refused.length}<RefusedCalls {refused} />{/if}
   {/snippet}
 </Loaded>
 
@@ -106,6 +115,15 @@
       autocomplete="off"
       bind:value={form.address}
     />
+    {#if form.address || form.fingerprint}
+      <Field
+        label={t('fingerprint')}
+        hint={t('fingerprintHint')}
+        maxlength={200}
+        autocomplete="off"
+        bind:value={form.fingerprint}
+      />
+    {/if}
   </FormDialog>
 {:else if removing}
   {@const { id, name } = removing}
