@@ -205,7 +205,6 @@ def are_kept(stack: Stack, tracks: list[dict[str, Any]]) -> bool:
     finally:
         database.close()
     return all(
-        any(segment["url"].rpartition("/")[2] in name for name in kept)
+        sum(name.startswith(track["id"]) for name in kept) == len(track["segments"])
         for track in tracks
-        for segment in track["segments"]
     )
