@@ -44,7 +44,7 @@ async def begin(cell: GroupedCell, group: int, session: str, present: int, excus
     await cell.give(session, "start-roll-call")
     await cell.give(session, "mark-all-in-room", people=people[:present])
     for person in people[present : present + excused]:
-        await cell.give(session, "mark-absent", person=person, reason="Ốm nặng")
+        await cell.give(session, "mark-absent", person=person, with_reason=True, reason="Ốm")
     await cell.give(session, "finish-roll-call")
     await cell.give(session, "approve-agenda")
     await cell.give(session, "start-item", item=(item := next(iter(state.items))))
@@ -57,11 +57,8 @@ async def finish(
 ):
     async def count(motion: str, approve: int, item: str) -> None:
         people = [state.person_of(member.id) for member in cell.members[group::3]]
-        cell.become(6 + group)
-        hands = [{"person": p, "choice": "approve"} for p in people[3:approve] + people[:2]]
+        hands = [{"person": p, "choice": "approve"} for p in people[:approve]]
         await cell.give(session, "enter-hands", motion=motion, hands=hands)
-        cell.become(3 + group)
-        await cell.give(session, "enter-hand", motion=motion, person=people[2], choice="approve")
         await cell.give(session, "close-vote", motion=motion)
         await cell.give(session, "announce", motion=motion)
         await cell.give(session, "finish-item", item=item)

@@ -196,7 +196,7 @@ async def refuses_forgeries(lower: Installation, upper: Installation, sealed: by
     for refused in (
         await post(nothing, key=PrivateKey.generate()),
         await post(lambda data: data["figures"]["counts"].update(met=2)),
-        await post(lambda data: data.update(month="2025-02")),
+        await post(lambda data: data.update(month="2024-11")),
         await post(lambda data: data.update(signer="Người Khác")),
         await signed_post(lower, upper, "/api/peer/summaries", sealed + b"\n" + pdf + b" "),
         await signed_post(lower, upper, "/api/peer/summaries", b"{}"),
