@@ -25,12 +25,13 @@
   let reached = document.my_last_page;
   // svelte-ignore state_referenced_locally
   const start = Math.min(hit, paper.pages) || (reached < paper.pages ? Math.max(1, reached) : 1);
+  const firstUnread = reached + 1;
   /** The pages before a hit were not read, so the paper only counts as opened. */
-  let skipped = start > reached + 1;
+  let skipped = start > firstUnread;
   let current = $state<number | null>(null);
 
   async function reach(seen: number) {
-    skipped &&= seen > reached + 1;
+    skipped &&= seen > firstUnread;
     const page = skipped ? 1 : seen;
     if (page <= reached) return;
     reached = page;
