@@ -14,6 +14,7 @@ export const registeredSystems = () => ({
     },
   ],
   dial_in_address: 'sip:hop@chibo.example',
+  refused_days: 7,
   refused: [{ cause: 'certificate', count: 3, last_at: '2026-12-03T12:10:00Z' }],
 });
 

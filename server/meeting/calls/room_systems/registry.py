@@ -49,7 +49,8 @@ class RegisteredRoomSystem(Model):
 class RegisteredRoomSystems(Model):
     systems: list[RegisteredRoomSystem]
     dial_in_address: str
-    refused: list[refusals.RefusedCallCount]  # in the last seven days, telephones included
+    refused: list[refusals.RefusedCallCount]  # telephones included
+    refused_days: int = refusals.DAYS  # the period that `refused` covers
 
 
 class RoomSystemCredentials(Model):

@@ -5,10 +5,10 @@
   import Rows from '$lib/ui/Rows.svelte';
   import { t } from '$texts/vi/refused-calls';
 
-  let { refused }: { refused: RefusedCallCount[] } = $props();
+  let { refused, days }: { refused: RefusedCallCount[]; days: number } = $props();
 </script>
 
-<h3>{t('title')}</h3>
+<h3>{t('title', { days })}</h3>
 <Rows>
   {#each refused as { cause, count, last_at } (cause)}
     <li>

@@ -60,7 +60,7 @@
   </Card>
 {/if}
 <Loaded of={registered}>
-  {#snippet children({ systems, dial_in_address, refused })}
+  {#snippet children({ systems, dial_in_address, refused, refused_days })}
     {#if systems.length}
       <p>{t('dial')} <code>{dial_in_address}</code></p>
       <Rows>
@@ -87,7 +87,7 @@
     {:else}
       <p class="second">{t('none')}</p>
     {/if}
-    {#if refused.length}<RefusedCalls {refused} />{/if}
+    {#if refused.length}<RefusedCalls {refused} days={refused_days} />{/if}
   {/snippet}
 </Loaded>
 

@@ -2,7 +2,7 @@
 import { texts } from '$lib/i18n';
 
 export const refusedCalls = {
-  title: 'Cuộc gọi, lần đăng nhập bị từ chối trong 7 ngày',
+  title: 'Cuộc gọi, lần đăng nhập bị từ chối trong {days} ngày',
   count: '{count} lần, gần nhất lúc {time}',
   'cause.certificate': 'Bên gọi không tin chứng thư của máy chủ',
   'remedy.certificate': 'Nạp chứng thư gốc vào thiết bị; xem lại tên máy chủ và ngày giờ.',
