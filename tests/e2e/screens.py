@@ -255,7 +255,8 @@ class Screen:
         label = self.page.get_by_text(name, exact=True)
         await unfold_notices(self.page, label)
         with contextlib.suppress(Unfinished):  # a notice that arrives meanwhile folds this one
-            await self.button(name).first.click(trial=True, timeout=5000)
+            await self.button(name).first.click(timeout=15_000)
+            return
         await unfold_notices(self.page, label)
         await self.press(name)
 
