@@ -173,7 +173,7 @@ async def test_round_with_a_late_group_has_its_true_figures_on_both_sides(pair: 
         assert dict((await cell.state(session)).numbers) == {"minutes": number, "report": number}
         verdict = await officer(f"sessions/{session}/verdict")
         assert sentences(verdict, "broken") == ""
-        for words in ("Cùng ngày", "Số văn bản", "đợt sinh hoạt"):
+        for words in ("Cùng ngày", "Số văn bản", "cùng đợt", "Các tổ của đợt"):
             assert words not in sentences(verdict)
     assert (await officer(f"sessions/{one}"))["in_round"]
 
