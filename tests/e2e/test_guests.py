@@ -179,7 +179,7 @@ async def speak(guest: Screen, chair: HeadlessMember, listener: Screen | None = 
 async def committee_hears_both(stack: Stack, folder: Path, session: str) -> None:
     verdict, export = await audited_at_committee(stack, folder, session)
     assert verdict["intact"], verdict
-    print(await check_verified(export))
+    await check_verified(export)
     officer, path = await stack.account(OFFICER), f"/api/officer/sessions/{session}"
     try:
         await officer.post(f"{path}/purpose", purpose="Nghe lại lời khách mời")

@@ -624,7 +624,7 @@ class State:
 
     def name(self, person: str | None) -> str:
         if guest := self.guests.get(person or ""):
-            return say("guests.name", name=guest.name)
+            return say("reports.record.guest.name", name=guest.name)
         member = self.members.get(person or "") or self.former.get(person or "")
         return member.line.name if member else ""
 

@@ -132,6 +132,8 @@
     padding: 16px;
   }
   .controls {
+    --ink-2: var(--on-stage);
+    --sunken: var(--veil);
     display: flex;
     flex-wrap: wrap;
     justify-content: space-evenly;
