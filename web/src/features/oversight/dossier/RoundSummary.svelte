@@ -25,7 +25,7 @@
 <Loaded of={summary}>
   {#snippet children({ month, met, groups, attendance, warnings, votes })}
     {@const n = groups.filter(({ progress }) => progress === 'reported').length}
-    <div class="round">
+    <div class={['round', { officer }]}>
       <Banner kind={met ? 'ok' : 'quiet'} title={t('progress', { n, groups: groups.length })}>
         {t(met ? 'met' : 'unmet', { month: `${month.slice(5)}/${month.slice(0, 4)}` })}
       </Banner>
@@ -93,6 +93,9 @@
     gap: 12px;
     max-width: 52rem;
     overflow-wrap: anywhere;
+  }
+  .officer {
+    padding: 16px;
   }
   li {
     padding: 8px 16px;
