@@ -132,8 +132,8 @@
     padding: 16px;
   }
   .controls {
-    --ink-2: var(--on-stage);
-    --sunken: var(--veil);
+    --ink-2: var(--on-stage-2);
+    --sunken: var(--stage-2);
     display: flex;
     flex-wrap: wrap;
     justify-content: space-evenly;
