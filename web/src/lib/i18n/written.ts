@@ -26,7 +26,7 @@ export function givenName(name: string): string {
 
 /** Family and given name: `Lò Văn Chung` → `LC` */
 export function initials(name: string): string {
-  const words = bareName(name).trim().split(/\s+/);
+  const words = name.split(' (')[0]!.trim().split(/\s+/);
   const first = words[0]?.[0] ?? '';
   return words.length > 1 ? (first + (words.at(-1)?.[0] ?? '')).toUpperCase() : first.toUpperCase();
 }
