@@ -107,6 +107,8 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
       { item_id: 'm5', field: 'title', start: 21, text: 'tháng 12', was: 'tháng 11' },
     ],
     to_summon: 22,
+    in_round: false,
+    may_choose_time: false,
     eligible: true,
     authorised: stage !== 'draft',
     obstacles:

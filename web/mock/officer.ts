@@ -91,6 +91,7 @@ function tiles(): CellTile[] {
       verdict: state === 'reported' ? { answers: [lawful, intact, witnesses], checked_at } : null,
       installation: '',
       has_reported: state === 'reported',
+      groups_awaited: null,
       followed: name !== 'Chợ Cũ' && name !== 'Cầu Mây',
       followers: name === 'Chợ Cũ' || name === 'Cầu Mây' ? ['Hà Thị Mến'] : [],
       dossiers: [],
@@ -101,6 +102,7 @@ function tiles(): CellTile[] {
 export function dossier(): Dossier {
   return {
     read_only: false,
+    in_round: false,
     session_id: 's1',
     peer_id: 'peer1',
     cell_name: 'Chi bộ bản Nà Lúa',

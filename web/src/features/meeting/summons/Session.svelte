@@ -64,7 +64,7 @@
   });
 
   const mine = $derived(session?.summons.find((one) => one.member_id === self.me?.member_id));
-  const chairs = $derived(session?.i_lead && session.i_chair);
+  const chairs = $derived((session?.i_lead || session?.in_round) && session.i_chair);
   const step = $derived(session && memberStep(session, mine?.reply, false, reactiveNow()));
   const asked = $derived(step === 'reply');
   const joining = $derived(step === 'join');
@@ -131,7 +131,7 @@
       <Banner title={t('removed')} />
     {:else if !isOver(session)}
       {#if !joining}{@render summons()}{/if}
-      {#if session.i_lead}
+      {#if session.i_lead || chairs}
         <Button kind={chairs && joining ? 'primary' : 'second'} wide href="/phien/{id}/chu-tri">
           {t('enterAsChair')}
         </Button>
