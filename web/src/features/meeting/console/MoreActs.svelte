@@ -10,7 +10,7 @@
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import CaptionsButton from '$features/recordings/transcription/CaptionsButton.svelte';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
-  import ControlList from '../stage/ControlList.svelte';
+  import ControlGroups from '../stage/ControlGroups.svelte';
   import type { Control } from '../stage/controls';
   import type { Bar } from './bar';
   import RoomDevices from './RoomDevices.svelte';
@@ -54,7 +54,7 @@
       {/each}
     </div>
   {/each}
-  <ControlList controls={device} onpress={onclose}>
+  <ControlGroups controls={device} onpress={onclose}>
     {#if controller.view.mode !== 'online'}
       <Button small kind="quiet" href="/phien/{controller.view.id}/may-chieu" target="_blank">
         {t('more.projector')}
@@ -62,7 +62,7 @@
     {/if}
     <CaptionsButton id={controller.view.id} />
     <GuideLink to={controller.chairs ? 'chu-tri' : 'thu-ky'} />
-  </ControlList>
+  </ControlGroups>
   {#if controller.pairsHall}<RoomDevices session={controller.view.id} {action} />{/if}
   <Technical>{t('head.log', { lines: controller.view.head.seq })}</Technical>
   {#snippet foot()}

@@ -7,7 +7,7 @@
   import { roomStage } from '$texts/vi/room-stage';
   import GuideLink from '$features/guide/GuideLink.svelte';
   import ControlButton from './ControlButton.svelte';
-  import ControlList from './ControlList.svelte';
+  import ControlGroups from './ControlGroups.svelte';
   import { arrange, type Control } from './controls';
 
   interface Props {
@@ -68,9 +68,9 @@
 </div>
 {#if open}
   <Dialog title={t('more')} onclose={close} pinned>
-    <ControlList controls={listed} onpress={close}>
+    <ControlGroups controls={listed} onpress={close}>
       <GuideLink to="su-co#khong-co-tieng-hoac-hinh" />
-    </ControlList>
+    </ControlGroups>
     {#snippet foot()}
       {#if leave}
         <Button small kind="quiet" onclick={() => (close(), leave.press())}>{leave.label}</Button>
