@@ -31,7 +31,7 @@ NOT_EDITS = """
     DispatchAnswerBody DisposalBody EnrolBody FilingBody KeepingBody NewKeyBody PurposeBody ReadBody
     ReasonBody RemarkBody ReminderBody RemovalBody ReplyBody ResendBody ResetBody ReviewBody
     MemberChange PastedDraftBody PaperReceivedBody DeviceTestResult
-    CommitteeNoticeBody NoticeBody OpinionAnswerBody OpinionBody
+    CommitteeNoticeBody LibraryBody NoticeBody OpinionAnswerBody OpinionBody
     AbsenceAnswerBody PhonedReplyBody PrepareMonthBody
     RecordAnswerBody RecordEntryBody ReferralAnswerBody TaskReportBody
     CallAnswerBody ReleaseDisputeBody SettleDisputeBody InviteBody RevocationBody RevokeDeviceBody
