@@ -5,7 +5,10 @@ import { members } from './convene.ts';
 type S = components['schemas'];
 const daysAgo = (n: number) => new Date(Date.now() - n * 86_400_000).toISOString();
 
-const notice = (): S['NoticeText'] => ({
+const notice = (): Pick<
+  S['SentNotice'],
+  keyof S['SentNotice'] & keyof S['OpenedNotice'] & keyof S['CommitteeNotice']
+> => ({
   id: 'n1',
   issuer: 'Chi bộ bản Nà Lúa',
   author: 'Lò Văn Chung',

@@ -26,9 +26,8 @@ PATH, OUTBOX_KIND = "/api/peer/summaries", "summary"
 async def _send(link: Link, summary_id: str, _item: str) -> None:
     services, peer = link.services, link.peer
     formats = await exchange_formats(services, link.client, peer)
-    if formats.lacks(MONTHLY_SUMMARY) or (
-        formats.lacks(SESSION_MONTH) and await services.database.read(_spans_months, summary_id)
-    ):
+    spans_months = await services.database.read(_spans_months, summary_id)
+    if formats.lacks(MONTHLY_SUMMARY) or (spans_months and formats.lacks(SESSION_MONTH)):
         raise RetryLater(say("outbox.error.old"))
     files = [await services.blobs.get(blob_name(summary_id, form)) for form in ("json", "pdf")]
     receipt = await link.upload(PATH, b"\n".join(files), SummaryReceipt)

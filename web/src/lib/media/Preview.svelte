@@ -6,7 +6,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Tile from '$lib/ui/Tile.svelte';
   import { member } from '$texts/vi/member';
-  import { t as p } from '$texts/vi/preview';
+  import { t as p } from '$texts/vi/call-preview';
   import BlurFailure from './blur/BlurFailure.svelte';
   import BlurSwitch from './blur/BlurSwitch.svelte';
   import { blur } from './blur/choice.svelte';

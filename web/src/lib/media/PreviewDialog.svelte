@@ -2,7 +2,7 @@
 <script lang="ts">
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
-  import { t } from '$texts/vi/preview';
+  import { t } from '$texts/vi/call-preview';
   import { blur } from './blur/choice.svelte';
   import { DeviceCheck } from './check.svelte';
   import type { JoinOptions } from './join-options';

@@ -1,10 +1,24 @@
-/** The preview of the consoles and of the meeting room's device. */
+/** The preview of an upload, before it is published. */
 import { texts } from '$lib/i18n';
 
 export const t = texts({
-  title: 'Xem trước hình và tiếng',
-  both: 'Bật hình và tiếng',
-  camera: 'Bật hình',
-  neither: 'Để tắt',
-  missing: 'Mời cắm thiết bị rồi thử lại.',
-} as const);
+  title: 'Xem trước: {name}',
+  private: 'Chỉ đồng chí thấy bản này.',
+  omitted: 'Đã bỏ: {list}.',
+  'omitted.comments': 'nhận xét bên lề',
+  'omitted.deletions': 'chữ đã xóa khi sửa bản thảo',
+  'omitted.hidden_text': 'chữ ẩn',
+  'omitted.hidden_sheets': 'trang tính ẩn',
+  'omitted.hidden_cells': 'hàng, cột ẩn',
+  'omitted.unprinted_cells': 'ô ngoài vùng in',
+  'omitted.hidden_slides': 'trang chiếu ẩn',
+  'omitted.notes': 'ghi chú trình chiếu',
+  'omitted.links': 'phim, ảnh liên kết ngoài',
+  'omitted.author': 'thông tin người soạn',
+  textOnly: 'Máy chủ chỉ giữ được phần chữ.',
+  'textOnly.more':
+    'Ảnh, nhận xét, chữ ẩn và chữ đã xóa bị bỏ. Muốn giữ hình thức, mời gửi bản PDF.',
+  doubts: '{count} chỗ cần đối chiếu',
+  'doubts.show': 'Xem chỗ {n}',
+  discard: 'Không gửi',
+});

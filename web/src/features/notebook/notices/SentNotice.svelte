@@ -14,7 +14,7 @@
   import Typed from './Typed.svelte';
 
   interface Props {
-    notice: components['schemas']['NoticeText'];
+    notice: components['schemas']['SentNotice' | 'CommitteeNotice'];
     sender: string;
     status: string;
     onremind: (() => Promise<unknown>) | null;
