@@ -13,6 +13,7 @@ from server.base.texts import say
 from server.http.call import Call
 from server.notebook.notices import files, models, queries
 from server.notebook.notices.models import NoticeReader
+from server.store import revocations
 from server.store.accounts import accounts, people, permissions
 from server.store.database import Connection
 from server.store.tables.messages import CellNoticeRow
@@ -127,6 +128,8 @@ async def withdraw(call: Call) -> models.SentNotices:
         row = _locked(conn, call)
         if row.peer_id:
             raise Forbidden("notice_of_committee")
+        if not row.withdrawn_at:
+            revocations.record(conn, "notice", row.id, call.now)
         member_notices.withdraw(conn, row, call.now)
         return _sent(conn, row.cell_id)
 

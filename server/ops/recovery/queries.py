@@ -12,6 +12,8 @@ from functools import partial
 from sqlalchemy import Connection, delete, insert, select, union, update
 
 from server.accounts.identity.queries import approvals, factors
+from server.accounts.messages import member_notices
+from server.accounts.messages.queries import notices
 from server.base.keys import new_id
 from server.base.texts import say
 from server.base.times import vietnam_day
@@ -166,6 +168,11 @@ def _room_system(conn: Connection, lost: RevocationRow, now: datetime) -> None:
     room_systems.remove(conn, lost.subject, now)
 
 
+def _notice(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    if row := notices.get(conn, lost.subject):
+        member_notices.withdraw(conn, row, lost.at)
+
+
 def _card_code(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
     factors.use_counter(conn, lost.subject, int(lost.detail["number"]))
 
@@ -190,6 +197,7 @@ REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Ou
     "room_system": _room_system,
     "card_code": _card_code,
     "peer_key": _peer_key,
+    "notice": _notice,
     "withdrawal": restrictions.withdrawal,
     "recording_hold": partial(restrictions.hold, "recording"),
     "papers_hold": partial(restrictions.hold, "papers"),

@@ -33,6 +33,7 @@ RevocationKind = Literal[
     "room_system",
     "card_code",
     "peer_key",
+    "notice",  # that a cell's leader withdrew
     "withdrawal",  # of a request for destruction
     "part",  # continues a long record
     StateKind,

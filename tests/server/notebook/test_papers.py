@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 import typst
 
+from server.accounts.messages.queries import notices as stored_notices
 from server.archive.jobs import mark_disposed
 from server.base.search_terms import Passage
 from server.documents.papers.jobs import PaperTextJob
@@ -19,6 +20,8 @@ from server.federation.peers.formats import remember_formats
 from server.federation.protocol.formats import MEMBER_NOTICES, own_formats
 from server.notebook.notices import queries
 from server.notebook.notices.jobs import update_files
+from server.ops.recovery.revocations import reapply
+from server.store import revocations
 from server.store.accounts import people
 from server.store.archive import stored_files
 from server.store.attachment_blobs import file_blob, text_blob, unchecked_text_blobs
@@ -217,6 +220,28 @@ async def test_file_is_sent_read_found_and_erased_by_withdrawal(village: Village
     assert await services.blobs.list_folder("document") == []
     stored = [path for path in services.config.data_dir.rglob("*") if path.is_file()]
     assert [path.name for path in stored if b"zqmarker" in path.read_bytes()] == []
+
+
+async def test_withdrawal_that_a_restore_lost_is_applied_again(village: Village) -> None:
+    secretary, sen, write = (
+        village.who["secretary"],
+        village.who["sen"],
+        village.services.database.write,
+    )
+    await add_paper(village, "notice")
+    (sent,) = (await secretary.ok("POST", SENT, {"title": "Tin", "files": ["notice"]}))["notices"]
+    for _ in range(2):
+        await secretary.ok("POST", f"{SENT}/{sent['id']}/withdraw")
+    (record,) = await write(revocations.history, "notice", sent["id"])
+    # The rows as an earlier backup has them.
+    await write(stored_notices.change, sent["id"], {"withdrawn_at": None})
+    await write(stored_notices.enclose, sent["id"], {"notice": "Đề án"})
+    await sen.ok("GET", "/api/papers/notice")
+
+    await write(reapply, [record], village.clock())
+    assert (await sen("GET", "/api/papers/notice")).json()["code"] == "paper_gone"
+    opened = await sen("POST", f"/api/me/notices/{sent['id']}/open")
+    assert opened.json()["code"] == "notice_withdrawn"
 
 
 async def test_unfit_foreign_and_expired_uploads_are_not_sent(village: Village) -> None:
