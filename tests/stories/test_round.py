@@ -118,6 +118,8 @@ async def test_round_with_a_late_group_has_its_true_figures_on_both_sides(pair: 
         assert own["met"] == bool(met)
         assert sentence in str(await desk("GET", f"{CELL}/calendar", cell_id=cell.id))
         assert sentence in str(await officer("calendars"))
+        listed = (await officer("periods/2026-11/figures"))["sessions"]
+        assert {row["groups_awaited"] for row in listed} == {None if met else True}
         (body,), end = (await officer("own-bodies"))["bodies"], date(2026, 12, 31)
         for month, back in (("2026-11", 0), ("2026-12", 1)):  # in full, and as a trend
             loaded = await committee.services.database.read(load_months, body["id"], month, end)

@@ -22,6 +22,7 @@ export const history = (length = 5): History => ({
     review: 'accepted',
     verdict: null,
     readable: true,
+    groups_awaited: null,
     body_name: '',
     peer_id: 'peer1',
     cell_id: 'c1',

@@ -74,6 +74,18 @@ test('an earlier dossier awaits review without hiding that the cell has not met'
   ]);
 });
 
+test("one party group's dossier does not stand for its cell in an earlier month", () => {
+  const idle = boardOf([
+    tile({ state: 'idle', session_id: null, starts_at: null, meets_at: null }),
+  ]);
+  const statuses = [true, null].map((groups_awaited) => {
+    const group = { ...history(1).sessions[0]!, month: '2026-11', groups_awaited };
+    const { cells, others } = monthRows(idle, [{ ...group, review: 'received' }], '11/2026');
+    return [...cells, ...others].map((row) => row.status);
+  });
+  expect(statuses).toEqual([['unreported', 'received'], ['received']]);
+});
+
 test('a cell with many sessions is counted under one filter and gets one card', () => {
   const report = (session_id: string, month: string, to_review: boolean) =>
     tile({ state: 'reported', session_id, month, to_review, signatures: 'missing' });

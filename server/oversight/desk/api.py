@@ -166,6 +166,8 @@ def _summarise(
     book, bodies = RuleBook(conn), tree_on(conn, call.actor.today).bodies
     earlier, shown = defaultdict[Cell, list[StoredFigures]](list), []
     unreadable = [Anomaly(kind="unreadable", sentence=phrase("figures.unreadable"), at=None)]
+    grouped = {row.cell_id for row in rows if _is_of_group(row)}
+    awaited = queries.groups_without_whole_round(conn, grouped) if grouped else set()
     for row in rows:
         cell, figures, anomalies = (row.peer_id, row.cell_id), None, unreadable
         opened_at, month = None, month_of(row.starts_at)
@@ -185,9 +187,15 @@ def _summarise(
         visible = {
             "opened_at": opened_at,
             "month": month,
+            "groups_awaited": row.session_id in awaited or None,
             "readable": readable,
             "title": row.title if readable else "",
             "body_name": bodies[body_id].name if body_id in scope.below else "",
         }
         shown.append(SessionSummary.from_row(row, figures=figures, anomalies=anomalies, **visible))
     return shown
+
+
+def _is_of_group(row: SummaryRow) -> bool:
+    roll = (row.figures or {}).get("roll")
+    return bool(roll and roll["kind"] == "group")

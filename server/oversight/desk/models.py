@@ -46,6 +46,7 @@ class SessionSummary(Model):
     body_name: str = ""  # if the cell is in a body below the officer's
     review: ReviewState | None = None  # only if readable
     verdict: VerdictSummary | None = None  # only if readable, and once it has been checked
+    groups_awaited: bool | None = None  # a party group's session, without a complete round
 
 
 class History(Model):

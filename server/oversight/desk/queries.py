@@ -1,5 +1,6 @@
 """Queries for the summary figures of ended sessions, and sessions that lack them."""
 
+from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -8,12 +9,12 @@ from typing import Any
 from sqlalchemy import Connection, delete, exists, insert, literal, select
 
 from server.base.access_scope import AccessScope, Cell
-from server.meeting.rounds.month import RoundPart, stored_part
+from server.meeting.rounds.month import RoundPart, sessions_meeting_month, stored_part
 from server.oversight.desk.tables import session_figures
-from server.session.log.stages import ENDED
+from server.session.log.stages import BROKEN_OFF, ENDED
 from server.store.accounts.scopes import cell_filter, figures_filter
 from server.store.federation.verdicts import IDS_PER_QUERY
-from server.store.rows import fetch_all, insert_if_absent
+from server.store.rows import fetch_all, insert_if_absent, one_of
 from server.store.tables.meeting import session
 from server.store.tables.oversight import (
     InboxRow,
@@ -153,6 +154,41 @@ def round_parts(conn: Connection, month: str) -> dict[str, RoundPart | None]:
         session_figures.c.kind == "group",
     )
     return {row.session_id: stored_part(row.round) for row in conn.execute(query)}
+
+
+@dataclass(frozen=True, slots=True)
+class _GroupReport:
+    session_id: str
+    peer_id: str
+    cell_id: str
+    for_month: str | None
+    stage: str
+    kind: str
+    round: list[Any] | None
+
+    @property
+    def part(self) -> RoundPart | None:
+        return stored_part(self.round)
+
+
+def groups_without_whole_round(conn: Connection, cell_ids: Collection[str]) -> set[str]:
+    """Returns these cells' reported sessions of party groups whose month has no complete round."""
+    query = (
+        select(*followed.c["session_id", "peer_id", "cell_id", "for_month", "stage"])
+        .add_columns(*session_figures.c["kind", "round"])
+        .join_from(followed, session_figures, session_figures.c.session_id == followed.c.session_id)
+        .where(session_figures.c.peer_id == followed.c.peer_id, session_figures.c.kind == "group")
+        .where(one_of(followed.c.cell_id, cell_ids))
+    )
+    months = defaultdict[tuple[str, str, str | None], list[_GroupReport]](list)
+    for report in fetch_all(conn, _GroupReport, query):
+        months[report.peer_id, report.cell_id, report.for_month].append(report)
+    return {
+        report.session_id
+        for reports in months.values()
+        if not sessions_meeting_month(row for row in reports if row.stage not in BROKEN_OFF)
+        for report in reports
+    }
 
 
 def group_reports_near(conn: Connection, peer_id: str, session_id: str) -> list[InboxRow]:

@@ -180,6 +180,23 @@ async def test_monthly_summary_and_its_correction_reach_province(
     assert [row["Chi bộ"] for row in sheet_of(sheet, "Buổi họp")] == ["Chi bộ a", "Chi bộ b"]
 
 
+async def test_province_accepts_sessions_that_met_in_the_adjacent_months(
+    committee: Installation, province: Installation
+):
+    def early_and_late(conn: Connection) -> None:
+        for cell, day in (("a", "2025-02-27"), ("b", "2025-04-02")):
+            add_cell(conn, cell)
+            report(conn, cell, day, month=MONTH)
+
+    await committee.services.database.write(early_and_late)
+    commune = await pair_committees(committee, province)
+    ok(await sign(await officer_of(committee), month_url(committee.services.keys.installation_id)))
+    await send_once(committee.services, "summary")
+    above = await officer_of(province)
+    arrived = ok(await above.get(month_url(commune)))
+    assert (len(arrived["summaries"]), arrived["counts"]["met"]) == (1, 2)
+
+
 async def refuses_forgeries(lower: Installation, upper: Installation, sealed: bytes, pdf: bytes):
     async def post(change, file: bytes = pdf, key: PrivateKey = lower.services.keys.seal):
         record = json.loads(json.loads(sealed)["body"]) | {"pdf_sha256": sha256_of(file)}

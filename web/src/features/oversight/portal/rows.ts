@@ -130,7 +130,10 @@ const needsAttention = (row: Row) =>
 /** The row that stands for a cell: its most urgent report of the month, if it has one. */
 function cellRow(sorted: [Row, ...Row[]], month: string, current: boolean): Row {
   const report = sorted.find(
-    (row) => hasDossier(row) && (isIn(row, month) || isRestricted(row.tile)),
+    (row) =>
+      hasDossier(row) &&
+      (isIn(row, month) || isRestricted(row.tile)) &&
+      (current || !row.summary?.groups_awaited),
   );
   if (report && !(current && sorted.some((row) => row.tile?.groups_awaited))) return report;
   const blank = (status: Status) =>
