@@ -65,7 +65,7 @@ async def divide_draft(call: Call) -> None:
 async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: str) -> str:
     """Drafts the whole agenda again for a group whose session was broken off; returns its id.
 
-    Papers and draft are those of a group that has yet to meet, or else the group's own.
+    The draft resolution is that of a group that has yet to meet, or else the group's own.
     """
     database = call.services.database
     rows = [row for _, row in await database.read(round_sessions, old)]
@@ -74,7 +74,7 @@ async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: 
     prepared = replace(
         own,
         items=await database.read(store.agenda, source.id),
-        documents=await database.read(store.documents, source.id, None),
+        documents=await _latest_papers(call, rows, source.id),
         drafts=logged_texts(await call.services.session.state(source.id)),
     )
 
@@ -87,6 +87,21 @@ async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: 
 
     async with copied_files(call, prepared.documents, 1) as (document_ids,):
         return await database.write(create, document_ids)
+
+
+async def _latest_papers(
+    call: Call, rows: Sequence[CellSession], agenda_of: str
+) -> list[store.ReadDocument]:
+    """Returns the papers of the last group to get changes, under the items of `agenda_of`."""
+    read = call.services.database.read
+    states = [await call.services.session.state(row.id) for row in rows if row.stage != "draft"]
+    last = max(
+        states, key=lambda one: (one.stage in GATHERING, one.opened_at or one.ended_at or call.now)
+    )
+    by_number = {item.number: item.id for item in await read(store.agenda, agenda_of)}
+    ids = {item.id: by_number.get(item.number) for item in await read(store.agenda, last.session)}
+    papers = await read(store.documents, last.session, None)
+    return [replace(row, item_id=ids.get(row.item_id or "")) for row in papers]
 
 
 def move_draft(conn: Connection, call: Call, moved: CellSession) -> None:

@@ -81,6 +81,24 @@ async def test_papers_and_draft_stay_the_same_in_all_groups(large: GroupedCell, 
         await large.choose_time(one, 60)
 
 
+async def test_last_group_is_not_sent_a_withdrawn_paper_again(large: GroupedCell, pdf) -> None:
+    draft = await large.round_draft()
+    old = await large.upload(draft.id, pdf(1), item_id=draft.items[0].id)
+    one, two, three = await large.convene(draft.id)
+    await large.at(three, "POST", "/cancel", WHY)
+    new = pdf(1, 20)
+    await large.upload(one, new, item_id=draft.items[0].id, replaces=old.id, **WHY)
+    large.desk.now = EVENING
+    for head, session in ((3, one), (4, two)):
+        large.become(head)
+        await large.give(session, "open")
+    large.become(5)
+    state = await large.state(await large.choose_time(three, 5))
+    (paper,) = state.documents
+    assert await large.desk.services.blobs.get(f"document/{paper.id}/file.pdf") == new
+    assert state.items[paper.item_id].line.number == 1
+
+
 async def test_a_year_has_three_rounds_and_a_month_one(large: GroupedCell) -> None:
     days = [EVENING.replace(year=2027, month=month) for month in (1, 2, 3, 4)]
     for day in days[:3]:
