@@ -1,7 +1,8 @@
 """What an online guest's page calls. A guest has a key instead of an account at the cell.
 
 The key is that of an invitation, or the committee announces an officer in a dispatch with the
-key's hash. It gives no access until the chair admits the guest.
+key's hash. It gives no access until the chair admits the guest, and then only to the browser
+that asked.
 """
 
 from base64 import b64encode
@@ -23,6 +24,7 @@ from server.meeting.live.guest_invitations import (
     send_out,
 )
 from server.meeting.live.guest_signalling import media_ticket
+from server.meeting.live.service import session_service
 from server.oversight.dispatches import sending
 from server.oversight.dispatches.sender import Sender
 from server.session.law import guests
@@ -51,14 +53,17 @@ class VisitLink(Model):
     url: str
 
 
-class GuestBody(Model):
+class GuestCredentials(Model):
     key: str = Field(max_length=100)
+    browser: str = Field(default="", max_length=100)  # a secret that the browser made
+
+
+class GuestBody(GuestCredentials):
     # The first `look` at a running session asks for admission. `preview` never does.
     wish: Literal["preview", "look", "ask", "leave", "raise", "lower"] = "look"
 
 
-class GuestPaperBody(Model):
-    key: str = Field(max_length=100)
+class GuestPaperBody(GuestCredentials):
     document: str = Field(max_length=64)
     page: int = Field(default=1, ge=1, le=1000)
 
@@ -116,6 +121,19 @@ async def _visit(call: Call, key: str) -> tuple[State, events.GuestAsked] | KeyF
     return state, events.GuestAsked(link.guest, guest.name, guest.committee, "")
 
 
+def _asked_from(state: State, guest: str, caller: GuestCredentials) -> str:
+    return dispatch_envelopes.digest([f"{state.guests[guest].asked} {caller.browser}"])
+
+
+async def _is_elsewhere(call: Call, state: State, guest: str, caller: GuestCredentials) -> bool:
+    """Whether the guest is waiting or admitted on the request of another browser."""
+    if guests.stage_of(state, guest) == "out":
+        return False
+    key_hash = dispatch_envelopes.digest([caller.key])
+    link = await call.services.database.read(guest_links.by_hash, key_hash)
+    return link is None or link.asked_from != _asked_from(state, guest, caller)
+
+
 async def attend(call: Call[GuestBody]) -> GuestScreen:
     """Does what the guest wishes and returns their screen.
 
@@ -127,6 +145,8 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
     state, request = visit
     if state.stage in RUNNING:
         state = await _act(call, state, request)
+    if await _is_elsewhere(call, state, request.guest, call.body):
+        return GuestScreen(stage="elsewhere")
     screen = guest_screen(state, request.guest, request.name)
     if screen.stage in ("asking", "in"):
         write = call.services.database.write_batched
@@ -138,15 +158,32 @@ async def _act(call: Call[GuestBody], state: State, request: events.GuestAsked) 
     guest, wish, session_id = request.guest, call.body.wish, state.session
     has_asked = guest in state.guests and state.guests[guest].asked
     if wish == "ask" or (wish == "look" and not has_asked):
-        return await append(
-            call, session_id, events.SYSTEM, lambda now: guests.request_admission(now, request)
-        )
+        return await _ask(call, session_id, request)
+    if wish in ("preview", "look") or await _is_elsewhere(call, state, guest, call.body):
+        return state
     if wish == "raise":
         call.services.rate_limiter.require(guest, HAND_RATE)
         return await append(call, session_id, guest, lambda now: guests.raise_hand(now, guest))
-    if wish in ("lower", "leave"):
-        state = await append(call, session_id, guest, lambda now: guests.lower_hand(now, guest))
+    state = await append(call, session_id, guest, lambda now: guests.lower_hand(now, guest))
     return await send_out(call, session_id, guest) if wish == "leave" else state
+
+
+async def _ask(call: Call[GuestBody], session_id: str, request: events.GuestAsked) -> State:
+    """Logs the request and stores its browser, unless the guest is already waiting or admitted."""
+
+    def store_browser(conn: Connection, state: State) -> None:
+        key_hash = dispatch_envelopes.digest([call.body.key])
+        guest_links.set_asked_from(conn, key_hash, _asked_from(state, request.guest, call.body))
+
+    done = await session_service(call.services).log.append(
+        session_id,
+        events.SYSTEM,
+        None,
+        call.now,
+        lambda state, _: guests.request_admission(state, request),
+        store_browser,
+    )
+    return done.state
 
 
 async def show_text(call: Call[GuestPaperBody]) -> PaperText:
@@ -168,6 +205,8 @@ async def _require_shown(call: Call[GuestPaperBody]) -> None:
     if isinstance(visit, str):
         raise NotFound
     state, request = visit
+    if await _is_elsewhere(call, state, request.guest, call.body):
+        raise NotFound
     guest = state.guests.get(request.guest)
     paper = readable_paper(state, guest) if guest else None
     if paper is None or paper.id != call.body.document:

@@ -37,7 +37,7 @@ def bar_of(state: State, guest: Guest) -> Bar:
 
 def readable_paper(state: State, guest: Guest) -> DocumentLine | None:
     """Returns the attachment that is being shown, if the guest may read it."""
-    paper = _shown(state)
+    paper = _shown(state) if state.stage in RUNNING else None
     if guest.stage != "in" or paper is None or not is_general(state, paper):
         return None
     limited = guest.is_speaker or (guest.invitation and guest.invitation.items)

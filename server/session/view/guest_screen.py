@@ -13,7 +13,7 @@ from server.session.view.agenda_models import ShownPlace
 from server.session.view.models import MediaToken, MuteOrder, Speaking
 from server.session.view.shared_parts import floor_view, mute_order
 
-KeyFault = Literal["unknown", "expired"]
+KeyFault = Literal["unknown", "expired", "elsewhere"]
 
 
 class GuestPaper(Model):

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from dataclasses import asdict
 
-from sqlalchemy import Connection, delete, select
+from sqlalchemy import Connection, delete, select, update
 
 from server.store.rows import fetch_all, fetch_first, insert_if_absent, one_of
 from server.store.tables.meeting import GuestLinkRow, guest_link
@@ -12,6 +12,10 @@ from server.store.tables.meeting import GuestLinkRow, guest_link
 def put(conn: Connection, link: GuestLinkRow) -> None:
     conn.execute(delete(guest_link).filter_by(session_id=link.session_id, guest=link.guest))
     insert_if_absent(conn, guest_link, asdict(link))
+
+
+def set_asked_from(conn: Connection, key_hash: str, asked_from: str) -> None:
+    conn.execute(update(guest_link).filter_by(key_hash=key_hash).values(asked_from=asked_from))
 
 
 def by_hash(conn: Connection, key_hash: str) -> GuestLinkRow | None:

@@ -272,6 +272,7 @@ class GuestLinkRow:
     guest: Annotated[str, Sql(40, primary_key=True)]
     key_hash: Annotated[str, Sql(64, unique=True)]
     moves: int  # how often the session's time had changed when the link was made
+    asked_from: Annotated[str | None, Sql(64)] = None  # hash of the last request and its browser
 
 
 guest_link = table("guest_link", GuestLinkRow)

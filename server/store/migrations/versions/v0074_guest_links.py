@@ -14,6 +14,7 @@ def upgrade() -> None:
         sa.Column("guest", sa.String(length=40), nullable=False),
         sa.Column("key_hash", sa.String(length=64), nullable=False),
         sa.Column("moves", sa.Integer(), nullable=False),
+        sa.Column("asked_from", sa.String(length=64), nullable=True),
         sa.ForeignKeyConstraint(
             ["session_id"], ["session.id"], name=op.f("fk_guest_link_session_id_session")
         ),

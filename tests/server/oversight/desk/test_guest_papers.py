@@ -35,12 +35,12 @@ async def test_admitted_guest_sees_only_presented_document_unless_about_personne
         key = {"key": visit["url"].partition("#")[2]}
         await exchange(pair[0])
 
-        async def sees() -> list[str]:
-            paper = ok(await guest.post("/api/guest", json=key))["paper"]
+        async def sees(**more: str) -> list[str]:
+            paper = ok(await guest.post("/api/guest", json=key | more))["paper"]
             seen = [paper["place"]["document"]] if paper else []
             for document in ("d1", "d2"):
                 for what in ("text", "page"):
-                    body = key | {"document": document}
+                    body = key | more | {"document": document}
                     if (await guest.post(f"/api/guest/paper/{what}", json=body)).is_success:
                         seen.append(f"{document} {what}")
             return seen
@@ -53,5 +53,6 @@ async def test_admitted_guest_sees_only_presented_document_unless_about_personne
         (asking,) = ok(await chair.get("/api/sessions/s1/view"))["guests"]
         await give("answer-guest", guest=asking["id"], admitted=True)
         assert await sees() == ["d1", "d1 text", "d1 page"]
+        assert await sees(browser="second") == []
         await give("show-paper", document="d2")
         assert await sees() == []

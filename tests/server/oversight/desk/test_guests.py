@@ -85,6 +85,12 @@ async def test_visiting_officer_joins_only_after_chair_admits(
             "in",
             services.config.public_url.replace("http", "ws") + "/api/guest",
         )
+        for wish in ("preview", "look", "ask", "raise", "lower", "leave"):
+            assert await screen(browser="second", wish=wish) == ("elsewhere", None)
+        assert await screen() == ("in", media)
+        await screen(wish="leave")
+        assert await screen(browser="second", wish="ask") == ("asking", None)
+        assert await screen(wish="ask") == ("elsewhere", None)
         await services.database.write(lambda conn: conn.execute(delete(guest_link)))  # a restore
         assert await screen() == ("out", None)
         assert await screen(wish="ask") == ("asking", None)

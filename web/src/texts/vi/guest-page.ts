@@ -5,6 +5,8 @@ export const guestPage = {
     'Đường dẫn này chưa hoặc không còn dùng được. Nếu vừa xin dự, mời đồng chí chờ ít phút; nếu chờ lâu, xin gọi bí thư chi bộ.',
   'stage.expired':
     'Đường dẫn đã hết hạn, buổi họp đã đổi giờ hoặc lời mời đã rút. Mời đồng chí gọi bí thư chi bộ.',
+  'stage.elsewhere':
+    'Đường dẫn này đang dùng ở trình duyệt khác. Mời đồng chí bấm “Thôi dự họp” ở đó, hoặc gọi bí thư chi bộ.',
   'stage.early': 'Buổi họp chưa khai mạc. Giờ họp: {time}, {day}.',
   'stage.asking': 'Đang chờ chủ trì mời vào. Chi bộ không nghe, không thấy đồng chí.',
   'stage.out': 'Đồng chí đang ở ngoài buổi họp.',

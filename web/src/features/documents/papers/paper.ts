@@ -43,9 +43,18 @@ export const reportedPaper = (base: DossierUrl, sha256: string, named: Named): P
   picture: async (page) => `${base}/papers/${sha256}/pages/${page}`,
 });
 
-export const guestPaper = (key: string, document: string, { name, pages }: Named): Paper => ({
+export interface GuestCredentials {
+  key: string;
+  browser: string;
+}
+
+export const guestPaper = (
+  guest: GuestCredentials,
+  document: string,
+  { name, pages }: Named,
+): Paper => ({
   name,
   pages,
-  text: () => post('/api/guest/paper/text', { key, document, page: 1 }),
-  picture: async (page) => (await post('/api/guest/paper/page', { key, document, page })).url,
+  text: () => post('/api/guest/paper/text', { ...guest, document, page: 1 }),
+  picture: async (page) => (await post('/api/guest/paper/page', { ...guest, document, page })).url,
 });

@@ -9,6 +9,7 @@
   import { DeviceCheck } from '$lib/media/check.svelte';
   import Preview from '$lib/media/Preview.svelte';
   import { Action } from '$lib/state/action.svelte';
+  import { Remembered } from '$lib/state/remembered.svelte';
   import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -18,14 +19,18 @@
 
   const t = texts(guestPage);
   const POLL_MS = 2000;
-  const key = location.hash.slice(1);
+  const browser = new Remembered<string>('guest-browser', '');
+  browser.value ||= crypto.randomUUID();
+  const credentials = { key: location.hash.slice(1), browser: browser.value };
   const action = new Action();
   const check = new DeviceCheck();
   /** The guest has seen the notice and the preview, and wants to come in. */
   let ready = $state(false);
   /** Holds for one admission: a later one may come while the guest is doing something else. */
   let camera = $state(false);
-  const visit = resource(() => post('/api/guest', { key, wish: ready ? 'look' : 'preview' }));
+  const visit = resource(() =>
+    post('/api/guest', { ...credentials, wish: ready ? 'look' : 'preview' }),
+  );
   const screen = $derived(visit.value);
   const stage = $derived(screen?.stage ?? 'unknown');
   const invited = $derived(['early', 'out', 'asking', 'in'].includes(stage));
@@ -33,7 +38,7 @@
   // A guest who waits in another tab is to hear the session as soon as the chair admits them.
   visit.poll(() => stage !== 'ended' && POLL_MS, { whileHidden: true });
   const send = (wish: GuestWish) =>
-    action.run(async () => (visit.value = await post('/api/guest', { key, wish })));
+    action.run(async () => (visit.value = await post('/api/guest', { ...credentials, wish })));
 
   async function enter(seen: boolean) {
     camera = seen && check.camera && blur.state !== 'failed';
@@ -69,7 +74,7 @@
       {#if screen.media}
         {#key screen.media.token}
           <GuestCall
-            {key}
+            {credentials}
             {screen}
             ticket={screen.media}
             {camera}

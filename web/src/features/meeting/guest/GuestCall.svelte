@@ -8,7 +8,7 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Tile from '$lib/ui/Tile.svelte';
-  import { guestPaper } from '$features/documents/papers/paper';
+  import { guestPaper, type GuestCredentials } from '$features/documents/papers/paper';
   import Reader from '$features/documents/papers/Reader.svelte';
   import { guestPage } from '$texts/vi/guest-page';
   import { mediaNotice } from '../room/media-notice';
@@ -16,14 +16,14 @@
   import { captureControls, shareControls } from '../stage/media-controls';
 
   interface Props {
-    key: string;
+    credentials: GuestCredentials;
     screen: GuestScreen;
     ticket: MediaToken;
     camera: boolean;
     onjoin: () => void;
     onwish: (wish: GuestWish) => unknown;
   }
-  let { key, screen, ticket, camera, onjoin, onwish }: Props = $props();
+  let { credentials, screen, ticket, camera, onjoin, onwish }: Props = $props();
   const t = texts(guestPage);
   const media = new MediaRoom(() => Promise.resolve(ticket));
   const turn = $derived(screen.turn);
@@ -106,7 +106,7 @@
   {@const { name, place } = screen.paper}
   <div class="paper">
     {#key place.document}
-      <Reader paper={guestPaper(key, place.document, screen.paper)} {place} under={2}>
+      <Reader paper={guestPaper(credentials, place.document, screen.paper)} {place} under={2}>
         {#snippet lead()}<b>{name}</b>{/snippet}
       </Reader>
     {/key}
