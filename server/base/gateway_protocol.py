@@ -39,7 +39,7 @@ class RoomSystem(Model):
     user: str
     digest: str = Field(repr=False)  # MD5 of `user:realm:password` in hex (RFC 2617)
     address: str  # the SIP URI at which it is called while it has no SIP registration, or ""
-    fingerprint: str = ""  # SHA-256 in hex of the only certificate accepted at that address
+    fingerprint: str = ""  # SHA-256 in hex of the only certificate called, even if registered
 
 
 class Directory(Model):

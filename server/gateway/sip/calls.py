@@ -77,7 +77,8 @@ class Calls:
         system = (self.systems or {}).get(order.system_id)
         if system is None:
             return "unreachable"
-        if registration := self.registrations.current(time.monotonic()).get(system.id):
+        registration = self.registrations.current(time.monotonic()).get(system.id)
+        if registration and not system.fingerprint:  # a registration shows no certificate
             dialog = await self._dial_registered(order, registration)
             if dialog.failure not in CONNECTION_LOST:
                 return _failure_reason(dialog)

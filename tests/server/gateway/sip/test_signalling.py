@@ -451,6 +451,14 @@ async def test_room_system_is_called_over_its_registered_connection(gateway, app
         assert (await fresh_status(app))["registered"] == []
 
 
+async def test_pinned_system_is_not_called_over_a_registration(gateway, app):
+    async with equipment(gateway, register()) as (registered, _):
+        await dial(app, f"sip:127.0.0.1:{free_port()}", "ab" * 32)
+        assert await failure(app) == "unreachable"
+        with pytest.raises(TimeoutError):
+            await asyncio.wait_for(registered.read(1), 0.1)
+
+
 async def test_ringing_over_the_registered_connection_is_cancelled_by_dialling_in(gateway, app):
     async with equipment(gateway, register()) as hall:
         await dial(app, "")
