@@ -13,6 +13,7 @@ from server.base.scratch import redirect_temporary_files
 from server.config import Config
 from server.http.services import Services
 from server.meeting.live.service import session_service
+from server.routes import ROUTES
 from signaling.shared.connection_limits import (
     LimitedConnection,
     ProxiedConnection,
@@ -21,7 +22,7 @@ from signaling.shared.connection_limits import (
 )
 from signaling.tls_reload import ReloadingServer
 
-MAX_FRAME = 1 << 20  # bytes, as at the media engine: a guest's SDP grows with each camera
+MAX_FRAME = max(route.max_body for route in ROUTES if route.method == "WS")
 STOP_SECONDS = 2  # for requests under way; live sockets reconnect by themselves
 # Phones send few requests, and a new connection costs three round trips. Under TLS, data still
 # unread 30 seconds after this timeout is cut off. Load balancers keep connections for 60

@@ -35,13 +35,14 @@ from server.http.routing import PEERS, Route, Who
 from server.http.services import Services
 from server.store.caller import Principal
 from signaling.shared.metrics_auth import may_scrape
-from signaling.shared.sockets import reporting_failure
+from signaling.shared.sockets import close, reporting_failure
 
 LARGE = 1024 * 1024  # bytes; a sender may have only a few larger requests in flight
 BODY_GRACE_SECONDS = 30.0  # for any request body; a large one gets more by its size
 MIN_BODY_RATE = 1024  # bytes a second: even a fishing boat's connection is faster
 COMPRESS_IN_THREAD_FROM = 256 * 1024  # bytes, some five milliseconds of work
 COMPRESS_FROM = 1400  # bytes: about one packet; below this gzip saves nothing
+MESSAGE_TOO_BIG = 1009  # close code (RFC 6455 §7.4.1)
 
 
 def build_routes(routes: Iterable[Route], services: Services) -> BaseRoute:
@@ -130,7 +131,7 @@ class SocketEndpoint:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         scope["chibo.route"] = self.route.path
-        socket = WebSocket(scope, receive, send)
+        socket = _limited_socket(scope, receive, send, self.route.max_body)
         route, services, now = self.route, self.services, self.services.clock()
         try:
             principal = await authenticate(services, socket, now)
@@ -146,6 +147,20 @@ class SocketEndpoint:
             return
         async with reporting_failure(socket, route.path):
             await route.handler(Call(services, route, principal, path, None, now, socket), socket)
+
+
+def _limited_socket(scope: Scope, receive: Receive, send: Send, limit: int) -> WebSocket:
+    """Returns a socket that closes at a message of more than `limit` bytes."""
+
+    async def limited_receive() -> Message:
+        message = await receive()
+        if len(message.get("bytes") or (message.get("text") or "").encode()) <= limit:
+            return message
+        await close(socket, MESSAGE_TOO_BIG)
+        return {"type": "websocket.disconnect", "code": MESSAGE_TOO_BIG}
+
+    socket = WebSocket(scope, limited_receive, send)
+    return socket
 
 
 def limit_body(receive: Receive, limit: int) -> Receive:

@@ -83,7 +83,7 @@ class Route:
     body: type[Model] | None = None  # given only if the handler accepts several models
     answer: type[Model] | None = None  # stays None for a file or a stream
     role: str = ""  # in the session, only for its commands
-    max_body: int = 64 * 1024  # bytes
+    max_body: int = 64 * 1024  # bytes of a request, or of one WebSocket message
     rate: RateLimit = DEFAULT_RATE  # of one sign-in, or of one other installation
     summary: str = ""
     rehearsed: bool = False  # whether {session_id} may be a rehearsal

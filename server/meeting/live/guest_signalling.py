@@ -28,6 +28,7 @@ from server.session.view.models import MediaToken
 from signaling.shared.sockets import close
 
 PREFIX = "/api/guest"  # clients append /rtc or /rtc/v1
+MAX_MESSAGE = 1 << 20  # bytes, as at the media engine: an SDP grows with each camera
 # Other parameters are dropped: LiveKit's `publish`, for one, changes the identity.
 _PASSED = frozenset(
     """join_request protocol sdk version auto_subscribe adaptive_stream reconnect reconnect_reason

@@ -49,8 +49,8 @@ ROUTES = [
     Route("POST", "/api/sessions/{session_id}/guests", Who.SESSION_LEADER, guest_invitations.invite, rate=COMMAND_RATE),
     Route("POST", "/api/sessions/{session_id}/guests/{guest}/link", Who.SESSION_LEADER, guest_invitations.renew_link, rate=COMMAND_RATE),
     Route("DELETE", "/api/sessions/{session_id}/guests/{guest}", Who.SESSION_LEADER, guest_invitations.withdraw, rate=COMMAND_RATE),
-    Route("WS", "/api/guest/rtc", Who.ANYONE, guest_signalling.relay),
-    Route("WS", "/api/guest/rtc/v1", Who.ANYONE, guest_signalling.relay),
+    Route("WS", "/api/guest/rtc", Who.ANYONE, guest_signalling.relay, max_body=guest_signalling.MAX_MESSAGE),
+    Route("WS", "/api/guest/rtc/v1", Who.ANYONE, guest_signalling.relay, max_body=guest_signalling.MAX_MESSAGE),
     *starmap(command_route, LAWS.items()),
     Route("POST", "/api/worker/notes", Who.WORKER, api.receive_worker_event, max_body=MAX_BALLOT_BODY),
 ]  # fmt: skip

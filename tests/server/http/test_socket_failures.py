@@ -73,3 +73,13 @@ async def test_gateway_socket_error_is_logged_and_closes_with_1011(
             await socket.wait_closed()
     assert socket.close_code == 1011
     assert f"the socket {path} failed" in caplog.text
+
+
+async def test_message_over_64_kb_closes_a_members_socket(tmp_path, caplog):
+    async with inhabited(Config.load(settings(tmp_path))) as (people, _):
+        for too_large in ("đ" * 32769, bytes(65537)):
+            async with people["p01"].live() as socket, asyncio.timeout(30):
+                await socket.send(too_large)
+                await socket.wait_closed()
+            assert socket.close_code == 1009
+    assert "failed" not in caplog.text
