@@ -114,4 +114,6 @@ test('a month is missing only after the first report and before the current mont
   const year = lastTwelveMonths([august!, october!, november!], '2026-12');
   expect(year.filter(({ missing }) => missing).map(({ month }) => month)).toEqual(['2026-09']);
   expect(year[7]).toMatchObject({ month: '2026-08', attendance: 75, score: 94 });
+  const oneGroup = { ...november!, groups_awaited: true };
+  expect(lastTwelveMonths([october!, oneGroup], '2026-12')[10]!.missing).toBe(true);
 });

@@ -7,7 +7,7 @@ const monthOf = (session: SessionSummary) =>
   session.month ?? day(session.starts_at).split('/').slice(1).reverse().join('-');
 const sum = (values: number[]) => values.reduce((total, value) => total + value, 0);
 
-/** `missing`: the month is over and has no report, although the cell had reported before. */
+/** `missing`: the month is over and has no report of the whole cell, although the cell had reported before. */
 export function lastTwelveMonths(sessions: SessionSummary[], latest: string) {
   return Array.from({ length: 12 }, (_, n) => {
     const month = shifted(latest, n - 11);
@@ -19,7 +19,9 @@ export function lastTwelveMonths(sessions: SessionSummary[], latest: string) {
     return {
       month,
       missing:
-        !held.length && month < latest && sessions.some((session) => monthOf(session) < month),
+        held.every((session) => session.groups_awaited) &&
+        month < latest &&
+        sessions.some((session) => monthOf(session) < month),
       attendance: expected ? Math.floor((100 * attended) / expected) : null,
       score: scores.length ? Math.floor(sum(scores) / scores.length) : null,
     };
