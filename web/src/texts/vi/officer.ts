@@ -60,7 +60,7 @@ export const t = texts({
   'tab.so-lieu': 'Số liệu',
   'sent.none': 'Chưa gửi gì xuống chi bộ này.',
   year: '{n} tháng qua',
-  'year.missing': '{n} tháng không có báo cáo',
+  'year.missing': '{n} tháng thiếu báo cáo',
   'year.none': 'Thiếu',
   'year.attendance': 'Có mặt, %',
   'year.level': 'Mức {n}',
