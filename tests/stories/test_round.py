@@ -120,6 +120,8 @@ async def test_round_with_a_late_group_has_its_true_figures_on_both_sides(pair: 
         assert sentence in str(await officer("calendars"))
         listed = (await officer("periods/2026-11/figures"))["sessions"]
         assert {row["groups_awaited"] for row in listed} == {None if met else True}
+        counted = [row["figures"]["attended"] for row in listed if row["round_groups"] == 3]
+        assert sum(counted) == attended
         (body,), end = (await officer("own-bodies"))["bodies"], date(2026, 12, 31)
         for month, back in (("2026-11", 0), ("2026-12", 1)):  # in full, and as a trend
             loaded = await committee.services.database.read(load_months, body["id"], month, end)
@@ -134,6 +136,9 @@ async def test_round_with_a_late_group_has_its_true_figures_on_both_sides(pair: 
     await begin(cell, 1, two, 25, 2, "Nên chờ mùa khô.")
     await finish(cell, 1, two, (10, 20))
     await finish(cell, 0, one, (20, 27))
+    await report_delivered(site)
+    (unindexed,) = (await officers_board(committee.services)).tiles
+    assert (unindexed.has_reported, unindexed.groups_awaited) == (False, True)
     await report()
     # Member 9 has met with group 1, and now moves to the group that has not.
     cell.become(0)
@@ -149,7 +154,10 @@ async def test_round_with_a_late_group_has_its_true_figures_on_both_sides(pair: 
     assert [vote["approve"] for vote in summary["votes"]] == [None, None]
     (tile,) = (await officers_board(committee.services)).tiles
     assert (tile.has_reported, tile.groups_awaited) == (False, True)
-    assert "Tổ 3 chưa họp xong" in str(await desk("GET", f"{CELL}/month", cell_id=cell.id))
+    home = str(await desk("GET", f"{CELL}/month", cell_id=cell.id))
+    for words in ("Tổ 3 chưa họp xong", "2/3 tổ đã họp xong", "Còn chờ Tổ 3", ") còn văn bản"):
+        assert words in home
+    assert "đầu tiên" not in home
 
     cell.become(5)
     again = await cell.choose_time(three, 27)

@@ -117,3 +117,31 @@ test('a month is missing only after the first report and before the current mont
   const oneGroup = { ...november!, groups_awaited: true };
   expect(lastTwelveMonths([october!, oneGroup], '2026-12')[10]!.missing).toBe(true);
 });
+
+test("a round's row has all groups' attendance and the worst answer", () => {
+  const one = history(1).sessions[0]!;
+  const groups = [28, 25, 22].map((attended, i) => ({
+    ...one,
+    session_id: `g${i}`,
+    month: '2026-12',
+    round_groups: 3,
+    review: i ? ('received' as const) : ('returned' as const),
+    figures: { ...one.figures!, attended, expected: 30 },
+    verdict: {
+      checked_at: one.starts_at,
+      answers: [{ tone: i ? ('good' as const) : ('bad' as const), headline: '', pending: false }],
+    },
+  }));
+  const due = boardOf([tile({ state: 'due' })]);
+  expect(monthRows(due, groups, MONTH).cells).toMatchObject([
+    { roundAttendance: '75/90', verdict: { answers: [{ tone: 'bad' }] } },
+  ]);
+  expect(monthRows(due, groups.slice(1), MONTH).cells).toMatchObject([
+    { roundAttendance: '', verdict: null },
+  ]);
+  const late = boardOf([tile({ state: 'late', groups_awaited: true })]);
+  expect(monthRows(late, groups.slice(1), MONTH)).toMatchObject({
+    cells: [{ status: 'late' }],
+    pending: [{ session_id: 'g1' }, { session_id: 'g2' }],
+  });
+});

@@ -294,3 +294,12 @@ def verify_report_package(package: ReportPackage, keys: Iterable[PublicKey]) -> 
         if hashlib.sha256(data).hexdigest() != listed[name]:
             raise PackageUnusable(f"file:{name}")
     return key
+
+
+def states_round(package: ReportPackage) -> bool:
+    """Returns whether the log says that the session is part of a round of party groups."""
+    try:
+        first = json.loads(package.files[LOG].partition(b"\n")[0])
+        return "round" in json.loads(first["body"])["data"]
+    except (KeyError, TypeError, ValueError, RecursionError):  # the verdict reports it
+        return False

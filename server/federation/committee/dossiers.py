@@ -9,7 +9,7 @@ from server.base.errors import NotFound
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import from_text
-from server.documents.reports.bundle import LOG, ReportPackage
+from server.documents.reports.bundle import ReportPackage, states_round
 from server.federation.committee.access_heads import load_access_log
 from server.federation.committee.corrections import corrections_of, describe_differences, version_of
 from server.federation.committee.decisions import signed_decision, with_signed_decision
@@ -105,16 +105,8 @@ def build_dossier(row: ReceivedReport, package: ReportPackage) -> Dossier:
         version=version_of(manifest),
         corrections=corrections_of(package),
         former=[],
-        in_round=_states_round(package),
+        in_round=states_round(package),
     )
-
-
-def _states_round(package: ReportPackage) -> bool:
-    try:
-        first = json.loads(package.files[LOG].partition(b"\n")[0])
-        return "round" in json.loads(first["body"])["data"]
-    except (KeyError, TypeError, ValueError):  # the verdict reports it
-        return False
 
 
 def _document(

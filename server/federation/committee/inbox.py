@@ -13,6 +13,7 @@ from server.base.times import from_text, to_millisecond, to_text
 from server.documents.reports.bundle import (
     PackageUnusable,
     ReportPackage,
+    states_round,
     unpack_report,
     verify_report_package,
 )
@@ -193,7 +194,12 @@ def _extend(
     if recorded is not None:
         status["recorded"] = {"head": recorded, "at": to_text(now)}
     # The first values are kept: the number of the report, the end of the recording.
-    carried_over = ["number", "recorded", *(("results", "told") if "number" in before else ())]
+    carried_over = [
+        "number",
+        "recorded",
+        "in_round",
+        *(("results", "told") if "number" in before else ()),
+    ]
     status |= {name: before[name] for name in carried_over if name in before}
     values = _followed_row(peer_id, body, status, now)
     if old and before.get("opened"):
@@ -379,6 +385,8 @@ def _end_following(conn: Connection, peer_id: str, package: ReportPackage, now: 
     if Counter(live) - Counter((str(vote["text"]), str(vote["sentence"])) for vote in results):
         status["told"] = [sentence for _, sentence in live]  # these differ from the report
     status["results"] = [{"title": v["text"], "arithmetic": v["sentence"]} for v in results]
+    if states_round(package):
+        status["in_round"] = True  # the board needs it before the report is indexed
     values = {
         "peer_id": peer_id,
         "session_id": manifest["session"],

@@ -65,7 +65,9 @@ async def list_sessions(call: Call) -> models.Sessions:
     led = [cell for _, cell in viewer.roles if cell is not None and leads(viewer, cell)]
     rows = await database.read(store.sessions_for, viewer.account_id, led)
     receipts = await database.read(store.receipts, [row.id for row in rows])
-    shown = [session_list_item(row, receipts.get(row.id, ("", None)), viewer) for row in rows]
+    shown = [
+        session_list_item(row, receipts.get(row.id, ("", None)), viewer, call.now) for row in rows
+    ]
     current = [item.id for item in shown if item.stage in GATHERING | RUNNING]
     removed = await database.read(permissions.removed_from, current, viewer.account_id)
     shown = [item.model_copy(update={"removed": item.id in removed}) for item in shown]

@@ -153,6 +153,7 @@ class SessionListed(Model):
     report_received_at: datetime | None
     report_returned: bool = False  # the latest report was returned and needs a correction
     removed: bool = False  # the chair has removed the viewer, who cannot rejoin
+    needs_new_time: bool | None = None  # the viewer chairs a group of a round whose day has passed
     # The viewer's answer to the summons, while the session is not over; None: not summoned.
     reply: Literal["none", "coming", "absent"] | None = None
     reply_reason: str = ""
@@ -189,6 +190,8 @@ class SessionDetail(Model):
     participants: list[str] = Field(default_factory=list)
     in_round: bool | None = None  # a group's session in a round of party groups
     may_choose_time: bool | None = None  # of that group, or convene it again
+    group_name: str | None = None
+    needs_new_time: bool | None = None  # the viewer chairs a group of a round whose day has passed
     # The planned roles, without anybody who can no longer fill one. Empty once it has ended.
     chair_id: str | None = None  # None: by office
     chair_name: str = ""

@@ -30,7 +30,8 @@ from server.meeting.convening.preparation import (
     with_open_work,
 )
 from server.meeting.convening.queries import drafts
-from server.meeting.rounds.groups import awaits_time
+from server.meeting.rounds.groups import awaits_time, group_name
+from server.session.law.opening import day_has_passed
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
 from server.session.minutes.amendments import amendment_sentence
@@ -87,6 +88,9 @@ def _detail(
             **{name: getattr(session, name) for name in (*own, "stage", "kind", "participants")},
             "month": session.month,
             "in_round": bool(session.round),
+            "group_name": group_name(session),
+            "needs_new_time": session.chair_id == viewer.member_id
+            and _group_missed_day(session, now),
             "may_choose_time": (i_lead or session.chair_id == viewer.member_id)
             and awaits_time(conn, session),
             "meets_at": session.meets_at,
@@ -157,6 +161,11 @@ def _withdrawal(state: State, gone: AttachmentWithdrawal) -> models.WithdrawnDoc
     )
 
 
+def _group_missed_day(session: SessionRow, now: datetime) -> bool:
+    waits = bool(session.round) and session.stage == Stage.CONVENED
+    return waits and day_has_passed(session.starts_at, now)
+
+
 def _cancelled(session: CellSession) -> bool:
     return session.stage == Stage.ABANDONED and session.opened_at is None
 
@@ -191,7 +200,10 @@ def attachment_views(rows: Sequence[ReadDocument]) -> list[Document]:
 
 
 def session_list_item(
-    row: ListedSession, known: tuple[str, str | None], viewer: Principal
+    row: ListedSession,
+    known: tuple[str, str | None],
+    viewer: Principal,
+    now: datetime | None = None,
 ) -> models.SessionListed:
     """Builds a session list entry.
 
@@ -204,6 +216,7 @@ def session_list_item(
         row,
         cancelled=_cancelled(row),
         i_chair=chairs and (row.kind != "group" or bool(row.round)),
+        needs_new_time=chairs and now is not None and _group_missed_day(row, now),
         report_received_at=json.loads(receipt)["received_at"] if receipt else None,
         report_returned=json.loads(answer)["state"] == "returned" if answer else False,
     )

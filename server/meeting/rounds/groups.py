@@ -15,7 +15,7 @@ from server.session.log.resolution import DraftTask, ResolutionText
 from server.session.log.stages import BROKEN_OFF, Stage
 from server.store.database import Connection
 from server.store.meeting import convening as store
-from server.store.tables.meeting import CellSession
+from server.store.tables.meeting import CellSession, SessionRow
 from server.store.tables.people import MemberRow
 
 _LINE = TypeAdapter(RoundLine)
@@ -108,3 +108,9 @@ def shared_text(text: ResolutionText, members: Sequence[MemberRow]) -> Resolutio
         return replace(task, person=None, text=words)
 
     return replace(text, tasks=tuple(map(named, text.tasks)))
+
+
+def group_name(session: SessionRow) -> str | None:
+    """Returns the name of the group that meets, or None outside a round."""
+    line = stored_line(session.round)
+    return line.group_name if line else None

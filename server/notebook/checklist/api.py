@@ -10,7 +10,7 @@ from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.base.user_text import shorten
 from server.http.call import Call
-from server.meeting.rounds.groups import stored_line
+from server.meeting.rounds.groups import group_name, stored_line
 from server.notebook.attention import Attention, Source
 from server.notebook.checklist import schedule
 from server.notebook.checklist.models import MonthNote, MonthSession, MonthView
@@ -76,6 +76,7 @@ async def show_month(call: Call) -> MonthView:
 
     others = [row for row in schedule.ahead(sessions, now) if row is not current]
     attention = [
+        *round_progress(sessions, current),
         *held_sessions([row for row in held if row is not current], owed, returned),
         *skipped_month(sessions, month, now),
         *unfinished_groups(sessions, now),
@@ -107,7 +108,8 @@ async def _upcoming(call: Call, sessions: Sequence[SessionRow]) -> Upcoming:
             wanted = await month_to_prepare(call, sessions, until)
             starts_at = starts_at if schedule.monthly_session(sessions, wanted) else until
     replaced = schedule.broken_off(sessions, await month_to_prepare(call, sessions, starts_at))
-    return Upcoming(starts_at, schedule.last_regular(sessions) is not None, replaced)
+    has_model = schedule.last_regular(sessions) is not None
+    return Upcoming(starts_at, has_model, replaced, any(row.round for row in sessions))
 
 
 async def _session_card(call: Call, session: SessionRow) -> MonthSession:
@@ -117,7 +119,7 @@ async def _session_card(call: Call, session: SessionRow) -> MonthSession:
         counts = reply_counts(rows, call.principal.member_id, call.now)
         if session.starts_at <= call.now:
             counts = counts.model_copy(update={"to_remind": 0})
-    return MonthSession.from_row(session, replies=counts)
+    return MonthSession.from_row(session, replies=counts, group_name=group_name(session))
 
 
 def _note(code: str, link: str, *, urgent: bool = False, **words: object) -> Attention:
@@ -125,11 +127,28 @@ def _note(code: str, link: str, *, urgent: bool = False, **words: object) -> Att
     return Attention(title, shorten(detail, MAX_DETAIL), link, urgent)
 
 
+def _with_group(text: str, session: SessionRow) -> str:
+    group = group_name(session)
+    return say("round.title", title=text, group=group) if group else text
+
+
+def round_progress(sessions: Sequence[SessionRow], shown: SessionRow | None) -> list[Attention]:
+    """Says how far the round of the checklist's session has got, and links to its summary."""
+    if shown is None or (line := stored_line(shown.round)) is None:
+        return []
+    closed = (row.round for row in sessions if row.round and row.stage == "closed")
+    met = {other["group"] for other in closed if other["id"] == line.id}
+    names = ", ".join(group.name for group in line.groups if group.id not in met)
+    code, link = "groups_awaited" if names else "groups_met", f"/phien/{shown.id}/cac-to"
+    return [_note(code, link, n=len(met), groups=len(line.groups), names=names)]
+
+
 def other_session(progress: Progress, now: datetime) -> Attention:
     """Returns an alert about an unopened session that the secretary's checklist does not show."""
     session = progress.session
     page = f"/phien/{session.id}"
-    words: dict[str, Any] = {"session": session.title, "when": hour_vi(session.starts_at)}
+    when = _with_group(hour_vi(session.starts_at), session)
+    words: dict[str, Any] = {"session": session.title, "when": when}
     if progress.to_amend:
         return _note("amend", page, urgent=True, **words)
     if session.stage != "draft" and session.starts_at < now:
@@ -144,6 +163,7 @@ def held_sessions(
 ) -> Iterator[Attention]:
     for session in held:
         page, day = f"/phien/{session.id}", f"{session.meets_at.astimezone(VIETNAM):%d/%m}"
+        day = _with_group(day, session)
         if session.id in returned:
             yield _note("returned", page, urgent=True, day=day, note=returned[session.id])
         if (signatures := owed.get(session.id)) and signatures.impeded:

@@ -63,6 +63,7 @@ class MonthSession(Model):
     mode: SessionMode
     stage: str
     replies: ReplyCounts | None  # while it is convened and not opened
+    group_name: str | None = None  # in a round of party groups
 
 
 class MonthNote(Model):

@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Literal
 
-from server.base.months import month_number, month_of
+from server.base.months import month_number, month_of, month_vi
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.meeting.convening.replies import BEFORE_ROLL
+from server.meeting.rounds.groups import group_name
 from server.notebook.checklist.models import MonthStep, MonthTask, TaskKey, TaskState
 from server.notebook.checklist.schedule import was_held
 from server.notebook.dues.ledger import DuesCount
@@ -61,6 +62,7 @@ class Upcoming:
     starts_at: datetime
     has_model: bool
     broken_off: SessionRow | None = None  # the one that it replaces
+    follows_round: bool = False  # the cell has convened its party groups before
 
     @property
     def month(self) -> str:
@@ -90,7 +92,16 @@ def month_tasks(
     months_on = month_number(upcoming.month) - month_number(session.month)
     if months_on <= 0 or (months_on == 1 and (was_held(session) or session.kind not in MONTHLY)):
         tasks.append(_prepare(upcoming, "next"))
-    return tasks
+    group = group_name(session)
+    return [_of_group(task, group) for task in tasks] if group else tasks
+
+
+def _of_group(task: MonthTask, group: str) -> MonthTask:
+    """Names the group in a task that concerns only its session of a round."""
+    if task.key not in ("summons", "absences", "score", "meet", "sign"):
+        return task
+    title = say("month.meet.group") if task.key == "meet" else task.title
+    return task.model_copy(update={"title": say("round.title", title=title, group=group)})
 
 
 def next_step(tasks: Sequence[MonthTask], progress: Progress | None) -> MonthStep | None:
@@ -147,6 +158,9 @@ def _prepare(upcoming: Upcoming, key: TaskKey) -> MonthTask:
     else:
         task = _task("prepare", "open", "first", "/buoi-hop/moi", when=when)
         update |= {"title": say("month.prepare.new"), "act": None}
+        if upcoming.follows_round:
+            update["title"] = say("month.prepare.next", month=month_vi(upcoming.month))
+            update["state"] = "optional" if key == "next" else "open"
     return task.model_copy(update=update)
 
 

@@ -167,7 +167,9 @@ def _summarise(
     earlier, shown = defaultdict[Cell, list[StoredFigures]](list), []
     unreadable = [Anomaly(kind="unreadable", sentence=phrase("figures.unreadable"), at=None)]
     grouped = {row.cell_id for row in rows if _is_of_group(row)}
-    awaited = queries.groups_without_whole_round(conn, grouped) if grouped else set()
+    awaited, counted = (
+        queries.group_reports(conn, grouped) if grouped else (set[str](), dict[str, int]())
+    )
     for row in rows:
         cell, figures, anomalies = (row.peer_id, row.cell_id), None, unreadable
         opened_at, month = None, month_of(row.starts_at)
@@ -188,6 +190,7 @@ def _summarise(
             "opened_at": opened_at,
             "month": month,
             "groups_awaited": row.session_id in awaited or None,
+            "round_groups": counted.get(row.session_id),
             "readable": readable,
             "title": row.title if readable else "",
             "body_name": bodies[body_id].name if body_id in scope.below else "",

@@ -47,6 +47,7 @@ class SessionSummary(Model):
     review: ReviewState | None = None  # only if readable
     verdict: VerdictSummary | None = None  # only if readable, and once it has been checked
     groups_awaited: bool | None = None  # a party group's session, without a complete round
+    round_groups: int | None = None  # how many groups the complete round has that it counts in
 
 
 class History(Model):

@@ -171,8 +171,11 @@ class _GroupReport:
         return stored_part(self.round)
 
 
-def groups_without_whole_round(conn: Connection, cell_ids: Collection[str]) -> set[str]:
-    """Returns these cells' reported sessions of party groups whose month has no complete round."""
+def group_reports(conn: Connection, cell_ids: Collection[str]) -> tuple[set[str], dict[str, int]]:
+    """Returns these cells' reported sessions of party groups whose month has no complete round.
+
+    Also returns those that make up a complete round, each with the round's number of groups.
+    """
     query = (
         select(*followed.c["session_id", "peer_id", "cell_id", "for_month", "stage"])
         .add_columns(*session_figures.c["kind", "round"])
@@ -183,12 +186,14 @@ def groups_without_whole_round(conn: Connection, cell_ids: Collection[str]) -> s
     months = defaultdict[tuple[str, str, str | None], list[_GroupReport]](list)
     for report in fetch_all(conn, _GroupReport, query):
         months[report.peer_id, report.cell_id, report.for_month].append(report)
-    return {
-        report.session_id
-        for reports in months.values()
-        if not sessions_meeting_month(row for row in reports if row.stage not in BROKEN_OFF)
-        for report in reports
-    }
+    awaited: set[str] = set()
+    counted: dict[str, int] = {}
+    for reports in months.values():
+        whole = sessions_meeting_month(row for row in reports if row.stage not in BROKEN_OFF)
+        counted |= {row.session_id: row.part.groups for row in whole if row.part}
+        if not whole:
+            awaited |= {row.session_id for row in reports}
+    return awaited, counted
 
 
 def group_reports_near(conn: Connection, peer_id: str, session_id: str) -> list[InboxRow]:

@@ -147,21 +147,21 @@ def with_rounds(
 ) -> CellBoard:
     """Marks the cells whose only reports of this month are those of some of their party groups.
 
-    `groups` has the month's reported sessions of party groups.
+    `groups` has the month's indexed reports of party groups. Only these can complete a round.
     """
     month, reported = (
         month_of(board.updated_at),
         defaultdict[tuple[str, str], list[BoardSession]](list),
     )
-    for row in sessions if groups else ():
+    for row in sessions:
         if row.review is not None and row.month == month:
             reported[row.peer_id, row.cell_id].append(row)
     awaited = {
         cell
         for cell, rows in reported.items()
-        if all(row.session_id in groups for row in rows)
+        if all(row.session_id in groups or row.status.get("in_round") for row in rows)
         and not sessions_meeting_month(
-            _Reported("group", groups[row.session_id])
+            _Reported("group", groups.get(row.session_id))
             for row in rows
             if row.stage not in BROKEN_OFF
         )

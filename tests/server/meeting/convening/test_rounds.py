@@ -11,7 +11,7 @@ from server.ops.recovery.queries import put_session
 from server.store.meeting import convening
 from tests.support.convening import SESSION
 from tests.support.desk import Desk
-from tests.support.rounds import EVENING, GroupedCell, grouped_cell
+from tests.support.rounds import CELL, EVENING, GroupedCell, grouped_cell
 
 WHY = {"reason": "Theo chi ủy"}
 
@@ -129,3 +129,16 @@ async def test_round_fits_the_capacity_and_survives_an_interruption(
             await large.convene(draft.id)
     times = [(await large.state(id_)).starts_at for id_ in await large.convene(draft.id)]
     assert times == [EVENING, EVENING, EVENING + timedelta(days=1)]
+
+
+async def test_home_names_the_group_and_asks_a_late_head_for_a_time(large: GroupedCell) -> None:
+    one, *_ = await large.convene((await large.round_draft()).id)
+    home = await large.desk("GET", f"{CELL}/month", cell_id=large.id)
+    assert home.session.group_name in ("Tổ 1", "Tổ 2", "Tổ 3")
+    assert f"Họp tổ đảng ({home.session.group_name})" in [task.title for task in home.tasks]
+    assert "0/3 tổ đã họp xong" in [note.title for note in home.attention]
+    large.become(3)
+    for days in (0, 1):
+        large.desk.now = EVENING + timedelta(days=days)
+        listed = (await large.desk("GET", "/api/sessions")).sessions
+        assert [row.id for row in listed if row.needs_new_time] == [one] * days

@@ -49,6 +49,8 @@
   {#if session.removed}
     <p>{t('removed')}</p>
     <Button kind="quiet" wide href={path}>{t('openSession')}</Button>
+  {:else if session.needs_new_time}
+    <Button kind={step ? 'primary' : 'second'} wide href="{path}/cua-toi">{t('chooseTime')}</Button>
   {:else}
     {#if step === 'join'}<Button kind="primary" wide href={entry}>{enter}</Button>{/if}
     <div>

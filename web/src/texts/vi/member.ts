@@ -5,6 +5,8 @@ export const member = {
   now: 'Đang họp',
   none: 'Chưa có buổi họp nào được triệu tập cho đồng chí.',
   enter: 'Vào họp',
+  chooseTime: 'Chọn giờ họp của tổ',
+  dayPassed: 'Đã qua ngày họp. Mời đồng chí bấm “Chọn giờ họp của tổ”.',
   enterAsChair: 'Vào điều hành',
   openSession: 'Xem buổi họp',
   removed:

@@ -37,6 +37,7 @@ export const t = texts({
   'late.days': 'Quá hạn {n} ngày',
   disputes: '{n} báo sai',
   corrected: 'Đã bổ sung sau khi trả lại',
+  round: 'Họp theo tổ; hiện kết quả kiểm tra kém nhất',
   others: 'Còn {n} hồ sơ khác chờ xét',
   'line.disputed': '{n} đồng chí báo sai về buổi {day}',
   'line.late': 'Chưa có báo cáo buổi {day}',

@@ -129,6 +129,8 @@
       <p class="second">{t('waitsForConvening')}</p>
     {:else if removed && !isOver(session)}
       <Banner title={t('removed')} />
+    {:else if session.needs_new_time}
+      <Banner title={t('dayPassed')} />
     {:else if !isOver(session)}
       {#if !joining}{@render summons()}{/if}
       {#if session.i_lead || chairs}

@@ -16,7 +16,7 @@
 <Card label={session.title}>
   <div class="session">
     <a href="/phien/{session.id}">
-      <span class="meta">{kinds(session.kind)}</span>
+      <span class="meta">{session.group_name ?? kinds(session.kind)}</span>
       <b>{clock(at)} {weekday(at)}, {day(at).slice(0, 5)}</b>
       <span class="place">{session.place}, {t(`mode.${session.mode}`)}</span>
     </a>

@@ -6,7 +6,7 @@
   import ShareText from './ShareText.svelte';
 
   interface Props {
-    session: { id: string; starts_at: string };
+    session: { id: string; starts_at: string; group_name?: string | null };
     small?: boolean;
     kind?: 'primary' | 'second';
   }
@@ -22,4 +22,4 @@
   );
 </script>
 
-<ShareText {text} {...look} />
+<ShareText text={session.group_name ? `${session.group_name}: ${text}` : text} {...look} />

@@ -48,10 +48,10 @@
   });
   // Without its reports, an earlier month would read as one in which no cell met.
   const known = $derived(month === latest || !!period.value);
-  const { sessions, cells, others } = $derived(
+  const { sessions, cells, others, pending } = $derived(
     board && known
       ? monthRows(board, period.value?.sessions ?? [], written(month))
-      : { sessions: [], cells: [], others: [] },
+      : { sessions: [], cells: [], others: [], pending: [] },
   );
   // A report's figures are computed shortly after it arrives.
   period.poll(() =>
@@ -59,7 +59,8 @@
   );
 
   let wanted = $state('');
-  const rowsOf = (tab: Tab) => (tab === 'all' ? cells : cells.filter(FILTERS[tab]));
+  const rowsOf = (tab: Tab): Row[] =>
+    tab === 'all' ? cells : tab === 'pending' ? pending : cells.filter(FILTERS[tab]);
   const tabs = $derived(
     TABS.filter((one) => one !== 'reported' || one === tab || rowsOf(one).length),
   );

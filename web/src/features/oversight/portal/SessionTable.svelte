@@ -33,8 +33,15 @@
 
   const titleOf = ({ tile, summary }: Row) => tile?.title || summary?.title || t('session');
 
-  const attendanceOf = ({ summary }: Row) =>
-    summary?.figures ? `${summary.figures.attended}/${summary.figures.expected}` : '';
+  const attendanceOf = ({ summary, roundAttendance }: Row) =>
+    roundAttendance ??
+    (summary?.figures ? `${summary.figures.attended}/${summary.figures.expected}` : '');
+
+  const isOfGroup = ({ ofGroup, tile, summary }: Row) =>
+    ofGroup ||
+    (tile?.title && tile.groups_awaited) ||
+    summary?.groups_awaited ||
+    summary?.round_groups;
 </script>
 
 {#snippet column(label: string)}
@@ -65,13 +72,16 @@
     </div>
     <ul>
       {#each rows.slice(0, most) as row (row.key)}
-        {@const low = row.summary?.anomalies.some(({ kind }) => kind === 'attendance')}
-        {@const partly = row.summary?.figures?.partly_present}
+        {@const round = row.roundAttendance !== undefined}
+        {@const low = !round && row.summary?.anomalies.some(({ kind }) => kind === 'attendance')}
+        {@const partly = round ? 0 : row.summary?.figures?.partly_present}
         <li data-status={row.status}>
           <RowLink {row}>
             <span class="row">
               <span class="name">
                 <b>{ofCell ? titleOf(row) : shortName(row.name)}</b>
+                {#if round}<span class="meta">{t('round')}</span>
+                {:else if !ofCell && isOfGroup(row)}<span class="meta">{titleOf(row)}</span>{/if}
                 {#if row.tile?.present != null}
                   <span class="meta"
                     >{t('presentNow', {

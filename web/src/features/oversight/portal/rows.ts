@@ -1,6 +1,7 @@
 /** Joins the live board and the reported sessions into table rows, and ranks them by urgency. */
 import type { CellBoard, CellTile, SessionSummary } from '$lib/api/types';
 import { day } from '$lib/i18n/format';
+import { warns } from '$features/verify/verdict';
 import { cellPath } from '../desk/measures';
 import { cellPage } from './board';
 
@@ -35,6 +36,10 @@ export interface Row {
   disputes?: number;
   /** In a row that stands for its cell: how many other dossiers await review. */
   othersPending?: number;
+  /** In a row that stands for a round of party groups. Empty until every group's is known. */
+  roundAttendance?: string;
+  /** One group's dossier, listed among the cells. */
+  ofGroup?: boolean;
 }
 
 type Source = Pick<Row, 'peer_id' | 'cell_id' | 'session_id' | 'meets_at'>;
@@ -144,6 +149,42 @@ function cellRow(sorted: [Row, ...Row[]], month: string, current: boolean): Row 
   return sorted.find((row) => !hasDossier(row)) ?? blank('unreported');
 }
 
+const WORST_FIRST = ['bad', 'doubt', 'open', 'info', 'good'];
+
+/** The worst answer to each question. An unchecked report leaves only warnings standing. */
+function worstVerdict(verdicts: Row['verdict'][]): Row['verdict'] {
+  const checked = verdicts.flatMap((verdict) => verdict ?? []);
+  const [first] = checked;
+  if (!first) return null;
+  const answers = first.answers.map((answer, i) =>
+    checked
+      .flatMap((verdict) => verdict.answers[i] ?? [])
+      .reduce(
+        (a, b) => (WORST_FIRST.indexOf(b.tone) < WORST_FIRST.indexOf(a.tone) ? b : a),
+        answer,
+      ),
+  );
+  return checked.length === verdicts.length || answers.some(warns) ? { ...first, answers } : null;
+}
+
+/** What replaces one group's figures in the row of a cell that met by party groups. */
+function roundFigures(
+  shown: Row,
+  rows: Row[],
+  month: string,
+): Pick<Row, 'verdict' | 'roundAttendance'> {
+  const reports = rows.filter((row) => hasDossier(row) && isIn(row, month));
+  const counted = reports.flatMap(({ summary }) => (summary?.round_groups ? summary : []));
+  if (!reports.includes(shown) || !(counted.length || shown.summary?.groups_awaited)) return {};
+  const whole = counted.length === counted[0]?.round_groups;
+  const sum = (name: 'attended' | 'expected') =>
+    counted.reduce((total, { figures }) => total + (figures?.[name] ?? 0), 0);
+  return {
+    roundAttendance: whole ? `${sum('attended')}/${sum('expected')}` : '',
+    verdict: worstVerdict([...reports.map((row) => row.verdict), ...(whole ? [] : [null])]),
+  };
+}
+
 /**
  * A month (`12/2026`), urgent first: all its sessions, a row for each cell, and the other sessions
  * that wait for somebody. In the current month, these include earlier ones.
@@ -165,6 +206,7 @@ export function monthRows(board: CellBoard, summaries: SessionSummary[], month: 
       const shown = cellRow(rows, month, month === board.month);
       return {
         ...shown,
+        ...roundFigures(shown, rows, month),
         othersPending: rows.filter((row) => row !== shown && isPending(row)).length,
       };
     })
@@ -173,7 +215,17 @@ export function monthRows(board: CellBoard, summaries: SessionSummary[], month: 
   const others = sessions.filter(
     (row) => !shown.has(row.key) && (needsAttention(row) || row.status === 'returned'),
   );
-  return { sessions, cells, others };
+  // No cell's row stands for the dossiers of an incomplete round.
+  const awaited = new Set(
+    sessions.filter((row) => row.tile?.groups_awaited || row.summary?.groups_awaited).map(cellPath),
+  );
+  const pending = [
+    ...cells,
+    ...others
+      .filter((row) => awaited.has(cellPath(row)) && isIn(row, month))
+      .map((row) => ({ ...row, ofGroup: true })),
+  ].filter(isPending);
+  return { sessions, cells, others, pending };
 }
 
 function byCell(rows: Row[]): [Row, ...Row[]][] {
