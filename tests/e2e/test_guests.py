@@ -62,6 +62,13 @@ async def test_guests_speak_and_the_speaker_gets_nothing_of_the_next_item(
         await speak(speaker, chair, officer)
         await speaker.look("guest-speaking")
         await console.picture("guest-console")
+        told = " ".join([await answer.text() for answer in answers if "/api/" in answer.url])
+        await speaker.page.reload()
+        answers.clear()  # the browser has dropped their bodies
+        await console.sees(f"Khách {SPEAKER} mất kết nối")
+        await speaker.press("Xin vào, tắt hình")
+        await chair.until(lambda view: all(p["connected"] for p in view["guest_people"]), 60)
+        await speaker.page.wait_for_function("() => peers.length")
         await console.context.close()
         assert chair.view["quorum"] == quorum
 
@@ -76,9 +83,9 @@ async def test_guests_speak_and_the_speaker_gets_nothing_of_the_next_item(
         await speaker.page.unroute("**/api/guest")
         await officer.sees(NEXT)
         await speak(officer, chair)
-        await speaker.sees("Đang chờ chủ trì mời vào")
+        await speaker.sees("Phần họp có mời đồng chí đã xong")
         assert await speaker.page.evaluate("peers.length") == connections
-        told = " ".join([await answer.text() for answer in answers if "/api/" in answer.url])
+        told += " ".join([await answer.text() for answer in answers if "/api/" in answer.url])
         assert (THEIRS in told, NEXT in told, SECRETARY in told) == (True, False, False)
 
         await give(chair, "finish-item", item=second)

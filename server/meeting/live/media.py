@@ -214,6 +214,7 @@ class MediaReconciler:
         self._task: asyncio.Task[None] | None = None
         self._now = asyncio.Event()
         self._published: dict[str, tuple[datetime, frozenset[tuple[str, str]]]] = {}
+        self._guests: dict[str, frozenset[str]] = {}  # in each room at its last listing
         self._orders: list[
             tuple[str, events.Muted | events.AllMuted]
         ] = []  # by session, not yet applied
@@ -241,6 +242,9 @@ class MediaReconciler:
         at, sources = self._published.get(session_id, (None, frozenset[tuple[str, str]]()))
         fresh = at is not None and self._clock() - at <= LISTING_TTL
         return sources if fresh else frozenset()
+
+    def connected_guests(self, session_id: str) -> frozenset[str]:
+        return frozenset() if self.down else self._guests.get(session_id, frozenset())
 
     def apply_entries(self, session_id: str, entries: Iterable[Entry]) -> None:
         """Updates the media room at once if these log entries, such as a mute, affect it."""
@@ -294,6 +298,7 @@ class MediaReconciler:
         names = {room.name for room in rooms.rooms}
         self._has_rooms = bool(names)
         self._published = {s: v for s, v in self._published.items() if s in names}
+        self._guests = {s: v for s, v in self._guests.items() if s in names}
         self._refused &= names
         ordered = sorted(names)
         for start in range(0, len(ordered), ROOMS_AT_ONCE):
@@ -347,7 +352,10 @@ class MediaReconciler:
         )
         before = self._published.get(session_id)
         self._published[session_id] = (self._clock(), sending)
-        if before is None or before[1] != sending:
+        identities = {p.identity for p in listed.participants}
+        here = frozenset(g for g in state.guests if guests.media_identity(state, g) in identities)
+        were_here, self._guests[session_id] = self._guests.get(session_id), here
+        if before is None or before[1] != sending or were_here != here:
             self._changed(session_id)
         await self._mute(engine, session_id, listed.participants)
 

@@ -141,6 +141,7 @@ class SessionService:
             context,
             recorder=max(live_reports, key=lambda report: report.at, default=None),
             switched_on=sending,
+            connected_guests=self.media.connected_guests(session_id),
             media_down=self.media.down,
             trouble=self._database.trouble,
         )

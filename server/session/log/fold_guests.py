@@ -41,8 +41,9 @@ def update_guests(state: State, now: datetime) -> State:
     for key, guest in state.guests.items():
         if guest.stage != "in" or state.stage not in RUNNING:
             continue
-        if not guest.in_room and bar_of(state, guest):
-            state = _with(state, key, _outside(guest, "asking", now))
+        if not guest.in_room and (bar := bar_of(state, guest)):
+            barred = (*guest.barred, (len(guest.stays) - 1, bar))
+            state = _with(state, key, replace(_outside(guest, "asking", now), barred=barred))
         elif state.current and state.current not in guest.attended:
             state = _with(state, key, replace(guest, attended=(*guest.attended, state.current)))
     return state

@@ -358,6 +358,7 @@ class Guest:
     stays: tuple[Interval, ...] = ()
     admission: str = ""  # from the hash of the entry that last let them in
     attended: tuple[str, ...] = ()  # items
+    barred: tuple[tuple[int, str], ...] = ()  # (index of a stay, the `Bar` that ended it)
 
     @property
     def came_at(self) -> datetime | None:

@@ -65,6 +65,7 @@ class ViewContext:
     without_part: frozenset[tuple[str, str]] = frozenset()  # (box, board member), as devices say
     media_down: bool = False
     trouble: str = ""  # why nothing can be written now: a code of `Database.trouble`
+    connected_guests: frozenset[str] = frozenset()  # as the media engine lists them
 
     def facts(self, factor_at: datetime | None = None) -> ExternalFacts:
         return ExternalFacts(

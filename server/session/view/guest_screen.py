@@ -6,14 +6,15 @@ from typing import Literal
 from pydantic import Field
 
 from server.base.model import Model
-from server.session.log.guest_access import readable_paper
+from server.session.log.guest_access import bar_of, readable_paper
 from server.session.log.stages import ENDED, GATHERING, SPEAKING, Stage
-from server.session.log.state import GuestStage, State
+from server.session.log.state import Guest, GuestStage, ItemStage, State
 from server.session.view.agenda_models import ShownPlace
 from server.session.view.models import MediaToken, MuteOrder, Speaking
 from server.session.view.shared_parts import floor_view, mute_order
 
 KeyFault = Literal["unknown", "expired", "elsewhere"]
+ClosedPart = Literal["private", "over"]
 
 
 class GuestPaper(Model):
@@ -45,6 +46,8 @@ class GuestScreen(Model):
     turn: GuestTurn | None = None
     media: MediaToken | None = None
     paper: GuestPaper | None = None
+    chair: str | None = None
+    closed: ClosedPart | None = None  # why the chair cannot admit a waiting guest
 
 
 def guest_screen(state: State, key: str, name: str) -> GuestScreen:
@@ -57,6 +60,7 @@ def guest_screen(state: State, key: str, name: str) -> GuestScreen:
         starts_at=state.starts_at,
         name=name,
         speaks=state.convened.under_law(4),
+        closed=_closed(state, guest) if guest and stage == "asking" else None,
     )
     if guest is None or screen.stage != "in":
         return screen
@@ -65,12 +69,26 @@ def guest_screen(state: State, key: str, name: str) -> GuestScreen:
     if not guest.is_speaker:
         named += [*state.members, *filter(state.can_speak, state.guests)]
     inside = {
+        "chair": state.chair,
         "item": f"{item.label}. {item.line.title}" if item else "",
         "names": {person: state.name(person) for person in named},
         "turn": _turn(state, key) if screen.speaks else None,
         "paper": paper and GuestPaper.from_row(paper, place=ShownPlace.from_row(state.shown)),
     }
     return screen.model_copy(update=inside)
+
+
+def _closed(state: State, guest: Guest) -> ClosedPart | None:
+    """Tells only whether a part of theirs remains, never what the cell is doing."""
+    if not bar_of(state, guest):
+        return None
+    theirs = guest.invitation.items if guest.invitation else ()
+    remains = any(
+        key == state.current or item.stage is ItemStage.WAITING
+        for key, item in state.items.items()
+        if key in theirs or not theirs
+    )
+    return "private" if remains else "over"
 
 
 def _turn(state: State, key: str) -> GuestTurn:

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from datetime import timedelta
-from itertools import cycle, groupby
+from itertools import groupby
 
 from server.base.texts import say
 from server.session.log import events
@@ -93,11 +93,14 @@ def guest_sentences(state: State) -> Iterator[str]:
 
 def guest_departures(record: SessionRecord) -> Iterator[str]:
     for guest in record.state.guests.values():
-        times = [at for stay in guest.stays for at in (stay.start, stay.end)][1:]
-        keys = ("guest.left", "guest.back") if guest.invitation else ("guest_left", "guest_back")
-        for at, key in zip(times, cycle(keys)):
-            if at and at <= record.ended_at:
-                yield text(key, name=guest.name, time=time_vi(at))
+        left = "guest.left" if guest.invitation else "guest_left"
+        back = "guest.back" if guest.invitation else "guest_back"
+        barred = {index: f"guest.barred.{bar}" for index, bar in guest.barred}
+        for index, stay in enumerate(guest.stays):
+            if index and stay.start <= record.ended_at:
+                yield text(back, name=guest.name, time=time_vi(stay.start))
+            if stay.end and stay.end <= record.ended_at:
+                yield text(barred.get(index, left), name=guest.name, time=time_vi(stay.end))
 
 
 def _standings(people: list[Person]) -> dict[str, int]:

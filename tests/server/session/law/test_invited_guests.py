@@ -54,6 +54,22 @@ def test_guest_loses_media_and_text_with_the_entry_that_ends_their_part(script, 
     assert list(map(bool, shown)) == [inside] * 4
 
 
+@pytest.mark.parametrize(
+    ("script", "closed", "why"),
+    [
+        ("motion, invite g1, let_in g1, open-vote m1", "private", "để chi bộ biểu quyết"),
+        ("report, invite g1 speaker remote i1, let_in g1, recess", "private", "vì chi bộ giải lao"),
+        (f"{SPEAKING}, recess, resume", None, "vì chi bộ giải lao"),
+        (f"{SPEAKING}, begin-step i1 step=self_criticism", "private", "để chi bộ làm việc nội bộ"),
+        ("report, invite g1 speaker remote i1, let_in g1, finish-item i1", "over", "vì hết phần"),
+    ],
+)
+def test_guest_and_minutes_are_told_of_a_closed_part(script, closed, why):
+    m = after(script)
+    assert guest_screen(m.state, "g1", "").closed == closed
+    assert f"Khách g1 ra phòng chờ lúc 19 giờ 30 {why}" in sealed_texts(m)[0]
+
+
 def test_speaker_reads_only_the_shown_paper_of_the_item_and_no_roster():
     other = replace(REPORT, id="d2", item_id="i2")
     papers = REPORT, other, replace(REPORT, id="d3", item_id=None, contents=("personnel",))

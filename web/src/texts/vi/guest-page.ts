@@ -11,6 +11,12 @@ export const guestPage = {
   'stage.asking': 'Đang chờ chủ trì mời vào. Chi bộ không nghe, không thấy đồng chí.',
   'stage.out': 'Đồng chí đang ở ngoài buổi họp.',
   'stage.ended': 'Buổi họp đã kết thúc.',
+  'closed.private':
+    'Chi bộ đang làm việc riêng hoặc giải lao, không nghe, không thấy đồng chí. Xin chờ đến phần của đồng chí.',
+  'closed.over': 'Phần họp có mời đồng chí đã xong. Xin cảm ơn; đồng chí có thể đóng trang này.',
+  askedEarly: 'Đồng chí đã sẵn sàng. Xin để trang này mở: khi khai mạc, máy tự xin vào họp.',
+  disconnected: 'Máy này đã ngắt kết nối. Mời đồng chí bấm “Xin vào họp” để vào lại.',
+  ownSilenceWhy: 'Mời bật tiếng, nói gần máy hơn, hoặc tải lại trang rồi vào lại.',
   recorded:
     'Buổi họp được ghi âm, ghi hình và có thể chép thành chữ. Tên, tiếng và hình của đồng chí được lưu vào hồ sơ gửi cấp ủy cấp trên.',
   listens: 'Cả chi bộ thấy tên đồng chí. Đồng chí nghe và xem; máy này không gửi tiếng, hình.',

@@ -14,6 +14,7 @@
 
   let { controller }: { controller: ConsoleController } = $props();
   const floor = $derived(controller.view.floor);
+  const dropped = $derived(floor && controller.person(floor.person)?.attendance === 'dropped');
   const spent = $derived(floor ? secondsSince(floor.since, controller.now) : 0);
   const left = $derived(floor ? floor.limit_seconds - spent : 0);
 
@@ -37,7 +38,7 @@
         <span class="lead"><Volume size={22} /></span>
         <div class="who">
           <b>{controller.name(floor.person)}</b>
-          <span>{t('floor.speaking')}</span>
+          <span>{t(dropped ? 'floor.dropped' : 'floor.speaking')}</span>
         </div>
         <div class={['time', { over: left < 0 }]}>
           <span class="bar" aria-hidden="true">

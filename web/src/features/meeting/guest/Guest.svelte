@@ -57,7 +57,14 @@
   {#if screen}
     {#if stage === 'early'}
       {@const at = screen.starts_at ?? ''}
-      <p role="status">{t('stage.early', { time: clock(at), day: day(at) })}</p>
+      <p role="status">
+        {t('stage.early', { time: clock(at), day: day(at) })}
+        {#if ready}<b>{t('askedEarly')}</b>{/if}
+      </p>
+    {:else if stage === 'asking' && ready && screen.closed}
+      <p role="status">{t(`closed.${screen.closed}`)}</p>
+    {:else if stage === 'in' && !ready}
+      <p role="status">{t('disconnected')}</p>
     {:else if stage !== 'in' && (ready || !invited)}
       <p role="status">{t(`stage.${stage}`)}</p>
     {/if}

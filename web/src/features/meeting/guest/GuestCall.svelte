@@ -11,6 +11,7 @@
   import { guestPaper, type GuestCredentials } from '$features/documents/papers/paper';
   import Reader from '$features/documents/papers/Reader.svelte';
   import { guestPage } from '$texts/vi/guest-page';
+  import { roomMedia } from '$texts/vi/room-media';
   import { mediaNotice } from '../room/media-notice';
   import ControlButton from '../stage/ControlButton.svelte';
   import { captureControls, shareControls } from '../stage/media-controls';
@@ -51,9 +52,11 @@
   const others = $derived(media.seats.filter((seat) => !seat.own));
   const shown = $derived(
     media.seats.find((seat) => seat.screen) ??
-      media.seats.find((seat) => seat.person === turn?.floor?.person) ??
+      others.find((seat) => seat.person === turn?.floor?.person) ??
       others.find((seat) => seat.speaking) ??
-      others.find((seat) => seat.camera),
+      others.find((seat) => seat.person === screen.chair && seat.camera) ??
+      others.find((seat) => seat.camera) ??
+      others.find((seat) => seat.person === screen.chair),
   );
   const toggleHand = () => void onwish(hand === 'down' ? 'raise' : 'lower');
   const controls = $derived([
@@ -71,7 +74,7 @@
 </p>
 {#if wrong}
   <Banner title={wrong.title}>
-    {wrong.text}
+    {wrong.text === texts(roomMedia)('ownSilenceWhy') ? t('ownSilenceWhy') : wrong.text}
     {#snippet action()}{#if wrong.act}<Button small onclick={wrong.press}>{wrong.act}</Button
         >{/if}{/snippet}
   </Banner>
@@ -79,7 +82,9 @@
 <div class="call on-stage">
   <div class={['stage', { small: screen.paper }]}>
     {#if shown}
-      {@const name = screen.names[shown.person ?? ''] ?? t(shown.room ? 'room' : 'somebody')}
+      {@const name = shown.own
+        ? screen.name
+        : (screen.names[shown.person ?? ''] ?? t(shown.room ? 'room' : 'somebody'))}
       <Tile
         {name}
         plate={name}

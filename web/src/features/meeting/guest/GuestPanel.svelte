@@ -26,7 +26,8 @@
   {#if view.guests?.length}<h3>{t('title')}</h3>{/if}
   {#each view.guests ?? [] as { id, name, committee, admitted, in_room, bar } (id)}
     {@const person = controller.person(id)}
-    <GuestRow {name} details="{committee}. {t(admitted ? 'attending' : 'outside')} {bar}">
+    {@const inside = in_room || !person || person.connected ? 'attending' : 'unconnected'}
+    <GuestRow {name} details="{committee}. {t(admitted ? inside : 'outside')} {bar}">
       {#if admitted}
         {#if person}
           {@render act(t('floor'), 'give-floor', { person: id })}

@@ -26,6 +26,12 @@
       text={bar}
       actions={answer(h('gone'), id, false)}
     />
+  {:else if view.guest_people?.some((one) => one.id === id && one.attendance === 'dropped')}
+    <PostNotice
+      priority={decides ? 'answer' : 'info'}
+      title={h('dropped', { name })}
+      text={h('droppedWhy')}
+    />
   {:else if admitted}
     <PostNotice
       priority="info"
