@@ -66,6 +66,8 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
     minute_taker_id: null,
     minute_taker_name: '',
     i_chair: true,
+    needs_new_time: null,
+    group_name: null,
     items: items(-1).map((state) => state.item),
     documents: [
       {
@@ -139,6 +141,7 @@ export function listed(): Sessions {
     documents: 3,
     documents_read: 1,
     i_chair: true,
+    needs_new_time: null,
     report_received_at: null,
     report_returned: false,
     removed: false,

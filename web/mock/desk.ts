@@ -23,6 +23,7 @@ export const history = (length = 5): History => ({
     verdict: null,
     readable: true,
     groups_awaited: null,
+    round_groups: null,
     body_name: '',
     peer_id: 'peer1',
     cell_id: 'c1',

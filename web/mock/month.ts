@@ -21,6 +21,7 @@ export const month = (): MonthView => ({
     id: 'da-trieu-tap',
     title: 'Sinh hoạt chi bộ thường kỳ tháng 12 năm 2026',
     kind: 'monthly',
+    group_name: null,
     starts_at: at('19:30:00'),
     meets_at: at('19:30:00'),
     place: 'Nhà văn hóa bản',
