@@ -353,7 +353,7 @@ class MediaReconciler:
         before = self._published.get(session_id)
         self._published[session_id] = (self._clock(), sending)
         identities = {p.identity for p in listed.participants}
-        here = frozenset(g for g in state.guests if guests.media_identity(state, g) in identities)
+        here = frozenset(g for g in known.guests if guests.media_identity(state, g) in identities)
         were_here, self._guests[session_id] = self._guests.get(session_id), here
         if before is None or before[1] != sending or were_here != here:
             self._changed(session_id)
