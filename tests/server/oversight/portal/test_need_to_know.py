@@ -61,6 +61,8 @@ def status_of(method: str, url: str, follows: bool) -> int:
     """Returns the HTTP status that an officer with access to the dossier should get."""
     if url.endswith("/review"):
         return 409  # the hash is not the report's
+    if url.endswith("/round"):
+        return 409  # the session is in none
     if url.endswith("/signing-question"):
         return 409  # it has not seen the finding that was sent just before
     if method == "POST" and url.endswith(("/keeping", "/disposal")):
