@@ -322,7 +322,7 @@
         {#if tab === 'van-ban' || reviewing === 'accept'}
           <div hidden={tab !== 'van-ban'}><Signed {base} bind:lacking /></div>
         {/if}
-        {#if drawn}
+        {#if drawn || tab === 'nhan-xet'}
           <div hidden={tab !== 'nhan-xet'}>
             <Findings bind:this={findings} {base} {player} readOnly={dossier.read_only} />
           </div>
