@@ -304,6 +304,7 @@ class _Series:
         return "".join(
             "\n" + say("backup.last_copy", file=path.name, names=shorten_list(names, 3))
             for path, names in last_copies.items()
+            if names
         )
 
     def _last_copies(self, old: Collection[Path]) -> dict[Path, list[str]]:
@@ -311,11 +312,12 @@ class _Series:
         if not old:
             return {}
         lost = LostFiles(self.config, self.database, self._pool({}), self._written)
-        kept, covered = {}, set[tuple[str, str]]()
+        kept, covered = dict[Path, list[str]](), set[tuple[str, str]]()
         for path in sorted(old, reverse=True):
             try:
                 listing = read_listing(path)
-            except (BackupUnreadable, OSError):  # which shuts the gate
+            except (BackupUnreadable, OSError):
+                kept[path] = []  # not compared, even if the next read succeeds
                 continue
             if more := lost.among(listing) - covered:
                 kept[path] = sorted(name for name, _ in more)
