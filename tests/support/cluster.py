@@ -1,4 +1,4 @@
-"""The nginx configuration of the example with several hosts, on loopback."""
+"""The example proxy configurations for LiveKit, on loopback."""
 
 import os
 import re
@@ -8,6 +8,15 @@ from tests.support.authority import Authority
 from tests.support.ports import free_port
 
 HOSTS = Path(__file__).parents[2] / "server/packaging/hosts"
+
+
+def caddy_command(folder: Path, front: int, app: str, engine: str) -> list[str]:
+    certificate, key = Authority(folder).issue("localhost")
+    site = f"https://localhost:{front} {{\nbind 127.0.0.1\ntls {certificate} {key}"
+    text = (HOSTS.parent / "Caddyfile").read_text("utf-8").replace("hop.example.vn {", site)
+    text = text.replace("127.0.0.1:8000", app).replace("127.0.0.1:7880", engine)
+    (file := folder / "Caddyfile").write_text("{\nadmin off\nauto_https off\n}\n" + text)
+    return ["caddy", "run", "--config", str(file)]
 
 
 def nginx_command(folder: Path, ports: dict[str, int]) -> list[str]:

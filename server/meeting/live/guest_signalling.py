@@ -15,13 +15,8 @@ from starlette.websockets import WebSocket
 
 from server.http.call import Call
 from server.http.services import Services
-from server.meeting.live.media import (
-    ENGINE_TIMEOUT,
-    engine_connector,
-    guest_token,
-    load_authorised_devices,
-    may_join_media_room,
-)
+from server.meeting.live.media import ENGINE_TIMEOUT, engine_connector, guest_token
+from server.meeting.live.media_admission import is_admitted
 from server.session.law.guests import media_identity
 from server.session.log.state import State
 from server.session.view.models import MediaToken
@@ -55,10 +50,9 @@ async def _admission(services: Services, ticket: str) -> tuple[State, str] | Non
     identity = rest.partition("~")[0]
     if not hmac.compare_digest(ticket.encode(), _ticket(services, session_id, identity).encode()):
         return None
-    request = (session_id, services.clock())
-    known = await services.database.read_batched(load_authorised_devices, request)
-    state = await services.session.state(session_id)
-    return (state, identity) if may_join_media_room(state, identity, known) else None
+    if not await is_admitted(services, session_id, identity):
+        return None
+    return await services.session.state(session_id), identity
 
 
 async def relay(call: Call, socket: WebSocket) -> None:

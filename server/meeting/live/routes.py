@@ -4,7 +4,7 @@ from itertools import starmap
 
 from server.http.rate_limits import BALLOT_RATE, COMMAND_RATE, HEAVY_RATE
 from server.http.routing import Route, Who
-from server.meeting.live import api, guest_invitations, guest_signalling, projector
+from server.meeting.live import api, guest_invitations, guest_signalling, media_admission, projector
 from server.meeting.live.api import MAX_BALLOT_BODY
 from server.session.law.case import Law
 from server.session.law.commands import LAWS
@@ -49,6 +49,7 @@ ROUTES = [
     Route("POST", "/api/sessions/{session_id}/guests", Who.SESSION_LEADER, guest_invitations.invite, rate=COMMAND_RATE),
     Route("POST", "/api/sessions/{session_id}/guests/{guest}/link", Who.SESSION_LEADER, guest_invitations.renew_link, rate=COMMAND_RATE),
     Route("DELETE", "/api/sessions/{session_id}/guests/{guest}", Who.SESSION_LEADER, guest_invitations.withdraw, rate=COMMAND_RATE),
+    Route("GET", "/api/media-admission", Who.ANYONE, media_admission.check_admission),
     Route("WS", "/api/guest/rtc", Who.ANYONE, guest_signalling.relay, max_body=guest_signalling.MAX_MESSAGE),
     Route("WS", "/api/guest/rtc/v1", Who.ANYONE, guest_signalling.relay, max_body=guest_signalling.MAX_MESSAGE),
     *starmap(command_route, LAWS.items()),

@@ -256,7 +256,7 @@ def check_media_room(config: Config, readiness: dict[str, Any]) -> CheckResult:
             if readiness.get("why")
             else ready_message(config, probe_result)
         )
-        return CheckResult(GOOD, message.replace("\n", "\n  "))
+        return CheckResult(FAULT if probe_result.unguarded else GOOD, message.replace("\n", "\n  "))
     except Unreachable as problem:
         return CheckResult(FAULT, str(problem))
 

@@ -13,6 +13,7 @@ import httpx
 from server.base.texts import say
 from server.config import Config
 from server.meeting.live.media import member_token
+from server.meeting.live.media_admission import REFUSED_ROOM
 from server.ops.alarm_texts import describe_code
 from server.ops.launch import fetch_readiness
 from server.ops.tls.connection_errors import Unreachable, explain, explain_status
@@ -40,6 +41,7 @@ class EchoTestResult:
 
     url: str = ""
     instead_of: str = ""
+    unguarded: bool = False  # a removed member could connect to `url` again
 
 
 async def retry_until_success(config: Config) -> None:
@@ -67,6 +69,8 @@ def ready_message(config: Config, heard: EchoTestResult) -> str:
 
 
 def describe_test(config: Config, heard: EchoTestResult) -> str:
+    if heard.unguarded:
+        return say("serve.tried_unguarded", url=heard.url)
     if heard.instead_of:
         return say("serve.tried_inside", url=heard.url, reason=heard.instead_of)
     code = "tried" if config.installation_kind == "cell" else "tried_pages"
@@ -92,7 +96,8 @@ async def probe_installation(config: Config) -> EchoTestResult:
         return EchoTestResult(here if instead else config.public_url, instead)
     try:
         await run_echo_test(config, config.livekit_url)
-        return EchoTestResult(config.livekit_url, instead)
+        unguarded = not config.own_engine and await accepts_refused_token(config)
+        return EchoTestResult(config.livekit_url, instead, unguarded)
     except Unreachable as problem:
         if not problem.only_here:
             raise
@@ -101,16 +106,26 @@ async def probe_installation(config: Config) -> EchoTestResult:
     return EchoTestResult(config.livekit_internal_url, instead)
 
 
-async def _pages(url: str) -> None:
-    secure = url.startswith("https")
+async def accepts_refused_token(config: Config) -> bool:
+    """Whether LiveKit's public address accepts a token that the application would refuse."""
+    token = member_token(config, REFUSED_ROOM, "probe")
+    url = config.livekit_url.replace("ws", "http", 1).rstrip("/")
+    return (await _get(url, "/rtc/validate", Authorization=f"Bearer {token}")).is_success
+
+
+async def _get(url: str, path: str, **headers: str) -> httpx.Response:
     try:
-        async with httpx.AsyncClient(
-            verify=tls_context(url) if secure else True, trust_env=False
-        ) as http:
-            answer = await http.get(f"{url}/healthz", timeout=5)
-            is_chibo = answer.json() == {"status": "ok"}
+        verify = tls_context(url) if url.startswith("https") else True
+        async with httpx.AsyncClient(verify=verify, trust_env=False) as http:
+            return await http.get(url + path, headers=headers, timeout=5)
     except (httpx.TransportError, OSError) as error:
         raise explain(error, url) from error
+
+
+async def _pages(url: str) -> None:
+    answer = await _get(url, "/healthz")
+    try:
+        is_chibo = answer.json() == {"status": "ok"}
     except ValueError:
         raise _unexpected_page_error(answer.status_code, url) from None
     if not is_chibo:
