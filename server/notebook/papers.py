@@ -36,13 +36,15 @@ class LibraryPapers(Model):
 
 
 class LibraryBody(Model):
-    most: int = Field(default=PAGE, ge=1)
+    most: int = Field(default=PAGE, ge=1, le=100_000)
 
 
 async def list_papers(call: Call[LibraryBody]) -> LibraryPapers:
     """Lists the newest papers of a cell that the caller may read."""
-    rows = await call.services.database.read(paper_access.readable, call.principal.account_id or "")
-    rows, most = [row for row in rows if row.cell_id == call.path["cell_id"]], call.body.most
+    me, most = call.principal.account_id or "", call.body.most
+    rows = await call.services.database.read(
+        paper_access.newest, me, call.path["cell_id"], most + 1
+    )
     papers = [LibraryPaper.from_row(row) for row in rows[:most]]
     return LibraryPapers(papers=papers, more=len(rows) > most)
 

@@ -8,13 +8,14 @@ from server.base.errors import BadInput
 from server.base.search_terms import Phrase, excerpt, parse_query
 from server.documents.search import queries
 from server.documents.search.models import SearchBody, SearchHit, SearchHits
-from server.documents.search.paper_hits import find_in_papers
+from server.documents.search.paper_hits import find_in_notices, find_in_papers
 from server.documents.search.queries import FoundPassage
 from server.http.call import Call
 from server.store.accounts import assignments, paper_access, permissions
 from server.store.database import Connection
 
 PAGE = 20
+OUTSIDE_RECORD = ("paper", "notice")  # kinds of hit
 
 
 async def search(call: Call[SearchBody], repair: Callable[[str], Awaitable[Sized]]) -> SearchHits:
@@ -38,7 +39,7 @@ async def search(call: Call[SearchBody], repair: Callable[[str], Awaitable[Sized
 
 def _sessions(found: SearchHits) -> list[str]:
     """The sessions whose record is among the hits. A cell logs no reading of papers."""
-    return [hit.session_id for hit in found.hits if hit.kind != "paper"]
+    return [hit.session_id for hit in found.hits if hit.kind not in OUTSIDE_RECORD]
 
 
 def _find(conn: Connection, call: Call[SearchBody], phrases: list[Phrase]) -> SearchHits:
@@ -46,8 +47,10 @@ def _find(conn: Connection, call: Call[SearchBody], phrases: list[Phrase]) -> Se
     end = skip + PAGE + 1
     papers = paper_access.readable(conn, me) if kind in (None, "paper") else []
     hits = list(islice(find_in_papers(conn, papers, phrases), end))
-    skipped = 0 if hits else skip  # two lists can be merged only from their beginnings
-    if kind != "paper":
+    if kind in (None, "notice"):
+        hits += islice(find_in_notices(paper_access.readable_notices(conn, me), phrases), end)
+    skipped = 0 if hits else skip  # lists can be merged only from their beginnings
+    if kind not in OUTSIDE_RECORD:
         scope = search_scope(conn, call)
         hits += [
             SearchHit.from_row(row, pieces=excerpt(row.text, phrases), link=_link(row, scope))

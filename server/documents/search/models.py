@@ -14,15 +14,15 @@ class SearchBody(Model):
     """In a body, because addresses stand in proxies' logs and browsers' histories."""
 
     text: OneLine = Field(max_length=200)
-    kind: Literal[Kind, "paper"] | None = None
+    kind: Literal[Kind, "paper", "notice"] | None = None
     skip: int = Field(default=0, ge=0, le=10_000)
 
 
 class SearchHit(Model):
-    session_id: str  # empty for a notice's file
+    session_id: str  # empty for a notice and its files
     cell_name: str
     title: str
-    kind: Literal[Kind, "paper"]
+    kind: Literal[Kind, "paper", "notice"]
     name: str
     at: datetime
     pieces: list[str]  # of the text; every second one is a match

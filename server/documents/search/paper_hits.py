@@ -1,11 +1,11 @@
-"""Searches the names and the text of a reader's papers."""
+"""Searches the names and the text of a reader's papers and notices."""
 
 from collections.abc import Iterator, Sequence
 
 from server.base.search_terms import Phrase, excerpt, matches
 from server.documents.search import queries
 from server.documents.search.models import SearchHit
-from server.store.accounts.paper_access import ReadablePaper
+from server.store.accounts.paper_access import ReadableNotice, ReadablePaper
 from server.store.database import Connection
 
 BATCH = 100  # papers scanned at once, so that a common word needs only the newest
@@ -23,3 +23,20 @@ def find_in_papers(
                 pieces = excerpt(passage.text if passage else paper.name, phrases)
                 link = f"/tai-lieu/{paper.id}" + (f"?trang={passage.page}" if passage else "")
                 yield SearchHit.from_row(paper, kind="paper", pieces=pieces, link=link)
+
+
+def find_in_notices(
+    notices: Sequence[ReadableNotice], phrases: Sequence[Phrase]
+) -> Iterator[SearchHit]:
+    """Yields one hit for each notice whose title and text match, in the given order."""
+    for notice in notices:
+        if matches(text := ": ".join(filter(None, (notice.title, notice.text))), phrases):
+            link = f"/thong-bao/{notice.id if notice.received else 'gui'}"
+            yield SearchHit.from_row(
+                notice,
+                session_id="",
+                kind="notice",
+                name="",
+                pieces=excerpt(text, phrases),
+                link=link,
+            )

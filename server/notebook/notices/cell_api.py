@@ -44,9 +44,9 @@ def _sent(conn: Connection, cell_id: str) -> models.SentNotices:
     marks = queries.last_pages(conn, enclosed, {reader.member_id for reader in everybody})
 
     def with_readers(file: queries.EnclosedFile) -> models.SentFile:
-        pages = [(to.name, marks.get((file.id, to.member_id))) for to in readers[file.notice_id]]
-        unopened = [name for name, page in pages if page is None]
-        finished = sum(page == file.pages for _, page in pages)
+        pages = [marks.get((file.id, to.member_id)) for to in readers[file.notice_id]]
+        unopened = [n for n, page in enumerate(pages) if page is None]
+        finished = sum(page == file.pages for page in pages)
         return models.SentFile.from_row(file, unopened=unopened, finished=finished)
 
     return models.SentNotices(

@@ -63,7 +63,7 @@ class ReceivedFile(NoticeFile):
 
 
 class SentFile(NoticeFile):
-    unopened: list[str]  # the recipients' names
+    unopened: list[int]  # positions in the notice's `recipients`, from 0
     finished: int  # recipients who reached the last page
 
 

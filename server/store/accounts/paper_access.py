@@ -1,4 +1,4 @@
-"""Decides which papers an account may read: to open them, to list them and to search them.
+"""Decides which papers and notices an account may read: to open, list and search them.
 
 A session's attachment is read by those who may read the session. A notice's file is read by the
 notice's recipients and by the cell's leaders. Both need a current membership of the cell. A
@@ -7,6 +7,7 @@ withdrawn or destroyed paper has no row that leads to it.
 
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import count
 from typing import Any
 
 from sqlalchemy import Connection, Table, exists, func, literal, select
@@ -36,60 +37,119 @@ class ReadablePaper:
     my_last_page: int
 
 
+@dataclass(frozen=True, slots=True)
+class ReadableNotice:
+    id: str
+    title: str
+    text: str
+    at: datetime
+    cell_name: str
+    received: bool  # otherwise the reader leads the cell
+
+
+_RECEIVED = exists().where(
+    notice_recipient.c.notice_id == cell_notice.c.id,
+    notice_recipient.c.member_id == member.c.id,
+)
+
+
 def readable(conn: Connection, account_id: str, only: str | None = None) -> list[ReadablePaper]:
     """Returns the papers that the account may read, newest first, or `only` that with this id.
 
     A file that several notices carry is listed for each.
     """
-    papers = _of_sessions(conn, account_id, only) + _of_notices(conn, account_id, only)
+    attached = fetch_all(conn, ReadablePaper, _of_sessions(account_id, only))
+    sent = fetch_all(conn, ReadablePaper, _of_notices(conn, account_id, only))
+    return _newest_first(_permitted(conn, account_id, attached) + sent)
+
+
+def newest(conn: Connection, account_id: str, cell_id: str, most: int) -> list[ReadablePaper]:
+    """Returns the first `most` of a cell's readable papers, without loading the others."""
+    in_cell = cell.c.id == cell_id
+    attached: list[ReadablePaper] = []
+    query = _of_sessions(account_id, None).where(in_cell).limit(most)
+    for skip in count(0, most):
+        batch = fetch_all(conn, ReadablePaper, query.offset(skip))
+        attached += _permitted(conn, account_id, batch)
+        if len(batch) < most or len(attached) >= most:
+            break
+    query = _of_notices(conn, account_id, None).where(in_cell).limit(most)
+    return _newest_first(attached + fetch_all(conn, ReadablePaper, query))[:most]
+
+
+def readable_notices(conn: Connection, account_id: str) -> list[ReadableNotice]:
+    """Returns the notices that the account may read, newest first."""
+    query = (
+        select(*cell_notice.c["id", "title", "text"], cell_notice.c.sent_at.label("at"))
+        .add_columns(_RECEIVED.label("received"))
+        .select_from(cell_notice)
+        .where(_may_read_notice(conn, account_id))
+        .order_by(cell_notice.c.sent_at.desc(), cell_notice.c.id)
+    )
+    return fetch_all(conn, ReadableNotice, _in_own_cells(query, account_id, cell_notice))
+
+
+def _newest_first(papers: list[ReadablePaper]) -> list[ReadablePaper]:
     return sorted(papers, key=lambda paper: paper.at, reverse=True)
 
 
-def _of_sessions(conn: Connection, account_id: str, only: str | None) -> list[ReadablePaper]:
+def _of_sessions(account_id: str, only: str | None) -> Any:
+    """Selects the attachments in the account's cells, which `_permitted` must then filter."""
     query = (
         select(*document.c["id", "name", "pages", "size", "session_id"], session.c.title)
         .add_columns(literal("").label("notice_id"), meets_at(session).element.label("at"))
         .join_from(document, session)
         .where(session.c.stage != REHEARSAL, *([] if only is None else [document.c.id == only]))
+        .order_by(meets_at(session).element.desc())
         .order_by(document.c.session_id, document.c.uploaded_at, document.c.id)
     )
-    query = _in_own_cells(query, account_id, session, document, read_mark)
-    papers = fetch_all(conn, ReadablePaper, query)
+    return _with_mark(_in_own_cells(query, account_id, session), document, read_mark)
+
+
+def _permitted(
+    conn: Connection, account_id: str, papers: list[ReadablePaper]
+) -> list[ReadablePaper]:
     ids = list({paper.session_id for paper in papers})
     relations = permissions.session_relations(conn, [(id_, account_id) for id_ in ids])
     allowed = {id_ for id_, to in zip(ids, relations, strict=True) if to and to.may_read}
     return [paper for paper in papers if paper.session_id in allowed]
 
 
-def _of_notices(conn: Connection, account_id: str, only: str | None) -> list[ReadablePaper]:
+def _may_read_notice(conn: Connection, account_id: str) -> Any:
     led = [
         of for role, of in permissions.roles_held(conn, account_id) if role in permissions.LEADERS
     ]
-    received = exists().where(
-        notice_recipient.c.notice_id == cell_notice.c.id,
-        notice_recipient.c.member_id == member.c.id,
-    )
+    return cell_notice.c.withdrawn_at.is_(None) & (_RECEIVED | cell_notice.c.cell_id.in_(led))
+
+
+def _of_notices(conn: Connection, account_id: str, only: str | None) -> Any:
     query = (
         select(*notice_file.c["id", "pages", "size"], *notice_enclosure.c["name", "notice_id"])
         .add_columns(literal("").label("session_id"), cell_notice.c.title)
         .add_columns(cell_notice.c.sent_at.label("at"))
         .select_from(notice_file.join(notice_enclosure).join(cell_notice))
-        .where(received | cell_notice.c.cell_id.in_(led))
+        .where(_may_read_notice(conn, account_id))
         .where(notice_file.c.pages > 0, *([] if only is None else [notice_file.c.id == only]))
-        .order_by(cell_notice.c.id, notice_enclosure.c.number)
+        .order_by(cell_notice.c.sent_at.desc(), cell_notice.c.id, notice_enclosure.c.number)
     )
-    query = _in_own_cells(query, account_id, cell_notice, notice_file, notice_read_mark)
-    return fetch_all(conn, ReadablePaper, query)
+    return _with_mark(_in_own_cells(query, account_id, cell_notice), notice_file, notice_read_mark)
 
 
-def _in_own_cells(query: Any, account_id: str, owner: Table, paper: Table, marks: Table) -> Any:
-    """Limits a query to the account's cells, and adds the cell and the account's read mark."""
+def _in_own_cells(query: Any, account_id: str, owner: Table) -> Any:
+    """Limits a query to the account's cells, and adds the cell's name."""
     return (
         query.join(cell, cell.c.id == owner.c.cell_id)
         .join(member, member.c.cell_id == cell.c.id)
-        .outerjoin(marks, (marks.c.document_id == paper.c.id) & (marks.c.member_id == member.c.id))
         .where(member.c.account_id == account_id, member.c.left_at.is_(None))
-        .add_columns(owner.c.cell_id, cell.c.name.label("cell_name"))
-        .add_columns(member.c.id.label("member_id"))
+        .add_columns(cell.c.name.label("cell_name"))
+    )
+
+
+def _with_mark(query: Any, paper: Table, marks: Table) -> Any:
+    """Adds the reader's membership and read mark."""
+    own = (marks.c.document_id == paper.c.id) & (marks.c.member_id == member.c.id)
+    return (
+        query.outerjoin(marks, own)
+        .add_columns(member.c.cell_id, member.c.id.label("member_id"))
         .add_columns(func.coalesce(marks.c.last_page, 0).label("my_last_page"))
     )

@@ -35,6 +35,7 @@ from tests.support.convening import cell
 from tests.support.correspondence import of_cell
 from tests.support.installations import Pair, ok, send_once
 from tests.support.peers import cell_side, committee, pair
+from tests.support.restoring import backed_up, restored, reviewed, signed_in_again
 from tests.support.site import Browser
 
 __all__ = ["cell", "cell_side", "committee", "office", "pair", "village"]
@@ -135,7 +136,9 @@ async def test_opening_listing_and_search_admit_the_same_readers(site: Village) 
     for name, members in (("notice", None), ("notice-to-sen", ["sen"]), ("notice-withdrawn", None)):
         site.clock.forward(seconds=1)
         sent = await secretary.ok(
-            "POST", SENT, {"title": "Tin", "members": members, "files": [name]}
+            "POST",
+            SENT,
+            {"title": f"Tin {name}", "text": "Tiêm phòng", "members": members, "files": [name]},
         )
     await secretary.ok("POST", f"{SENT}/{sent['notices'][0]['id']}/withdraw")
     await database.write(convening.delete_document, "withdrawn")
@@ -153,6 +156,17 @@ async def test_opening_listing_and_search_admit_the_same_readers(site: Village) 
         lists = [(await reader("POST", f"/api/cells/{id_}/library", {})).json() for id_ in "ab"]
         assert sorted(row["id"] for one in lists for row in one.get("papers", ())) == expected, name
         assert sorted(hit["name"] for hit in (await search(reader, "muong"))["hits"]) == expected
+        for most in (1, 4):  # papers that the reader may not see take no place
+            page = (await reader("POST", "/api/cells/a/library", {"most": most})).json()
+            whole = lists[0].get("papers", [])
+            assert page.get("papers", []) == whole[:most]
+            assert page.get("more", False) == (len(whole) > most)
+        for typed in ("tin", "tiem phong"):
+            hits = (await search(reader, typed))["hits"]
+            assert sorted(hit["title"] for hit in hits) == [
+                f"Tin {paper}" for paper in expected if paper.startswith("notice")
+            ]
+            assert all((hit["link"] == "/thong-bao/gui") == (name == "secretary") for hit in hits)
     for (name, reader), paper in product(site.who.items(), READERS.keys()):
         paths = [f"/api/papers/{paper}", f"/api/sessions/{paper}/documents/{paper}"]
         for path in paths[:1] if paper.startswith("notice") else paths:
@@ -213,7 +227,7 @@ async def test_file_is_sent_read_found_and_erased_by_withdrawal(village: Village
     assert (await sen("POST", f"{url}/read", {"page": 3})).json()["code"] == "page_unknown"
     (own,) = (await sen.ok("POST", f"/api/me/notices/{sent['id']}/open"))["files"]
     (marks,) = (await secretary.ok("GET", SENT))["notices"][0]["files"]
-    assert (own["my_last_page"], marks["finished"], marks["unopened"]) == (2, 1, ["thinh"])
+    assert (own["my_last_page"], marks["finished"], marks["unopened"]) == (2, 1, [2])  # Thịnh
 
     await secretary.ok("POST", f"{SENT}/{sent['id']}/withdraw")
     await update_files(services)
@@ -242,6 +256,27 @@ async def test_withdrawal_that_a_restore_lost_is_applied_again(village: Village)
     assert (await sen("GET", "/api/papers/notice")).json()["code"] == "paper_gone"
     opened = await sen("POST", f"/api/me/notices/{sent['id']}/open")
     assert opened.json()["code"] == "notice_withdrawn"
+
+
+async def test_notices_file_and_read_mark_come_back_from_a_backup(pair: Pair) -> None:
+    site, pdf, own = pair[0], two_pages(), "/api/cells/cell1"
+    new = {"id": "cell1", "name": "Chi bộ mới", "created_at": site.services.clock()}
+    await site.services.database.write(people.create_cell, new)
+    async with await of_cell(site, "secretary") as sender, await of_cell(site, "deputy") as reader:
+        file = ok(await sender.post(f"{own}/notice-files", files={"file": ("Đề án.pdf", pdf)}))
+        ok(await sender.post(f"{own}/notices", json={"title": "Tin", "files": [file["id"]]}))
+        url = f"/api/papers/{file['id']}"
+        ok(await reader.post(f"{url}/read", json={"page": 2}))
+        await index(site.services)
+
+        await restored(site, await backed_up(site))
+        reviewed(site)
+        await signed_in_again(site)
+        assert (await reader.get(f"{url}/file")).content == pdf
+        assert (await reader.get(f"{url}/pages/2")).content[8:12] == b"WEBP"
+        assert ok(await reader.get(url))["my_last_page"] == 2
+        (hit,) = ok(await reader.post("/api/search", json={"text": WORDS}))["hits"]
+        assert hit["link"] == f"/tai-lieu/{file['id']}?trang=2"
 
 
 async def test_unfit_foreign_and_expired_uploads_are_not_sent(village: Village) -> None:

@@ -28,6 +28,7 @@
     'petition',
     'document',
     'paper',
+    'notice',
   ] as const;
   type Kind = (typeof KINDS)[number];
 
@@ -73,10 +74,12 @@
     <div>
       <Select
         label={t('where')}
-        options={KINDS.filter((one) => one !== 'paper' || cell.id).map((value) => ({
-          value,
-          label: t(value),
-        }))}
+        options={KINDS.filter((one) => (one !== 'paper' && one !== 'notice') || cell.id).map(
+          (value) => ({
+            value,
+            label: t(value),
+          }),
+        )}
         bind:value={chosen}
       />
       <Button kind="primary" type="submit" busy={action.busy}>{t('go')}</Button>

@@ -22,7 +22,7 @@ export const notices = {
   'file.preparing': 'Máy chủ đang chuẩn bị tệp kèm…',
   'file.unreadable': 'Máy chủ không mở được tệp kèm. Mời đồng chí đề nghị cấp trên gửi bản khác.',
   'file.finished': '{finished}/{n} đã xem tới trang cuối',
-  'file.unopened': 'Chưa mở: {names}',
+  'file.unopened': '{n} người chưa mở',
 
   received: 'Đã nhận',
   sent: 'Đã gửi',
@@ -49,6 +49,7 @@ export const notices = {
 
   count: '{read}/{n} đã đọc',
   'readers.unread': 'Chưa đọc:',
+  'readers.partly': 'Đã đọc, còn tệp chưa mở:',
   'readers.read': 'Đã đọc:',
   remind: 'Nhắc người chưa đọc',
   reminded: 'Đã nhắc lúc {time}, {day}.',

@@ -8,7 +8,7 @@ export const search = {
   recorded: 'Máy chủ ghi lại ai đã tìm, lúc nào và tìm từ gì.',
   none: 'Không thấy “{text}” trong văn bản của các buổi họp đã kết thúc mà đồng chí được xem.',
   'none.papers':
-    'Không thấy “{text}” trong tài liệu và các buổi họp đã kết thúc mà đồng chí được xem.',
+    'Không thấy “{text}” trong thông báo, tài liệu và các buổi họp đã kết thúc mà đồng chí được xem.',
   withoutText: '{n} tài liệu chỉ tìm được theo tên, vì máy chưa lấy được chữ.',
   found: '{n} kết quả, mới nhất ở trên',
   some: '{n} kết quả mới nhất',
@@ -22,5 +22,6 @@ export const search = {
   conclusion: 'Kết luận',
   document: 'Văn bản ban hành',
   paper: 'Tài liệu',
+  notice: 'Thông báo',
   petition: 'Kiến nghị',
 } as const;

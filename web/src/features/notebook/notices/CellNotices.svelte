@@ -61,7 +61,7 @@
         onremind={!withdrawn_at && unread ? () => remind(id) : null}
         onwithdraw={withdrawn_at || from_committee ? null : () => withdraw(id)}
       >
-        <Readers {recipients} />
+        <Readers {recipients} files={notice.files.filter((file) => file.pages)} />
         {#each notice.files as file (file.id)}
           {#if file.pages}
             <LinkRows rows={[file]} href={() => `/tai-lieu/${file.id}?thong-bao=gui`}>
@@ -69,7 +69,7 @@
                 <b>{name}</b>
                 <span class="meta">{t('file.finished', { finished, n: recipients.length })}</span>
                 {#if unopened.length}<span class="meta"
-                    >{t('file.unopened', { names: unopened.join(', ') })}</span
+                    >{t('file.unopened', { n: unopened.length })}</span
                   >{/if}
               {/snippet}
             </LinkRows>

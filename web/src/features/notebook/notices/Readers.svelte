@@ -2,16 +2,17 @@
 <script lang="ts">
   import { texts } from '$lib/i18n';
   import { notices } from '$texts/vi/notices';
-  import type { Reader } from './readers';
+  import { namesByState, type Reader } from './readers';
 
-  let { recipients }: { recipients: Reader[] } = $props();
+  let { recipients, files = [] }: { recipients: Reader[]; files?: { unopened: number[] }[] } =
+    $props();
   const t = texts(notices);
+  const names = $derived(namesByState(recipients, files));
 </script>
 
-{#each ['unread', 'read'] as const as state (state)}
-  {@const those = recipients.filter((one) => !one.read_at === (state === 'unread'))}
-  {#if those.length}
-    <p><b>{t(`readers.${state}`)}</b> {those.map((one) => one.name).join(', ')}</p>
+{#each ['unread', 'partly', 'read'] as const as state (state)}
+  {#if names[state].length}
+    <p><b>{t(`readers.${state}`)}</b> {names[state].join(', ')}</p>
   {/if}
 {/each}
 

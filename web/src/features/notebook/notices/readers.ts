@@ -10,3 +10,19 @@ export const readCount = (recipients: Reader[]) =>
     read: recipients.filter((one) => one.read_at).length,
     n: recipients.length,
   });
+
+/** Names each recipient once. `partly`: has read the notice, but not opened all of its files. */
+export function namesByState(
+  recipients: Pick<Reader, 'name' | 'read_at'>[],
+  files: { unopened: number[] }[],
+) {
+  const unopened = new Set(files.flatMap((file) => file.unopened));
+  const names: Record<'unread' | 'partly' | 'read', string[]> = {
+    unread: [],
+    partly: [],
+    read: [],
+  };
+  for (const [i, { name, read_at }] of recipients.entries())
+    names[!read_at ? 'unread' : unopened.has(i) ? 'partly' : 'read'].push(name);
+  return names;
+}
