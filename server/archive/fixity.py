@@ -35,7 +35,7 @@ from server.store.blobs import BlobMissing
 from server.store.core import BlobStream, CoreServices
 from server.store.federation import peer_keys, peers, restores
 from server.store.federation.peers import ReceivedReport
-from server.store.meeting import events, sessions
+from server.store.meeting import convening, events, sessions
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.enclosed import attachments_of, payloads_of, sealed_reports
 from server.verify.findings import Findings
@@ -126,7 +126,10 @@ class SessionFixityCheck:
             received = await self.read(attachments.received, self._sender, self.session)
             wanted |= {blob: sha256 for sha256, blob in received.items()}
             logged = {doc["id"]: doc["sha256"] for doc in attachments_of(self._log).values()}
-            if await self.read(restores.is_recovered, self.session):  # some may have been lost
+            # A restore may have lost some, and a round withdraws them from its cancelled sessions.
+            own = await self.read(convening.session_by_id, self.session)
+            unused = own and own.round and own.opened_at is None
+            if unused or await self.read(restores.is_recovered, self.session):
                 stored = await self.read(sessions.documents, [self.session])
                 logged = {doc.id: logged[doc.id] for doc in stored if doc.id in logged}
             wanted |= {file_blob(id_): sha256 for id_, sha256 in logged.items()}

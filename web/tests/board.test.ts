@@ -118,6 +118,24 @@ test('a month is missing only after the first report and before the current mont
   expect(lastTwelveMonths([october!, oneGroup], '2026-12')[10]!.missing).toBe(true);
 });
 
+test("the year shows a round's attendance only when it is complete", () => {
+  const one = history(1).sessions[0]!;
+  const group = (attended: number, more: Partial<typeof one> = {}) => ({
+    ...one,
+    month: '2026-12',
+    figures: { ...one.figures!, attended, expected: 30 },
+    ...more,
+  });
+  const december = (...sessions: (typeof one)[]) => lastTwelveMonths(sessions, '2026-12')[11]!;
+  const early = group(30, { groups_awaited: true });
+  expect(december(early)).toMatchObject({ attendance: null, score: null });
+  expect(december(early, group(15)).attendance).toBe(50);
+  const whole = [30, 15].map((attended) => group(attended, { round_groups: 2 }));
+  const brokenOff = group(3);
+  expect(december(...whole, brokenOff).attendance).toBe(75);
+  expect(december(whole[0]!).attendance).toBeNull();
+});
+
 test("a round's row has all groups' attendance and the worst answer", () => {
   const one = history(1).sessions[0]!;
   const groups = [28, 25, 22].map((attended, i) => ({

@@ -132,6 +132,7 @@ class WithdrawnDocument(Model):
     reason: str
     replaced_by: str | None
     at: datetime
+    remains_in: list[str]  # for leaders: the round's groups that still have the file
 
 
 class SessionListed(Model):

@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import asdict, replace
 from datetime import datetime
+from itertools import takewhile
 
 from server.base.errors import Conflict
 from server.base.texts import say
@@ -20,9 +21,13 @@ from server.meeting.convening.resolution.circulation import logged_texts
 from server.meeting.convening.resolution.views import find_session
 from server.meeting.rounds.groups import awaits_time, round_sessions
 from server.session.law.draft_text import require_fit_text
+from server.session.log.events import Opened
+from server.session.log.fold import fold
 from server.session.log.stages import GATHERING
+from server.session.log.state import State
 from server.store.database import Connection
 from server.store.meeting import convening as store
+from server.store.meeting import events
 from server.store.tables.meeting import CellSession, DocumentRow
 
 _COPIED = (
@@ -65,17 +70,17 @@ async def divide_draft(call: Call) -> None:
 async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: str) -> str:
     """Drafts the whole agenda again for a group whose session was broken off; returns its id.
 
-    The draft resolution is that of a group that has yet to meet, or else the group's own.
+    Papers and draft resolutions are those that the leaders last sent to any group.
     """
     database = call.services.database
     rows = [row for _, row in await database.read(round_sessions, old)]
-    source = next((row for row in rows if row.stage in GATHERING), old)
+    source = await _last_circulated(call, rows)
     own = await database.read(load_preparation, replace(old, starts_at=starts_at, place=place))
     prepared = replace(
         own,
-        items=await database.read(store.agenda, source.id),
-        documents=await _latest_papers(call, rows, source.id),
-        drafts=logged_texts(await call.services.session.state(source.id)),
+        items=await database.read(store.agenda, source.session),
+        documents=await database.read(store.documents, source.session, None),
+        drafts=logged_texts(source),
     )
 
     def create(conn: Connection, document_ids: Mapping[str, str]) -> str:
@@ -89,19 +94,15 @@ async def draft_again(call: Call, old: CellSession, starts_at: datetime, place: 
         return await database.write(create, document_ids)
 
 
-async def _latest_papers(
-    call: Call, rows: Sequence[CellSession], agenda_of: str
-) -> list[store.ReadDocument]:
-    """Returns the papers of the last group to get changes, under the items of `agenda_of`."""
-    read = call.services.database.read
+async def _last_circulated(call: Call, rows: Sequence[CellSession]) -> State:
+    """Returns the last session to get the leaders' changes, as it was before its opening."""
     states = [await call.services.session.state(row.id) for row in rows if row.stage != "draft"]
     last = max(
         states, key=lambda one: (one.stage in GATHERING, one.opened_at or one.ended_at or call.now)
     )
-    by_number = {item.number: item.id for item in await read(store.agenda, agenda_of)}
-    ids = {item.id: by_number.get(item.number) for item in await read(store.agenda, last.session)}
-    papers = await read(store.documents, last.session, None)
-    return [replace(row, item_id=ids.get(row.item_id or "")) for row in papers]
+    entries = await call.services.database.read(events.entries_after, last.session, 0)
+    before = takewhile(lambda entry: entry.type != Opened.TYPE, entries)
+    return fold(last.session, [entry.logged() for entry in before])
 
 
 def move_draft(conn: Connection, call: Call, moved: CellSession) -> None:

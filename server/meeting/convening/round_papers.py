@@ -1,5 +1,9 @@
-"""Repeats a change to one group's attachments in the round's groups that have yet to meet."""
+"""Repeats a change to one group's attachments in the round's groups that have yet to meet.
 
+A withdrawn attachment stays only in the sessions that opened with it, as part of their record.
+"""
+
+from contextlib import suppress
 from dataclasses import replace
 
 from server.base.texts import say
@@ -10,6 +14,8 @@ from server.meeting.convening.preparation import document_line
 from server.meeting.convening.round_drafts import copied_files
 from server.meeting.rounds.waiting import waiting_groups
 from server.session.law import convened as law
+from server.session.law.refusal import Unlawful
+from server.session.log.stages import BROKEN_OFF
 from server.session.log.state import State
 from server.store.database import Connection
 from server.store.meeting import convening as store
@@ -33,7 +39,22 @@ async def withdraw_from_other_groups(call: Call, document: DocumentRow, reason: 
     read = call.services.database.read
     for session, item_id in await read(waiting_groups, document.session_id, document.item_id):
         if copy := await read(_copy_of, document, session.id, item_id):
-            await withdraw(call, copy, reason)
+            with suppress(Unlawful):  # it may have just opened; leaders see where a copy remains
+                await withdraw(call, copy, reason)
+    for copy_id in await call.services.database.write(_delete_unused_copies, call, document):
+        await attachments.delete_blobs(call.services, copy_id)
+
+
+def _delete_unused_copies(conn: Connection, call: Call, document: DocumentRow) -> list[str]:
+    """Deletes the copies in unopened sessions whose log has ended or not begun; returns the ids."""
+    deleted, stages = [], ("draft", *BROKEN_OFF)
+    for session, item_id in waiting_groups(conn, document.session_id, document.item_id, stages):
+        unchanged = store.lock_session(conn, session.id) in stages
+        if unchanged and (copy := _copy_of(conn, document, session.id, item_id)):
+            store.delete_document(conn, copy.id)
+            call.actor.audit(conn, "document.withdraw", copy.name)
+            deleted.append(copy.id)
+    return deleted
 
 
 async def withdraw(call: Call, document: DocumentRow, reason: str) -> State:

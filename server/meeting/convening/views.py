@@ -30,7 +30,7 @@ from server.meeting.convening.preparation import (
     with_open_work,
 )
 from server.meeting.convening.queries import drafts
-from server.meeting.rounds.groups import awaits_time, group_name
+from server.meeting.rounds.groups import awaits_time, group_name, groups_holding
 from server.session.law.opening import day_has_passed
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
@@ -118,7 +118,7 @@ def _since_convening(conn: Connection, state: State | None, i_lead: bool) -> dic
     return {
         "end_reason": state.end_reason,
         "rescheduled": [_move(state, move) for move in state.moves],
-        "withdrawn": [_withdrawal(state, gone) for gone in state.withdrawn],
+        "withdrawn": [_withdrawal(conn, state, gone, i_lead) for gone in state.withdrawn],
         "roster_changed": members_changed_since(prepared, state) if prepared else [],
         "amended": [amendment_sentence(change) for change in state.amendments] if i_lead else [],
         "to_amend": pending.changes,
@@ -149,7 +149,9 @@ def _move(state: State, move: ScheduleChange) -> models.Rescheduling:
     )
 
 
-def _withdrawal(state: State, gone: AttachmentWithdrawal) -> models.WithdrawnDocument:
+def _withdrawal(
+    conn: Connection, state: State, gone: AttachmentWithdrawal, i_lead: bool
+) -> models.WithdrawnDocument:
     return models.WithdrawnDocument(
         id=gone.document.id,
         name=gone.document.name,
@@ -158,6 +160,7 @@ def _withdrawal(state: State, gone: AttachmentWithdrawal) -> models.WithdrawnDoc
         reason=gone.reason,
         replaced_by=gone.replaced_by,
         at=gone.at,
+        remains_in=groups_holding(conn, state.session, gone.document.sha256) if i_lead else [],
     )
 
 

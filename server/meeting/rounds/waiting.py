@@ -1,5 +1,7 @@
 """Finds the groups of a round that still get a change to its papers or draft."""
 
+from collections.abc import Collection
+
 from server.meeting.rounds.groups import round_sessions
 from server.session.log.stages import GATHERING
 from server.store.database import Connection
@@ -8,7 +10,7 @@ from server.store.tables.meeting import CellSession
 
 
 def waiting_groups(
-    conn: Connection, session_id: str, item_id: str | None
+    conn: Connection, session_id: str, item_id: str | None, stages: Collection[str] = GATHERING
 ) -> list[tuple[CellSession, str | None]]:
     """Returns the round's other unopened sessions, each with its own id of that agenda item."""
     session = store.session_by_id(conn, session_id)
@@ -18,5 +20,5 @@ def waiting_groups(
     return [
         (row, next((item.id for item in store.agenda(conn, row.id) if item.number == number), None))
         for _, row in round_sessions(conn, session)
-        if row.id != session_id and row.stage in GATHERING
+        if row.id != session_id and row.stage in stages and row.opened_at is None
     ]

@@ -5,9 +5,11 @@ from datetime import timedelta
 
 import pytest
 
+from server.archive.fixity import SessionFixityCheck
 from server.base.errors import BadInput, Conflict
 from server.meeting.convening import api
 from server.ops.recovery.queries import put_session
+from server.store.accounts.paper_access import readable
 from server.store.meeting import convening
 from tests.support.convening import SESSION
 from tests.support.desk import Desk
@@ -97,6 +99,63 @@ async def test_last_group_is_not_sent_a_withdrawn_paper_again(large: GroupedCell
     (paper,) = state.documents
     assert await large.desk.services.blobs.get(f"document/{paper.id}/file.pdf") == new
     assert state.items[paper.item_id].line.number == 1
+
+
+@pytest.mark.parametrize("replaced", [False, True])
+async def test_withdrawn_paper_stays_only_where_a_group_has_opened(
+    large: GroupedCell, pdf, replaced: bool
+) -> None:
+    draft, services = await large.round_draft(), large.desk.services
+    await large.upload(draft.id, pdf(1), item_id=draft.items[0].id)
+    waiting, opened, cancelled = sessions = await large.convene(draft.id)
+    copies = [(await large.state(session)).documents[0].id for session in sessions]
+    await large.at(cancelled, "POST", "/cancel", WHY)
+    await large.choose_time(waiting, 9)
+    large.desk.now = EVENING
+    large.become(4)
+    await large.give(opened, "open")
+    large.become(0)
+    if replaced:
+        await large.upload(waiting, pdf(1, 20), replaces=copies[0], **WHY)
+    else:
+        path = f"{SESSION}/documents/{{document_id}}/withdraw"
+        await large.desk("POST", path, WHY, session_id=waiting, document_id=copies[0])
+
+    for member, keeps in ((0, True), (6, False), (7, True), (8, False)):
+        papers = await services.database.read(readable, large.become(member).account_id)
+        assert [paper.id for paper in papers if paper.id in copies] == [copies[1]] * keeps
+    assert await services.blobs.list_folder(f"document/{copies[2]}") == []
+    await (check := SessionFixityCheck(services, cancelled)).run()
+    assert check.faults == []
+    for member, told in ((0, ["Tổ 2"]), (6, [])):
+        large.become(member)
+        assert (await large.at(waiting, "GET")).withdrawn[0].remains_in == told
+
+
+async def test_last_group_gets_the_draft_as_last_circulated(large: GroupedCell) -> None:
+    draft = await large.round_draft()
+    await large.save_resolution(draft.id, "Góp hai ngày công.")
+    one, two, three = await large.convene(draft.id)
+    await large.at(three, "POST", "/cancel", WHY)
+    await large.save_resolution(one, "Góp ba ngày công.")
+    large.desk.now = EVENING
+    for head, session in ((3, one), (4, two)):
+        large.become(head)
+        state = await large.give(session, "open")
+    people, (item,) = list(state.members), state.drafts
+    await large.give(two, "name-secretary", person=state.person_of(large.members[7].id))
+    await large.give(two, "start-roll-call")
+    await large.give(two, "mark-all-in-room", people=people)
+    await large.give(two, "finish-roll-call")
+    await large.give(two, "approve-agenda")
+    await large.give(two, "postpone-item", item=next(iter(state.items)), **WHY)
+    await large.give(two, "start-item", item=item)
+    change = {"action": "change", "part": "levy", "text": "Ý riêng của tổ 2."}
+    await large.give(two, "propose-amendment", item=item, version=2, **change)
+    await large.give(two, "take-amendment", amendment="a1")
+    large.become(5)
+    (shared,) = (await large.state(await large.choose_time(three, 5))).drafts.values()
+    assert shared.current.text.parts[0].text == "Góp ba ngày công."
 
 
 async def test_a_year_has_three_rounds_and_a_month_one(large: GroupedCell) -> None:

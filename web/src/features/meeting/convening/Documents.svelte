@@ -194,6 +194,11 @@
   {/if}
   <ErrorText text={removing.error} />
   <Withdrawn documents={session.withdrawn} />
+  {#each session.withdrawn as { id, name, remains_in } (id)}
+    {#if remains_in.length}
+      <p role="status">{t('draft.document.remains', { name, groups: remains_in.join(', ') })}</p>
+    {/if}
+  {/each}
   {#if editable}
     <form
       novalidate
@@ -271,7 +276,7 @@
 {#if withdrawing}
   <ReasonDialog
     title={t('draft.document.withdraw.title', { name: withdrawing.name })}
-    line={t('draft.document.withdraw.line')}
+    line={t(session.in_round ? 'draft.document.withdraw.round' : 'draft.document.withdraw.line')}
     act={t('draft.document.withdraw')}
     onact={withdraw}
     onclose={() => (withdrawing = null)}
