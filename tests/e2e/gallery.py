@@ -61,7 +61,12 @@ SCREENS = {
     "pho-bi-thu": ("/phien/chu-tri-vang/chu-tri",),
     "khong-ai-chu-tri": ("/phien/khong-ai-chu-tri/phong",),
     "thu-ky-ket-thuc": ("/phien/khong-ai-chu-tri/thu-ky", "Kết thúc buổi họp"),
-    "bi-dinh-chi": ("/phien/thao-luan/chu-tri", "Việc khác", "Ghi đồng chí bị đình chỉ"),
+    "bi-dinh-chi": (
+        "/phien/thao-luan/chu-tri",
+        "Việc khác",
+        "Điều hành",
+        "Ghi đồng chí bị đình chỉ",
+    ),
     "viec-va-diem": ("/phien/cham-diem/chu-tri",),
     "ly-do-vang": ("/phien/cham-diem/chu-tri", "Ghi lý do"),
     "cham-diem": ("/phien/cham-diem/chu-tri", "Chấm lại"),

@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
-from playwright.async_api import Browser, Response
+from playwright.async_api import Browser, Response, expect
 
 from server.demo.headless import HeadlessMember, ServerRefused
 from tests.e2e.meeting import CALM, CHAIR, SECRETARY, panel
@@ -51,11 +51,12 @@ async def test_guests_speak_and_the_speaker_gets_nothing_of_the_next_item(
         assert chair.view["guests"] == []
         answers: list[Response] = []
         speaker.page.on("response", lambda response: answers.append(response))
-        for guest in (speaker, officer):
+        for guest, admit in ((speaker, "Mời khách vào"), (officer, "Mời vào")):
+            await expect(guest.button("Xin vào, tắt hình")).to_be_in_viewport(ratio=1)
             await guest.press("Xin vào, tắt hình")
             await guest.sees("Đang chờ chủ trì mời vào")
             assert await guest.page.evaluate("peers.length") == 0
-            await console.press("Mời vào")
+            await console.press(admit)
             await guest.sees(THEIRS)
 
         await speak(officer, chair, speaker)

@@ -113,6 +113,38 @@ async def test_menu_fits_a_phone_and_counts_unread_messages_and_drafts(page: Pag
     await expect(page.get_by_role("dialog")).to_contain_text("Phân công thực hiện")
 
 
+async def test_each_part_of_the_chairs_menu_fits_a_phone(page: Page) -> None:
+    menu, overflow = page.get_by_role("dialog"), "menu => menu.scrollHeight - menu.clientHeight"
+    await page.goto("/phien/phat-bieu/chu-tri")
+    await settled(page)
+    await page.get_by_role("button", name="Thêm việc khác").click()
+    assert await menu.evaluate(overflow) == 0
+    for part in ("Sửa, bổ sung", "Điều hành", "Máy này"):
+        await menu.get_by_role("button", name=part).click()
+        await expect(menu).to_have_accessible_name(part)
+        assert await menu.evaluate(overflow) == 0, part
+        await menu.get_by_role("button", name="Quay lại", exact=True).click()
+
+
+async def test_invitation_form_follows_convening_if_asked_for(page: Page, url: str) -> None:
+    convened = await (await page.request.get(f"{url}/api/sessions/da-trieu-tap")).json()
+    draft = await (await page.request.get(f"{url}/api/sessions/soan-thao")).json()
+    stored = draft | {"obstacles": []}
+
+    async def convene(route: Route) -> None:
+        stored.update(convened, id=draft["id"])
+        await route.fulfill(json=stored)
+
+    await page.route("**/api/sessions/soan-thao", lambda route: route.fulfill(json=stored))
+    await page.route("**/convene", convene)
+    await page.goto("/phien/soan-thao")
+    await page.get_by_label("Mời khách ngay sau khi triệu tập").check()
+    await page.get_by_role("button", name="Triệu tập").click()
+    await page.get_by_role("dialog").get_by_role("button", name="Triệu tập").click()
+    await page.get_by_role("dialog", name="Thêm khách").get_by_role("button", name="Thôi").click()
+    await expect(page.get_by_role("dialog")).to_have_count(0)
+
+
 async def test_layout_controls_keep_their_places(page: Page) -> None:
     async def places() -> list[object]:
         await settled(page)

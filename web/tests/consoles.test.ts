@@ -76,6 +76,20 @@ describe('the next step', () => {
     expect(buttons(discussionView())).toEqual(['previous_item', 'finish_item', 'give_floor']);
   });
 
+  it.each([
+    [{}, ['answer-guest'], ['finish_item', 'admit_guest']],
+    [{}, [], ['end_floor', 'finish_item']],
+    [{ bar: 'Mục khác' }, ['answer-guest'], ['end_floor', 'finish_item']],
+    [{ admitted: true }, ['answer-guest'], ['end_floor', 'finish_item']],
+    [{ in_room: true }, ['answer-guest'], ['end_floor', 'finish_item']],
+  ])('puts only a guest who waits for this item before the next: %j, %j', (change, may, codes) => {
+    const view = discussionView();
+    const guest = { id: 'g1', name: 'Thanh', committee: 'Trạm y tế', admitted: false };
+    const guests = [{ ...guest, in_room: false, bar: '', ...change }];
+    const next = { ...view.next, first: null };
+    expect(buttons({ ...view, guests, may, next }).slice(1)).toEqual(codes);
+  });
+
   it('leaves the steps of the bar out of the other acts, and groups the corrections', () => {
     const view = discussionView();
     view.may = ['recess', 'readmit', 'add-item', 'reopen-item', 'abandon'];

@@ -58,6 +58,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Chuyển mục {number} xuống sau',
     line: 'Mục này chuyển xuống dưới, kèm lý do.',
   },
+  admit_guest: {
+    button: 'Mời khách vào',
+    head: 'Khách {name} đang chờ dự mục {number}',
+    line: '{organisation}',
+  },
   give_floor: {
     button: 'Mời đồng chí {given}',
     head: 'Đến lượt đồng chí {name}',

@@ -157,6 +157,9 @@ export const chairConsole = {
   'more.current': 'Việc đang làm',
   'more.corrections': 'Sửa, bổ sung',
   'more.session': 'Điều hành',
+  'more.device': 'Máy này',
+  'more.room': 'Phòng họp',
+  'more.back': 'Quay lại',
   'more.ending': 'Kết thúc sớm',
 
   'act.mute.microphone': 'Tắt tiếng',

@@ -235,6 +235,10 @@ export const convene = {
   'draft.document.replacing': 'Thay tài liệu “{name}”',
   'draft.document.withdraw': 'Thu hồi',
   'draft.document.withdraw.title': 'Thu hồi tài liệu “{name}”?',
+  'draft.document.withdraw.round':
+    'Tài liệu bị xóa hẳn ở các tổ chưa khai mạc; tên và lý do thu hồi vẫn được lưu. Tổ đã khai mạc vẫn giữ tài liệu trong hồ sơ.',
+  'draft.document.remains':
+    '“{name}” vẫn còn trong hồ sơ của {groups}. Ai được xem hồ sơ đó vẫn đọc được.',
   'draft.document.withdraw.line':
     'Nội dung tài liệu bị xóa hẳn. Tên tài liệu và lý do thu hồi vẫn được lưu; mọi đồng chí được thông báo.',
   'members.not_found': 'Không tìm thấy đồng chí nào khớp “{text}”.',
@@ -277,6 +281,8 @@ export const convene = {
   'effects.session': 'Ảnh hưởng đến buổi họp “{title}” ({time}, {day}).',
   'effects.obstacle': 'Nếu lưu, buổi họp này không khai mạc được. {why}',
   'effects.leaders': 'Sau khi lưu, mời báo bí thư hoặc phó bí thư sửa danh sách triệu tập.',
+  'draft.guests': 'Khách mời',
+  'draft.guests.next': 'Mời khách ngay sau khi triệu tập',
   'draft.convene': 'Triệu tập',
   'draft.convene.title': 'Gửi tới {n} đảng viên',
   'draft.convene.warned': 'Cần lưu ý trước khi gửi tới {n} đảng viên',

@@ -170,6 +170,7 @@
 {#if more}<MoreActs
     {controller}
     {bar}
+    {compact}
     panels={compact ? panels.filter((panel) => !controls.includes(panel)) : []}
     device={controls.slice(3)}
     onleave={!compact ? undefined : ended ? () => go('/') : onleave}

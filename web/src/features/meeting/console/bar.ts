@@ -20,7 +20,7 @@ export function barOf(view: SessionView, dues: Act | null = null): Bar {
   const vacant = act?.command !== 'check-in' && others.find((one) => one.command === 'take-chair');
   const urgent =
     view.motion?.state === 'open' || /^(check-in|end-leaderless)$/.test(act?.command ?? '');
-  const main = vacant || first || (!urgent && dues) || act;
+  const main = vacant || first || (!urgent && (admission(view) ?? dues)) || act;
   const step = act && main !== act && !blocked ? [act] : [];
   const beside = others.filter((one) => one !== main && standsBeside(one, main, view));
   const alternatives = [...step, ...beside, ...(main === act ? withConclusion(view) : [])].filter(
@@ -35,6 +35,19 @@ export function barOf(view: SessionView, dues: Act | null = null): Bar {
     main,
     blocked: main === act ? blocked : unheard,
     places: [back[0] ?? previous, onward[0] ?? back[1]],
+  };
+}
+
+/** A guest who waits online for the current item is admitted before the item goes on. */
+function admission(view: SessionView): Act | null {
+  const guest = view.guests?.find(({ admitted, in_room, bar }) => !admitted && !in_room && !bar);
+  const due = view.stage === 'items' && view.current_item && !view.next.blocked;
+  if (!guest || !due || !view.may.includes('answer-guest')) return null;
+  return {
+    code: 'admit_guest',
+    command: 'answer-guest',
+    body: { guest: guest.id, admitted: true },
+    params: { name: guest.name, organisation: guest.committee },
   };
 }
 

@@ -14,6 +14,7 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
@@ -49,6 +50,8 @@
   const convening = new Action();
   let asking = $state(false);
   let deleting = $state(false);
+  /** An invitation is an entry of the log, which begins when the session is convened. */
+  let inviting = $state(false);
   let dirty = $state(false);
   let form = $state<DraftForm>();
   let documents = $state<Documents>();
@@ -159,8 +162,17 @@
         {/if}
         {#if session.stage !== 'draft'}
           <DiskSpaceWarning {session} />
-          <Invitations session={session.id} startsAt={session.starts_at} />
+          <Invitations session={session.id} startsAt={session.starts_at} bind:adding={inviting} />
           <Changes bind:this={changes} {session} onchange={(answer) => (detail.value = answer)} />
+        {:else if !session.in_round}
+          <Checkboxes
+            label={t('draft.guests')}
+            options={[{ value: 'invite', label: t('draft.guests.next') }]}
+            bind:chosen={
+              () => (inviting ? ['invite'] : []),
+              (chosen: string[]) => (inviting = chosen.length > 0)
+            }
+          />
         {/if}
         <DraftResolutions {session} />
         <Earlier session={session.id} tasks={session.tasks} answers={session.answers} />

@@ -71,10 +71,12 @@
     {#if invited && !ready}
       <p><b>{screen.name}.</b> {t(screen.speaks ? 'recorded' : 'listens')}</p>
       {#if screen.speaks}<Preview name={screen.name} {check} />{/if}
-      <Button kind="primary" onclick={() => enter(screen.speaks)}>{t('enter')}</Button>
-      {#if screen.speaks}<Button kind="quiet" onclick={() => enter(false)}
-          >{t('enterUnseen')}</Button
-        >{/if}
+      <div class="entry">
+        <Button kind="primary" onclick={() => enter(screen.speaks)}>{t('enter')}</Button>
+        {#if screen.speaks}<Button kind="quiet" onclick={() => enter(false)}
+            >{t('enterUnseen')}</Button
+          >{/if}
+      </div>
     {:else if stage === 'out'}
       <Button kind="primary" onclick={() => enter(false)}>{t('enter')}</Button>
     {:else if stage === 'asking' || stage === 'in'}
@@ -99,5 +101,20 @@
   main {
     max-width: 960px;
     padding-top: 16px;
+  }
+  /* Both choices stay in sight while the preview scrolls. */
+  .entry {
+    position: sticky;
+    bottom: 0;
+    z-index: 2;
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(140px, 1fr));
+    gap: 8px;
+    padding-block: 8px calc(8px + var(--safe-bottom));
+    background: var(--paper);
+  }
+  .entry > :global(.button) {
+    padding-inline: 4px;
+    line-height: 1.2;
   }
 </style>

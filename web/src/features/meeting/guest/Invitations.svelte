@@ -16,11 +16,16 @@
     id: string;
     name: string;
   }
-  let { session, startsAt }: { session: string; startsAt: string } = $props();
+  interface Props {
+    session: string;
+    startsAt: string;
+    /** The form for a new guest is open. */
+    adding?: boolean;
+  }
+  let { session, startsAt, adding = $bindable(false) }: Props = $props();
   const t = texts(guestHosting);
   // A change of the time ends the links, so it loads the list again.
   const list = resource(() => (startsAt ? get(`/api/sessions/${session}/guests`) : null));
-  let adding = $state(false);
   let asked = $state<Change | null>(null);
   let made = $state({ name: '', link: '' });
 
