@@ -45,7 +45,7 @@ class Unsupported(Exception):
 
 
 class Unencrypted(Unsupported):
-    """SRTP is required, and the description has no usable key."""
+    """Either side requires SRTP, and the description has no usable key."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,7 +123,8 @@ class Negotiation:
                 raise Unsupported("an address or an attribute is malformed") from None
             sections.append(section)
         if "audio" not in streams:
-            if self._requires_srtp and not any(map(_crypto, parts)):
+            asks_for_srtp = re.search(r"^m=audio +[1-9]\S* +\S*SAVP", text, re.M)
+            if (self._requires_srtp or asks_for_srtp) and not any(map(_crypto, parts)):
                 raise Unencrypted("no SRTP key")
             encryption = " over SRTP" if self._requires_srtp else ""
             raise Unsupported(f"no G.711, G.722 or Opus{encryption}")

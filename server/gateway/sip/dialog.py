@@ -12,6 +12,7 @@ from sippy.CCEvents import (
     CCEventRedirect,
 )
 
+from server.base.gateway_protocol import RefusalCause
 from server.gateway.call import Call, Dialog
 from server.gateway.media.negotiation import Unencrypted, Unsupported
 from server.gateway.sip import info
@@ -155,10 +156,8 @@ class SipDialog:
                 raise Refusal(491)
             try:
                 sdp = self._call.answer(offer) if offer else self._offer()
-            except Unencrypted:
-                raise Refusal(488, cause="no_srtp") from None
-            except Unsupported:
-                raise Refusal(488, cause="codec") from None
+            except Unsupported as error:
+                raise Refusal(488, cause=_cause(error)) from None
         if allowed := value(request, "allow"):
             self._peer_allows_update = "update" in allowed
         self._set_timer(timer)
@@ -176,7 +175,9 @@ class SipDialog:
             self._awaits_answer = False
             try:
                 self._call.accept(answer)
-            except Unsupported:  # SIP has no way to refuse an answer
+            except Unsupported as error:  # SIP has no way to refuse an answer
+                if not self.established.is_set():
+                    self._stack.count_refusal("INVITE", _cause(error))
                 self.failure = 488
                 self.hang_up()
 
@@ -215,6 +216,10 @@ class SipDialog:
 
         headers = (*CAPABILITIES, timer.header("uac"))
         self._agent.send(method, body(offer), *headers, on_response=on_response)
+
+
+def _cause(error: Unsupported) -> RefusalCause:
+    return "no_srtp" if isinstance(error, Unencrypted) else "codec"
 
 
 def _granted_timer(reply: Message) -> SessionTimer | None:

@@ -312,12 +312,14 @@ async def test_refusals_are_counted_once_by_cause(gateway, app, port):
         await over_tls(gateway, CHALLENGED, invite(proof, body=offer), refused(status))
     probe = request("OPTIONS", new=True) + expect(403)
     await sipp(port, probe, invite(), refused(403), source="127.0.0.9")
-    for name in ("unsupported codec", "unknown extension", "malformed request"):
+    with_mki = SECURE.replace(SRTP_KEY, f"{SRTP_KEY}|2^31|1:1")
+    await sipp(port, invite(body=with_mki), refused(488))
+    for name in ("unusable answer", "unsupported codec", "unknown extension", "malformed request"):
         await sipp(port, *SCENARIOS[name])
     await sipp(port, request("INVITE", new=True, uri="sip:hop@127.0.0.1?a"), refused(400))
     await until(lambda: refusals(app)["malformed"] >= 2)
-    once = dict.fromkeys(("certificate", "tls", "no_srtp", "sender", "codec", "extension"), 1)
-    assert refusals(app) == once | {"password": 2, "malformed": 2}
+    once = dict.fromkeys(("certificate", "tls", "sender", "extension"), 1)
+    assert refusals(app) == once | {"password": 2, "no_srtp": 2, "codec": 2, "malformed": 2}
     assert (await fresh_status(app))["refused"] == {}
 
 

@@ -41,7 +41,7 @@ export const roomSystems = {
   'status.connected': 'Đã kết nối.',
   'status.dropped': 'Mất kết nối. Phòng họp gọi lại là vào được.',
   'status.unreachable': 'Không gọi được. Mời đồng chí xem thiết bị đã bật và có mạng chưa.',
-  'status.certificate': 'Chứng chỉ của thiết bị không hợp lệ. Mời đồng chí báo người quản trị.',
+  'status.certificate': 'Chứng thư của thiết bị không hợp lệ. Mời đồng chí báo người quản trị.',
   'status.no_answer': 'Không ai trả lời. Mời đồng chí báo phòng họp rồi gọi lại.',
   'status.declined': 'Thiết bị bận hoặc từ chối. Mời đồng chí báo phòng họp rồi gọi lại.',
   'status.unsupported': 'Thiết bị chưa bật SRTP hoặc khác chuẩn. Mời đồng chí báo người quản trị.',
