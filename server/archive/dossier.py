@@ -23,6 +23,7 @@ from server.http.services import Services
 from server.oversight.exports import cell as cell_exports
 from server.oversight.exports import committee as committee_exports
 from server.recordings.playback.export import recording_files
+from server.store import revocations
 from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals
 from server.store.attachment_blobs import file_blob
@@ -135,7 +136,10 @@ class DossierSource:
             blob = received[paper["sha256"]]
         if done := await self.services.database.read(disposals.destroyed, self.session, "papers"):
             return _destroyed(done)
-        return await self._stored(blob)
+        content, read = await self._stored(blob), self.services.database.read
+        if content == LOST and await read(revocations.history, "paper_copy", paper["id"]):
+            return LOST | {"cause": "withdrawn"}  # released verifiers reject a new reason
+        return content
 
     async def _stored(self, blob: str) -> Content:
         try:

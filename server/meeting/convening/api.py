@@ -172,7 +172,8 @@ async def upload_document(call: Call) -> Document:
 
 
 async def delete_document(call: Call) -> Done:
-    await attachments.delete_attachment(call)
+    deleted = await attachments.delete_attachment(call)
+    await round_papers.withdraw_from_other_groups(call, deleted, say("round.paper_removed"))
     return Done()
 
 

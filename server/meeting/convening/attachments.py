@@ -247,19 +247,21 @@ async def _add_to_convened(
         await delete_blobs(call.services, old.id)
 
 
-async def delete_attachment(call: Call) -> None:
+async def delete_attachment(call: Call) -> DocumentRow:
     session_id, document_id = call.path["session_id"], call.path["document_id"]
 
-    def drop(conn: Connection) -> None:
+    def drop(conn: Connection) -> DocumentRow:
         require_draft(store.lock_session(conn, session_id))
         document = store.document_by_id(conn, session_id, document_id)
         if document is None:
             raise NotFound()
         store.delete_document(conn, document_id)
         call.actor.audit(conn, "document.delete", document.name)
+        return document
 
-    await call.services.database.write(drop)
+    deleted = await call.services.database.write(drop)
     await delete_blobs(call.services, document_id)
+    return deleted
 
 
 async def page_response(call: Call) -> Response:

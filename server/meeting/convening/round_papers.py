@@ -7,16 +7,19 @@ from contextlib import suppress
 from dataclasses import replace
 
 from server.base.texts import say
+from server.base.times import vietnam_day
 from server.http.call import Call
 from server.meeting.convening import attachments
 from server.meeting.convening.notifications import SessionNotice, notify_summoned
 from server.meeting.convening.preparation import document_line
 from server.meeting.convening.round_drafts import copied_files
-from server.meeting.rounds.waiting import waiting_groups
+from server.meeting.rounds.waiting import UNLOGGED, waiting_groups
 from server.session.law import convened as law
 from server.session.law.refusal import Unlawful
-from server.session.log.stages import BROKEN_OFF
+from server.session.log.stages import GATHERING
 from server.session.log.state import State
+from server.store import revocations
+from server.store.accounts.rulings import rules_of_session
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.tables.meeting import DocumentRow
@@ -24,10 +27,16 @@ from server.store.tables.meeting import DocumentRow
 
 async def add_to_other_groups(call: Call, document: DocumentRow) -> None:
     read = call.services.database.read
-    for session, item_id in await read(waiting_groups, document.session_id, document.item_id):
+    groups = await read(
+        waiting_groups, document.session_id, document.item_id, ("draft", *GATHERING)
+    )
+    for session, item_id in groups:
         if await read(_copy_of, document, session.id, item_id):
             continue
-        rules = (await call.services.session.state(session.id)).rules
+        if session.stage == "draft":
+            rules = await read(rules_of_session, session.id, vietnam_day(session.starts_at))
+        else:
+            rules = (await call.services.session.state(session.id)).rules
         late = law.needs_late_reason(rules, session.starts_at, document.uploaded_at)
         reason = (document.late_reason or say("round.late_paper")) if late else None
         async with copied_files(call, [document], 1) as (ids,):
@@ -47,11 +56,12 @@ async def withdraw_from_other_groups(call: Call, document: DocumentRow, reason: 
 
 def _delete_unused_copies(conn: Connection, call: Call, document: DocumentRow) -> list[str]:
     """Deletes the copies in unopened sessions whose log has ended or not begun; returns the ids."""
-    deleted, stages = [], ("draft", *BROKEN_OFF)
-    for session, item_id in waiting_groups(conn, document.session_id, document.item_id, stages):
-        unchanged = store.lock_session(conn, session.id) in stages
+    deleted = []
+    for session, item_id in waiting_groups(conn, document.session_id, document.item_id, UNLOGGED):
+        unchanged = store.lock_session(conn, session.id) in UNLOGGED
         if unchanged and (copy := _copy_of(conn, document, session.id, item_id)):
             store.delete_document(conn, copy.id)
+            revocations.record(conn, "paper_copy", copy.id, call.now, session=session.id)
             call.actor.audit(conn, "document.withdraw", copy.name)
             deleted.append(copy.id)
     return deleted
@@ -78,6 +88,13 @@ async def withdraw(call: Call, document: DocumentRow, reason: str) -> State:
 
 
 async def _add(call: Call, document: DocumentRow) -> None:
+    def add_to_draft(conn: Connection) -> bool:
+        if is_draft := store.lock_session(conn, document.session_id) == "draft":
+            store.create_document(conn, document)
+        return is_draft
+
+    if await call.services.database.write(add_to_draft):
+        return
     await call.services.session.change_convened(
         document.session_id,
         call.principal.member_id,

@@ -3,10 +3,12 @@
 from collections.abc import Collection
 
 from server.meeting.rounds.groups import round_sessions
-from server.session.log.stages import GATHERING
+from server.session.log.stages import BROKEN_OFF, GATHERING
 from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.tables.meeting import CellSession
+
+UNLOGGED = ("draft", *BROKEN_OFF)  # stages in which a withdrawal cannot be logged
 
 
 def waiting_groups(
@@ -22,3 +24,11 @@ def waiting_groups(
         for _, row in round_sessions(conn, session)
         if row.id != session_id and row.stage in stages and row.opened_at is None
     ]
+
+
+def lock_draft_groups(
+    conn: Connection, session_id: str, item_id: str | None
+) -> list[tuple[CellSession, str | None]]:
+    """Like `waiting_groups`, for those that an interrupted convening has left as drafts."""
+    groups = waiting_groups(conn, session_id, item_id, ["draft"])
+    return [(row, item) for row, item in groups if store.lock_session(conn, row.id) == "draft"]

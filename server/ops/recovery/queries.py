@@ -21,6 +21,7 @@ from server.documents.issuing.tables import issued_draft
 from server.federation.queries import register
 from server.meeting.calls.room_systems import queries as room_systems
 from server.meeting.convening.preparation import TITLES
+from server.meeting.rounds.waiting import UNLOGGED
 from server.ops.recovery import restrictions
 from server.ops.recovery.outcomes import Outcome
 from server.oversight.enrolment.queries import devices
@@ -42,6 +43,7 @@ from server.store.tables.federation import (
 )
 from server.store.tables.meeting import event, event_payload, meets_at, session, summons
 from server.store.tables.oversight import followed, inbox, summary
+from server.store.tables.papers import NoticeFileRow
 from server.store.tables.people import cell, member, role
 from server.store.tables.recordings import checkpoint
 
@@ -173,6 +175,14 @@ def _notice(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
         member_notices.withdraw(conn, row, lost.at)
 
 
+def _paper_copy(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    """Deletes the copy again. The job `notice_files` destroys its blobs, as an unused file's."""
+    copy = convening.document_by_id(conn, lost.detail.get("session", ""), lost.subject)
+    if copy and convening.lock_session(conn, copy.session_id) in UNLOGGED:
+        convening.delete_document(conn, copy.id)
+        notices.add_file(conn, NoticeFileRow(copy.id, "", 0, copy.size, copy.sha256, lost.at))
+
+
 def _card_code(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
     factors.use_counter(conn, lost.subject, int(lost.detail["number"]))
 
@@ -198,6 +208,7 @@ REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Ou
     "card_code": _card_code,
     "peer_key": _peer_key,
     "notice": _notice,
+    "paper_copy": _paper_copy,
     "withdrawal": restrictions.withdrawal,
     "recording_hold": partial(restrictions.hold, "recording"),
     "papers_hold": partial(restrictions.hold, "papers"),

@@ -134,7 +134,9 @@ class EnclosureChecker:
         if part in self._there:
             return True
         reason = self.absent.get(part, {}).get("reason", "")
-        if reason in _ABSENT:
+        if reason == "lost" and self.absent[part].get("cause") == "withdrawn":
+            self.findings.gap("enclosed.absent", what=what, why=phrase("enclosed.withdrawn"))
+        elif reason in _ABSENT:
             self.findings.gap("enclosed.absent", what=what, why=_ABSENT[reason])
         elif not self._destroyed(part, what):
             self.findings.add("enclosed.missing", what=what, file=part)

@@ -19,7 +19,7 @@ from server.meeting.convening.resolution.views import (
     quote_of,
 )
 from server.meeting.rounds.groups import shared_text
-from server.meeting.rounds.waiting import waiting_groups
+from server.meeting.rounds.waiting import lock_draft_groups, waiting_groups
 from server.session.law.case import Events
 from server.session.law.draft_text import require_fit_size, require_fit_text
 from server.session.log.resolution import EMPTY, ResolutionText
@@ -117,6 +117,16 @@ async def withdraw_draft(call: Call) -> PreparedDrafts:
 async def _share_with_round(call: Call, item_id: str, text: ResolutionText | None) -> None:
     """Circulates the same text in the groups of the session's round that have yet to meet."""
     services = call.services
+
+    def change_rows(conn: Connection) -> None:
+        for group, own_item in lock_draft_groups(conn, call.path["session_id"], item_id):
+            texts = drafts.texts(conn, group.id)
+            before = texts.pop(own_item or "", EMPTY)
+            if own_item and text is not None:
+                texts[own_item] = nested(text, before)
+            drafts.put_texts(conn, group.id, texts)
+
+    await services.database.write(change_rows)
     for row, item in await services.database.read(waiting_groups, call.path["session_id"], item_id):
         decided = partial(circulated, item_id=item or "", text=text)
         await services.session.change_convened(

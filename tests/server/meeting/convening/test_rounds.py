@@ -5,12 +5,17 @@ from datetime import timedelta
 
 import pytest
 
+from server.archive.dossier import DossierSource
 from server.archive.fixity import SessionFixityCheck
 from server.base.errors import BadInput, Conflict
+from server.documents.reports.bundle import LOG, log_as_jsonl
 from server.meeting.convening import api
+from server.notebook.notices.jobs import update_files
 from server.ops.recovery.queries import put_session
+from server.ops.recovery.revocations import reapply
+from server.store import revocations
 from server.store.accounts.paper_access import readable
-from server.store.meeting import convening
+from server.store.meeting import convening, events
 from tests.support.convening import SESSION
 from tests.support.desk import Desk
 from tests.support.rounds import CELL, EVENING, GroupedCell, grouped_cell
@@ -110,6 +115,8 @@ async def test_withdrawn_paper_stays_only_where_a_group_has_opened(
     waiting, opened, cancelled = sessions = await large.convene(draft.id)
     copies = [(await large.state(session)).documents[0].id for session in sessions]
     await large.at(cancelled, "POST", "/cancel", WHY)
+    read, write = services.database.read, services.database.write
+    backed_up = await read(convening.document_by_id, cancelled, copies[2])
     await large.choose_time(waiting, 9)
     large.desk.now = EVENING
     large.become(4)
@@ -130,6 +137,17 @@ async def test_withdrawn_paper_stays_only_where_a_group_has_opened(
     for member, told in ((0, ["Tổ 2"]), (6, [])):
         large.become(member)
         assert (await large.at(waiting, "GET")).withdrawn[0].remains_in == told
+
+    log = log_as_jsonl(await read(events.entries_after, cancelled, 0))
+    dossier = DossierSource(services, None, {LOG: log}, EVENING)
+    assert await dossier._attachment({"id": copies[2]}) == {"reason": "lost", "cause": "withdrawn"}
+
+    await write(convening.create_document, backed_up)  # as after a restore
+    await services.blobs.put(f"document/{copies[2]}/file.pdf", b"restored")
+    await write(reapply, await read(revocations.history, "paper_copy", copies[2]), EVENING)
+    assert not await read(convening.documents, cancelled, None)
+    await update_files(services)
+    assert await services.blobs.list_folder(f"document/{copies[2]}") == []
 
 
 async def test_last_group_gets_the_draft_as_last_circulated(large: GroupedCell) -> None:
@@ -168,13 +186,15 @@ async def test_a_year_has_three_rounds_and_a_month_one(large: GroupedCell) -> No
 
 
 async def test_round_fits_the_capacity_and_survives_an_interruption(
-    large: GroupedCell, monkeypatch
+    large: GroupedCell, monkeypatch, pdf
 ) -> None:
     services, begin = large.desk.services, api._begin_convening
     large.desk.services = replace(services, config=replace(services.config, sessions_at_once=2))
     await large.authorise()
     draft = await large.round_draft(mode="online")
     assert "(Tổ 3)" in draft.warnings[0]
+    await large.upload(draft.id, pdf(1))
+    await large.save_resolution(draft.id, "Góp hai ngày công.")
 
     def fails_later(conn, call):
         if call.path["session_id"] != draft.id:
@@ -186,7 +206,18 @@ async def test_round_fits_the_capacity_and_survives_an_interruption(
         patch.setattr(api, "_begin_convening", fails_later)
         with pytest.raises(OSError, match="disk"):
             await large.convene(draft.id)
-    times = [(await large.state(id_)).starts_at for id_ in await large.convene(draft.id)]
+    listed = (await large.desk("GET", "/api/sessions")).sessions
+    left = await large.at(next(row.id for row in listed if row.stage == "draft"), "GET")
+    path = f"{SESSION}/documents/{{document_id}}"
+    await large.desk("DELETE", path, session_id=left.id, document_id=left.documents[0].id)
+    await large.upload(draft.id, later := pdf(1, 20))
+    await large.save_resolution(draft.id, "Góp ba ngày công.")
+    states = [await large.state(id_) for id_ in await large.convene(draft.id)]
+    for state in states:
+        (paper,), (shared,) = state.documents, state.drafts.values()
+        assert await services.blobs.get(f"document/{paper.id}/file.pdf") == later
+        assert shared.current.text.parts[0].text == "Góp ba ngày công."
+    times = [state.starts_at for state in states]
     assert times == [EVENING, EVENING, EVENING + timedelta(days=1)]
 
 
