@@ -88,6 +88,8 @@ async def test_guests_speak_and_the_speaker_gets_nothing_of_the_next_item(
         assert await speaker.page.evaluate("peers.length") == connections
         told += " ".join([await answer.text() for answer in answers if "/api/" in answer.url])
         assert (THEIRS in told, NEXT in told, SECRETARY in told) == (True, False, False)
+        await speaker.page.reload()
+        await speaker.sees("Phần họp có mời đồng chí đã xong")
 
         await give(chair, "finish-item", item=second)
         await give(chair, "conclude", text="Chi bộ nhất trí.")

@@ -34,6 +34,7 @@
   const screen = $derived(visit.value);
   const stage = $derived(screen?.stage ?? 'unknown');
   const invited = $derived(['early', 'out', 'asking', 'in'].includes(stage));
+  const previewing = $derived(invited && !ready && screen?.closed !== 'over');
 
   // A guest who waits in another tab is to hear the session as soon as the chair admits them.
   visit.poll(() => stage !== 'ended' && POLL_MS, { whileHidden: true });
@@ -61,14 +62,14 @@
         {t('stage.early', { time: clock(at), day: day(at) })}
         {#if ready}<b>{t('askedEarly')}</b>{/if}
       </p>
-    {:else if stage === 'asking' && ready && screen.closed}
+    {:else if stage === 'asking' && !previewing && screen.closed}
       <p role="status">{t(`closed.${screen.closed}`)}</p>
     {:else if stage === 'in' && !ready}
       <p role="status">{t('disconnected')}</p>
-    {:else if stage !== 'in' && (ready || !invited)}
+    {:else if stage !== 'in' && !previewing}
       <p role="status">{t(`stage.${stage}`)}</p>
     {/if}
-    {#if invited && !ready}
+    {#if previewing}
       <p><b>{screen.name}.</b> {t(screen.speaks ? 'recorded' : 'listens')}</p>
       {#if screen.speaks}<Preview name={screen.name} {check} />{/if}
       <div class="entry">
