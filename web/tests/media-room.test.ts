@@ -65,7 +65,7 @@ test('whoever waits for sound is told whose fault it is, and it comes by itself'
   const tries = seen.tries;
   Object.assign(navigator, { onLine: false });
   await pass(2 * 60_000);
-  expect(told()).toBe('Máy này đang mất mạng.');
+  expect(told()).toBe('Máy này không nối được với hệ thống.');
   expect(seen.tries, 'it never gives up').toBeGreaterThan(tries + 2);
   Object.assign(navigator, { onLine: true });
   seen.open = true;

@@ -10,7 +10,7 @@ export const roomMedia = {
   blockedTitle: 'Mạng này chặn tiếng và hình.',
   blockedWhy:
     'Mời đồng chí tắt Wi-Fi, dùng mạng di động: tiếng và hình sẽ tự trở lại. Vẫn điểm danh, biểu quyết được.',
-  offlineTitle: 'Máy này đang mất mạng.',
+  offlineTitle: 'Máy này không nối được với hệ thống.',
   offlineWhy: 'Mời đồng chí xem lại Wi-Fi hoặc mạng di động. Tiếng và hình sẽ tự trở lại.',
   serverTitle: 'Hệ thống chưa truyền được tiếng và hình.',
   serverWhy:
