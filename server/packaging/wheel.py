@@ -21,7 +21,7 @@ from packaging.version import Version
 
 OLDEST_NODE_MINOR = {20: 19, 22: 12}  # by major version, as Vite requires; any from 23 on
 UNBOUNDED = {"certifi", "tzdata"}  # data that must stay current
-DOCUMENTATION = ("README.md", "README.vi.md", "docs", "bench/README.md")
+DOCUMENTATION = ("README.md", "README.vi.md", "docs", "bench")
 DOCUMENTATION_FOLDER = "share/doc/chibo"  # under the environment's prefix; install.sh links to it
 
 

@@ -19,7 +19,7 @@ from server.store.database import Connection, Database
 from server.store.federation import peers, verdicts
 from tests.bench.audit_browser import time_dossier
 from tests.bench.processes import peak_megabytes, processor_seconds
-from tests.bench.results import ROOT, spread
+from tests.bench.results import ROOT, Row, spread
 from tests.real_size.generator import generate
 from tests.real_size.script import Size
 from tests.real_size.servers import Servers, serving, signed_in
@@ -123,6 +123,20 @@ def _time_verify(dossier: Path, runs: int) -> Samples:
         samples[name].append(seconds)
         samples[f"{name}_megabytes"].append(megabytes)
     return samples
+
+
+def summary(results: Mapping[str, Any]) -> list[Row]:
+    minutes = max(results["sessions"], key=float)
+    own, peer = (
+        spread(results["sessions"][minutes][key], ".1f") for key in ("verify", "sha256sum")
+    )
+    return [
+        Row(
+            f"Verifying a session of {minutes} minutes",
+            f"{own} s",
+            f"`sha256sum`, on one core: {peer} s",
+        )
+    ]
 
 
 def as_table(results: Mapping[str, Any]) -> str:

@@ -16,6 +16,7 @@ from server.demo.box_phone import BoxPhone, agreed_marks, box_motion
 from server.demo.headless import HeadlessMember
 from server.demo.seed import ELECTION
 from tests.bench.cell import CHAIR, SECRETARY, Cell, large_cell
+from tests.bench.results import Row
 from tests.bench.slow_browser import computing_time, slowed
 from tests.e2e.screens import PHONE, chromium, without_media
 from tests.support import belenios_tool
@@ -181,6 +182,12 @@ def _check_beside_peer(like: belenios.Box, voters: int) -> dict[str, float]:
         begun = time.monotonic()
         belenios_tool.run(folder, "election", "verify")
         return {"check": round(chibo_seconds, 1), "peer": round(time.monotonic() - begun, 1)}
+
+
+def summary(results: Mapping[str, Any]) -> list[Row]:
+    largest = max(results["elections"], key=lambda election: election["voters"])
+    name = f"Checking {largest['voters']} secret ballots"
+    return [Row(name, f"{largest['check']} s", f"Belenios: {largest['peer']} s")]
 
 
 def as_table(results: Mapping[str, Any]) -> str:

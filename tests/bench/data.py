@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.bench.engines import ENGINES
-from tests.bench.results import spread
+from tests.bench.results import Row, beside_peer, spread
 from tests.e2e.thin_line import LISTEN, SPEAKER, WIDTHS, Session, behind_relay
 from tests.recording.recorder_rig import KEY, SECRET
 from tests.support.stack import started
@@ -73,6 +73,14 @@ def measure(engines: Sequence[str] = tuple(ENGINES), runs: int = 1) -> dict[str,
     results = {"modes": [mode for engine in engines for mode in asyncio.run(_run(engine, runs))]}
     print(as_table(results))
     return results
+
+
+def summary(results: Mapping[str, Any]) -> list[Row]:
+    def figure(rows: list[Any]) -> str:
+        return f"{spread([run['both'] for run in rows[0]['runs']], '.0f')} MB"
+
+    listening = [row for row in results["modes"] if row["mode"] == "Chỉ nghe"]
+    return [beside_peer("Data for an hour of listening", listening, figure)]
 
 
 def as_table(results: Mapping[str, Any]) -> str:

@@ -23,7 +23,7 @@ from tests.bench import eye
 from tests.bench.commune import ROLES, Commune, dropped, socket_owners
 from tests.bench.crowd import Crowd, crowd
 from tests.bench.processes import machine_seconds, memory_megabytes, processor_seconds
-from tests.bench.results import percentile, spread
+from tests.bench.results import Row, percentile, spread
 from tests.bench.scenery import LAYERS, painted
 from tests.bench.seats import Gate, Sitting
 from tests.bench.versions import Version, alternating
@@ -274,6 +274,22 @@ def _take_all_cores(seconds: float) -> None:
     command = [sys.executable, "-c", BUSY.format(seconds)]
     for other in [subprocess.Popen(command) for _ in range(os.cpu_count() or 1)]:
         other.wait()
+
+
+def summary(results: Mapping[str, Any]) -> list[Row]:
+    rows = []
+    for cells in dict.fromkeys(run["cells"] for run in results["runs"]):
+        runs = [run for run in results["runs"] if run["cells"] == cells]
+        held, large, ballots = (
+            spread([_figure(run, path) for run in runs], "g")
+            for path in (("held",), ("recorded", "sizes", 0), ("ballots", 1))
+        )
+        figures = (
+            f"{held} completed; recorded at full size {large} % of the time; "
+            f"99 % of ballots within {ballots} s"
+        )
+        rows.append(Row(f"{cells} sessions of {MEMBERS} at once", figures))
+    return rows
 
 
 def as_table(results: Mapping[str, Any]) -> str:

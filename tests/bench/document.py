@@ -1,6 +1,8 @@
-"""Generates the tables of bench/README.md from bench/results."""
+"""Generates the tables and the plot in bench/ from bench/results."""
 
+import re
 from collections.abc import Callable, Mapping
+from pathlib import Path
 from typing import Any
 
 from tests.bench import (
@@ -32,11 +34,14 @@ from tests.bench import (
     verdicts,
     words,
 )
-from tests.bench.results import RESULTS, ROOT, describe_circumstances, kept
+from tests.bench.plot import plot
+from tests.bench.results import RESULTS, ROOT, Row, describe_circumstances, kept
+from tests.bench.versions import without_baseline
 from tests.faults import table
-from tests.support.manual import fill_section
+from tests.support.manual import anchor_of, fill_section
 
-DOCUMENT = ROOT / "bench/README.md"
+FOLDER = ROOT / "bench"
+# Each goes between `<!-- name -->` and `<!-- /name -->`, on the page that has these marks.
 TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     table.NAME: table.as_table,
     ballot_cost.NAME: ballot_cost.as_table,
@@ -68,21 +73,71 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     keyframes.NAME: keyframes.as_table,
     join.NAME: join.as_table,
 }
+SUMMARIES: dict[str, Callable[[Mapping[str, Any]], list[Row]]] = {
+    media.NAME: media.summary,
+    hundred.NAME: hundred.summary,
+    day03.NAME: day03.summary,
+    lines.NAME: lines.summary,
+    data.NAME: data.summary,
+    join.NAME: join.summary,
+    boxes.NAME: boxes.summary,
+    audit.NAME: audit.summary,
+    receipt.NAME: receipt.summary,
+    table.NAME: table.summary,
+}
 
 
-def filled_in(text: str) -> str:
-    """Returns the text with the current table in each `<!-- name -->` … `<!-- /name -->`."""
-    for name, as_table in TABLES.items():
-        if not (RESULTS / f"{name}.json").exists():
-            continue
-        results = kept(name)
+def generated_files() -> dict[Path, str]:
+    """Returns what each page and the plot must hold, given the stored results."""
+    files = {page: page.read_text("utf-8") for page in FOLDER.glob("*.md")}
+    stored = {
+        name: without_baseline(kept(name)) for name in TABLES if (RESULTS / f"{name}.json").exists()
+    }
+    links = {}
+    for name, results in stored.items():
+        page, anchor = _place(name, files)
+        links[name] = f"{page.name}#{anchor}"
         circumstances = describe_circumstances(results["measured"])
-        text = fill_section(text, name, f"{as_table(results)}\n\n{circumstances}")
-    return text
+        files[page] = fill_section(files[page], name, f"{TABLES[name](results)}\n\n{circumstances}")
+    overview = FOLDER / "README.md"
+    files[overview] = fill_section(files[overview], "summary", _summary(stored, links))
+    if stored[media.NAME]["growth"]:  # `--room` does not measure it
+        files[FOLDER / "room-size.svg"] = _room_size(stored[media.NAME])
+    return files
+
+
+def _place(name: str, pages: Mapping[Path, str]) -> tuple[Path, str]:
+    """Returns the page that holds a result's table, and the anchor of the heading above it."""
+    for page, text in pages.items():
+        before, mark, _ = text.partition(f"<!-- {name} -->")
+        if mark:
+            return page, anchor_of(re.findall(r"^#+ (.+)$", before, re.M)[-1])
+    raise LookupError(f"no page in bench/ has the mark <!-- {name} -->")
+
+
+def _summary(stored: Mapping[str, Any], links: Mapping[str, str]) -> str:
+    rows = [
+        f"| [{row.measure}]({links[name]}) | {row.chibo} | {row.peer} "
+        f"| {stored[name]['measured']['commit']} |"
+        for name, summary in SUMMARIES.items()
+        if name in stored
+        for row in summary(stored[name])
+    ]
+    return "\n".join(["| Benchmark | chibo | Peer | Commit |", "|---|---|---|---|", *rows])
+
+
+def _room_size(results: Mapping[str, Any]) -> str:
+    panels = {
+        "CPU, % of one core": media.growth(results, "core"),
+        "Memory, MB": media.growth(results, "memory"),
+    }
+    return plot(panels, "subscribers in the room", f"commit {results['measured']['commit']}")
 
 
 def write_document() -> None:
-    DOCUMENT.write_text(filled_in(DOCUMENT.read_text("utf-8")), "utf-8")
+    for path, text in generated_files().items():
+        if not path.exists() or path.read_text("utf-8") != text:
+            path.write_text(text, "utf-8")
 
 
 if __name__ == "__main__":

@@ -13,7 +13,7 @@ from signaling.native import library
 from tests.bench.crowd import Crowd, crowd
 from tests.bench.processes import memory_megabytes, processor_seconds
 from tests.bench.recorded import Record, recording
-from tests.bench.results import percentile
+from tests.bench.results import Row, percentile
 from tests.bench.scenery import painted
 from tests.bench.scribing import scribing
 from tests.bench.verifier import Verifier
@@ -119,6 +119,14 @@ async def _latest(people: Crowd, seconds: float) -> dict[str, Any]:
         report = await people.report()
         if time.monotonic() > due:
             return report
+
+
+def summary(results: Mapping[str, Any]) -> list[Row]:
+    figures = (
+        f"{results['lost']:g} % lost; {results['late']:.1f} % late; "
+        f"{results['freezes']} stalls over 1 s, the longest {results['longest']:.1f} s"
+    )
+    return [Row(f"Room of {MEMBERS}, {results['minutes']:g} minutes", figures)]
 
 
 def as_table(results: Mapping[str, Any]) -> str:

@@ -18,7 +18,7 @@ from playwright.async_api import Browser, async_playwright
 
 from tests.bench import speech
 from tests.bench.engines import ENGINES
-from tests.bench.results import percentile
+from tests.bench.results import Row, beside_peer, percentile
 from tests.bench.watching import SPEAKER, VIEWER, joined
 from tests.recording.recorder_rig import token
 from tests.support.relay import relay
@@ -99,6 +99,20 @@ def measure(times: int = TIMES) -> dict[str, Any]:
     results = {"runs": sorted(runs, key=lambda run: list(WAYS).index(run["way"]))}
     print(as_table(results))
     return results
+
+
+def summary(results: Mapping[str, Any]) -> list[Row]:
+    def figures(runs: list[Any]) -> str:
+        picture, sound = (
+            percentile([join[what] for join in runs[0]["joins"]], 0.5)
+            for what in ("picture", "sound")
+        )
+        return f"picture after {picture:.2f} s; sound after {sound:.2f} s"
+
+    way = "50 ms, 10 Mbit/s"
+    return [
+        beside_peer(f"Joining at {way}", (r for r in results["runs"] if r["way"] == way), figures)
+    ]
 
 
 def as_table(results: Mapping[str, Any]) -> str:

@@ -21,7 +21,7 @@ from playwright.async_api import async_playwright
 
 from tests.bench import speech
 from tests.bench.engines import ENGINES
-from tests.bench.results import spread
+from tests.bench.results import Row, beside_peer, spread
 from tests.bench.watching import SPEAKER, VIEWER, Phase, joined, until_full, watch
 from tests.support.relay import relay
 
@@ -128,6 +128,23 @@ def measure(
     results = {"seed": seed, "runs": sorted(runs, key=lambda run: names.index(run["line"]))}
     print(as_table(results))
     return results
+
+
+def summary(results: Mapping[str, Any]) -> list[Row]:
+    def figures(runs: Sequence[Mapping[str, Any]]) -> str:
+        phases = [run["phases"][-1] for run in runs]
+        samples = [sample for phase in phases for sample in phase["samples"]]
+        return (
+            f"{statistics.median(s['frames'] for s in samples):.0f} frames/s; "
+            f"intelligibility {statistics.median(p['stoi'] or 0 for p in phases):.2f}; "
+            f"{100 * statistics.mean(s['concealed'] for s in samples):.1f} % of audio concealed"
+        )
+
+    return [
+        beside_peer(f"A link with {line}", runs, figures)
+        for line in ("loss 10 %", "loss 30 %", "48 kbit/s")
+        if (runs := [run for run in results["runs"] if run["line"] == line])
+    ]
 
 
 def as_table(results: Mapping[str, Any]) -> str:

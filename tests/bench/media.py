@@ -6,6 +6,7 @@ that check every packet.
 
 import asyncio
 import os
+import statistics
 import tempfile
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -17,7 +18,7 @@ from typing import Any
 from signaling.client.client import HeadlessClient
 from tests.bench.crowd import Crowd, NotServed, crowd
 from tests.bench.processes import memory_megabytes, pin, processor_seconds
-from tests.bench.results import spread
+from tests.bench.results import Row, beside_peer, spread
 from tests.bench.verifier import Verifier
 from tests.recording.recorder_rig import Process, livekit_server, own_engine, running, token
 
@@ -158,6 +159,35 @@ async def _window(process: Process, shape: Shape, load: Crowd, seconds: float) -
     for client in clients:
         await client.stop()
     return results
+
+
+def summary(results: Mapping[str, Any]) -> list[Row]:
+    """Returns the rooms that both engines carry on one core, so that their work is equal."""
+
+    def figures(runs: Sequence[Mapping[str, Any]]) -> str:
+        if any(run["cut_off"] for run in runs):
+            return "clients cut off"
+        cost, delay, memory = (
+            statistics.median(run[key] for run in runs) for key in ("cost", "delay", "memory")
+        )
+        return f"{cost:.1f} µs of CPU a packet; delay {delay:.0f} ms; {memory:.0f} MB"
+
+    native = [run for run in results["cost"] if run["engine"] != PYTHON]
+    return [
+        beside_peer(f"Forwarding to {shape.subscribers} members", runs, figures)
+        for shape in COST[:2]
+        if (runs := [run for run in native if run["shape"] == str(shape)])
+    ]
+
+
+def growth(results: Mapping[str, Any], figure: str) -> dict[str, list[tuple[float, float]]]:
+    """Returns each engine's points of `figure` against the number of subscribers."""
+    sizes = {str(shape): shape.subscribers for shape in GROWTH}
+    points: dict[str, list[tuple[float, float]]] = {}
+    for run in results["growth"]:
+        if figure in run:
+            points.setdefault(run["engine"], []).append((sizes[run["shape"]], run[figure]))
+    return points
 
 
 def as_table(results: Mapping[str, Any]) -> str:

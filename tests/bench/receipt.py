@@ -9,7 +9,7 @@ from typing import Any
 
 from tests.bench.ballots import cast_all, databases
 from tests.bench.cell import large_cell
-from tests.bench.results import spread
+from tests.bench.results import Row, spread
 
 NAME, SESSIONS = "receipt", 1
 # A log longer than that of two hours, in which checkpoints each minute, countersignatures and fifty
@@ -36,6 +36,14 @@ async def _run_sessions(
             asdict(await cell.hold(folder, lambda voters: cast_all(voters, {}, BALLOTS)))
             for _ in range(sessions)
         ]
+
+
+def summary(results: Mapping[str, Any]) -> list[Row]:
+    figures = (
+        f"{spread([run['receipt'] for run in runs], '.1f')} s on {kind}"
+        for kind, runs in results["databases"].items()
+    )
+    return [Row("Close to receipt, without video", "; ".join(figures))]
 
 
 def as_table(results: Mapping[str, Any]) -> str:

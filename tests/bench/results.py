@@ -6,10 +6,10 @@ import os
 import platform
 import statistics
 import subprocess
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from server.base.release import VERSION
 from tests.bench.processes import machine_ticks
@@ -17,6 +17,26 @@ from tests.bench.processes import machine_ticks
 ROOT = Path(__file__).parents[2]
 RESULTS = ROOT / "bench/results"
 TICKS_AT_START = machine_ticks()
+
+
+class Row(NamedTuple):
+    """A row of the table that opens bench/README.md. `peer` gives a name and its figure."""
+
+    measure: str
+    chibo: str
+    peer: str = ""
+
+
+def beside_peer(
+    measure: str, runs: Iterable[Mapping[str, Any]], figure: Callable[[list[Any]], str]
+) -> Row:
+    """Returns a row with the `figure` of each engine's runs."""
+    of_engine: dict[str, list[Any]] = {}
+    for run in runs:
+        of_engine.setdefault(run["engine"], []).append(run)
+    own = figure(of_engine.pop("chibo")) if "chibo" in of_engine else ""
+    peers = (f"{name.split()[0]}: {figure(theirs)}" for name, theirs in of_engine.items())
+    return Row(measure, own, "; ".join(peers))
 
 
 def keep(name: str, results: Mapping[str, Any]) -> Path:
@@ -41,7 +61,7 @@ def circumstances() -> dict[str, Any]:
     return {
         "at": datetime.now(UTC).isoformat(timespec="seconds"),
         "version": VERSION,
-        "commit": _commit(),
+        "commit": commit_of(ROOT),
         "machine": _processor(),
         "cores": os.cpu_count(),
         "load_of_5_minutes": round(os.getloadavg()[1], 1),
@@ -52,12 +72,12 @@ def circumstances() -> dict[str, Any]:
 
 
 def describe_circumstances(measured: Mapping[str, Any]) -> str:
-    """Returns a sentence that says when and on which machine a result was measured."""
+    """Returns a sentence that says when, where and at which commit a result was measured."""
     steal = f", steal time {measured['steal_percent']} %" if "steal_percent" in measured else ""
     return (
         f"Measured {measured['at'][:10]} on {measured['cores']} cores ({measured['machine']}), "
         f"Python {measured['python']}, load average {measured['load_of_5_minutes']}{steal}. "
-        f"Version of chibo: {measured['version']}."
+        f"Commit {measured['commit']}, version {measured['version']}."
     )
 
 
@@ -73,6 +93,9 @@ def comparison(
     versions: Sequence[str], rows: Sequence[tuple[str, str, Sequence[Sequence[float]]]]
 ) -> str:
     """Formats rows of name, number format and samples per version, with the ratio last to first."""
+    if len(versions) == 1:
+        alone = (f"| {name} | {spread(columns[0], form)} |" for name, form, columns in rows)
+        return "\n".join(["| measure | result |", "|---|---|", *alone])
     lines = [f"| | {' | '.join(versions)} | ratio |", "|---" * (len(versions) + 2) + "|"]
     for name, form, columns in rows:
         cells = " | ".join(spread(values, form) for values in columns)
@@ -95,15 +118,16 @@ def slope(x: Sequence[float], y: Sequence[float]) -> float:
     return common / squares if squares else 0.0
 
 
-def _commit() -> str:
-    process = subprocess.run(
-        ["git", "rev-parse", "--short=10", "HEAD"],
-        cwd=ROOT,
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    return process.stdout.strip() or "unknown"
+def commit_of(root: Path) -> str:
+    """Returns a checkout's commit, with `-dirty` if anything but results and pages differs."""
+
+    def git(*arguments: str) -> str:
+        process = subprocess.run(["git", *arguments], cwd=root, capture_output=True, check=False)
+        return process.stdout.decode().strip()
+
+    commit = git("rev-parse", "--short=10", "HEAD") or "unknown"
+    changed = git("status", "--porcelain", "--", ":!bench", ":!*.md")
+    return f"{commit}-dirty" if changed else commit
 
 
 def _processor() -> str:

@@ -1,6 +1,7 @@
-"""The versions of chibo that a benchmark compares: this checkout and an earlier release."""
+"""The versions of chibo that a benchmark compares: this checkout and an earlier commit."""
 
 import json
+import re
 import subprocess
 import tempfile
 from collections.abc import Iterator, Sequence
@@ -8,9 +9,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from tests.bench.results import ROOT
+from tests.bench.results import ROOT, commit_of
 
-BASELINE = "1ed07bd"  # release 0.3.0
+BASELINE = "031529e"
+COMMIT = re.compile(r"\b[0-9a-f]{7,40}\b")  # in the name of every version but the current one
 CALL = """
 import json, pathlib, runpy, sys
 script, function, arguments, output = sys.argv[1:]
@@ -52,7 +54,22 @@ def compared(revision: str) -> list[Version]:
     subprocess.run(["git", "checkout", "--quiet", "--detach", revision], cwd=root, check=True)
     targets = [".venv/installed-dev", "web/dist/index.html", "native", "build/bench-load"]
     subprocess.run(["make", *targets], cwd=root, check=True)
-    return [Version(revision, root), CURRENT]
+    return [Version(revision if COMMIT.fullmatch(revision) else commit_of(root), root), CURRENT]
+
+
+def without_baseline(results: Any) -> Any:
+    """Drops what is stored under a commit, and runs whose version or engine names one."""
+    if isinstance(results, dict):
+        return {key: without_baseline(v) for key, v in results.items() if not COMMIT.search(key)}
+    if isinstance(results, list):
+        return [without_baseline(item) for item in results if not _of_baseline(item)]
+    return results
+
+
+def _of_baseline(run: Any) -> bool:
+    return isinstance(run, dict) and bool(
+        COMMIT.search(f"{run.get('version')} {run.get('engine')}")
+    )
 
 
 def alternating(versions: Sequence[Version], runs: int) -> Iterator[Version]:

@@ -1,14 +1,14 @@
-"""Checks bench/README.md against the stored measurements."""
+"""Checks the pages in bench/ against the stored measurements."""
 
-from tests.bench.document import DOCUMENT, TABLES, filled_in
+from tests.bench.document import TABLES, generated_files
 from tests.bench.results import RESULTS, percentile
 
 
 def test_benchmark_document_matches_stored_results() -> None:
     stored = {path.stem for path in RESULTS.glob("*.json")} & set(TABLES)
     assert stored == set(TABLES), "measured with make faults and make bench"
-    text = DOCUMENT.read_text("utf-8")
-    assert filled_in(text) == text, "run: python -m tests.bench.document"
+    stale = [path for path, text in generated_files().items() if path.read_text("utf-8") != text]
+    assert not stale, "run: python -m tests.bench.document"
 
 
 def test_percentile_uses_nearest_rank() -> None:

@@ -10,10 +10,13 @@ import pytest
 from server.http.openapi import document
 from server.routes import ROUTES
 from tests.support.doc_tables import generated_pages
+from tests.support.manual import anchor_of
 
 ROOT = Path(__file__).parents[2]
-READMES = ("README.md", "README.vi.md", "bench/README.md", "web/README.md")
-PAGES = sorted([*ROOT.glob("docs/**/*.md"), *(ROOT / name for name in READMES)])
+READMES = ("README.md", "README.vi.md", "web/README.md")
+PAGES = sorted(
+    [*ROOT.glob("docs/**/*.md"), *ROOT.glob("bench/*.md"), *(ROOT / name for name in READMES)]
+)
 # Built, or in an export.
 NOT_IN_REPOSITORY = {
     "web/dist",
@@ -79,6 +82,5 @@ def _without_code(page: Path) -> str:
 
 
 def _anchors(page: Path) -> set[str]:
-    """The anchors that GitHub gives the page's headings."""
     headings = re.findall(r"^#+ (.+)$", _without_code(page), re.M)
-    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    return {anchor_of(heading) for heading in headings}

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import asdict
 from typing import Any
 
-from tests.bench.results import spread
+from tests.bench.results import Row, spread
 from tests.faults.kills import ROLES
 from tests.faults.session import Result
 
@@ -29,6 +29,13 @@ def as_json(result: Result) -> dict[str, Any]:
             if isinstance(value, float):
                 outcome[name] = round(value, 2)
     return rounded
+
+
+def summary(results: Mapping[str, Any]) -> list[Row]:
+    outcomes = [outcome for run in results["runs"] for outcome in run["outcomes"]]
+    back, gap = (max(o[name] or 0 for o in outcomes) for name in ("back", "stated_gap"))
+    figures = f"answers within {back:.1f} s; gap in the recording up to {gap:.1f} s"
+    return [Row("A process after `kill -9`", figures)]
 
 
 def as_table(results: Mapping[str, Any]) -> str:

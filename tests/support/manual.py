@@ -20,6 +20,11 @@ def install_commands() -> list[str]:
     return [line.removeprefix("sudo ") for line in CODE_BLOCK.findall(section)[0].splitlines()]
 
 
+def anchor_of(heading: str) -> str:
+    """Returns the anchor that GitHub gives a heading."""
+    return re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
+
+
 def fill_section(text: str, name: str, content: str) -> str:
     """Replaces what stands between `<!-- name -->` and `<!-- /name -->`."""
     head, begin, rest = text.partition(f"<!-- {name} -->\n")
