@@ -39,7 +39,7 @@ from tests.bench import (
     verdicts,
     words,
 )
-from tests.bench.document import TABLES, write_document
+from tests.bench.document import write_document
 from tests.bench.engines import ENGINES
 from tests.bench.results import keep
 from tests.bench.versions import BASELINE, compared
@@ -125,9 +125,7 @@ def main() -> int:
     build.main()  # an engine without it would be measured on its Python path
     for name in options.parts or [part for part in PARTS if part != words.NAME or options.speech]:
         paired = name == hundred.NAME and options.scribe
-        results = PARTS[name](options)
-        keep(hundred.WITH_SCRIBE if paired else name, results)
-        print(TABLES[name](results), flush=True)  # with the baseline, which the pages leave out
+        keep(hundred.WITH_SCRIBE if paired else name, PARTS[name](options))
         write_document()
     return 0
 

@@ -15,6 +15,7 @@ def measure(versions: Sequence[Version], runs: int) -> dict[str, Any]:
     results: dict[str, list[float]] = {version.name: [] for version in versions}
     for version in alternating(versions, runs):
         results[version.name].append(version.call(SESSION, "milliseconds_per_ballot"))
+    print(as_table({"versions": results}), flush=True)
     return {"versions": results}
 
 

@@ -1,4 +1,4 @@
-"""Generates the tables and the plot in bench/ from bench/results."""
+"""Generates the tables and the plot in bench/, and the README's figures, from bench/results."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -101,6 +101,8 @@ def generated_files() -> dict[Path, str]:
         files[page] = fill_section(files[page], name, f"{TABLES[name](results)}\n\n{circumstances}")
     overview = FOLDER / "README.md"
     files[overview] = fill_section(files[overview], "summary", _summary(stored, links))
+    readme = ROOT / "README.md"
+    files[readme] = fill_section(readme.read_text("utf-8"), "figures", _headlines(stored))
     if stored[media.NAME]["growth"]:  # `--room` does not measure it
         files[FOLDER / "room-size.svg"] = _room_size(stored[media.NAME])
     return files
@@ -118,12 +120,19 @@ def _place(name: str, pages: Mapping[Path, str]) -> tuple[Path, str]:
 def _summary(stored: Mapping[str, Any], links: Mapping[str, str]) -> str:
     rows = [
         f"| [{row.measure}]({links[name]}) | {row.chibo} | {row.peer} "
-        f"| {stored[name]['measured']['commit']} |"
+        f"| {row.commit or stored[name]['measured']['commit']} |"
         for name, summary in SUMMARIES.items()
         if name in stored
         for row in summary(stored[name])
     ]
     return "\n".join(["| Benchmark | chibo | Peer | Commit |", "|---|---|---|---|", *rows])
+
+
+def _headlines(stored: Mapping[str, Any]) -> str:
+    rows = [media.ratio(stored[media.NAME])]
+    rows += [row for name in (hundred.NAME, day03.NAME) for row in SUMMARIES[name](stored[name])]
+    lines = (f"| {row.measure} | {row.chibo} |" for row in rows)
+    return "\n".join(["| Measure | Result |", "|---|---|", *lines])
 
 
 def _room_size(results: Mapping[str, Any]) -> str:

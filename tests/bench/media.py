@@ -44,6 +44,7 @@ class Shape:
 
 
 COST = (Shape(8, 8, 8), Shape(8, 8, 24), Shape(8, 8, 40), Shape(16, 4, 64, 0))
+UNSATURATED = COST[:2]  # both engines carry these on one core, so their work is equal
 GROWTH = tuple(Shape(min(n, 12), min(n, 3), n, 0) for n in (5, 10, 25, 50, 75, 100))
 
 
@@ -56,11 +57,11 @@ def _own(native: str) -> Callable[[Path], Process]:
     return make
 
 
-PYTHON = "chibo, Python only"
+PYTHON, PEER = "chibo, Python only", "LiveKit 1.13.5"
 ENGINES: Mapping[str, Callable[[Path], Process]] = {
     "chibo": _own("1"),
     PYTHON: _own("0"),
-    "LiveKit 1.13.5": livekit_server,
+    PEER: livekit_server,
 }
 
 
@@ -162,8 +163,6 @@ async def _window(process: Process, shape: Shape, load: Crowd, seconds: float) -
 
 
 def summary(results: Mapping[str, Any]) -> list[Row]:
-    """Returns the rooms that both engines carry on one core, so that their work is equal."""
-
     def figures(runs: Sequence[Mapping[str, Any]]) -> str:
         if any(run["cut_off"] for run in runs):
             return "clients cut off"
@@ -175,9 +174,21 @@ def summary(results: Mapping[str, Any]) -> list[Row]:
     native = [run for run in results["cost"] if run["engine"] != PYTHON]
     return [
         beside_peer(f"Forwarding to {shape.subscribers} members", runs, figures)
-        for shape in COST[:2]
+        for shape in UNSATURATED
         if (runs := [run for run in native if run["shape"] == str(shape)])
     ]
+
+
+def ratio(results: Mapping[str, Any]) -> Row:
+    """Returns the CPU time per packet as a share of LiveKit's, in the rooms of the summary."""
+    shares = []
+    for shape in UNSATURATED:
+        runs = [run for run in results["cost"] if run["shape"] == str(shape) and "cost" in run]
+        own, peer = ([r["cost"] for r in runs if r["engine"] == name] for name in ("chibo", PEER))
+        if own and peer:
+            share = statistics.median(own) / statistics.median(peer)
+            shares.append(f"{share:.2f} with {shape.subscribers} members")
+    return Row("CPU time per forwarded packet, as a share of LiveKit's", "; ".join(shares))
 
 
 def growth(results: Mapping[str, Any], figure: str) -> dict[str, list[tuple[float, float]]]:

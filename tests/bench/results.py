@@ -25,6 +25,7 @@ class Row(NamedTuple):
     measure: str
     chibo: str
     peer: str = ""
+    commit: str = ""  # if its runs were kept from another commit than the rest of the result
 
 
 def beside_peer(
@@ -34,9 +35,10 @@ def beside_peer(
     of_engine: dict[str, list[Any]] = {}
     for run in runs:
         of_engine.setdefault(run["engine"], []).append(run)
-    own = figure(of_engine.pop("chibo")) if "chibo" in of_engine else ""
+    own = of_engine.pop("chibo", [])
+    commit = own[0].get("commit", "") if own else ""
     peers = (f"{name.split()[0]}: {figure(theirs)}" for name, theirs in of_engine.items())
-    return Row(measure, own, "; ".join(peers))
+    return Row(measure, figure(own) if own else "", "; ".join(peers), commit)
 
 
 def keep(name: str, results: Mapping[str, Any]) -> Path:
@@ -77,8 +79,8 @@ def describe_circumstances(measured: Mapping[str, Any]) -> str:
     return (
         f"Measured {measured['at'][:10]} on {measured['cores']} cores ({measured['machine']}), "
         f"Python {measured['python']}, load average {measured['load_of_5_minutes']}{steal}. "
-        f"Commit {measured['commit']}, version {measured['version']}."
-    )
+        f"Commit {measured['commit']}, version {measured['version']}. {measured.get('note', '')}"
+    ).rstrip()
 
 
 def spread(values: Sequence[float], form: str = ".2f") -> str:

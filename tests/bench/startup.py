@@ -21,6 +21,7 @@ def measure(versions: Sequence[Version], runs: int) -> dict[str, Any]:
     for version in alternating(versions, runs):
         with tempfile.TemporaryDirectory() as folder:
             results[version.name].append(_run(version, Path(folder)))
+    print(as_table({"versions": results}), flush=True)
     return {"versions": results}
 
 
