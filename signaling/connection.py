@@ -274,6 +274,7 @@ class Connection:
         wait = self.downlink.round_trip + (LAGGING_NACK_DELAY if load_state.late else 0.0)
         self._uplink.overrun = load_state.overrun
         self._uplink.crowded = self.downlink.crowded = load_state.crowded
+        self._uplink.join_samples = load_state.shed_level.audio_samples
         self._uplink.tick(now, wait)
         self.downlink.set_load(load_state.shed_level, load_state.late, now)
         self.downlink.tick(now)

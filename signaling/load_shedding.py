@@ -27,6 +27,11 @@ class ShedLevel(IntEnum):
     NO_HIGH_LAYER = 4  # cameras leave out their large layer, and are recorded in the middle one
     LOW_LAYER_ONLY = 5  # they send only the smallest
 
+    @property
+    def audio_samples(self) -> int:
+        """The Opus samples that members get in one packet: as sent (0), then 60 and 120 ms."""
+        return 2880 * min(self, ShedLevel.SMALL_ALL)
+
     def cap(self, layer: int) -> int:
         """Limits a simulcast layer to the largest that cameras still send at this level."""
         return (

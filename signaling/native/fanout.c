@@ -249,6 +249,7 @@ static void remember(outlet_t *outlet, const header_t *header, int kind, uint32_
     sent->picture = header->picture;
     sent->tl0 = header->tl0;
     sent->kind = (uint8_t)kind;
+    sent->frames = 1;
 }
 
 static void outlet_forward(media_t *media, outlet_t *outlet, const packet_t *packet,
@@ -313,15 +314,41 @@ static inline __attribute__((always_inline)) void outlets_prefetch(outlet_t *con
     }
 }
 
-/* Sends up to RUN packets to all subscribers, and keeps them for retransmission. */
+/* Sends the held frames as one packet under the first one's number, and skips the others'. */
+void media_release(media_t *media, fanout_t *fanout, double now)
+{
+    packet_t packet;
+    int index, frames = fanout->held;
+    fanout->held = 0;
+    if (!frames || media->sheds_audio ||
+        !join_load(&packet, fanout, (uint32_t)fanout->held_seq, frames))
+        return;
+    for (index = 0; index < fanout->outlet_count; index++) {
+        outlet_t *outlet = fanout->outlets[index];
+        if (index % AHEAD == 0)
+            outlets_prefetch(fanout->outlets + index, fanout->outlet_count - index);
+        if (!outlet->joins || !outlet->shifts.count)
+            continue;
+        outlet_forward(media, outlet, &packet, NULL, fanout->held_seq, now);
+        outlet->ring[outlet->last_seq & outlet->mask].frames = (uint8_t)frames;
+        outlet->highest += frames - 1;
+        outlet_shift(outlet, 1 - frames);
+    }
+}
+
+/* Sends up to RUN packets to all subscribers, and keeps them for retransmission. A fanout that
+ * joins frames takes one at a time. */
 void forward(media_t *media, fanout_t *fanout, const packet_t *packets, const int64_t *seqs,
              int count, double now)
 {
     vp8_t vp8[RUN];
-    int index, at, whole[RUN], has_vp8 = fanout->codec == VP8;
+    int index, at, held, whole[RUN], has_vp8 = fanout->codec == VP8;
     int sheds = fanout->clock_rate == PICTURE_CLOCK ? media->sheds_video : media->sheds_audio;
     if (!(fanout->outlet_count || fanout->paced))
         return;
+    if (fanout->held && !join_continues(fanout, packets, *seqs))
+        media_release(media, fanout, now);
+    held = join_hold(fanout, packets, *seqs);
     for (at = 0; at < count; at++) {
         whole[at] =
             !has_vp8 || vp8_parse(&vp8[at], packets[at].payload, packets[at].payload_size);
@@ -329,7 +356,9 @@ void forward(media_t *media, fanout_t *fanout, const packet_t *packets, const in
             fanout_keep(fanout, &packets[at], seqs[at], now);
     }
     for (index = 0; index < fanout->outlet_count; index++) {
-        if (index % AHEAD == 0)
+        if (held && fanout->outlets[index]->joins)
+            continue;
+        if (!held && index % AHEAD == 0)
             outlets_prefetch(fanout->outlets + index, fanout->outlet_count - index);
         if (sheds && !fanout->outlets[index]->to->records)
             continue;
@@ -338,6 +367,8 @@ void forward(media_t *media, fanout_t *fanout, const packet_t *packets, const in
                 outlet_forward(media, fanout->outlets[index], &packets[at],
                                has_vp8 ? &vp8[at] : NULL, seqs[at], now);
     }
+    if (held && join_is_full(fanout, packets))
+        media_release(media, fanout, now);
 }
 
 /* Forwards a packet that Python intercepted; its extensions are (number, size, value) items. */
@@ -422,27 +453,23 @@ static const sent_t *sent_as(const outlet_t *outlet, uint16_t wire)
     return sent->kind && sent->wire == wire ? sent : NULL;
 }
 
-/* The kept packet behind an outgoing one, or NULL. */
-static const kept_t *kept_of(const outlet_t *outlet, const sent_t *sent)
+/* Loads the kept packet behind an outgoing one. Returns 0 if it is gone. */
+static int load_sent(packet_t *packet, const outlet_t *outlet, const sent_t *sent)
 {
     const segment_t *segment = &outlet->segments[sent->segment % SEGMENTS];
     const fanout_t *fanout = segment->fanout;
-    const kept_t *kept;
-    if (!fanout || segment->id != sent->segment || segment->generation != fanout->generation)
-        return NULL;
-    kept = &fanout->ring[sent->seq & fanout->mask];
-    return kept->data && (uint32_t)kept->seq == sent->seq ? kept : NULL;
+    return fanout && segment->id == sent->segment && segment->generation == fanout->generation &&
+           join_load(packet, fanout, sent->seq, sent->frames);
 }
 
 /* The bytes that repeating `wire` would send, about; -1 if it cannot be repeated. */
 int outlet_kept(outlet_t *outlet, uint16_t wire)
 {
     const sent_t *sent = sent_as(outlet, wire);
-    const kept_t *kept;
+    packet_t packet;
     if (sent && sent->kind == SENT_PADDING)
         return 20 + PADDING;
-    kept = sent ? kept_of(outlet, sent) : NULL;
-    return kept ? 20 + kept->payload_size : -1;
+    return sent && load_sent(&packet, outlet, sent) ? 20 + packet.payload_size : -1;
 }
 
 /* Sends `wire` once more: by RTX where agreed, else exactly as before, because SRTP's AEAD ciphers
@@ -451,7 +478,6 @@ int outlet_kept(outlet_t *outlet, uint16_t wire)
 int media_resend(media_t *media, outlet_t *outlet, uint16_t wire, double now)
 {
     const sent_t *sent = sent_as(outlet, wire);
-    const kept_t *kept;
     const segment_t *segment;
     header_t header = {.ssrc = outlet->ssrc, .payload_type = outlet->payload_type, .original = -1};
     packet_t packet;
@@ -469,17 +495,13 @@ int media_resend(media_t *media, outlet_t *outlet, uint16_t wire, double now)
         send_padding(media, outlet, &header);
         return sent->number;
     }
-    kept = kept_of(outlet, sent);
-    if (!kept || !packet_load(&packet, kept->data, kept->extension_size))
+    if (!load_sent(&packet, outlet, sent))
         return -2;
     segment = &outlet->segments[sent->segment % SEGMENTS];
-    packet.marker = kept->marker;
-    packet.payload = kept->data + kept->extension_size;
-    packet.payload_size = kept->payload_size;
     has_vp8 = segment->fanout->codec == VP8;
     if (has_vp8 && !vp8_parse(&vp8, packet.payload, packet.payload_size))
         return -2;
-    header.timestamp = kept->timestamp + segment->time_offset;
+    header.timestamp = packet.timestamp + segment->time_offset;
     if (outlet->rtx_payload_type) {
         header_rtx(&header, outlet);
         header.original = wire;

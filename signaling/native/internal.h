@@ -90,6 +90,13 @@ void slot_queue(media_t *media, transport_t *to, int size);
 int feed_append(transport_t *to, const uint8_t *packet, int size);
 int srtp_encrypt(const cipher_t *cipher, uint8_t *packet, int head, int size, uint32_t rollover);
 
+/* Joined Opus frames, in join.c. */
+int opus_frame_samples(int config);
+int join_continues(const fanout_t *fanout, const packet_t *packet, int64_t seq);
+int join_hold(fanout_t *fanout, const packet_t *packet, int64_t seq);
+int join_is_full(const fanout_t *fanout, const packet_t *packet);
+int join_load(packet_t *packet, const fanout_t *fanout, uint32_t seq, int frames);
+
 /* Temporal layers and picture numbers, in vp8.c. */
 int temporal_passes(temporal_t *temporal, const vp8_t *vp8, int octets, double now);
 void pictures_enter(outlet_t *outlet, const vp8_t *vp8);

@@ -134,6 +134,10 @@ struct fanout {
     uint64_t clock_ntp; /* the last sender report, unless `clock_at` is negative */
     uint32_t clock_rtp;
     double clock_at;
+    int join_samples; /* of Opus in one packet for the outlets that join; 0 for none */
+    int held, held_size; /* the kept packets from `held_seq` on, for which those outlets wait */
+    int64_t held_seq;
+    uint8_t level_id; /* of the header extension with the audio level */
 };
 
 /* A packet sent: which incoming one it was, and what its header said that is not derived. For
@@ -141,7 +145,7 @@ struct fanout {
 typedef struct {
     uint32_t seq, send_time, rollover;
     uint16_t wire, number, segment, picture;
-    uint8_t tl0, kind;
+    uint8_t tl0, kind, frames;
 } sent_t;
 
 #define SENT_MEDIA 1
@@ -189,6 +193,7 @@ typedef struct {
  * much of its cost is waiting for memory. */
 struct outlet {
     transport_t *to;
+    int joins;
     uint32_t ssrc, rtx_ssrc;
     int payload_type, rtx_payload_type;
     int abs_send_time, transport_cc, passed_count;
@@ -271,6 +276,7 @@ int media_ingest(media_t *media, transport_t *transport, const uint8_t *data, in
 void media_forward(media_t *media, fanout_t *fanout, outlet_t *outlet, int64_t seq, int marker,
                    uint32_t timestamp, const uint8_t *extensions, int extension_size,
                    const uint8_t *payload, int payload_size, double now);
+void media_release(media_t *media, fanout_t *fanout, double now);
 int media_pad(media_t *media, outlet_t *outlet, double now);
 int media_resend(media_t *media, outlet_t *outlet, uint16_t wire, double now);
 int media_flush(media_t *media);

@@ -5,7 +5,7 @@
 #define MAX_FRAME 1275
 #define MAX_SAMPLES 5760
 
-static int frame_samples(int config)
+int opus_frame_samples(int config)
 {
     if (config < 12)
         return config % 4 ? 960 * (config % 4) : 480;
@@ -30,7 +30,7 @@ int opus_duration(const uint8_t *packet, size_t size)
         varying = packet[1] & 0x80;
         at = 2;
     }
-    samples = count * frame_samples(packet[0] >> 3);
+    samples = count * opus_frame_samples(packet[0] >> 3);
     if (!count || samples > MAX_SAMPLES)
         return 0;
     for (; padded; at++) {

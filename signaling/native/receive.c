@@ -54,7 +54,7 @@ static void run_add(media_t *media, fanout_t *fanout, int64_t seq, double now)
     run->fanout = fanout;
     run->now = now;
     run->seqs[run->count++] = seq;
-    if (run->count == RUN)
+    if (run->count == RUN || fanout->join_samples)
         run_end(media);
 }
 
@@ -150,6 +150,7 @@ int stream_receive(media_t *media, const stream_t *stream, packet_t *packet, dou
         return 1;
     if (!packet->payload_size) {
         run_end(media);
+        media_release(media, fanout, now);
         fanout_skip(fanout, fanout->highest);
     } else {
         run_add(media, fanout, fanout->highest, now);

@@ -8,7 +8,7 @@ from collections import deque
 from dataclasses import replace
 
 from signaling.sfu import red
-from signaling.sfu.fanout import HEAD
+from signaling.sfu.fanout import HEAD, follows
 from signaling.sfu.loudest import SPEECH, Loudest, Voice
 from signaling.sfu.send_history import OVERHEAD
 from signaling.sfu.tracks import Layer, UpTrack
@@ -128,13 +128,8 @@ class CompactStream:
             self._flush(now)
 
     def _continues(self, packet: Packet) -> bool:
-        last, payload = self._frames[-1], packet.payload
-        return (
-            opus.joinable(payload)
-            and payload[0] == last.payload[0]
-            and packet.timestamp == last.timestamp + opus.frame_samples(payload) & 0xFFFFFFFF
-            and len(payload) + sum(len(frame.payload) for frame in self._frames) <= MAX_JOINED
-        )
+        size = sum(len(frame.payload) for frame in (*self._frames, packet))
+        return follows(self._frames[-1], packet) and size <= MAX_JOINED
 
     def _flush(self, now: float) -> None:
         frames, self._frames = self._frames, []

@@ -390,6 +390,7 @@ class Downlink:
                 continue
             heard = track_sid in self._spoke or down.source.screen
             if down.source.kind == "audio":
+                down.accept_joined(not (self.unlimited or down.send_red))
                 down.send_audio(self._compact, not entry.preference.disabled)
                 if down.compact is not None:
                     down.compact.voice.preferred = entry.preference.priority > 0

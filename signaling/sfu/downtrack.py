@@ -173,6 +173,12 @@ class DownTrack:
         # The old form would deliver the frames of the first compact packet a second time.
         self.set_target(self.audio_layer if wanted else None, at_once=compact)
 
+    def accept_joined(self, joins: bool) -> None:
+        """Sets whether plain Opus comes in longer packets while the engine sheds load."""
+        if joins != self._state.joins:
+            self.source.layers[0].release()
+            self._state.joins = int(joins)
+
     def set_target(self, layer: Layer | None, at_once: bool = False) -> None:
         """Switches to `layer` at its next keyframe; None stops forwarding immediately.
 
@@ -366,6 +372,8 @@ class DownTrack:
         useful = min(STALE, MAX_AUDIO_AGE + round(self.round_trip / SOUND_INTERVAL))
         if self.compact is not None:
             useful = MAX_COMPACT_AGE
+        elif self._state.joins and (samples := self.source.layers[0].fanout.state.join_samples):
+            useful = round(useful * SOUND_INTERVAL * self.source.clock_rate / samples)
         for seq in seqs:
             if sound and newest - seq & 0xFFFF > useful:
                 continue

@@ -7,14 +7,14 @@ once, however many subscribers there are; for each subscriber only its numbers a
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from signaling.sfu import packet_errors
 from signaling.sfu.codecs import Vp8Descriptor, Vp8Numbers
 from signaling.sfu.send_history import SendHistory
 from signaling.sfu.temporal import Temporal
-from signaling.wire import rtp
+from signaling.wire import opus, rtp
 from signaling.wire.rtp import HEADER, Packet
 
 KEEP = 4.0  # seconds a packet can be asked for again: a few round trips of the slowest links
@@ -26,7 +26,17 @@ HEAD = 20  # bytes counted for the RTP header and its extensions in congestion c
 MAX_PASSED = 8  # header extensions copied per packet
 PADDING = 224  # bytes of padding in one packet, a multiple of four below 256
 KEPT_REPORTS = 4  # sender reports to which a receiver report may refer
+MAX_JOINED = 1000  # bytes of Opus frames in a packet
 KEYFRAMES, EVERYTHING = 1, 2  # values of `intercept`
+
+
+def follows(last: Packet, packet: Packet) -> bool:
+    """Whether `packet` is the Opus frame right after `last`, and can share a packet with it."""
+    return (
+        opus.joinable(packet.payload)
+        and packet.payload[0] == last.payload[0]
+        and packet.timestamp == last.timestamp + opus.frame_samples(packet.payload) & 0xFFFFFFFF
+    )
 
 
 class CachedPacket(NamedTuple):
@@ -48,6 +58,7 @@ class Sent(NamedTuple):
     send_time: int
     number: int
     descriptor: bytes
+    frames: int = 1  # incoming packets, from `seq` on
 
 
 class HeaderFields(NamedTuple):
@@ -73,7 +84,7 @@ class Segment(NamedTuple):
         """Returns the cached incoming packet from which a sent one was made, if still there."""
         if self.id != sent.segment or self.generation != self.fanout.generation:
             return None
-        return self.fanout.kept(sent.seq)
+        return self.fanout.joined(sent.seq, sent.frames)
 
 
 @dataclass(slots=True)
@@ -96,9 +107,14 @@ class PythonFanout:
     `intercept` says which packets native code leaves to Python: the first of KEYFRAMES while
     somebody waits for one, or EVERYTHING. `paced` is the number of subscribers that `forward` does
     not serve. `size` packets are kept, a power of two.
+
+    With `join_samples`, up to so many samples of Opus are `held` for the outlets that join. Call
+    `release` before that setting or the outlets change, and before `skip` and `restart`.
     """
 
     __slots__ = (
+        "_held_seq",
+        "_held_size",
         "_mask",
         "_oldest",
         "_outlets",
@@ -111,10 +127,13 @@ class PythonFanout:
         "clock_rtp",
         "first",
         "generation",
+        "held",
         "highest",
         "intercept",
         "jitter",
+        "join_samples",
         "last_packet",
+        "level_id",
         "muted",
         "octets",
         "paced",
@@ -135,6 +154,7 @@ class PythonFanout:
         self.last_packet = self.window = self.clock_at = -1.0
         self.bitrate = self.jitter = self.transit = 0.0
         self.generation = self._oldest = 0
+        self.join_samples = self.level_id = self.held = self._held_seq = self._held_size = 0
         self._mask = size - 1
         self._ring: list[CachedPacket | None] = [None] * size
         self._outlets: list[PythonOutlet] = []
@@ -156,13 +176,62 @@ class PythonFanout:
         self._oldest = 0
 
     def forward(self, packet: Packet, seq: int, vp8: Vp8Descriptor | None, now: float) -> None:
-        if self._outlets or self.paced:
-            self._keep(CachedPacket(seq, now, packet, vp8))
+        if not (self._outlets or self.paced):
+            return
+        if self.held and not self._continues(packet, seq):
+            self.release(now)
+        self._keep(CachedPacket(seq, now, packet, vp8))
+        # The numbers after a late packet are in use, so it is sent alone.
+        held = self.join_samples and seq == self.highest and opus.joinable(packet.payload)
         for outlet in self._outlets:
             try:
-                outlet.forward(packet, seq, vp8, now)
+                if not (held and outlet.joins):
+                    outlet.forward(packet, seq, vp8, now)
             except Exception as error:
                 packet_errors.report(error)
+        if held:
+            self._hold(packet.payload, seq, now)
+
+    def _continues(self, packet: Packet, seq: int) -> bool:
+        last = self.kept(seq - 1)
+        return (
+            last is not None
+            and seq == self._held_seq + self.held
+            and follows(last.packet, packet)
+            and self._held_size + len(packet.payload) <= MAX_JOINED
+        )
+
+    def _hold(self, frame: bytes, seq: int, now: float) -> None:
+        if not self.held:
+            self._held_seq, self._held_size = seq, 0
+        self.held += 1
+        self._held_size += len(frame)
+        if (self.held + 1) * opus.frame_samples(frame) > self.join_samples:
+            self.release(now)
+
+    def release(self, now: float) -> None:
+        """Sends the held frames as one packet."""
+        frames, self.held = self.held, 0
+        if frames and (cached := self.joined(self._held_seq, frames)) is not None:
+            for outlet in self._outlets:
+                try:
+                    if outlet.joins:
+                        outlet.forward_joined(cached.packet, cached.seq, frames, now)
+                except Exception as error:
+                    packet_errors.report(error)
+
+    def joined(self, seq: int, frames: int) -> CachedPacket | None:
+        """Returns so many cached packets from `seq` on as one, if all are still there."""
+        parts = [part for n in range(frames) if (part := self.kept(seq + n)) is not None]
+        if len(parts) < frames:
+            return None
+        payload = opus.join([part.packet.payload for part in parts])
+        first = parts[0]
+        extensions = dict(first.packet.extensions)
+        if extensions.get(self.level_id):  # mixers leave out quiet packets: state the loudest level
+            levels = filter(None, (part.packet.extensions.get(self.level_id) for part in parts))
+            extensions[self.level_id] = min(levels, key=lambda level: level[0] & 0x7F)
+        return first._replace(packet=replace(first.packet, extensions=extensions, payload=payload))
 
     def _keep(self, cached: CachedPacket) -> None:
         seq, mask = cached.seq, self._mask
@@ -211,6 +280,7 @@ class PythonOutlet:
         "_ssrc",
         "_transport_cc",
         "_vp8",
+        "joins",
         "last_sent",
         "last_seq",
         "last_time",
@@ -236,7 +306,7 @@ class PythonOutlet:
         self._passed: list[tuple[int, int]] = []
         self.last_seq = self._highest = -1
         self._offsets: list[tuple[int, int]] = []
-        self.time_offset = self.last_time = self.mid_frame = 0
+        self.time_offset = self.last_time = self.mid_frame = self.joins = 0
         self.last_sent = 0.0
         self.packets = self.octets = 0
         self.temporal = Temporal()
@@ -291,7 +361,15 @@ class PythonOutlet:
         self._ring = [None] * len(self._ring)
         self.mid_frame = 0
 
-    def forward(self, packet: Packet, seq: int, vp8: Vp8Descriptor | None, now: float) -> None:
+    def forward_joined(self, packet: Packet, seq: int, frames: int, now: float) -> None:
+        """Sends joined frames under the first one's number, and skips the others'."""
+        self.forward(packet, seq, None, now, frames)
+        self._highest += frames - 1
+        self._shift(1 - frames)
+
+    def forward(
+        self, packet: Packet, seq: int, vp8: Vp8Descriptor | None, now: float, frames: int = 1
+    ) -> None:
         size = len(packet.payload) - (vp8.size if vp8 is not None else 0)
         if vp8 is not None and not self.temporal.passes(vp8, size, now):
             self._vp8.drop(vp8)
@@ -310,7 +388,7 @@ class PythonOutlet:
             self.mid_frame = int(not packet.marker)
         send_time, number = self._stamp(len(packet.payload), now)
         descriptor = self._vp8.rewrite(packet.payload, vp8) if vp8 is not None else b""
-        sent = Sent(wire, seq, self._segment, send_time, number, descriptor)
+        sent = Sent(wire, seq, self._segment, send_time, number, descriptor, frames)
         self._ring[wire & len(self._ring) - 1] = sent
         self.packets += 1
         self.octets += size

@@ -62,6 +62,11 @@ class NativeFanout:
     def skip(self, seq: int) -> None:
         self._lib.fanout_skip(self.state, seq)
 
+    def release(self, now: float) -> None:
+        if self.state.held:
+            self._lib.media_release(self._media.handle, self.state, now)
+            self._media.settle()
+
     def take_levels(self) -> list[int]:
         """Returns the audio levels that the C code has collected since the last call."""
         state = self.state

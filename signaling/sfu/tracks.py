@@ -14,7 +14,7 @@ from signaling.sfu.nack import NackTracker
 from signaling.sfu.pacing import Pacer
 from signaling.sfu.red import RedStream
 from signaling.wire import rtcp
-from signaling.wire.rtp import Packet, unwrap
+from signaling.wire.rtp import AUDIO_LEVEL, Packet, unwrap
 
 SILENT = 0.8  # seconds without a packet after which a layer counts as stopped
 # Smoothing of a layer's bitrate: seconds between samples, and the weight of a rising and a falling
@@ -22,6 +22,7 @@ SILENT = 0.8  # seconds without a packet after which a layer counts as stopped
 RATE_INTERVAL, RISE, FALL = 0.09, 0.3, 0.02
 KEYFRAME_INTERVAL = 0.5  # seconds between keyframe requests for one layer
 STALE = 30  # packets of audio, 0.6 s, behind the newest: repeating them would only add delay
+PATIENCE = 0.06  # seconds that held audio frames wait for the next one
 RING = {"video": 512, "audio": 128}  # packets kept for retransmission: over a second of each
 
 
@@ -137,10 +138,26 @@ class Layer:
     def reroute(self, sink: Sink) -> None:
         """Switches a subscriber between direct forwarding and its rate-limiting pacer."""
         if sink in self._sinks:
-            self.fanout.remove(sink.outlet)
+            self._remove(sink)
             if sink.pacer is None:
                 self.fanout.add(sink.outlet)
             self._count_paced()
+
+    def _remove(self, sink: Sink) -> None:
+        self.release()
+        self.fanout.remove(sink.outlet)
+
+    def release(self) -> None:
+        """Sends the audio frames that wait to be joined with later ones."""
+        self.fanout.release(self._state.last_packet)
+
+    def join_frames(self, samples: int, now: float) -> None:
+        """Sets the length of joined Opus packets, 0 for none. Call often: if the stream has
+        stopped, this sends its last frames."""
+        state = self._state
+        if samples != state.join_samples or now - state.last_packet > PATIENCE:
+            self.fanout.release(now)
+            state.join_samples = samples
 
     def _count_paced(self) -> None:
         self._paced = [sink for sink in self._sinks if sink.pacer is not None]
@@ -157,6 +174,7 @@ class Layer:
         self.ssrc = self._state.ssrc = ssrc
         if fresh:
             return
+        self.release()
         self._state.started = 0
         self._state.packets = 0
         self.fanout.restart()
@@ -168,12 +186,13 @@ class Layer:
     def interrupt(self) -> None:
         """Makes subscribers wait for the next keyframe, unless they are switching layers."""
         for sink in self._sinks:
-            self.fanout.remove(sink.outlet)
+            self._remove(sink)
         self._waiting += [sink for sink in self._sinks if sink.leave()]
         self._sinks = []
         self._count_paced()
 
     def mute(self, muted: bool) -> None:
+        self.release()
         self._state.muted = int(muted)
 
     def receive(self, packet: Packet, now: float) -> None:
@@ -181,6 +200,8 @@ class Layer:
         state = self._state
         if not state.started:
             state.started = 1
+            # Fixed while packets are cached, so that they are resent byte for byte.
+            state.level_id = self.track.extension_ids.get(AUDIO_LEVEL, 0) & 0xFF
             state.highest = state.first = (1 << 16) + packet.seq
             state.timestamp = packet.timestamp
             seq = state.first
@@ -199,6 +220,7 @@ class Layer:
         if track.muted:
             return
         if not payload:
+            self.fanout.release(now)
             self.fanout.skip(seq)
             for sink in self._paced:
                 sink.skip(seq)
@@ -317,14 +339,14 @@ class Layer:
                 sinks.remove(sink)
                 self._update_intercept()
         if sink in self._sinks:
-            self.fanout.remove(sink.outlet)
+            self._remove(sink)
             self._sinks = [other for other in self._sinks if other is not sink]
             self._count_paced()
 
     def close(self) -> None:
         """Detaches all subscribers; native code leaves further packets to Python."""
         for sink in self._sinks:
-            self.fanout.remove(sink.outlet)
+            self._remove(sink)
         self._sinks, self._waiting, self._standby_sinks = [], [], []
         self._count_paced()
         self._state.started = 0

@@ -56,6 +56,7 @@ class Uplink:
         self._next_feedback = self._next_report = 0.0
         self.idle_until = 0.0  # before which `tick` has nothing to do
         self.crowded = False  # the process has many connections
+        self.join_samples = 0  # of Opus that subscribers get in one packet; 0 as it was sent
         self.overrun = False  # our socket buffer overflows: NACKs would only cause more loss
 
     def configure(self, sources: Iterable[Source], extensions: dict[str, int]) -> None:
@@ -253,6 +254,9 @@ class Uplink:
         self._next_feedback = next_aligned(now, interval)
         for body in self._collect(now):
             self._send(rtcp.transport_feedback(self._ssrc, self._last_ssrc, body))
+        for source in self._sources.values():
+            if source.track.codec == "opus":
+                source.track.layers[0].join_frames(self.join_samples, now)
 
     def _report(self, now: float) -> None:
         blocks = []
