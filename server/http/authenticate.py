@@ -79,7 +79,7 @@ def _accounts(
     rows = permissions.sign_ins_by_token(conn, [hashed for hashed, _ in lookups], now)
     accounts = {row.account_id for row in rows.values()}
     homes = permissions.memberships_by_account(conn, accounts)
-    roles = permissions.roles_by_account(conn, accounts)
+    roles = permissions.roles_by_account(conn, accounts, homes)
     by_token = {
         hashed: (_principal(row, homes[row.account_id], roles[row.account_id]), row.last_seen_at)
         for hashed, row in rows.items()

@@ -401,7 +401,7 @@ async def _session_access(
     principal = await signed_in(core, path, principal, now)
     assert principal.account_id is not None
     relation = await core.database.read_batched(
-        permissions.session_relations, (path["session_id"], principal.account_id)
+        permissions.session_relations, (path["session_id"], principal.account_id, principal.roles)
     )
     if relation is None:
         raise NotFound

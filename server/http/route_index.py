@@ -1,6 +1,5 @@
 """Finds a request's route without trying the patterns of all routes in turn."""
 
-from collections import defaultdict
 from collections.abc import Iterable
 
 from starlette.routing import BaseRoute, Match, Route, WebSocketRoute
@@ -8,25 +7,27 @@ from starlette.types import Receive, Scope, Send
 
 
 class RouteIndex(BaseRoute):
-    """A router that tries only routes whose last path segment can match the request's.
+    """A router that tries only routes whose depth and last segment can match the request's path.
 
     Like a list of routes, it picks the first full match, or else the first partial one.
     """
 
     def __init__(self, routes: Iterable[Route | WebSocketRoute]) -> None:
-        self._with_parameter: list[BaseRoute] = []
-        self._by_ending = defaultdict[str, list[BaseRoute]](self._with_parameter.copy)
+        # By depth, then by last segment; None stands for a parameter.
+        self._routes: dict[int, dict[str | None, list[BaseRoute]]] = {}
         for route in routes:
+            by_ending = self._routes.setdefault(route.path.count("/"), {None: []})
             ending = route.path.rpartition("/")[2]
             if "{" in ending:
-                for candidates in (self._with_parameter, *self._by_ending.values()):
+                for candidates in by_ending.values():
                     candidates.append(route)
             else:
-                self._by_ending[ending].append(route)
+                by_ending.setdefault(ending, by_ending[None].copy()).append(route)
 
     def matches(self, scope: Scope) -> tuple[Match, Scope]:
         best: tuple[Match, Scope] = Match.NONE, {}
-        for route in self._by_ending.get(scope["path"].rpartition("/")[2], self._with_parameter):
+        by_ending = self._routes.get(scope["path"].count("/"), {None: []})
+        for route in by_ending.get(scope["path"].rpartition("/")[2], by_ending[None]):
             match, child_scope = route.matches(scope)
             if match is Match.FULL:
                 return match, {**child_scope, "route": route}

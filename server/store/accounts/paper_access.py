@@ -110,7 +110,8 @@ def _permitted(
     conn: Connection, account_id: str, papers: list[ReadablePaper]
 ) -> list[ReadablePaper]:
     ids = list({paper.session_id for paper in papers})
-    relations = permissions.session_relations(conn, [(id_, account_id) for id_ in ids])
+    roles = permissions.roles_held(conn, account_id)
+    relations = permissions.session_relations(conn, [(id_, account_id, roles) for id_ in ids])
     allowed = {id_ for id_, to in zip(ids, relations, strict=True) if to and to.may_read}
     return [paper for paper in papers if paper.session_id in allowed]
 

@@ -17,6 +17,7 @@ from server.store.tables.people import cell, member, role
 
 LEADERS = ("secretary", "deputy")
 Roles = frozenset[tuple[str, str | None]]  # (role, cell or None)
+Memberships = dict[str, list[tuple[str, str]]]  # by account: (member, cell)
 # The events that exclude a person from a session or let them back in; the latest counts.
 REMOVED, READMITTED, STANDING = "removed", "readmitted", "standing-noted"
 
@@ -107,12 +108,18 @@ def sign_ins_by_token(
     return {row.token_hash: row for row in rows}
 
 
-def roles_by_account(conn: Connection, account_ids: Collection[str]) -> dict[str, Roles]:
-    """Returns each account's current roles, except offices in cells that it has left."""
+def roles_by_account(
+    conn: Connection, account_ids: Collection[str], homes: Memberships | None = None
+) -> dict[str, Roles]:
+    """Returns each account's current roles, except offices in cells that it has left.
+
+    `homes` are the accounts' memberships, if this transaction has read them already.
+    """
     roles = dict.fromkeys(account_ids, Roles())
     rows = fetch_grouped(conn, _ROLES, account_ids)
-    for account_id, homes in memberships_by_account(conn, rows).items():
-        cells = {cell_id for _, cell_id in homes}
+    homes = homes or memberships_by_account(conn, rows)
+    for account_id in rows:
+        cells = {cell_id for _, cell_id in homes[account_id]}
         roles[account_id] = frozenset(
             (name, of) for name, of in rows[account_id] if name not in LEADERS or of in cells
         )
@@ -123,9 +130,7 @@ def roles_held(conn: Connection, account_id: str) -> Roles:
     return roles_by_account(conn, [account_id])[account_id]
 
 
-def memberships_by_account(
-    conn: Connection, account_ids: Collection[str]
-) -> dict[str, list[tuple[str, str]]]:
+def memberships_by_account(conn: Connection, account_ids: Collection[str]) -> Memberships:
     """Returns each account's current (member id, cell id) pairs, the home cell first."""
     rows = fetch_grouped(conn, _MEMBERSHIPS, account_ids)
     return {
@@ -155,20 +160,19 @@ def cell_of_member(conn: Connection, member_id: str) -> str | None:
 
 
 def session_relations(
-    conn: Connection, pairs: Sequence[tuple[str, str]]
+    conn: Connection, lookups: Sequence[tuple[str, str, Roles]]
 ) -> list[SessionRelation | None]:
-    """Returns the relation for each (session, account) pair, or None for an unknown session."""
-    sessions = fetch_grouped(conn, _SESSIONS, (session_id for session_id, _ in pairs))
-    accounts = {account_id for _, account_id in pairs}
+    """Returns the relation for each (session, account, its roles); None for an unknown session."""
+    sessions = fetch_grouped(conn, _SESSIONS, (session_id for session_id, _, _ in lookups))
+    accounts = {account_id for _, account_id, _ in lookups}
     summoned = fetch_grouped(conn, _SUMMONED, accounts, sessions=list(sessions))
     exclusions = fetch_grouped(conn, _EXCLUSION_EVENTS, sessions)
-    roles = roles_by_account(conn, accounts)
 
-    def relation(session_id: str, account_id: str) -> SessionRelation | None:
+    def relation(session_id: str, account_id: str, roles: Roles) -> SessionRelation | None:
         if session_id not in sessions:
             return None
         [(cell_id, stage)] = sessions[session_id]
-        leads = any((name, cell_id) in roles[account_id] for name in LEADERS)
+        leads = any((name, cell_id) in roles for name in LEADERS)
         for summoned_to, member_id, person in summoned[account_id]:
             if summoned_to == session_id:
                 exclusion = _exclusion(exclusions[session_id], person)
@@ -176,11 +180,11 @@ def session_relations(
         own_id = member_in(conn, account_id, cell_id) if leads else None
         return SessionRelation(cell_id, stage, own_id, leads, "")
 
-    return [relation(*pair) for pair in pairs]
+    return [relation(*lookup) for lookup in lookups]
 
 
 def session_relation(conn: Connection, session_id: str, account_id: str) -> SessionRelation | None:
-    return session_relations(conn, [(session_id, account_id)])[0]
+    return session_relations(conn, [(session_id, account_id, roles_held(conn, account_id))])[0]
 
 
 def is_on_board(conn: Connection, session_id: str, box: str, account_id: str) -> bool | None:

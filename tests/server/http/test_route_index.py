@@ -11,6 +11,7 @@ from server.routes import ROUTES
 
 def test_route_index_matches_linear_route_search() -> None:
     routes = [Route(route.path, Response(), methods=[route.method]) for route in ROUTES]
+    assert not any(":path}" in route.path for route in ROUTES), "the index needs a fixed depth"
     index = RouteIndex(routes)
     for path in {"/api/nowhere", *(re.sub(r"\{\w+\}", "live", route.path) for route in ROUTES)}:
         for method in ("GET", "POST"):
