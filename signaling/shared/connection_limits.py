@@ -14,10 +14,11 @@ from collections import defaultdict
 from functools import lru_cache
 from typing import Any, ClassVar
 
+import h11
+from uvicorn.protocols.http.h11_impl import H11Protocol, RequestResponseCycle
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 
-from signaling.shared.http_protocol import HttpProtocol
-
+MAX_HEAD = 16 << 10  # bytes of unfinished headers, or of requests behind the one being answered
 HEADER_TIMEOUT = 30.0  # seconds from connecting, or from a first byte, to the last of the headers
 MAX_PER_ADDRESS = 600  # WebSockets not counted: a hundred browsers that open a page at once
 
@@ -34,7 +35,19 @@ def network(host: str) -> str:
     return str(address.ipv4_mapped or ipaddress.ip_network((address, 64), strict=False))
 
 
-class LimitedConnection(HttpProtocol):
+class _StrictParser(h11.Connection):
+    """Refuses the requests whose end a proxy might see elsewhere (RFC 9112 §6.3)."""
+
+    def next_event(self) -> h11.Event | type[h11.NEED_DATA] | type[h11.PAUSED]:
+        event = super().next_event()
+        if isinstance(event, h11.Request):
+            names = {name.lower() for name, _ in event.headers.raw_items()}
+            if event.method == b"CONNECT" or names >= {b"content-length", b"transfer-encoding"}:
+                raise h11.RemoteProtocolError("a tunnel, or two lengths")
+        return event
+
+
+class LimitedConnection(H11Protocol):
     """An HTTP connection with a header timeout and per-address limit, until it is a WebSocket."""
 
     header_timeout = HEADER_TIMEOUT
@@ -48,6 +61,7 @@ class LimitedConnection(HttpProtocol):
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
+        self.conn = _StrictParser(h11.SERVER, MAX_HEAD)
         self._address = network(self.client[0] if self.client else "")
         held = self._held[self._address]
         held[self] = None
@@ -57,18 +71,31 @@ class LimitedConnection(HttpProtocol):
         self._watch()
 
     def data_received(self, data: bytes) -> None:
-        if self.reading_body:
+        if self.conn.their_state is h11.SEND_BODY:
             self._unwatch()  # the rest of a refused request's body may arrive as slowly as it likes
         super().data_received(data)
+        if not self.waiting and len(self.conn.trailing_data[0]) > MAX_HEAD:
+            self.end()  # uvicorn would read pipelined requests faster than it answers them
         self._watch()
+
+    def send_400_response(self, msg: str) -> None:
+        with contextlib.suppress(h11.LocalProtocolError):  # after HEAD, or a response has begun
+            super().send_400_response(msg)
+        self.transport.close()
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._leave()
         super().connection_lost(exc)
 
-    def handle_websocket_upgrade(self) -> None:
+    def handle_websocket_upgrade(self, event: h11.Request) -> None:
         self._leave()
-        super().handle_websocket_upgrade()
+        super().handle_websocket_upgrade(event)
+
+    @property
+    def waiting(self) -> bool:
+        """Whether the connection is idle: no response is in progress."""
+        cycle: RequestResponseCycle | None = self.cycle
+        return cycle is None or cycle.response_complete
 
     def end(self) -> None:
         self._leave()

@@ -12,7 +12,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import h11
 
-MAX_HEAD = 16 << 10  # bytes, as in signaling.shared.http_protocol
+MAX_HEAD = 16 << 10  # bytes, as in signaling.shared.connection_limits
 MAX_BODY = 1 << 20
 CHUNK = 16 << 10
 REQUEST_SECONDS = 10.0  # for a head, and again for a body

@@ -1,6 +1,7 @@
-"""The application sees the same requests through our protocol as through uvicorn's on h11."""
+"""Our limits refuse malformed and unbounded requests, and change no others."""
 
 import asyncio
+import re
 from contextlib import asynccontextmanager, suppress
 
 import pytest
@@ -10,8 +11,7 @@ from starlette.responses import Response
 from uvicorn.protocols.http.h11_impl import H11Protocol
 from uvicorn.server import ServerState
 
-from signaling.shared.connection_limits import LimitedConnection
-from signaling.shared.http_protocol import MAX_HEAD, MAX_PIPELINED
+from signaling.shared.connection_limits import MAX_HEAD, LimitedConnection
 
 GET = b"GET /a%20b?c HTTP/1.1\r\nHost: here\r\n"
 POST = b"POST / HTTP/1.1\r\nHost: here\r\n"
@@ -38,8 +38,7 @@ REFUSED = {
     "two lengths": POST + b"Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n",
     "compressed transfer": CHUNKED.replace(b"chunked", b"gzip, chunked"),
     "tunnel": b"CONNECT here:443 HTTP/1.1\r\nHost: here\r\n\r\n",
-    "long pipeline": (GET + b"\r\n") * (MAX_PIPELINED + 2),
-    "pipelined socket": GET + b"\r\n" + GET + OFFER.replace(b"h2c", b"websocket") + b"\r\n",
+    "bad chunk after HEAD": CHUNKED.replace(b"POST", b"HEAD").replace(b"\n2", b"\nx"),
 }
 
 
@@ -85,7 +84,7 @@ async def test_requests_are_read_as_h11_reads_them(data: bytes, size: int) -> No
 
 
 @pytest.mark.parametrize("data", REFUSED.values(), ids=REFUSED)
-async def test_malformed_and_unbounded_requests_are_refused(data: bytes) -> None:
+async def test_malformed_and_unbounded_requests_are_refused(data: bytes, caplog) -> None:
     async def long_poll(_scope, receive, _send):
         while (await receive())["type"] != "http.disconnect":
             pass
@@ -94,3 +93,24 @@ async def test_malformed_and_unbounded_requests_are_refused(data: bytes) -> None
         await send_in_pieces(writer, data, 1000)
         with suppress(ConnectionError):  # the server closed while the rest was being sent
             assert (await reader.read()).startswith(b"HTTP/1.1 400")
+    assert "Traceback" not in caplog.text
+
+
+async def test_long_pipeline_ends_the_connection() -> None:
+    async with connected(LimitedConnection, Response()) as (reader, writer):
+        writer.write((GET + b"\r\n") * 1000 + LAST)
+        with suppress(ConnectionError):
+            assert (await reader.read()).count(b"200 OK") < 1000
+
+
+async def test_pipelined_socket_begins_after_the_response_before_it() -> None:
+    async def app(scope, receive, send):
+        if scope["type"] == "http":
+            await Response()(scope, receive, send)
+        else:
+            await send({"type": "websocket.close"})
+
+    key = b"Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"
+    async with connected(LimitedConnection, app) as (reader, writer):
+        writer.write(GET + b"\r\n" + GET + OFFER.replace(b"h2c", b"websocket") + key)
+        assert re.findall(rb"HTTP/1.1 (\d+)", await reader.read()) == [b"200", b"403"]
