@@ -4,6 +4,8 @@ import re
 import subprocess
 from pathlib import Path
 
+import pytest
+
 from tests.bench.document import TABLES, generated_files
 from tests.bench.plot import plot
 from tests.bench.results import RESULTS, commit_of, percentile
@@ -24,6 +26,7 @@ def test_baseline_is_left_out_and_peers_stay() -> None:
     assert without_baseline(results) == {"runs": shown, "versions": {"current": [1]}}
 
 
+@pytest.mark.needs("git")
 def test_commit_is_marked_dirty_by_code_but_not_by_results(tmp_path: Path) -> None:
     git = ["git", "-C", str(tmp_path), "-c", "user.name=A", "-c", "user.email=a@example.org"]
     subprocess.run([*git, "init", "-q"], check=True)
