@@ -236,7 +236,7 @@ class _Series:
         Returns {backup: folder}. The folder's disk is lost or not mounted, so that backup may hold
         the only copies.
         """
-        stored = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.names)}
+        stored = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.hashes)}
         there, lost = self._written, {}
         for path in earlier:  # one at a time: years of segments make long lists
             try:

@@ -15,10 +15,6 @@ def known(conn: Connection, names: Collection[str]) -> set[str]:
     return set(conn.execute(select(_f.name).where(_f.name.in_(names))).scalars())
 
 
-def names(conn: Connection) -> set[str]:
-    return set(conn.execute(select(_f.name)).scalars())
-
-
 def hashes(conn: Connection) -> dict[str, str]:
     return {row.name: row.sha256 for row in conn.execute(select(_f.name, _f.sha256))}
 

@@ -651,6 +651,25 @@ def test_backup_with_last_copy_of_a_file_stays_until_repair(config: Config, patt
     assert "đang giữ 1 bản" in back_up(config, NIGHT + 2 * hour)
 
 
+def test_backup_that_could_not_be_compared_is_kept(config: Config, monkeypatch):
+    back_up(config, NIGHT)
+    [first] = config.upkeep.backup_dir.glob("*.tar")
+    compare = scheduled._Series._last_copies
+
+    def compare_while_it_is_away(series, old):
+        away = first.replace(first.with_suffix(".away"))
+        kept = compare(series, old)
+        away.replace(first)
+        return kept
+
+    with monkeypatch.context() as patch:
+        patch.setattr(scheduled._Series, "_last_copies", compare_while_it_is_away)
+        back_up(config, NIGHT + DAY / 24)
+    assert first.exists()
+    back_up(config, NIGHT + DAY / 12)
+    assert not first.exists()
+
+
 def test_backup_folder_that_lost_all_backups_raises_alarm(config: Config):
     back_up(config, NIGHT)
     shutil.rmtree(config.upkeep.backup_dir)

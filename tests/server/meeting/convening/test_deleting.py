@@ -28,7 +28,7 @@ async def test_deleting_draft_session_removes_its_files_but_convened_one_is_refu
     desk, services = cell.desk, cell.desk.services
 
     async def files() -> tuple[set[str], set[str]]:
-        listed = await services.database.read(stored_files.names)
+        listed = set(await services.database.read(stored_files.hashes))
         return set(await services.blobs.list_folder("document")), listed
 
     await cell.authorise()
