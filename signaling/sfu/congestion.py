@@ -43,6 +43,18 @@ JUMP = 0.5  # seconds in which a queue that came at once must grow, else it is a
 # Seconds before and after local lag in which delay is not held against the link.
 LOCAL_DELAY_WINDOW = 2.0
 MAX_USELESS_CUTS = 3  # cuts without effect after which the delay counts as a longer route
+PAUSE = 3.0  # seconds after a cut in which it may turn out that the receiver had only paused
+CATCH_UP = 1.5  # times the rate before a cut, at which a backlog must arrive to undo the cut
+BURST = 0.1  # seconds over which that rate is measured at least: radios deliver in bursts
+
+
+@dataclass(frozen=True, slots=True)
+class _Cut:
+    """The limit and the sending rate before a queue lowered them, kept to undo that."""
+
+    before: float | None
+    rate: float
+    until: float
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +79,7 @@ class BandwidthEstimator:
         self._sent_since = 0
         self._sent_at = 0.0
         self._trial: _Trial | None = None
+        self._cut: _Cut | None = None
         self._draining: float | None = None  # the queue at the last check, while it drains
         self._drains_since = 0.0
         self._full_since: float | None = None
@@ -132,6 +145,7 @@ class BandwidthEstimator:
         if not summary.known:
             return
         self._heard, self._sent_since = now, 0
+        self._undo_cut_after_pause(summary, now)
         outage = self._ends_outage(summary)
         self._stats.add(summary, now)
         if outage:
@@ -145,6 +159,20 @@ class BandwidthEstimator:
             self._judge_probe(now)
         if now >= self._quiet_until and self.probe is None:
             self._check_queue(now)
+
+    def _undo_cut_after_pause(self, summary: FeedbackSummary, now: float) -> None:
+        """Restores the limit if the backlog arrives faster than we sent before the cut.
+
+        A receiver that is short of CPU time looks like a slow link until it catches up.
+        """
+        cut = self._cut
+        if cut is None or now > cut.until or summary.last is None or self.latest is None:
+            return
+        if summary.octets * 8 / max(BURST, summary.last - self.latest) > CATCH_UP * cut.rate:
+            self.limit = cut.before
+            self._drained(now)
+            self._emptying, self._queue = False, 0.0
+            self._quiet_until = now
 
     def _ends_outage(self, summary: FeedbackSummary) -> bool:
         """Returns whether this feedback follows a total outage, as opposed to congestion."""
@@ -187,7 +215,7 @@ class BandwidthEstimator:
         self._local_delay_until, self._sent_since = now + LOCAL_DELAY_WINDOW, 0
         self._quiet_until = max(self._quiet_until, now + LOCAL_DELAY_WINDOW)
         if self.limit is not None and now - self._lowered_at < LOCAL_DELAY_WINDOW:
-            self.limit = self._trial = self._draining = None
+            self.limit = self._trial = self._draining = self._cut = None
             self._emptying = False
 
     def assume(self, limit: float, now: float) -> None:
@@ -197,7 +225,7 @@ class BandwidthEstimator:
 
     def _drained(self, now: float) -> None:
         if self._draining is not None:
-            self._draining = None
+            self._draining = self._cut = None
             self._stable_since = now
             self._stats.forget_loss()  # that loss came from the overflowing queue
 
@@ -223,10 +251,13 @@ class BandwidthEstimator:
             self._useless_cuts += 1
             if self._useless_cuts >= MAX_USELESS_CUTS:
                 self._useless_cuts, self._draining, self._emptying = 0, None, False
+                self._cut = None
                 self._stats.rebase()
                 return
         else:
             self._useless_cuts = 0
+        if self._cut is None:
+            self._cut = _Cut(self.limit, max(delivered, self._stats.offered()), now + PAUSE)
         self._trial = None
         self._draining = queue
         self._drains_since = now
@@ -261,7 +292,7 @@ class BandwidthEstimator:
             return
         if loss <= self.usual_loss * 1.5 + HEAVY_LOSS:
             self.usual_loss += (loss - self.usual_loss) * LOSS_WEIGHT
-        else:
+        elif self._stats.lasting_loss() > self.usual_loss + HEAVY_LOSS / 2:
             delivered = self._stats.delivered()
             if delivered is not None:
                 before = self.limit

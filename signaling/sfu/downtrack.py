@@ -11,7 +11,12 @@ from signaling.sfu.compact_audio import CompactAudio, CompactStream
 from signaling.sfu.fanout import HEAD, PADDING, Reports
 from signaling.sfu.pacing import Pacer
 from signaling.sfu.playout import PlayoutDelay
-from signaling.sfu.retransmission import DUPLICATE_AFTER, KEYFRAME_AFTER, RetransmissionLimiter
+from signaling.sfu.retransmission import (
+    DUPLICATE_AFTER,
+    KEYFRAME_AFTER,
+    MAX_RESENDS,
+    RetransmissionLimiter,
+)
 from signaling.sfu.send_history import OVERHEAD, SendHistory
 from signaling.sfu.tracks import RING, STALE, Layer, SenderClock, UpTrack
 from signaling.wire import rtcp, rtp
@@ -374,6 +379,7 @@ class DownTrack:
             useful = MAX_COMPACT_AGE
         elif self._state.joins and (samples := self.source.layers[0].fanout.state.join_samples):
             useful = round(useful * SOUND_INTERVAL * self.source.clock_rate / samples)
+        beyond_repair = len(seqs) > MAX_RESENDS
         for seq in seqs:
             if sound and newest - seq & 0xFFFF > useful:
                 continue
@@ -384,9 +390,10 @@ class DownTrack:
                 # A limited link has no room for two copies.
                 for _ in range(2 if times >= DUPLICATE_AFTER and self._pacer is None else 1):
                     self._pace(size, lambda at, seq=seq: self._resend(seq, at), now)  # type: ignore[misc]
-            if times == KEYFRAME_AFTER and not sound:
-                self.on_keyframe_request()
-                self.source.request_keyframes(now)
+            beyond_repair = beyond_repair or times == KEYFRAME_AFTER
+        if beyond_repair and not sound:
+            self.on_keyframe_request()
+            self.source.request_keyframes(now)
 
     def update_playout(self, now: float) -> None:
         """Writes the playout delay into later packets. Clients keep the last one they received."""

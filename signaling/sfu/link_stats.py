@@ -12,6 +12,7 @@ from signaling.sfu.send_history import PacketResult
 QUEUE_WINDOW = 0.2  # seconds of arrivals over which the smallest delay counts as the queue
 BASE_WINDOW = 15.0  # seconds after which an old smallest delay is forgotten: routes and clocks move
 LOSS_WINDOW = 2.0  # seconds over which loss is counted
+MOMENT = 0.02  # seconds within which the parts of one long feedback arrive
 MIN_PACKETS = 20  # packets below which a loss says nothing
 JUMP = 60.0  # seconds; a larger change of delay is a clock jump
 WRAP = (1 << 24) * 0.064  # seconds after which arrival times begin anew
@@ -74,6 +75,7 @@ class _Batch:
     octets: int
     quickest: float
     last: float | None
+    sending: float  # seconds over which its packets were sent
 
 
 class LinkStats:
@@ -84,6 +86,7 @@ class LinkStats:
         self._packets = self._lost = 0  # of all batches
         self._base: deque[tuple[int, float]] = deque()  # smallest delay of each second
         self._least = float("inf")  # the minimum of `_base`
+        self._sent = 0.0  # when the newest packet that has arrived was sent
         self.latest: float | None = None
         self.round_trip: float | None = None
 
@@ -94,9 +97,17 @@ class LinkStats:
             self._packets = self._lost = 0
         self.latest = summary.latest
         batches = self._batches
+        sending = max(0.0, summary.sent - self._sent) if self._sent else 0.0
+        self._sent = max(self._sent, summary.sent)
         batches.append(
             _Batch(
-                now, summary.packets, summary.lost, summary.octets, summary.quickest, summary.last
+                now,
+                summary.packets,
+                summary.lost,
+                summary.octets,
+                summary.quickest,
+                summary.last,
+                sending,
             )
         )
         self._packets += summary.packets
@@ -164,6 +175,11 @@ class LinkStats:
         span = max(last) - before[-len(last) - 1]
         return octets * 8 / span if span > 0.05 else None
 
+    def offered(self) -> float:
+        """Returns the bit/s at which the packets that arrived recently had been sent."""
+        span = sum(batch.sending for batch in self._batches)
+        return sum(batch.octets for batch in self._batches) * 8 / max(span, QUEUE_WINDOW)
+
     def _recent(self) -> list[_Batch]:
         """Returns the feedback batches of the last QUEUE_WINDOW seconds, newest first."""
         recent: list[_Batch] = []
@@ -178,6 +194,12 @@ class LinkStats:
         if self._packets < MIN_PACKETS:
             return None
         return max(0.0, self._lost / self._packets)
+
+    def lasting_loss(self) -> float:
+        """Returns the recent loss without its worst moment, which may be a single interruption."""
+        at = max(self._batches, key=lambda batch: batch.lost).at
+        others = [batch for batch in self._batches if abs(batch.at - at) > MOMENT]
+        return sum(batch.lost for batch in others) / max(1, sum(batch.packets for batch in others))
 
     def rebase(self) -> None:
         """Resets the base delay to the current delay, after the route has become longer."""
