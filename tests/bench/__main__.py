@@ -66,7 +66,13 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     keyframes.NAME: lambda options: keyframes.measure(options.runs),
     idle.NAME: lambda _options: idle.measure(),
     pairs.NAME: lambda _options: pairs.measure(),
-    hundred.NAME: lambda options: hundred.measure(options.minutes, options.scribe),
+    hundred.NAME: lambda options: hundred.measure(
+        compared(options.baseline),
+        options.engine or list(ENGINES),
+        options.runs,
+        options.minutes,
+        options.scribe,
+    ),
     day03.NAME: lambda options: day03.measure(
         compared(options.baseline),
         options.cells or day03.SIZES,

@@ -38,7 +38,8 @@ class Crowd:
         """Adds a participant, with the token `given` or a generated one.
 
         Flags: video, audio, speaks, repeats, dynacast, subscribe, and whole (without which a
-        subscriber only counts packets).
+        subscriber only counts packets). In a thrifty load, a timed one measures delay by the
+        kernel's receive timestamps; a whole one's delay includes the generator's own waiting.
         """
         self._tell({"name": name, "token": given or token(name), **flags})
 
@@ -57,9 +58,9 @@ class Crowd:
         report: dict[str, Any] = json.loads(await asyncio.to_thread(self._lines.readline))
         return report
 
-    async def flowing(self, streams: int) -> None:
+    async def flowing(self, streams: int, within: float = FLOWING_WITHIN) -> None:
         """Waits until `streams` streams have reached their subscribers."""
-        deadline = time.monotonic() + FLOWING_WITHIN
+        deadline = time.monotonic() + within
         while (report := await self.report())["flowing"] < streams:
             if time.monotonic() > deadline:
                 raise NotServed(f"{report} of {streams} streams")

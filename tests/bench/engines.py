@@ -8,13 +8,17 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+from tests.bench.versions import CURRENT, Version
 from tests.recording.recorder_rig import Process, livekit_server, own_engine, running
 from tests.support.ports import free_port
 
 
 @contextmanager
-def _own(folder: Path) -> Iterator[tuple[Process, int]]:
+def own(folder: Path, version: Version = CURRENT) -> Iterator[tuple[Process, int]]:
     process = own_engine(folder)
+    # With -P the working directory's modules do not hide the version's.
+    process.command[:1] = [str(version.root / ".venv/bin/python"), "-P"]
+    process.environment["PYTHONPATH"] = str(version.root)
     process.environment["CHIBO_MEDIA_WORKERS"] = "1"  # and so one UDP port
     with running(process):
         yield process, int(process.environment["CHIBO_MEDIA_UDP_PORT"])
@@ -35,4 +39,4 @@ def _livekit(folder: Path) -> Iterator[tuple[Process, int]]:
         yield process, settings["rtc"]["udp_port"]
 
 
-ENGINES: Mapping[str, Callable[[Path], Any]] = {"chibo": _own, "LiveKit 1.13.5": _livekit}
+ENGINES: Mapping[str, Callable[[Path], Any]] = {"chibo": own, "LiveKit 1.13.5": _livekit}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/binary"
 	"encoding/json"
 	"os"
 	"sort"
@@ -23,6 +24,7 @@ type counts struct {
 	sent, lost      atomic.Uint64
 	timed, late     atomic.Uint64 // packets whose delay is known; those over lateAfter
 	gap, freezes    atomic.Int64  // nanoseconds, this second's longest; how many since the start
+	behind          atomic.Int64  // nanoseconds, the most that a timer was late in this second
 
 	mutex   sync.Mutex
 	delays  []int64 // microseconds
@@ -69,15 +71,15 @@ func (c *counts) ended(s *stream) {
 func (s *stream) arrived(came time.Time) {
 	now := came.UnixNano()
 	silent := now - s.last.Swap(now)
-	s.counts.silence(silent)
+	keepLargest(&s.counts.gap, silent)
 	if silent > int64(freeze) {
 		s.counts.freezes.Add(1)
 	}
 }
 
-func (c *counts) silence(nanoseconds int64) {
-	for known := c.gap.Load(); nanoseconds > known; known = c.gap.Load() {
-		if c.gap.CompareAndSwap(known, nanoseconds) {
+func keepLargest(largest *atomic.Int64, value int64) {
+	for known := largest.Load(); value > known; known = largest.Load() {
+		if largest.CompareAndSwap(known, value) {
 			return
 		}
 	}
@@ -91,7 +93,7 @@ func (c *counts) takeGap() (float64, int, int) {
 	flowing, moving := len(c.streams), 0
 	for s := range c.streams {
 		silent := now - s.last.Load()
-		c.silence(silent)
+		keepLargest(&c.gap, silent)
 		if silent <= int64(freeze) {
 			moving++
 		}
@@ -100,7 +102,14 @@ func (c *counts) takeGap() (float64, int, int) {
 	return time.Duration(c.gap.Swap(0)).Seconds(), flowing, moving
 }
 
-func (c *counts) delay(d time.Duration) {
+// delay notes how long a decrypted packet took, if it carries its time of sending.
+func (c *counts) delay(packet []byte, came time.Time) {
+	// The mark stands at the end of the payload, where no rewriting reaches.
+	tail := packet[len(packet)-timeSize:]
+	if binary.BigEndian.Uint32(tail) != stamp {
+		return
+	}
+	d := came.Sub(time.Unix(0, int64(binary.BigEndian.Uint64(tail[4:]))))
 	c.timed.Add(1)
 	if d > lateAfter {
 		c.late.Add(1)
@@ -141,7 +150,7 @@ func (c *counts) print() {
 			Packets: c.packets.Load(), Octets: c.octets.Load(), Lost: c.lost.Load(),
 			Sent: c.sent.Load(), Timed: c.timed.Load(), Late: c.late.Load(),
 			DelayCount: count, DelayP50: p50, DelayP99: p99, DelayMax: most,
-			Errors: int(c.errors.Load()),
+			Errors: int(c.errors.Load()), Behind: time.Duration(c.behind.Swap(0)).Seconds(),
 		})
 	}
 }

@@ -40,6 +40,7 @@ type Participant struct {
 	Dynacast  bool   `json:"dynacast"` // sends only the layers asked for, as our web client
 	Subscribe bool   `json:"subscribe"`
 	Whole     bool   `json:"whole"` // decrypts, repairs and measures delay; others only count
+	Timed     bool   `json:"timed"` // in a thrifty load: decrypts, and measures delay up to its socket
 
 	IgnoresRequests bool `json:"ignores_requests"` // its layers send keyframes every 6, 7 and 8 s only
 }
@@ -64,6 +65,7 @@ type Report struct {
 	DelayMax   int64   `json:"delay_max_us"`
 	Gap        float64 `json:"gap"`     // seconds, the longest that a stream was silent
 	Freezes    int64   `json:"freezes"` // gaps over a second since the start
+	Behind     float64 `json:"behind"`  // seconds, the most that the load itself was late in the last second
 	Errors     int     `json:"errors"`
 }
 

@@ -23,6 +23,7 @@ func (c *client) every(step time.Duration, call func()) {
 		if time.Sleep(time.Until(at)); c.gone() {
 			return
 		}
+		keepLargest(&c.counts.behind, int64(time.Since(at)))
 		call()
 	}
 }

@@ -55,7 +55,7 @@ func join(plan Plan, who Participant, counts *counts) (*client, error) {
 		awaited: map[string]chan struct{}{}, left: make(chan struct{})}
 	var sinkSocket net.PacketConn
 	if who.Subscribe && !who.Whole {
-		if c.sink, err = newSink(counts, plan.Thrifty); err != nil {
+		if c.sink, err = newSink(counts, plan.Thrifty, who.Timed); err != nil {
 			return nil, err
 		}
 		sinkSocket = c.sink

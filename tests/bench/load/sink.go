@@ -38,10 +38,15 @@ type flow struct {
 	before     struct{ expected, arrived int } // as of our last report
 }
 
-func newSink(counts *counts, thrifty bool) (s *sink, err error) {
+func newSink(counts *counts, thrifty, timed bool) (s *sink, err error) {
 	s = &sink{counts: counts, streams: map[uint32]*flow{}, twcc: twcc.NewRecorder(1), begun: time.Now()}
 	if thrifty {
-		s.link, err = newLink(s.count, s.noteReports)
+		s.link, err = newLink(func(packet []byte, came time.Time) {
+			s.count(packet, came)
+			if timed {
+				s.time(packet, came)
+			}
+		}, s.noteReports)
 		s.PacketConn = s.link
 		return s, err
 	}
@@ -89,6 +94,17 @@ func (s *sink) count(packet []byte, came time.Time) {
 	s.counts.lost.Add(stream.add(binary.BigEndian.Uint16(packet[2:])))
 	if number, found := wideNumber(packet, s.number); found {
 		s.twcc.Record(ssrc, number, came.Sub(s.begun).Microseconds())
+	}
+}
+
+// time measures a packet's delay until the kernel received it, however late it is read.
+func (s *sink) time(packet []byte, came time.Time) {
+	sending.Lock()
+	defer sending.Unlock()
+	if s.link.in != nil {
+		if plain, err := s.link.in.DecryptRTP(packet, packet, &parsedHeader); err == nil {
+			s.counts.delay(plain, came)
+		}
 	}
 }
 

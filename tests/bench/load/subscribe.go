@@ -142,12 +142,7 @@ func (c *client) drain(track *webrtc.TrackRemote) {
 		c.counts.packets.Add(1)
 		c.counts.octets.Add(uint64(size))
 		c.counts.lost.Add(seen.add(binary.BigEndian.Uint16(buffer[2:])))
-		// The mark stands at the end of the payload, where no rewriting reaches.
-		tail := buffer[size-timeSize : size]
-		if binary.BigEndian.Uint32(tail) == stamp {
-			sent := time.Unix(0, int64(binary.BigEndian.Uint64(tail[4:])))
-			c.counts.delay(time.Since(sent))
-		}
+		c.counts.delay(buffer[:size], time.Now())
 	}
 }
 
