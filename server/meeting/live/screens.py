@@ -13,7 +13,7 @@ from server.session.view.editions import ViewVersion
 MIN_PAUSE = 0.1  # seconds: at most ten view versions a second
 PAUSE_PER_COST = 4  # times what the last view versions took to build and send
 MAX_PAUSE = 1.0  # seconds: however many there are, the pause is no longer than this
-MAX_BACKPRESSURE_WAIT = 2.0  # seconds more, at most, while requests queue
+MAX_BACKPRESSURE_WAIT = 4.0  # seconds more, at most, while requests queue: 25 sessions' ballots
 
 
 @dataclass(slots=True)
