@@ -23,6 +23,7 @@ from recording.encryption import encryptor
 from recording.errors import BadSegment, Busy, RecordingError
 from recording.journal import RATES, Journal, SegmentHead
 from recording.manifest import Chain, Record
+from recording.timing import with_pauses
 from recording.track import Append, Begin, Close, Effect, Gap
 from recording.webm import decodes, last_unit_ticks, wrap
 
@@ -275,6 +276,7 @@ class SessionDisk:
             lost=closing.lost,
             gaps=[[g.from_ms, g.to_ms, g.reason] for g in closing.gaps],
             why=closing.why,
+            slip_ns=closing.slip_ns,
         )
 
     def _repair(self, path: Path) -> None:
@@ -317,6 +319,7 @@ class SessionDisk:
         lost: int,
         gaps: list[list[Any]],
         why: str,
+        slip_ns: int = 0,
     ) -> None:
         data = path.read_bytes()
         head, start = journal.split(data)
@@ -327,7 +330,11 @@ class SessionDisk:
         # written short, and players hold it for the duration in the manifest.
         was_static = head.kind == "video" and last_ticks > RATES["video"]
         shown = RATES["video"] // 10 if was_static else last_ticks
-        frames = clusters.from_records(head.kind, memoryview(data)[start:], shown)
+        if slip_ns:
+            units = with_pauses(journal.records(data, start)[0], slip_ns)
+            frames = clusters.from_units(head.kind, units, shown)
+        else:
+            frames = clusters.from_records(head.kind, memoryview(data)[start:], shown)
         if not frames.items:
             path.unlink()
             return

@@ -9,7 +9,7 @@ from recording import frames, journal
 from recording.frames import Frame, Run
 from recording.journal import RATES, SegmentHead, Unit
 from recording.reorder import Lost
-from recording.timing import MinOffset, TrackClock
+from recording.timing import MinOffset, TrackClock, Transits
 from recording.webm import last_unit_ticks
 from signaling.client.interface import RemoteTrack, opus, rtcp, rtp
 
@@ -21,6 +21,7 @@ JUMP_NS = 2_000_000_000  # a longer pause in media time starts a new segment
 GAP_NS = 100_000_000  # shorter holes are only counted as lost packets
 STILL_NS = 1_000_000_000  # smaller differences between sender reports are network delay
 MISDATED_NS = 60_000_000_000  # no packet travels so long: the sender's clock has jumped
+REPORT_WITHIN_NS = 8_000_000_000  # browsers report on audio every 2.5 to 7.5 s
 MS = 1_000_000
 
 
@@ -53,7 +54,7 @@ class Append:
 @dataclass(frozen=True, slots=True)
 class Close:
     """An instruction to finish a segment on disk; `why` is cut, muted, ended, stalled, disconnected
-    or stopped.
+    or stopped. `slip_ns` is the sound that the sender's device lost without counting its time.
     """
 
     head: SegmentHead
@@ -63,6 +64,7 @@ class Close:
     lost: int
     gaps: tuple[Gap, ...]
     why: str
+    slip_ns: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,6 +112,7 @@ class _Open:
     packets: int
     lost: int
     gaps: list[Gap]
+    transits: Transits
 
 
 class TrackRecorder:
@@ -126,7 +129,7 @@ class TrackRecorder:
         self._clock = TrackClock(self._rate, publisher)
         self._open: _Open | None = None
         self._first_index = index
-        self._undated: tuple[Close, Unit] | None = None  # the first segment, and its first unit
+        self._undated: tuple[Close, _Open] | None = None  # an ended segment that awaits its date
         self._size = (0, 0)
         self._heard_ns = now_ns
         self._hole: str | None = None  # why media is missing since `_covered_ns`
@@ -196,6 +199,10 @@ class TrackRecorder:
         """Gives up lost packets, asks for keyframes, notices silence; call each second."""
         self._frames.expire(now_ns)
         effects = self._take_frames()
+        if self._undated and self.track.kind == "audio":
+            _, ended = self._undated
+            if now_ns - ended.last.arrival_ns > REPORT_WITHIN_NS or not self._awaits_report(ended):
+                effects += self._date()
         if self._is_static_screen(now_ns):
             effects += self._extend_last_frame(now_ns)
             return effects
@@ -233,7 +240,7 @@ class TrackRecorder:
         self._frames.flush()
         effects = self._take_frames()
         self._count_lost()
-        effects += self._close(why)
+        effects += self._close(why) + self._date()
         self.state = "ended"
         return effects
 
@@ -262,12 +269,13 @@ class TrackRecorder:
 
     def _write(self, unit: Unit, size: tuple[int, int]) -> list[Effect]:
         returned, self._returned = self._returned, False
+        effects: list[Effect] = []
         if returned:
             late = unit.arrival_ns - self._clock.utc_ns(unit.ticks) > STILL_NS
             if self._open is None and late:
+                effects += self._date()
                 self._clock.restart()  # a microphone that is off may stop its RTP time
         self._clock.arrived(unit.ticks, unit.arrival_ns)
-        effects: list[Effect] = []
         ahead = self._ahead_ns(unit)
         if ahead is not None and -JUMP_NS <= ahead <= 0:  # a repeat
             return []
@@ -300,6 +308,11 @@ class TrackRecorder:
         assert segment is not None
         segment.packets += self._new_packets
         self._new_packets = 0
+        transits, transit = segment.transits, self._clock.transit
+        transits.least, transits.final = min(transits.least, transit), transit
+        if self._undated:  # a delay that passes was no slip
+            before = self._undated[1].transits
+            before.final = max(before.least, min(before.final, transit))
         if last is not segment.first:
             segment.previous_ticks, segment.last = previous_ticks, last
         if not self.muted:
@@ -391,7 +404,8 @@ class TrackRecorder:
         )
         self._index += 1
         self._size = size
-        self._open = _Open(head, unit, unit, None, 0, self._lost_in_segment, [])
+        transits = Transits(self._clock.transit, self._clock.transit)
+        self._open = _Open(head, unit, unit, None, 0, self._lost_in_segment, [], transits)
         self._lost_in_segment = 0
         return [Begin(head, unit.data)]
 
@@ -410,27 +424,33 @@ class TrackRecorder:
                 stood = self._covered_ns - self._clock.utc_ns(segment.last.ticks)
                 last_ticks = max(last_ticks, stood * self._rate // 1_000_000_000)
         lost, self._lost_in_segment = segment.lost + self._lost_in_segment, 0
-        start = self._start_ns(segment.first)
-        close = Close(
-            segment.head, start, last_ticks, segment.packets, lost, tuple(segment.gaps), why
-        )
+        close = Close(segment.head, 0, last_ticks, segment.packets, lost, tuple(segment.gaps), why)
+        earlier = self._date()
+        self._undated = close, segment
         # A camera begins with a frame or two of its smallest layer. Their arrival alone would date
         # them after the segment that follows, so they are dated together with it.
-        if successor and segment.head.index == self._first_index and self._is_short(segment):
-            self._undated = close, segment.first
+        opening = successor and segment.head.index == self._first_index and self._is_short(segment)
+        # The application must learn of a mute at once, or it takes the silence for lost speech.
+        waits = opening or (why != "muted" and self._awaits_report(segment))
+        return earlier if waits else earlier + self._date()
+
+    def _awaits_report(self, segment: _Open) -> bool:
+        audio = self.track.kind == "audio"
+        return audio and self._clock.may_have_slipped(segment.last.ticks, segment.transits)
+
+    def _date(self) -> list[Effect]:
+        """Dates and finishes the segment that waits for it, if any."""
+        if self._undated is None:
             return []
-        undated, self._undated = self._undated, None
-        if undated is None:
-            return [close]
-        return [replace(undated[0], start_ns=self._start_ns(undated[1])), close]
+        (close, segment), self._undated = self._undated, None
+        start, slip = self._clock.date(segment.first.ticks, segment.last.ticks, segment.transits)
+        if abs(segment.first.arrival_ns - start) >= MISDATED_NS:
+            start = segment.first.arrival_ns
+        return [replace(close, start_ns=start, slip_ns=slip)]
 
     def _is_short(self, segment: _Open) -> bool:
         ticks = segment.last.ticks - segment.first.ticks
         return 2 * ticks * 1_000_000_000 < SEGMENT_NS * self._rate
-
-    def _start_ns(self, first: Unit) -> int:
-        start = self._clock.utc_ns(first.ticks)
-        return start if abs(first.arrival_ns - start) < MISDATED_NS else first.arrival_ns
 
     def _needs_cut(self, unit: Unit | None = None) -> bool:
         if self._open is None:

@@ -2,9 +2,11 @@
 
 import struct
 
+import pytest
+
 from recording.timing import MinOffset
 from recording.track import Close, TrackRecorder
-from signaling.client.interface import RemoteTrack
+from signaling.client.interface import RemoteTrack, rtcp
 
 MS = 1_000_000
 EPOCH = 1_795_000_000_000 * MS
@@ -32,3 +34,21 @@ def test_sender_clock_jump_does_not_shift_segment_start():
     before = [(at, at, 320) for at in range(0, 3000, 100)]
     after = [(3_600_000 + at, at, 320) for at in range(3000, 6000, 100)]
     assert closes(*before, *after) == [(0, 0), (1, 3000)]
+
+
+@pytest.mark.parametrize("since", [1500, 5000, 9500], ids=["early", "midway", "after last report"])
+@pytest.mark.parametrize("slip", [0, 170], ids=["slower network", "device lost sound"])
+def test_late_audio_is_a_slip_only_if_a_report_confirms_it(since: int, slip: int):
+    track = RemoteTrack("TR_1", "audio", "microphone", "an", "PA_1", "", 1, False)
+    recorder, effects = TrackRecorder(track, MinOffset(), 0, EPOCH), []
+    for ms in range(0, 15_000, 20):
+        captured, arrived = (ms + slip, ms + 170) if ms >= since else (ms, ms)
+        packet = struct.pack("!BBHII", 0x80, 111, ms // 20, 48 * ms, 1) + b"\xf8\xff\xfe"
+        effects += recorder.packet(packet, EPOCH + arrived * MS)
+        if ms % 6000 == 1000:
+            recorder.sender_report(rtcp.ntp_from_ns(EPOCH + captured * MS), 48 * ms)
+        effects += recorder.tick(EPOCH + arrived * MS)
+    (first,) = [effect for effect in effects if isinstance(effect, Close)]
+    (second,) = recorder.end("ended")
+    times = first.start_ns - EPOCH, first.slip_ns, second.start_ns - EPOCH, second.slip_ns
+    assert [round(ns / MS) for ns in times] == [0, slip, 10_000 + slip, 0]
