@@ -27,6 +27,7 @@ from tests.bench import (
     join,
     keyframes,
     lines,
+    lipsync,
     media,
     move,
     pairs,
@@ -61,6 +62,9 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     join.NAME: lambda options: join.measure(options.joins),
     lines.NAME: lambda options: lines.measure(
         options.line or lines.USUAL, options.engine or list(ENGINES), options.seed, options.runs
+    ),
+    lipsync.NAME: lambda options: lipsync.measure(
+        options.engine or list(ENGINES), options.seed, options.runs
     ),
     data.NAME: lambda options: data.measure(options.engine or list(ENGINES), options.runs),
     keyframes.NAME: lambda options: keyframes.measure(options.runs),
