@@ -85,9 +85,12 @@ class Offerer:
                 None,
             )
             if slot is None:
-                slot = _Slot(str(len(self._slots) + 1), sent.kind)
-                self._slots.append(slot)
-            slot.sent = sent
+                self._slots.append(_Slot(str(len(self._slots) + 1), sent.kind, sent))
+            else:
+                # The receiver keeps the id of the section's first track, which LiveKit's clients
+                # believe unless the stream names another.
+                publisher = sent.stream.partition("|")[0]
+                slot.sent = replace(sent, stream=f"{publisher}|{sent.track_sid}")
         self._waiting.clear()
         self.version += 1
         self.outstanding, self.dirty = True, False

@@ -279,6 +279,16 @@ def test_the_server_offers_data_first_then_tracks_and_reuses_sections() -> None:
     assert offerer.offer(LOCAL).tracks_by_mid == {"1": "TR_3", "2": "TR_2"}
 
 
+def test_a_reused_offered_section_names_its_track_instead_of_a_shared_stream() -> None:
+    offerer, streams = Offerer(1), []
+    for sid in ("TR_1", "TR_2"):
+        offerer.add(replace(sent(sid), stream="PA_x|camera"))
+        streams.append(sdp.parse(offerer.offer(LOCAL).text).sections[1].stream)
+        offerer.remove(sid)
+        offerer.answered(answer_to(offerer.offer(LOCAL).text))
+    assert streams == ["PA_x|camera", "PA_x|TR_2"]
+
+
 def test_rejected_answer_section_marks_track_unsupported() -> None:
     offerer = Offerer(1)
     offerer.add(sent("TR_1"))

@@ -132,7 +132,8 @@ export class LocalDevice {
     const track = this.track ?? (await this.#create(participant, current));
     if (!track || !current() || !this.#hasChosenBlur(track)) return track?.stop();
     [this.track, this.#owner, this.#failed] = [track, participant, false];
-    await participant.publishTrack(track);
+    // Browsers keep sound and picture together only within one stream.
+    await participant.publishTrack(track, { stream: 'camera' });
     limitLayers(track);
   }
 
