@@ -144,7 +144,7 @@ func (c *counts) print() {
 		count, p50, p99, most := c.takeDelays()
 		gap, flowing, moving := c.takeGap()
 		_ = out.Encode(Report{
-			Joined: int(c.joined.Load()), Flowing: flowing, Moving: moving,
+			Joined: int(c.joined.Load()), Flowing: flowing, Moving: moving, Speakers: movingSpeakers(),
 			At: time.Since(began).Seconds(), Frames: c.frames.Load(),
 			Gap: gap, Freezes: c.freezes.Load(),
 			Packets: c.packets.Load(), Octets: c.octets.Load(), Lost: c.lost.Load(),

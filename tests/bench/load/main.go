@@ -54,6 +54,7 @@ type Report struct {
 	Flowing    int     `json:"flowing"`
 	Moving     int     `json:"moving"` // of the flowing, those not silent for a second
 	Packets    uint64  `json:"packets"`
+	Speakers   int     `json:"speakers"` // of the moving, a speaker's video
 	Octets     uint64  `json:"octets"`
 	Lost       uint64  `json:"lost"`
 	Sent       uint64  `json:"sent"`

@@ -178,6 +178,9 @@ func (c *client) handle(message *livekit.SignalResponse) error {
 	switch body := message.Message.(type) {
 	case *livekit.SignalResponse_Join:
 		c.counts.joined.Add(1)
+		if c.who.Speaks {
+			speakers.sids.Store(body.Join.Participant.GetSid(), true)
+		}
 		go c.ping()
 		c.ask(body.Join.OtherParticipants)
 		return c.publish()

@@ -95,6 +95,7 @@ func (c *client) answer(offer *livekit.SessionDescription) error {
 	}
 	if c.sink != nil {
 		c.sink.negotiated(offer.Sdp)
+		c.sink.expectSpeakers(offer.Sdp)
 	}
 	err := c.subscriber.SetRemoteDescription(webrtc.SessionDescription{
 		Type: webrtc.SDPTypeOffer, SDP: offer.Sdp})
