@@ -276,8 +276,7 @@ class Connection:
         self._uplink.crowded = self.downlink.crowded = load_state.crowded
         self._uplink.join_samples = load_state.shed_level.audio_samples
         self._uplink.tick(now, wait)
-        level = load_state.level_for(self.participant.identity, self.downlink.unlimited)
-        self.downlink.set_load(level, load_state.late, now)
+        self.downlink.set_load(load_state.shed_level, load_state.late, now)
         self.downlink.tick(now)
         grace = self.room.config.resume_grace
         if self.detached_at is not None and now - self.detached_at > grace:

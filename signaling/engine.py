@@ -128,7 +128,7 @@ class Engine:
             rooms = list(self.rooms.values())
             for number, runtime in enumerate(rooms):
                 try:
-                    await runtime.tick(now, self.shedder.for_room(number, len(rooms), runtime.name))
+                    await runtime.tick(now, self.shedder.for_room(number, len(rooms)))
                 except Exception:
                     log.exception("a room's upkeep failed")
                 exists = self.rooms.get(runtime.name) is runtime

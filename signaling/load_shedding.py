@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from enum import IntEnum
 from typing import NamedTuple
 
@@ -16,7 +15,6 @@ STEP_INTERVAL = 1.0  # seconds until a step shows in the lag
 # Seconds without lag before a level is left: at first, after one failed attempt, at most.
 FIRST_BACKOFF, SECOND_BACKOFF, MAX_BACKOFF = 1.5, 4.0, 60.0
 SPREAD = 25  # samples over which rooms recover one by one: all at once might overflow the socket
-VOTE_SECONDS = 8.0  # from the opening of a vote, in which listeners' video gives way to ballots
 
 
 class ShedLevel(IntEnum):
@@ -48,20 +46,6 @@ class LoadState(NamedTuple):
     late: bool = False
     overrun: bool = False
     crowded: bool = False  # healthy links are serviced less often
-    spared: tuple[str, ...] | None = None  # while video gives way to a vote: identity prefixes
-
-    def level_for(self, identity: str, recorder: bool) -> ShedLevel:
-        """Returns the level of the video that this participant receives."""
-        if self.spared is None or recorder or identity.startswith(self.spared):
-            return self.shed_level
-        return max(self.shed_level, ShedLevel.SPEAKERS_ONLY)
-
-
-@dataclass(slots=True)
-class _Vote:
-    spared: tuple[str, ...]
-    until: float
-    sheds: bool = False  # stays set, because shedding ends the lag that caused it
 
 
 class LoadShedder:
@@ -76,18 +60,11 @@ class LoadShedder:
         self._backoff = dict.fromkeys(ShedLevel, FIRST_BACKOFF)  # before each level is left
         self._grew = float("-inf")
         self._grown = SPREAD
-        self._votes: dict[str, _Vote] = {}  # by room name
 
-    def vote_opened(self, name: str, spared: tuple[str, ...], now: float) -> None:
-        """Lets a room's video give way for the next seconds, if the machine is or becomes full."""
-        self._votes[name] = _Vote(spared, now + VOTE_SECONDS)
-
-    def for_room(self, room: int, rooms: int, name: str = "") -> LoadState:
+    def for_room(self, room: int, rooms: int) -> LoadState:
         """Returns the load state for the room at this index; rooms recover one after another."""
         waits = room * SPREAD > self._grown * rooms
-        level, vote = ShedLevel(self.shed_level + waits), self._votes.get(name)
-        spared = vote.spared if vote and vote.sheds else None
-        return LoadState(level, self.late, self.overrun, self.crowded, spared)
+        return LoadState(ShedLevel(self.shed_level + waits), self.late, self.overrun, self.crowded)
 
     @property
     def late(self) -> bool:
@@ -99,8 +76,6 @@ class LoadShedder:
         # Recordings recover at a lag that is still too high for members' video to recover.
         recorded_small = self.shed_level + (self._grown < SPREAD) >= ShedLevel.NO_HIGH_LAYER
         relieved = self.behind <= (SHED_LAG if recorded_small else RECOVER_LAG)
-        if self._update_votes(now) and not recorded_small:
-            relieved = False  # the paused video is about to return
         if not relieved:
             self._relieved_since = None
         elif self._relieved_since is None:
@@ -124,15 +99,6 @@ class LoadShedder:
         if now - self._stepped > MAX_BACKOFF:  # this step has held
             self._backoff |= {step: FIRST_BACKOFF for step in ShedLevel if step > self.shed_level}
         return self.shed_level
-
-    def _update_votes(self, now: float) -> bool:
-        """Returns whether any room's video gives way to a vote. One room recovers at each call."""
-        if over := [name for name, vote in self._votes.items() if now >= vote.until]:
-            del self._votes[over[0]]
-        if self.crowded and (self.late or self.shed_level):
-            for vote in self._votes.values():
-                vote.sheds = True
-        return any(vote.sheds for vote in self._votes.values())
 
     def _shed(self, now: float) -> None:
         """Reduces video by one more level; doubles that level's backoff if recovery failed."""

@@ -21,7 +21,6 @@ from starlette.responses import Response
 from signaling import tokens
 from signaling.errors import CallFailed, Denied
 from signaling.room import LOSSY, MAX_METADATA, RELIABLE
-from signaling.shared.vote_notice import spared_by
 from signaling.tokens import Grants
 
 if TYPE_CHECKING:  # the control process needs the calls, not the engine
@@ -253,8 +252,6 @@ def send_data(engine: Engine, request: pb.SendDataRequest) -> pb.SendDataRespons
     runtime = engine.rooms.get(request.room)
     if runtime is None:
         raise CallFailed("not_found", "requested room does not exist")
-    if (spared := spared_by(request)) is not None:
-        engine.shedder.vote_opened(request.room, spared, engine.clock())
     packet = DataPacket(
         kind=request.kind,
         destination_identities=request.destination_identities,

@@ -133,32 +133,6 @@ def test_feedback_missing_from_before_server_stall_does_not_limit_bandwidth() ->
     assert line.budget is None
 
 
-def listeners_levels(shedder: LoadShedder, rooms: str) -> list[ShedLevel]:
-    return [shedder.for_room(0, 1, name).level_for("p03.a", False) for name in rooms]
-
-
-@pytest.mark.parametrize(
-    ("crowded", "lag", "level"), [(True, 0.01, 0), (False, 0.05, 0), (True, 0.05, 3), (True, 1, 5)]
-)
-def test_vote_pauses_video_only_on_a_full_machine(crowded: bool, lag: float, level: int) -> None:
-    machine = Machine()
-    machine.shedder.crowded = crowded
-    machine.shedder.vote_opened("a", (), machine.now)
-    machine.run(2, lag)
-    assert listeners_levels(machine.shedder, "ab") == [level, machine.shedder.shed_level]
-
-
-def test_video_returns_room_by_room_eight_seconds_after_votes_open() -> None:
-    machine = Machine()
-    machine.shedder.crowded = True
-    machine.run(1, 0.08)
-    for name in "ab":
-        machine.shedder.vote_opened(name, (), machine.now - TICK / 2)
-    for seconds, levels in ((8 - TICK, [3, 3]), (TICK, [1, 3]), (TICK, [1, 1]), (5, [0, 0])):
-        machine.run(seconds, 0)
-        assert listeners_levels(machine.shedder, "ab") == levels
-
-
 class Viewer:
     """A fake subscriber to two three-layer cameras and audio; camera "a" is the speaker's."""
 

@@ -8,7 +8,7 @@ import asyncio
 import contextlib
 import hashlib
 import re
-from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -27,12 +27,11 @@ from server.session.law.case import ROOM
 from server.session.log import events
 from server.session.log.chain import Entry
 from server.session.log.stages import ENDED
-from server.session.log.state import Place, State
+from server.session.log.state import State
 from server.store.database import Connection, Database
 from server.store.meeting import guest_links, sessions
 from signaling.client.localhost import tls_context
 from signaling.shared.tasks import spawn
-from signaling.shared.vote_notice import vote_notice
 
 TOKEN_TTL = timedelta(seconds=60)
 RECONCILE_INTERVAL = 3.0  # seconds; a removed member's old token is good for no longer than this
@@ -213,7 +212,6 @@ class MediaReconciler:
         self._api: api.LiveKitAPI | None = None
         self._http: aiohttp.ClientSession | None = None
         self._task: asyncio.Task[None] | None = None
-        self._notices: set[asyncio.Task[None]] = set()
         self._now = asyncio.Event()
         self._published: dict[str, tuple[datetime, frozenset[tuple[str, str]]]] = {}
         self._guests: dict[str, frozenset[str]] = {}  # in each room at its last listing
@@ -230,8 +228,6 @@ class MediaReconciler:
             self._task = spawn(self._run(), name="media-keeper")
 
     async def stop(self) -> None:
-        for notice in self._notices:
-            notice.cancel()
         if self._task is not None:
             self._task.cancel()
             with contextlib.suppress(asyncio.CancelledError):
@@ -250,7 +246,7 @@ class MediaReconciler:
     def connected_guests(self, session_id: str) -> frozenset[str]:
         return frozenset() if self.down else self._guests.get(session_id, frozenset())
 
-    def apply_entries(self, session_id: str, entries: Sequence[Entry]) -> None:
+    def apply_entries(self, session_id: str, entries: Iterable[Entry]) -> None:
         """Updates the media room at once if these log entries, such as a mute, affect it."""
         for event in (entry.logged().event for entry in entries if entry.type in _ENGINE_TYPES):
             if isinstance(event, events.Muted | events.AllMuted):
@@ -265,19 +261,6 @@ class MediaReconciler:
         elif session_id not in self._holding:
             self._holding.add(session_id)
             self._now.set()
-        if state and any(entry.type == events.VoteOpened.TYPE for entry in entries):
-            self._notices.add(notice := spawn(self._announce_vote(state)))
-            notice.add_done_callback(self._notices.discard)
-
-    async def _announce_vote(self, state: State) -> None:
-        """Lets a full engine pause listeners' video, unless hands may be raised in a room."""
-        hands = any(m.present and m.place is Place.IN_ROOM for m in state.members.values())
-        if self._api is None or hands:
-            return
-        spared = (f"{person}." for person in (state.chair, state.secretary) if person)
-        # Not retried: a late notice is useless, and `_run` reports an engine that is down.
-        with contextlib.suppress(api.ServerError, aiohttp.ClientError, TimeoutError):
-            await self._api.room.send_data(vote_notice(state.session, spared))
 
     async def _run(self) -> None:
         while True:
