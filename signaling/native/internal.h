@@ -65,6 +65,7 @@ struct media {
     int slot_count, heads[SLOTS], head_count; /* the first slots of each address */
     uint32_t round;                           /* numbers the batches of slots */
     int segmenting, refused;
+    double waited;
     int sheds_video, sheds_audio; /* only recorders get them, while stale packets are read */
     const transport_t *held[BATCH]; /* senders of whom this batch left a keyframe to Python */
     int held_count;

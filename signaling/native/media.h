@@ -257,6 +257,7 @@ media_t *media_new(void);
 void media_free(media_t *media);
 uint64_t media_dropped(media_t *media);
 uint64_t media_sent(media_t *media); /* datagrams */
+double media_waited(media_t *media); /* the last datagram read, in the socket; 0 if unknown */
 /* Whether runs of packets to one address leave in one piece; the kernel cuts them (UDP_SEGMENT). */
 void media_segment(media_t *media, int whether);
 /* The functions of the one libsrtp that made the sessions. */

@@ -300,6 +300,8 @@ static double waited(struct msghdr *header, const struct timespec *read)
     return seconds > 0 && seconds < LONGEST_WAIT ? seconds : 0;
 }
 
+double media_waited(media_t *media) { return media->waited; }
+
 static void shed_by_backlog(media_t *media, int fd)
 {
     uint32_t memory[SK_MEMINFO_VARS], used, room;
@@ -344,7 +346,7 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
     for (index = 0; index < count; index++) {
         if (messages[index].msg_hdr.msg_flags & MSG_TRUNC)
             continue;
-        items[found].waited = waited(&messages[index].msg_hdr, &read);
+        media->waited = items[found].waited = waited(&messages[index].msg_hdr, &read);
         found += demultiplex(media, index, (int)messages[index].msg_len,
                           transport_at(port, &media->from[index]), now, &items[found]);
     }

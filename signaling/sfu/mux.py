@@ -61,7 +61,8 @@ class Mux:
         self.polling = PollScheduler()
         self._batching = False
         self._received = 0  # datagrams
-        self.caught_up = 0.0  # when a read last began without a backlog from the one before
+        self.caught_up = 0.0  # what arrived before this time has been read
+        self._overflowed = False  # in this backlog: a full buffer limits the age of its datagrams
         self._due = 0.0  # when the current poll was due
         self._full = False  # the last read filled a whole batch
         self._filter = IngressFilter()
@@ -176,7 +177,7 @@ class Mux:
         self._batching = self._native is None or self.polling.batching
 
     def behind(self, now: float) -> float:
-        """Returns for how many seconds the socket has had a backlog of unread datagrams."""
+        """Returns the age of the unread datagrams or, failing that, the duration of the backlog."""
         return now - self.caught_up if self._full else 0.0
 
     def _read(self, sock: socket.socket) -> int:
@@ -200,11 +201,14 @@ class Mux:
                 lambda data, address: self._on_datagram(sock, data, address_of(address), now),
             )
         if not self._full:
-            self.caught_up = now
+            self.caught_up, self._overflowed = now, False
+        elif self._native and not self._overflowed and (waited := self._native.waited()):
+            self.caught_up = max(self.caught_up, now - waited)
         self._received += count
         self._full = count == BATCH
         if self._full or self._filter.active:
             self._filter.update(sock)
+            self._overflowed |= self._filter.active
         return count
 
     def _drain_python(self, sock: socket.socket, now: float) -> int:

@@ -274,6 +274,10 @@ class NativePort:
     def add(self, address: bytes, transport: NativeTransport) -> None:
         self._lib.port_listen(self._handle, address, len(address), transport.state)
 
+    def waited(self) -> float:
+        """Returns the seconds that the last datagram read had spent in the socket; 0 if unknown."""
+        return float(self._lib.media_waited(self.media.handle))
+
     def receive(self, fd: int, now: float, datagram: Callable[[bytes, bytes], None]) -> int:
         """Reads a batch and returns its size; non-media goes to `datagram(data, address)`."""
         media, items = self.media, self._items
