@@ -11,7 +11,7 @@ import pytest
 
 from server.config import Config
 from server.ops.setup import checks, media_check
-from server.ops.setup.media_check import EchoTestResult, run_echo_test
+from server.ops.setup.media_check import EchoTestResult, _EchoReceiver, run_echo_test
 from server.ops.supervisor import bind_errno
 from server.ops.tls.connection_errors import Unreachable
 from tests.recording.recorder_rig import own_engine, running
@@ -140,3 +140,10 @@ def test_check_does_not_report_ready_when_readyz_fails(monkeypatch: pytest.Monke
     output = str(checks.check_media_room(config(), {"why": ["certificate_other_name"]}))
     assert "Sẵn sàng" not in output
     assert "nghe lại được tiếng" in output
+
+
+def test_echo_is_recognised_in_the_joined_frames_of_a_busy_engine() -> None:
+    receiver, header = _EchoReceiver({b"\xf8abc", b"\xf8def"}), b"\x80\x6f" + bytes(10)
+    for frames, heard in ((b"uvwxyz", False), (b"abcdef", True)):
+        receiver.on_rtp(None, header + b"\xfb\x82\x03" + frames, 0)  # RFC 6716 §3.2.5
+        assert receiver.heard.is_set() == heard
