@@ -21,7 +21,8 @@ MAX_SLEWED_NS = 500_000_000  # a larger change is applied at once
 # Browsers date audio when they encode it, so a busy device's report may be late.
 AUDIO_REPORTS, MAX_REPORT_ERROR_NS = 3, 1_000_000_000
 NO_TRANSIT = 1 << 80
-MIN_SLIP_NS, MAX_SLIP_NS = 30_000_000, 10_000_000_000  # of one segment
+# Of one segment. A longer slip stays a hole, which the verifier counts as unrecorded.
+MIN_SLIP_NS, MAX_SLIP_NS = 30_000_000, 1_800_000_000
 PAUSE_TICKS = 480  # the shortest empty Opus packet
 
 
@@ -141,9 +142,9 @@ class TrackClock:
             # That limit is loose on a congested link, where the segment before gives a better one.
             at_start = min(at_start, max(self._dated[1], at_end - transits.final + transits.least))
         self._dated = last, at_end
-        slip = min(at_end - at_start, MAX_SLIP_NS)
+        slip = at_end - at_start
         start = at_start + self._span(first) + self._publisher.applied
-        return start, slip if slip >= MIN_SLIP_NS else 0
+        return start, slip if MIN_SLIP_NS <= slip <= MAX_SLIP_NS else 0
 
     def _span(self, ticks: int) -> int:
         return ticks * 1_000_000_000 // self._rate

@@ -6,6 +6,7 @@ import pytest
 
 from recording.timing import MinOffset
 from recording.track import Close, TrackRecorder
+from server.verify.recording.speaking_times import LONGEST_SLIP_MS
 from signaling.client.interface import RemoteTrack, rtcp
 
 MS = 1_000_000
@@ -52,3 +53,19 @@ def test_late_audio_is_a_slip_only_if_a_report_confirms_it(since: int, slip: int
     (second,) = recorder.end("ended")
     times = first.start_ns - EPOCH, first.slip_ns, second.start_ns - EPOCH, second.slip_ns
     assert [round(ns / MS) for ns in times] == [0, slip, 10_000 + slip, 0]
+
+
+@pytest.mark.parametrize("lost", [LONGEST_SLIP_MS - 30, LONGEST_SLIP_MS + 30])
+def test_loss_that_the_verifier_counts_is_not_filled_with_silence(lost: int):
+    track = RemoteTrack("TR_1", "audio", "microphone", "an", "PA_1", "", 1, False)
+    recorder, effects = TrackRecorder(track, MinOffset(), 0, EPOCH), []
+    for ms in range(0, 12_000, 20):
+        now = EPOCH + (ms + min(ms // 2000, 3) * lost // 3) * MS  # three dropouts
+        packet = struct.pack("!BBHII", 0x80, 111, ms // 20, 48 * ms, 1) + b"\xf8\xff\xfe"
+        effects += recorder.packet(packet, now)
+        if ms % 6000 == 1000:
+            recorder.sender_report(rtcp.ntp_from_ns(now), 48 * ms)
+    effects += recorder.end("ended")
+    first, second = [effect for effect in effects if isinstance(effect, Close)]
+    hole = round((second.start_ns - first.start_ns - first.slip_ns) / MS) - 10_000
+    assert hole == (lost if lost > LONGEST_SLIP_MS else 0)
