@@ -137,7 +137,8 @@ class DossierSource:
         if done := await self.services.database.read(disposals.destroyed, self.session, "papers"):
             return _destroyed(done)
         content, read = await self._stored(blob), self.services.database.read
-        if content == LOST and await read(revocations.history, "paper_copy", paper["id"]):
+        withdrawals = await read(revocations.history, "paper_copy", paper["id"])
+        if content == LOST and withdrawals:
             return LOST | {"cause": "withdrawn"}  # released verifiers reject a new reason
         return content
 

@@ -102,7 +102,7 @@ async def _last_circulated(call: Call, rows: Sequence[CellSession]) -> State:
     )
     entries = await call.services.database.read(events.entries_after, last.session, 0)
     before = takewhile(lambda entry: entry.type != Opened.TYPE, entries)
-    return fold(last.session, [entry.logged() for entry in before])
+    return fold(last.session, [entry.logged() for entry in before]) or last
 
 
 def move_draft(conn: Connection, call: Call, moved: CellSession) -> None:
