@@ -266,7 +266,7 @@ def app(_options: argparse.Namespace) -> int:
 
     config = settings()
     configure("app")
-    raise_priority()
+    raise_priority(steps=2)  # ballots come before video
     with sending_heartbeats(config, "app"):  # so that no key is changed under it
         run_app(config)
     return 0

@@ -15,19 +15,20 @@ def lower_priority() -> None:
     Linux divides CPU time between terminal sessions first (sched(7), autogroup), and each
     process of `chibo serve` has its own: `nice` alone would only yield to the parent.
     """
-    os.nice(NICE)
+    os.nice(NICE - min(0, os.nice(0)))  # also undoes a raised priority of the parent
     with contextlib.suppress(OSError):  # it leads a session already, or a shell's job
         os.setsid()
     _set_autogroup_nice(NICE)
 
 
-def raise_priority() -> None:
-    """Raises the priority, for the work of a running session.
+def raise_priority(steps: int = 1) -> None:
+    """Doubles the CPU share `steps` times, as far as allowed, for the work of a running session.
 
     Needs root, or `LimitNICE` as in our systemd unit.
     """
     with contextlib.suppress(PermissionError):
-        _set_autogroup_nice(os.nice(HIGH_PRIORITY_NICE))
+        for _ in range(steps):
+            _set_autogroup_nice(os.nice(HIGH_PRIORITY_NICE))
 
 
 def _set_autogroup_nice(nice: int) -> None:

@@ -9,7 +9,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Mapping
-from contextlib import AsyncExitStack, ExitStack
+from contextlib import AsyncExitStack, ExitStack, suppress
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
@@ -34,6 +34,7 @@ FLOWING_WITHIN = 20.0  # seconds, for one session
 ENTERING = 2.0  # seconds more that a session is given where its streams cannot be counted
 LOST = 0.01  # of a second's packets, from which people hear it
 SLOW = 2.0  # seconds until a ballot is acknowledged, from which people press again
+AUTOGROUP = Path("/proc/self/autogroup")
 BUSY = "import time; end = time.monotonic() + {}\nwhile time.monotonic() < end: pass"
 FRAMES = CAMERAS * sum(rate for _, _, rate, _ in LAYERS) + MICROPHONES * 50  # a second and session
 
@@ -47,6 +48,10 @@ def hold(cells: int, burst: float, browser: bool, load: str) -> dict[str, Any]:
         commune.start()
         url = f"ws://127.0.0.1:{commune.media_port}"
         people = stack.enter_context(crowd(url, LAYER, painted(folder), thrifty=True))
+        # This process casts and times the ballots. It gets the load generator's priority.
+        with suppress(OSError):
+            AUTOGROUP.write_text("-6")
+            stack.callback(AUTOGROUP.write_text, "0")
         return asyncio.run(_Day(commune, people, burst, browser).hold())
 
 

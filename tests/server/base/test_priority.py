@@ -48,3 +48,11 @@ raise_priority()
 print(os.nice(0))
 """
     assert int(subprocess.check_output([sys.executable, "-c", program])) == os.nice(0)
+
+
+def test_background_work_does_not_keep_a_raised_priority() -> None:
+    code = (
+        "import os; from server.base.priority import lower_priority, raise_priority;"
+        "raise_priority(steps=2); lower_priority(); print(os.nice(0))"
+    )
+    assert int(subprocess.check_output([sys.executable, "-c", code], start_new_session=True)) >= 10
