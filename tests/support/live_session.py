@@ -5,6 +5,7 @@ import contextlib
 import json
 import secrets
 from collections.abc import AsyncIterator, Iterator
+from contextlib import AsyncExitStack
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -26,6 +27,7 @@ from tests.support.databases import with_schema
 from tests.support.http_server import HttpServer
 from tests.support.meeting import convened
 from tests.support.people import add_role, add_sign_in
+from tests.support.waiting import until
 from voting.signing import PrivateKey, statement_hash, to_base64url
 
 SESSION = "session1"
@@ -301,3 +303,20 @@ def recorder(services: Services) -> Iterator[asyncio.Task[None]]:
         yield task
     finally:
         task.cancel()
+
+
+async def begin_first_item(people: list[Person], leaving: AsyncExitStack) -> None:
+    chair = people[0]
+    for person in people:
+        await heard(await leaving.enter_async_context(person.live()), "snapshot")
+
+    async def opened() -> bool:
+        return (await chair.post("commands/open", {"command_id": "open-0001"})).is_success
+
+    await until(opened, 40)
+    await chair.give("name-secretary", person="p03")
+    await chair.give("start-roll-call")
+    await chair.give("mark-all-in-room", people=["p01", "p02", "p03", "p04", "p05"])
+    await chair.give("finish-roll-call")
+    await chair.give("approve-agenda")
+    await chair.give("start-item", item="i1")

@@ -19,7 +19,7 @@ from server.session.log.events import Rescheduled
 from server.store.tables.meeting import GuestLinkRow
 from tests.recording.recorder_rig import KEY, SECRET, livekit_server, own_engine, running
 from tests.server.session.law.scripted import after
-from tests.support.live_session import SESSION, Person, heard, inhabited, recorder
+from tests.support.live_session import SESSION, Person, begin_first_item, inhabited, recorder
 from tests.support.meeting import START
 from tests.support.settings import settings
 from tests.support.waiting import until
@@ -74,23 +74,6 @@ class Visitor:
         assert (await self.screen())["media"] is None
         await self.is_refused(ticket)
         return ticket
-
-
-async def begin_first_item(people: list[Person], leaving: AsyncExitStack) -> None:
-    chair = people[0]
-    for person in people:
-        await heard(await leaving.enter_async_context(person.live()), "snapshot")
-
-    async def opened() -> bool:
-        return (await chair.post("commands/open", {"command_id": "open-0001"})).is_success
-
-    await until(opened, 40)
-    await chair.give("name-secretary", person="p03")
-    await chair.give("start-roll-call")
-    await chair.give("mark-all-in-room", people=["p01", "p02", "p03", "p04", "p05"])
-    await chair.give("finish-roll-call")
-    await chair.give("approve-agenda")
-    await chair.give("start-item", item="i1")
 
 
 @pytest.mark.interop

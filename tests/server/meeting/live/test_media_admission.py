@@ -15,9 +15,8 @@ from server.meeting.live.media import member_token
 from server.ops.setup.media_check import accepts_refused_token
 from server.ops.supervisor import bind_errno
 from tests.recording.recorder_rig import KEY, SECRET, Process, livekit_server, running
-from tests.server.meeting.live.test_guest_media import begin_first_item
 from tests.support.cluster import caddy_command, nginx_command
-from tests.support.live_session import inhabited, recorder
+from tests.support.live_session import begin_first_item, inhabited, recorder
 from tests.support.ports import free_port
 from tests.support.settings import settings
 from tests.support.waiting import until_blocking
