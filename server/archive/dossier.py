@@ -137,8 +137,7 @@ class DossierSource:
         if done := await self.services.database.read(disposals.destroyed, self.session, "papers"):
             return _destroyed(done)
         content, read = await self._stored(blob), self.services.database.read
-        withdrawals = await read(revocations.history, "paper_copy", paper["id"])
-        if content == LOST and withdrawals:
+        if content == LOST and await read(revocations.history, "paper", paper["id"]):
             return LOST | {"cause": "withdrawn"}  # released verifiers reject a new reason
         return content
 

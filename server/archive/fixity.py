@@ -126,10 +126,9 @@ class SessionFixityCheck:
             received = await self.read(attachments.received, self._sender, self.session)
             wanted |= {blob: sha256 for sha256, blob in received.items()}
             logged = {doc["id"]: doc["sha256"] for doc in attachments_of(self._log).values()}
-            # A restore may have lost some, and a round withdraws them from its cancelled sessions.
-            own = await self.read(convening.session_by_id, self.session)
-            unused = own and own.round and own.opened_at is None
-            if unused or await self.read(restores.is_recovered, self.session):
+            for withdrawn in await self.read(convening.withdrawn_documents, self.session, logged):
+                del logged[withdrawn]
+            if await self.read(restores.is_recovered, self.session):  # it may have lost some
                 stored = await self.read(sessions.documents, [self.session])
                 logged = {doc.id: logged[doc.id] for doc in stored if doc.id in logged}
             wanted |= {file_blob(id_): sha256 for id_, sha256 in logged.items()}

@@ -1,6 +1,7 @@
-"""Amends the summons of a convened session so that it matches the cell's roster again."""
+"""Amends the summons of a convened session so that it matches the roster and attachments again."""
 
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import count
 
 from server.accounts.messages.queries import messages
@@ -19,7 +20,7 @@ from server.meeting.convening.preparation import (
 )
 from server.meeting.convening.queries import summonses
 from server.session.law.case import Events
-from server.session.law.convened import amend_summons
+from server.session.law.convened import amend_summons, withdraw_document
 from server.session.law.refusal import Unlawful
 from server.session.log import events
 from server.session.log.state import State, standing
@@ -95,6 +96,18 @@ async def carry_over_corrections(
     if pending.changes and not pending.obstacle:
         chair = state.members[state.chair].line.member_id
         await amend(sessions, database, actor, state.session, chair, say("convening.carried_over"))
+
+
+async def log_lost_withdrawals(
+    sessions: Sessions, database: Database, actor: Actor, state: State
+) -> None:
+    """Logs, in the chair's name, the withdrawals of attachments whose entries a restore lost."""
+    logged, chair = [line.id for line in state.documents], state.members[state.chair].line.member_id
+    for id_ in await database.read(store.withdrawn_documents, state.session, logged):
+        decided = partial(
+            withdraw_document, document_id=id_, reason=say("convening.lost_withdrawal")
+        )
+        await sessions.change_convened(state.session, chair, actor.now, decided, lambda *_: None)
 
 
 def _decide(prepared: Preparation, state: State, author: str, reason: str) -> Events:

@@ -235,7 +235,7 @@ async def _add_to_convened(
 
     def beside(conn: Connection, state: State) -> None:
         if old is not None:
-            store.delete_document(conn, old.id)
+            store.withdraw_document(conn, old, call.now)
             words = {"title": state.convened.title, "name": old.name, "reason": upload.reason}
             notice = SessionNotice("document_replaced", words)
             notify_summoned(conn, call.actor, session_id, notice)
@@ -255,7 +255,7 @@ async def delete_attachment(call: Call) -> DocumentRow:
         document = store.document_by_id(conn, session_id, document_id)
         if document is None:
             raise NotFound()
-        store.delete_document(conn, document_id)
+        store.withdraw_document(conn, document, call.now)
         call.actor.audit(conn, "document.delete", document.name)
         return document
 

@@ -18,7 +18,6 @@ from server.session.law import convened as law
 from server.session.law.refusal import Unlawful
 from server.session.log.stages import GATHERING
 from server.session.log.state import State
-from server.store import revocations
 from server.store.accounts.rulings import rules_of_session
 from server.store.database import Connection
 from server.store.meeting import convening as store
@@ -60,8 +59,7 @@ def _delete_unused_copies(conn: Connection, call: Call, document: DocumentRow) -
     for session, item_id in waiting_groups(conn, document.session_id, document.item_id, UNLOGGED):
         unchanged = store.lock_session(conn, session.id) in UNLOGGED
         if unchanged and (copy := _copy_of(conn, document, session.id, item_id)):
-            store.delete_document(conn, copy.id)
-            revocations.record(conn, "paper_copy", copy.id, call.now, session=session.id)
+            store.withdraw_document(conn, copy, call.now)
             call.actor.audit(conn, "document.withdraw", copy.name)
             deleted.append(copy.id)
     return deleted
@@ -71,7 +69,7 @@ async def withdraw(call: Call, document: DocumentRow, reason: str) -> State:
     """Logs that an attachment is withdrawn from its session, and destroys it."""
 
     def beside(conn: Connection, state: State) -> None:
-        store.delete_document(conn, document.id)
+        store.withdraw_document(conn, document, call.now)
         words = {"title": state.convened.title, "name": document.name, "reason": reason}
         notify_summoned(conn, call.actor, state.session, SessionNotice("document_withdrawn", words))
         call.actor.audit(conn, "document.withdraw", document.name)

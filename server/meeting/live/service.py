@@ -15,7 +15,7 @@ from server.base.keys import Keyring
 from server.base.times import to_text
 from server.config import Config
 from server.http.services import Services
-from server.meeting.convening.amendments import carry_over_corrections
+from server.meeting.convening.amendments import carry_over_corrections, log_lost_withdrawals
 from server.meeting.convening.notifications import notify_session_ending
 from server.meeting.convening.resolution.views import comment_facts
 from server.meeting.live.context import (
@@ -177,6 +177,7 @@ class SessionService:
             return self._ack(session_id, seq, body)
         if command == "open" and actor == known.chair and known.stage in GATHERING:
             author = Actor(caller.account_id, now, self._new_id)
+            await log_lost_withdrawals(self, self._database, author, known)
             await carry_over_corrections(self, self._database, author, known)
             known = await self.log.state(session_id)
         facts = await self._facts(command, body, caller, known, now)

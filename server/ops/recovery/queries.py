@@ -21,7 +21,6 @@ from server.documents.issuing.tables import issued_draft
 from server.federation.queries import register
 from server.meeting.calls.room_systems import queries as room_systems
 from server.meeting.convening.preparation import TITLES
-from server.meeting.rounds.waiting import UNLOGGED
 from server.ops.recovery import restrictions
 from server.ops.recovery.outcomes import Outcome
 from server.oversight.enrolment.queries import devices
@@ -175,12 +174,17 @@ def _notice(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
         member_notices.withdraw(conn, row, lost.at)
 
 
-def _paper_copy(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
-    """Deletes the copy again. The job `notice_files` destroys its blobs, as an unused file's."""
-    copy = convening.document_by_id(conn, lost.detail.get("session", ""), lost.subject)
-    if copy and convening.lock_session(conn, copy.session_id) in UNLOGGED:
-        convening.delete_document(conn, copy.id)
-        notices.add_file(conn, NoticeFileRow(copy.id, "", 0, copy.size, copy.sha256, lost.at))
+def _paper(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
+    """Deletes an attachment again, unless its session has opened with it since the restore.
+
+    The job `notice_files` destroys its blobs, as an unused file's.
+    """
+    session_id = lost.detail.get("session", "")
+    convening.lock_session(conn, session_id)
+    row = convening.document_by_id(conn, session_id, lost.subject)
+    if row and not conn.scalar(select(session.c.opened_at).filter_by(id=session_id)):
+        convening.delete_document(conn, row.id)
+        notices.add_file(conn, NoticeFileRow(row.id, "", 0, row.size, row.sha256, lost.at))
 
 
 def _card_code(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
@@ -208,7 +212,7 @@ REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Ou
     "card_code": _card_code,
     "peer_key": _peer_key,
     "notice": _notice,
-    "paper_copy": _paper_copy,
+    "paper": _paper,
     "withdrawal": restrictions.withdrawal,
     "recording_hold": partial(restrictions.hold, "recording"),
     "papers_hold": partial(restrictions.hold, "papers"),

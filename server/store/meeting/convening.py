@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import Connection, Table, and_, delete, func, insert, or_, select, update
 
 from server.session.log.stages import RUNNING
+from server.store import revocations
 from server.store.meeting.sessions import NOT_ENDED
 from server.store.rows import Values, fetch_all, fetch_first, insert_if_absent
 from server.store.tables.federation import outbox
@@ -265,6 +266,18 @@ def delete_document(conn: Connection, document_id: str) -> None:
     conn.execute(delete(read_mark).where(read_mark.c.document_id == document_id))
     conn.execute(delete(document).where(document.c.id == document_id))
     conn.execute(delete(paper_passage).filter_by(paper_id=document_id))
+
+
+def withdraw_document(conn: Connection, row: DocumentRow, now: datetime) -> None:
+    """Deletes an attachment so that a restore does not bring it back."""
+    delete_document(conn, row.id)
+    revocations.record(conn, "paper", row.id, now, session=row.session_id)
+
+
+def withdrawn_documents(conn: Connection, session_id: str, ids: Iterable[str]) -> list[str]:
+    """Returns those of a session's attachments that were withdrawn and are gone."""
+    gone = (id_ for id_ in ids if not document_by_id(conn, session_id, id_))
+    return [id_ for id_ in gone if revocations.history(conn, "paper", id_)]
 
 
 def mark_read(

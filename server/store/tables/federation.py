@@ -34,7 +34,7 @@ RevocationKind = Literal[
     "card_code",
     "peer_key",
     "notice",  # that a cell's leader withdrew
-    "paper_copy",  # withdrawn from a group's session whose log has ended or not begun
+    "paper",  # withdrawn from a session before it opened
     "withdrawal",  # of a request for destruction
     "part",  # continues a long record
     StateKind,

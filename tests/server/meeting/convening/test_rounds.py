@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 
 import pytest
 
@@ -144,10 +145,35 @@ async def test_withdrawn_paper_stays_only_where_a_group_has_opened(
 
     await write(convening.create_document, backed_up)  # as after a restore
     await services.blobs.put(f"document/{copies[2]}/file.pdf", b"restored")
-    await write(reapply, await read(revocations.history, "paper_copy", copies[2]), EVENING)
+    await write(reapply, await read(revocations.history, "paper", copies[2]), EVENING)
     assert not await read(convening.documents, cancelled, None)
     await update_files(services)
     assert await services.blobs.list_folder(f"document/{copies[2]}") == []
+    assert await read(revocations.history, "paper", copies[0])
+
+
+async def test_paper_withdrawn_after_the_backup_is_withdrawn_again(large: GroupedCell, pdf) -> None:
+    draft, database = await large.round_draft(), large.desk.services.database
+    await large.upload(draft.id, pdf(1), item_id=draft.items[0].id)
+    waiting, opened, _ = await large.convene(draft.id)
+    large.desk.now = EVENING
+    large.become(4)
+    await large.give(opened, "open")
+    for session in (waiting, opened):  # a peer returns the records
+        (paper,) = (await large.state(session)).documents
+        lost = await database.write(
+            partial(revocations.record, session=session), "paper", paper.id, EVENING
+        )
+        await database.write(reapply, [lost], EVENING)
+
+    for member, count in ((6, 0), (7, 1)):
+        assert len(await database.read(readable, large.become(member).account_id)) == count
+    await (check := SessionFixityCheck(large.desk.services, waiting)).run()
+    assert check.faults == []
+    large.become(3)
+    state = await large.give(waiting, "open")
+    assert not state.documents
+    assert "khôi phục" in state.withdrawn[0].reason
 
 
 async def test_last_group_gets_the_draft_as_last_circulated(large: GroupedCell) -> None:
