@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { history } from '../mock/desk';
 import { board } from '../mock/officer';
 import { lastTwelveMonths } from '../src/features/oversight/desk/year';
+import { reasonText } from '../src/features/oversight/portal/row-texts';
 import {
   cardRows,
   FILTERS,
@@ -47,6 +48,16 @@ test('a cell counts as reported, also while its next session is late to begin', 
     cells: [{ status: 'accepted' }],
     others: [{ status: 'overdue' }],
   });
+});
+
+test.each([
+  ['due', 'Tháng 12', 'Hẹn 19:00 ngày 20/12, chưa khai mạc'],
+  ['due', 'Tháng 12 (Tổ 3)', 'Hẹn 19:00 ngày 20/12, chưa khai mạc (Tổ 3)'],
+  ['late', 'Tháng 12 (Tổ 3 (bản Mới))', 'Chưa có báo cáo buổi 20/12 (Tổ 3 (bản Mới))'],
+] as const)('the line of an overdue session names its group: %s, %s', (state, title, line) => {
+  const overdue = tile({ state, title, overdue: state === 'due' });
+  const [row] = monthRows(boardOf([overdue]), [], MONTH).sessions;
+  expect(reasonText(row!).replace('/2026', '')).toBe(line); // other years are spelled out
 });
 
 test("a cell's row opens this month's dossier although its next session is convened", () => {

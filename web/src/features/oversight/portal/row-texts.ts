@@ -15,6 +15,9 @@ export function statusText({ status, tile, meets_at }: Row): string {
   return t(`status.${status}`) + (status === 'due' && meets_at ? `, ${clock(meets_at)}` : '');
 }
 
+/** In a round of party groups, a session's title ends with its group's name in parentheses. */
+const titleSuffix = (title = '') => / \(.+\)$/.exec(title)?.[0] ?? '';
+
 /** One line on why the row is urgent. */
 export function reasonText({ status, meets_at, disputes = 0, tile }: Row): string {
   if (!meets_at) return '';
@@ -22,9 +25,10 @@ export function reasonText({ status, meets_at, disputes = 0, tile }: Row): strin
   switch (status) {
     case 'in_session':
       return tile?.item || t('line.in_session', values);
-    case 'disputed':
     case 'late':
     case 'overdue':
+      return t(`line.${status}`, values) + titleSuffix(tile?.title);
+    case 'disputed':
     case 'received':
       return t(`line.${status}`, values);
     default:
