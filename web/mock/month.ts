@@ -62,7 +62,7 @@ export const month = (): MonthView => ({
       'sign',
       'locked',
       'Ký tất cả văn bản',
-      'Biên bản, nghị quyết, báo cáo: ký một lần',
+      'Các văn bản của buổi họp: ký một lần',
       'Chờ họp xong',
       '',
     ),

@@ -78,6 +78,8 @@ export const issuing = {
 
   'voted.title': 'Nghị quyết tại hội nghị',
   'voted.adopted': 'Đã thông qua bản số {n}',
+  'voted.group.title': 'Dự thảo tại tổ đảng',
+  'voted.group.approved': 'Tổ tán thành bản số {n}',
   'voted.not_adopted': 'Dự thảo bản số {n}, chưa được thông qua',
   'voted.versions': 'Các bản dự thảo và chỗ sửa ({n})',
   'voted.version': 'Bản số {n}.',

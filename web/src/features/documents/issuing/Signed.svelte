@@ -17,7 +17,11 @@
   import VotedText from './VotedText.svelte';
 
   /** `lacking` is a sentence for who is about to accept; empty when all is here and sound. */
-  let { base, lacking = $bindable() }: { base: DossierUrl; lacking: string } = $props();
+  let {
+    base,
+    inRound = false,
+    lacking = $bindable(),
+  }: { base: DossierUrl; inRound?: boolean; lacking: string } = $props();
   const all = resource(() => get(`${base}/issued`));
   const action = new Action();
   const check = ({ name }: IssuedDocument, { version, url }: IssuedVersion) =>
@@ -39,7 +43,7 @@
   });
 </script>
 
-<VotedText {base} />
+<VotedText {base} {inRound} />
 <section aria-labelledby="signed-title">
   <h2 id="signed-title">{t('officer.title')}</h2>
   <p class="second">{t('officer.help')}</p>

@@ -12,7 +12,9 @@
   import { originOf } from '$features/session/draft/versions';
   import { t } from './issued';
 
-  let { base }: { base: DossierUrl } = $props();
+  /** In a round, a party group's vote adopts no resolution of the cell. */
+  let { base, inRound = false }: { base: DossierUrl; inRound?: boolean } = $props();
+  const passed = $derived(inRound ? 'voted.group.approved' : 'voted.adopted');
   const all = resource(() => get(`${base}/resolutions`));
 
   /** The rows as they stand in the text, without the marks of earlier changes. */
@@ -31,7 +33,7 @@
 
 {#if all.value?.resolutions.length || all.outage}
   <section aria-labelledby="voted-title">
-    <h2 id="voted-title">{t('voted.title')}</h2>
+    <h2 id="voted-title">{t(inRound ? 'voted.group.title' : 'voted.title')}</h2>
     <ErrorText text={all.outage} />
     {#each all.value?.resolutions ?? [] as { draft, changes } (draft.id)}
       {@const adopted = draft.state === 'adopted'}
@@ -39,7 +41,7 @@
         <DraftText title={draft.title} parts={standing(draft.parts)} tasks={standing(draft.tasks)}>
           {#snippet badge()}
             <Chip kind={adopted ? 'ok' : 'warn'}>
-              {t(adopted ? 'voted.adopted' : 'voted.not_adopted', { n: draft.version })}
+              {t(adopted ? passed : 'voted.not_adopted', { n: draft.version })}
             </Chip>
           {/snippet}
         </DraftText>

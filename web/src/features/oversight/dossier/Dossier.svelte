@@ -320,7 +320,9 @@
         {/if}
         <!-- The bar and the review read from these two, whichever tab is shown. -->
         {#if tab === 'van-ban' || reviewing === 'accept'}
-          <div hidden={tab !== 'van-ban'}><Signed {base} bind:lacking /></div>
+          <div hidden={tab !== 'van-ban'}>
+            <Signed {base} inRound={!!dossier?.in_round} bind:lacking />
+          </div>
         {/if}
         {#if drawn || tab === 'nhan-xet'}
           <div hidden={tab !== 'nhan-xet'}>
