@@ -196,6 +196,7 @@ class Answerer:
         self._sent: dict[str, Sent] = {}
         self._waiting: dict[str, Sent] = {}
         self._released: set[str] = set()
+        self._just_released: set[str] = set()  # by the last answer
         self._requested = {"audio": 0, "video": 0}
         self._free = {"audio": 0, "video": 0}
         self._known: set[str] = set()
@@ -214,6 +215,13 @@ class Answerer:
                 self._released.add(mid)
                 return True
         return False
+
+    def repeat_releases(self) -> None:
+        """Keeps the sections that the last answer emptied empty once more, in case it was lost.
+
+        A browser announces no new track in a section whose direction and stream stay the same.
+        """
+        self._released |= self._just_released
 
     def requirement(self) -> tuple[int, int] | None:
         """Returns how many more (audio, video) sections to ask the client for, or None.
@@ -240,6 +248,7 @@ class Answerer:
         self._version += 1
         self._free = {"audio": 0, "video": 0}
         self._asked = False
+        self._just_released = set(self._released)
         sections: list[sdp.Section] = []
         received: list[Received] = []
         bound: list[Bound] = []

@@ -58,6 +58,7 @@ class Negotiator:
         first = offer.transport()
         if self._remote_ufrag not in (None, first.ufrag):
             peer.restart_ice()
+            self._answerer.repeat_releases()
         self._remote_ufrag = first.ufrag
         answer = self._answerer.answer(offer, self._published.resolve, self._local(peer))
         self._published.configure(answer.received, answer.extensions)

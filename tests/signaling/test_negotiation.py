@@ -289,6 +289,22 @@ def test_a_reused_offered_section_names_its_track_instead_of_a_shared_stream() -
     assert streams == ["PA_x|camera", "PA_x|TR_2"]
 
 
+@pytest.mark.parametrize("lost", [1, 2])
+def test_a_section_is_not_reused_while_its_release_may_be_lost(lost: int) -> None:
+    offer, answerer = sdp.Description([section("0", "video", "recvonly")]), Answerer(1)
+    first = Sent("TR_1", "video", "vp8", "", 1234, "PA_x|camera", "PA_x")
+    answerer.add(first)
+    answerer.answer(offer, nobody, LOCAL)
+    answerer.remove("TR_1")
+    answerer.add(replace(first, track_sid="TR_2"))
+    for _ in range(lost):
+        answerer.answer(offer, nobody, LOCAL)
+        answerer.repeat_releases()
+    assert answerer.answer(offer, nobody, LOCAL).tracks_by_mid == {}
+    assert answerer.requirement() == (0, 0)
+    assert answerer.answer(offer, nobody, LOCAL).tracks_by_mid == {"0": "TR_2"}
+
+
 def test_rejected_answer_section_marks_track_unsupported() -> None:
     offerer = Offerer(1)
     offerer.add(sent("TR_1"))
