@@ -269,7 +269,7 @@ async def to_the_close(meeting: Meeting) -> None:
     await meeting.sen.sees("Buổi họp đã bế mạc")
     await meeting.sen.look("12-closed")
     await meeting.sen.press("Về trang buổi họp")
-    await meeting.sen.sees("Biên bản đã đọc trước chi bộ")
+    await meeting.sen.sees("Biên bản đã đọc tại buổi họp")
 
 
 async def the_report_arrives(meeting: Meeting) -> None:

@@ -27,7 +27,7 @@ export const desk = {
   'after.step.due': 'Hạn ký và gửi: {time}, {day}.',
   'after.kind.log': 'Nhật ký buổi họp',
   'after.kind.tally-sheets': 'Ảnh biên bản kiểm phiếu',
-  'after.kind.minutes-read': 'Biên bản đã đọc trước chi bộ',
+  'after.kind.minutes-read': 'Biên bản đã đọc tại buổi họp',
   'after.sealed': 'Đã niêm phong',
   'after.received': 'Cấp trên đã nhận {time}',
   'after.zoom': 'Phóng to',

@@ -69,7 +69,7 @@ export const roomSheets = {
   toSession: 'Về trang buổi họp',
   closedTitle: 'Buổi họp đã bế mạc',
   closedWhy: 'Cảm ơn đồng chí. Kết quả và biên bản còn ở trang buổi họp.',
-  minutesRead: 'Biên bản đã đọc trước chi bộ',
+  minutesRead: 'Biên bản đã đọc tại buổi họp',
   adjournedTitle: 'Buổi họp đã hoãn',
   adjournedWhy: 'Đồng chí sẽ nhận lịch mới.',
   adjournedUntil: 'Dự kiến họp lại lúc {time}, {day}.',
