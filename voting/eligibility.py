@@ -1,4 +1,4 @@
-"""The eligibility test for meeting online (03-HD/TW II.1.1)."""
+"""The eligibility test for meeting online (03-HD/TW II.1.1, or a later document)."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -7,7 +7,7 @@ from enum import StrEnum
 
 from voting.electorate import MemberStanding
 from voting.ruleset import RuleSet
-from voting.threshold import Comparison, Threshold
+from voting.threshold import Comparison, parse_share
 
 
 class Circumstance(StrEnum):
@@ -95,7 +95,7 @@ class Eligibility:
 def eligibility(
     members: Iterable[MemberCircumstance], rules: RuleSet, day: date | None = None
 ) -> Eligibility:
-    """Checks whether a cell may meet online: over half its members must be unable to gather.
+    """Checks whether a cell may meet online: enough of its members must be unable to gather.
 
     Without `day`, a student's summer break counts in any month, as in release 0.1.0.
     Raises ValueError when a member is named twice.
@@ -117,7 +117,7 @@ def eligibility(
             excluded.append((entry.standing.member, reason))
         elif entry.circumstance.value in accepted:
             cannot_meet.append(entry.standing.member)
-    threshold = Threshold(rules.text("eligibility.threshold"))
+    threshold = parse_share(rules.text("eligibility.threshold"))
     return Eligibility(
         total=len(roster),
         excluded=tuple(excluded),

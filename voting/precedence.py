@@ -73,7 +73,7 @@ def _current(rulings: Sequence[Ruling], day: date, rules: Mapping[str, Rule]) ->
         for key, ruling in {entry.key: entry for entry in began}.items()
         if (rule := rules.get(key))
         and rule.effective_from <= ruling.effective_from
-        and rule.accepts(ruling.value)
+        and ruling.fits(rule)
     ]
 
 

@@ -9,6 +9,7 @@ from functools import cache, lru_cache
 from typing import Any
 
 from voting.errors import RuleMissing, RuleNotAdjustable
+from voting.guidance import is_replacement, with_replacement
 from voting.rules_ballots import BALLOTS_UNSAID
 from voting.rules_boxes import BOXES
 from voting.rules_course import COURSE
@@ -66,6 +67,14 @@ class Ruling:
     source: str
     binding: bool = False
 
+    @property
+    def changes_guidance(self) -> bool:
+        return self.binding and is_replacement(self.key, self.value)
+
+    def fits(self, rule: Rule) -> bool:
+        """Whether this ruling is about that built-in rule, and may give it this value."""
+        return rule.key == self.key and (rule.accepts(self.value) or self.changes_guidance)
+
 
 @lru_cache(maxsize=256)
 def rules_for(day: date, rulings: tuple[Ruling, ...]) -> RuleSet:
@@ -79,9 +88,13 @@ def rules_for(day: date, rulings: tuple[Ruling, ...]) -> RuleSet:
     latest = {r.key: r for r in sorted(began, key=lambda ruling: ruling.effective_from)}
     for ruling in latest.values():
         with suppress(RuleMissing, RuleNotAdjustable):
-            if rules.rule(ruling.key).effective_from <= ruling.effective_from:
-                setting = {ruling.key: ruling.value}
-                rules = rules.adjusted(setting, ruling.source, ruling.effective_from)
+            key, since = ruling.key, ruling.effective_from
+            if since < rules.rule(key).effective_from:
+                continue
+            if ruling.changes_guidance:
+                rules = with_replacement(rules, key, ruling.value, ruling.source, since)
+            elif not is_replacement(key, ruling.value):
+                rules = rules.adjusted({key: ruling.value}, ruling.source, since)
     return rules
 
 

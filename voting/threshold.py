@@ -1,5 +1,6 @@
 """Majority thresholds in whole numbers. A rounded percentage never decides anything."""
 
+import re
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -29,10 +30,41 @@ class Threshold(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
+class Share:
+    """A share of the members that a count must reach or, if `strict`, exceed."""
+
+    numerator: int
+    denominator: int
+    strict: bool = False
+
+    def needed(self, base: int) -> int:
+        if not self.numerator:
+            return 0
+        whole, rest = divmod(base * self.numerator, self.denominator)
+        return max(1, whole + 1 if self.strict or rest else whole)
+
+    def compare(self, count: int, base: int) -> "Comparison":
+        needed = self.needed(base)
+        return Comparison(self, count, base, needed, count >= needed)
+
+
+def parse_share(text: str) -> Threshold | Share:
+    """Parses "1/3" (at least), ">1/3", "0" or a threshold's name. Raises ValueError."""
+    if text == "0":
+        return Share(0, 1)
+    if not (parts := re.fullmatch(r"(>?)([1-9][0-9]{0,2})/([1-9][0-9]{0,2})", text)):
+        return Threshold(text)
+    share = Share(int(parts[2]), int(parts[3]), bool(parts[1]))
+    if share.needed(share.denominator) > share.denominator:
+        raise ValueError("no count reaches this share")
+    return share
+
+
+@dataclass(frozen=True, slots=True)
 class Comparison:
     """A count out of a total, with the number needed for a majority and whether it is met."""
 
-    threshold: Threshold
+    threshold: Threshold | Share
     count: int
     base: int
     needed: int

@@ -166,6 +166,7 @@ export function rules(): RulesInForce {
     effective_from: '2022-12-27',
     note: '',
     open_to: null,
+    replacement: null,
     unit: '',
     choices: [],
     rulings: [],

@@ -187,7 +187,7 @@ class EligibilityRow(Model):
 
 
 class EligibilityView(Model):
-    """The sum of 03-HD/TW II.1.1: `cannot_meet * 2 > denominator`."""
+    """The test for meeting online: `cannot_meet >= needed`."""
 
     eligible: bool
     members: int
@@ -199,6 +199,8 @@ class EligibilityView(Model):
     sentence: str
     rows: list[EligibilityRow]
     rule_version: str
+    share: str  # that gives `needed`, as display text
+    source: str  # the documents that set the test
 
 
 class AuditLine(Model):
@@ -239,6 +241,14 @@ class RuleLimit(Model):
     stricter: bool  # whether the rule has stricter values, which stay open
 
 
+class RuleReplacement(Model):
+    """What a binding ruling that cites a later guidance may set; the fields are RuleListed's."""
+
+    open_to: Literal["number", "one", "several"]
+    unit: str
+    choices: list[RuleChoice]
+
+
 class RuleListed(Model):
     key: str
     value: str  # as in the rule set: more_than_half, 3, true; several joined by commas
@@ -255,6 +265,7 @@ class RuleListed(Model):
     body_name: str = ""  # whose ruling gives the value
     binding: bool = False  # whether that ruling binds lower bodies
     limit: RuleLimit | None = None
+    replacement: RuleReplacement | None = None
     technical: bool = False  # a default of the software, which needs no confirmation
     unconfirmed: bool = False  # a legal rule with neither a documented source nor a ruling
 

@@ -6,6 +6,7 @@ from datetime import date
 from typing import TypeVar
 
 from server.accounts.people.models import EligibilityRow, EligibilityView
+from server.accounts.people.rules_view import format_value
 from server.base.names import name_order
 from server.base.texts import say
 from server.store.tables.people import MemberRow, RoleRow
@@ -17,6 +18,7 @@ from voting.eligibility import (
     NotCounted,
     eligibility,
 )
+from voting.guidance import SHARE, online_test_source
 from voting.rules import RuleSet
 
 M = TypeVar("M", bound=MemberRow)
@@ -82,6 +84,8 @@ def eligibility_view(rows: Sequence[MemberRow], rules: RuleSet, day: date) -> El
             for row in rows
         ],
         rule_version=rules.version,
+        share=format_value(SHARE, rules.text(SHARE)),
+        source=online_test_source(rules),
     )
 
 

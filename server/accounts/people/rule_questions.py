@@ -32,6 +32,13 @@ USUAL_ANSWERS: dict[str, tuple[RuleValue, ...]] = {
     "quorum.attendance_floor": (None, "2/3", "3/4", "4/5"),
 }
 
+# Offered for the share of members in a later guidance.
+USUAL_SHARES = (
+    *("0", "1/5", ">1/5", "1/4", ">1/4", "3/10", ">3/10", "1/3", ">1/3", "2/5", ">2/5"),
+    *("1/2", "more_than_half", "3/5", ">3/5", "at_least_two_thirds", ">2/3"),
+    *("7/10", ">7/10", "3/4", ">3/4", "4/5", ">4/5", "1/1"),
+)
+
 # Timers, alerts and limits of the software. A rule that is missing here is a legal one.
 TECHNICAL = frozenset(
     {

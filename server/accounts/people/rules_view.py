@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -10,16 +11,19 @@ from server.accounts.people.models import (
     RuleLimit,
     RuleListed,
     RuleQuestion,
+    RuleReplacement,
     RulesInForce,
     RulingListed,
 )
-from server.accounts.people.rule_questions import QUESTIONS, TECHNICAL, USUAL_ANSWERS
+from server.accounts.people.rule_questions import QUESTIONS, TECHNICAL, USUAL_ANSWERS, USUAL_SHARES
 from server.base.texts import UnknownText, say
+from server.base.tree import Tree
 from server.store.accounts.rulings import Level, RuleBook, resolve_levels
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
 from server.store.federation import peers
 from voting.eligibility import Circumstance
+from voting.guidance import REPLACEABLE, SHARE, is_replacement, replaced_keys
 from voting.points import entries, scale
 from voting.precedence import Placed, Resolution
 from voting.rules import Rule, RuleValue, Ruling, rules_at
@@ -35,12 +39,15 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
     names = [row.name or tree.bodies[row.body_id].name for row in levels] if levels[1:] else [""]
     built_in = {rule.key: rule for rule in rules_at(day).entries}
     rulings = _list_rulings(levels, names, resolved, day)
+    may_replace, replaced = may_replace_guidance(conn, tree), replaced_keys(resolved.rules)
 
     def listed(rule: Rule) -> RuleListed:
         holding, limit = resolved.holding.get(rule.key), above.limits.get(rule.key)
         open_to = _open_to(built_in[rule.key])
-        if rule.key in OF_INSTALLATION and own != tree.root:
+        if rule.key in replaced or (rule.key in OF_INSTALLATION and own != tree.root):
             open_to["open_to"] = None
+        to_withdraw = (r.key for r in levels[-1].rulings.values() if r.changes_guidance)
+        replaceable = rule.key in REPLACEABLE and (may_replace or rule.key in to_withdraw)
         return RuleListed(
             key=rule.key,
             value=serialise_value(rule.value),
@@ -54,6 +61,7 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
             body_name=names[holding.level] if holding else "",
             binding=bool(holding and holding.ruling.binding),
             limit=_limit(limit.ruling, names[limit.level]) if limit else None,
+            replacement=_replacement(built_in[rule.key], rule.value) if replaceable else None,
             technical=rule.key in TECHNICAL,
             unconfirmed=rule.to_be_confirmed and rule.key not in TECHNICAL,
         )
@@ -69,6 +77,22 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
         can_bind=bool(below) or own != tree.root,
         questions=tuple(_questions(rules)),
     )
+
+
+def may_replace_guidance(conn: Connection, tree: Tree) -> bool:
+    """Whether this installation is above its cells: others report to it, or it has several bodies
+    and reports to nobody. Any other receives the later guidance from its committee.
+    """
+    paired = [peer for peer in peers.peers(conn) if not peer.removed_at]
+    return any(peer.kind != "committee" for peer in paired) if paired else len(tree.bodies) > 1
+
+
+def _replacement(built_in: Rule, current: RuleValue) -> RuleReplacement:
+    if built_in.key != SHARE:
+        return RuleReplacement(**_open_to(replace(built_in, adjustable=True)))
+    shares: list[RuleValue] = [*USUAL_SHARES, current]
+    choices = [_choice(SHARE, share) for share in dict.fromkeys(shares)]
+    return RuleReplacement(open_to="one", unit="", choices=choices)
 
 
 def _questions(rules: Sequence[RuleListed]) -> Iterator[RuleQuestion]:
@@ -123,7 +147,7 @@ def _list_rulings(
 def is_applicable(ruling: Ruling) -> bool:
     """Returns whether this release knows the rule that a decision sets, and accepts its value."""
     rules = rules_at(ruling.effective_from).entries
-    return any(rule.key == ruling.key and rule.accepts(ruling.value) for rule in rules)
+    return any(ruling.fits(rule) for rule in rules)
 
 
 def _open_to(rule: Rule) -> dict[str, Any]:
@@ -204,6 +228,11 @@ def _number_text(key: str, number: int) -> str:
 def _value_text(key: str, name: str) -> str:
     if key.startswith("eligibility.special"):
         return Circumstance(name).text_vi
+    if key == SHARE and name == "0":
+        return say("rule_value.no_share")
+    if "/" in name and is_replacement(key, name):
+        code = "rule_value.more_than" if name.startswith(">") else "rule_value.at_least"
+        return say(code, share=name.removeprefix(">"))
     if name == "election" and not key.endswith(".base"):
         return say("rule_value.elections")
     try:

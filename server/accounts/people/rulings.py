@@ -1,5 +1,6 @@
 """Records and withdraws rulings: a Party body's decisions that set a procedural rule."""
 
+from contextlib import suppress
 from datetime import date
 from typing import Any
 
@@ -8,7 +9,12 @@ from server.accounts.bodies.rules import existing_body, locked_tree
 from server.accounts.identity.access_grants import notify_accounts
 from server.accounts.people.cited_documents import validate_document
 from server.accounts.people.models import RuleSetting, RulingBody
-from server.accounts.people.rules_view import format_value, parse_value, serialise_value
+from server.accounts.people.rules_view import (
+    format_value,
+    may_replace_guidance,
+    parse_value,
+    serialise_value,
+)
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.texts import say
 from server.base.tree import Tree
@@ -19,6 +25,7 @@ from server.store.database import Connection
 from server.store.federation import verdicts
 from server.store.tables.bodies import RulingRow
 from voting.errors import RuleMissing, RuleNotAdjustable
+from voting.guidance import REPLACEABLE, is_replacement, neutral_note
 from voting.rules import Rule, RuleSet, RuleValue, rules_at
 from voting.rules_strictness import OF_INSTALLATION, STRICTER, is_within
 from voting.ruleset import DAY_LISTS
@@ -30,7 +37,7 @@ def rule_on(conn: Connection, actor: Actor, body: RulingBody, body_id: str | Non
     document, since = validate_document(body, actor.today), body.effective_from
     if since < body.date:
         raise BadInput("ruling_backwards", day=f"{body.date:%d/%m/%Y}")
-    decided = [_parse_ruling(setting, rules_at(since)) for setting in body.settings]
+    decided = [_parse_ruling(setting, rules_at(since), body.binding) for setting in body.settings]
     _require_open(conn, tree, body_id, max(since, actor.today), decided)
     for rule, value in decided:
         row = RulingRow(
@@ -57,17 +64,19 @@ def _require_open(
     conn: Connection, tree: Tree, body_id: str, day: date, decided: list[tuple[Rule, RuleValue]]
 ) -> None:
     """Raises Conflict if a new rule value violates a higher Party body's binding decision, or if
-    only the root body may set that rule.
+    only the root body or the committee above may set that rule.
     """
     above = rulings.RuleBook(conn).levels(body_id, day)[:-1]
     limits = rulings.resolve_levels(above, day).limits
     for rule, value in decided:
+        if is_replacement(rule.key, value) and not may_replace_guidance(conn, tree):
+            raise Conflict("guidance_from_above")
         if rule.key in OF_INSTALLATION and body_id != tree.root:
             raise Conflict("rule_of_installation", rule=rule.note_vi)
         if (limit := limits.get(rule.key)) and not is_within(rule.key, value, limit.ruling.value):
             raise Conflict(
                 "ruling_looser" if rule.key in STRICTER else "ruling_other",
-                rule=rule.note_vi,
+                rule=neutral_note(rule),
                 body=above[limit.level].name or tree.bodies[above[limit.level].body_id].name,
                 value=format_value(rule.key, limit.ruling.value),
                 document=limit.ruling.source,
@@ -118,14 +127,17 @@ def withdraw(
         _notify_leaders(conn, actor, tree, row, "ruling_lifted", words)
 
 
-def _parse_ruling(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue]:
+def _parse_ruling(setting: RuleSetting, rules: RuleSet, binding: bool) -> tuple[Rule, RuleValue]:
     """Returns the rule and its parsed new value. Raises Refused if no body may set that value."""
     try:
         rule = rules.rule(setting.key)
     except RuleMissing:
         raise BadInput("rule_not_in_force") from None
+    if binding and rule.key in REPLACEABLE:
+        return rule, _parse_replacement(rule, setting.value.strip())
     if not rule.adjustable and not rule.to_be_confirmed:
-        raise Conflict("rule_fixed", source=rule.source)
+        fixed = Conflict("rule_fixed", source=rule.source)
+        raise fixed.with_message("guidance_from_above") if rule.key in REPLACEABLE else fixed
     if not rule.adjustable and setting.value != serialise_value(rule.value):
         words = format_value(rule.key, rule.value)
         raise Conflict("rule_value_changed", rule=rule.note_vi, value=words)
@@ -135,6 +147,14 @@ def _parse_ruling(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue
     except (LookupError, ValueError, RuleNotAdjustable):
         raise BadInput("rule_days_unfit" if rule.key in DAY_LISTS else "rule_value_unfit") from None
     return rule, value
+
+
+def _parse_replacement(rule: Rule, text: str) -> RuleValue:
+    with suppress(ValueError):
+        value = parse_value(rule, text)
+        if rule.accepts(value) or is_replacement(rule.key, value):
+            return value
+    raise BadInput("guidance_value_unfit", rule=neutral_note(rule))
 
 
 def _first_effective_day(actor: Actor, row: RulingRow) -> date:
@@ -148,7 +168,7 @@ def _value_on(conn: Connection, actor: Actor, row: RulingRow) -> RuleValue:
 
 def _notice_params(rule: Rule, row: RulingRow) -> dict[str, Any]:
     return {
-        "rule": rule.note_vi,
+        "rule": neutral_note(rule),
         "value": format_value(rule.key, rulings.value_of(row)),
         "day": f"{row.effective_from:%d/%m/%Y}",
         "document": rulings.cited(row),

@@ -34,7 +34,8 @@ from server.store.database import Connection
 from server.store.federation import peers, verdicts
 from server.store.federation.routing import committee_of_cell
 from server.store.tables.bodies import ReceivedRulingRow
-from voting.rules import rules_at
+from voting.guidance import neutral_note
+from voting.rules import Ruling, rules_at
 from voting.signing import PublicKey
 
 POLL_INTERVAL = timedelta(minutes=1)
@@ -178,13 +179,12 @@ def _announce(conn: Connection, actor: Actor, row: ReceivedRulingRow) -> None:
     rule = next(
         (rule for rule in rules_at(row.effective_from).entries if rule.key == row.key), None
     )
-    known = rule and rulings.is_rule_value(row.value) and rule.accepts(rulings.value_of(row))
+    ruling = Ruling(row.key, rulings.value_of(row), row.effective_from, row.source, binding=True)
+    known = rule and rulings.is_rule_value(row.value) and ruling.fits(rule)
     words = {
         "body": row.body_name,
-        "rule": rule.note_vi if rule else row.key,
-        "value": format_value(row.key, rulings.value_of(row))
-        if known
-        else say("tree_sync.unknown"),
+        "rule": neutral_note(rule) if rule else row.key,
+        "value": format_value(row.key, ruling.value) if known else say("tree_sync.unknown"),
         "day": f"{row.effective_from:%d/%m/%Y}",
         "document": row.source,
         "reason": row.withdrawn or "",

@@ -14,6 +14,7 @@ from server.session.log.fold_people import amended
 from server.session.log.stages import ENDED, GATHERING, Stage
 from server.session.log.state import State, standing
 from voting.electorate import can_decide, official_members
+from voting.guidance import replaced_keys
 from voting.kinds import held_under
 from voting.rules import RuleSet, rules_of_log
 
@@ -71,6 +72,8 @@ def reschedule(state: State, actor: str, to: events.Rescheduled, now: datetime) 
     same = (from_text(to.starts_at), to.place) == (state.starts_at, state.place)
     if (to.month or to.title) and not state.convened.under_law(4):
         raise Unlawful("heading_fixed")
+    if to.rules and not state.convened.under_law(4) and replaced_keys(rules_of_log(to.rules)):
+        raise Unlawful("guidance_changed")
     if to.month and state.convened.round:
         raise Unlawful("month_unfit")
     if (to.month or to.title) and same:

@@ -8,11 +8,12 @@ from typing import Any
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings
+from voting.guidance import neutral_note, replaced_keys
 from voting.matter import OFFICES, PROCEDURE
 from voting.rules import UNSAID, Confidence, RuleSet, RuleValue, rules_at
 
 
-def note_rule_differences(rules: RuleSet, day: date, findings: Findings) -> None:
+def note_rule_differences(rules: RuleSet, day: date, findings: Findings, law: int = 0) -> None:
     """Notes where the log's rules differ from the built-in ones; people must check the source."""
     decided = [rule for rule in rules.entries if rule.confidence is Confidence.DECIDED]
     for document, number in Counter(rule.source for rule in decided).items():
@@ -22,14 +23,15 @@ def note_rule_differences(rules: RuleSet, day: date, findings: Findings) -> None
     unsaid = dict.fromkeys(known[key].note_vi.rstrip(".") for key in sorted(known.keys() - stated))
     if unsaid:
         findings.add("log_rules.unstated", rules="; ".join(unsaid))
+    replaced = replaced_keys(rules) if law >= 4 else set()
     for rule in rules.entries:
         default = known.get(rule.key, rule)
         if rule.value == default.value or rule in UNSAID:
             continue
-        permitted = rule in decided and default.adjustable
+        permitted = rule.key in replaced or (rule in decided and default.adjustable)
         findings.add(
             "log_rules.adjusted" if permitted else "log_rules.differs",
-            rule=default.note_vi,
+            rule=neutral_note(default) if permitted else default.note_vi,
             values=_compared(rule.value, default.value),
         )
 

@@ -323,10 +323,10 @@ class SessionChecker:
         if self.course.blind:
             findings.add("log.order_unchecked")
         day = self.course.vacancy.starts_at.astimezone(VIETNAM).date()
-        note_rule_differences(self.written_rules, day, findings)
+        first = self.log[0].data or {}
+        note_rule_differences(self.written_rules, day, findings, first.get("law", 0))
         if self.mode == ONE_ROOM:
             findings.add("log.one_room")
-        first = self.log[0].data or {}
         if first.get("kind") in PARTIAL:
             part = (
                 phrase("log.cell_committee")

@@ -9,6 +9,7 @@ from typing import Any
 import httpx
 import pytest
 
+from server.accounts.people.roster import eligibility_view
 from server.base.times import vietnam_day
 from server.base.tree import ALWAYS
 from server.federation.committee import tree as committee_tree
@@ -16,6 +17,7 @@ from server.federation.protocol import tree
 from server.federation.queries import register
 from server.store import key_values
 from server.store.accounts import people
+from server.store.accounts.rulings import rules_of_cell
 from server.store.bodies import tree as store
 from server.store.federation import outbox, peers
 from server.store.federation.routing import cells_of_committee
@@ -386,3 +388,43 @@ async def test_sync_keeps_cell_moved_by_commune_and_applies_body_merger_by_provi
     await commune.poll()
     await cells.poll()
     assert await cells.body_of(cell) == below[2]
+
+
+async def test_only_a_binding_ruling_from_above_replaces_the_guidance(
+    cells: Site, commune: Site
+) -> None:
+    share, special = "eligibility.threshold", "eligibility.special_circumstances"
+    cell = await cells.add_cell(cells.root, "Chi bộ Một")
+    for n, why in enumerate(("abroad", "disaster", "none")):
+        member = {"name": "Lò Thị Mai", "phone": f"091200077{n}", "circumstance": why}
+        ok(await cells.http.post(f"/api/cells/{cell}/members", json={**member, "kind": "official"}))
+
+    async def shown() -> tuple[Any, ...]:
+        await cells.poll()
+        day = vietnam_day(datetime.now(UTC))
+        rows = await cells.read(people.members, cell)
+        view = eligibility_view(rows, await cells.read(rules_of_cell, cell, day), day)
+        return view.cannot_meet, view.needed, view.share, view.source.split()[0]
+
+    base = await cells.add(cells.root, "base", "Đảng ủy Trường học")
+    for site, body, value, binding, code in (
+        (cells, cells.root, "1/3", True, "guidance_from_above"),
+        (cells, base, "1/3", True, "guidance_from_above"),
+        (commune, commune.root, "1/3", False, "rule_fixed"),
+        (commune, commune.root, "4/3", True, "guidance_value_unfit"),
+    ):
+        assert (await site.rule(body, share, value, binding)).json()["code"] == code
+    assert (await cells.listed(cells.root, share))["replacement"] is None
+    assert await shown() == (2, 2, "quá nửa", "03-HD/TW")
+
+    offered = (await commune.listed(commune.root, share))["replacement"]["choices"]
+    assert {"value": ">1/3", "words": "hơn 1/3"} in offered
+    ok(await commune.rule(commune.root, share, "1/3", binding=True))
+    ok(await commune.rule(commune.root, special, "epidemic", binding=True))
+    assert await shown() == (1, 1, "ít nhất 1/3", "1-QĐ")
+    assert "03-HD" not in (await cells.http.get("/api/rules")).text
+    assert (await cells.listed(cells.root, special))["open_to"] is None
+
+    [ruling] = (await cells.listed(cells.root, share))["rulings"]
+    ok(await commune.post(commune.root, f"rulings/{ruling['id']}/withdraw", reason="Ghi nhầm"))
+    assert await shown() == (1, 2, "quá nửa", "03-HD/TW")

@@ -19,6 +19,7 @@ from server.session.minutes.current.sentences import (
 from server.session.minutes.origins import noted
 from server.session.minutes.phrases import quoted
 from server.session.record.record import SessionRecord
+from voting.guidance import online_test_changed, online_test_source
 
 
 def summons_sentences(record: SessionRecord) -> Iterator[str]:
@@ -35,6 +36,12 @@ def summons_sentences(record: SessionRecord) -> Iterator[str]:
     permit, count = state.authorisation, state.eligibility
     if state.convened.one_room:
         return
+    if online_test_changed(state.rules):
+        source = online_test_source(state.rules)
+        if count.needed:
+            yield text("guidance", source=source, needed=count.needed, members=count.denominator)
+        else:
+            yield text("guidance_no_share", source=source)
     if not permit.date:  # the session's rules asked for none
         yield say("course.minutes.no_permit")
         return

@@ -94,7 +94,7 @@ export const convene = {
   'eligible.suspended': 'Trừ đồng chí bị đình chỉ sinh hoạt',
   'eligible.denominator': 'Số đồng chí được tính',
   'eligible.cannot': 'Không họp tập trung được',
-  'eligible.needed': 'Cần hơn một nửa, ít nhất',
+  'eligible.needed': 'Cần ít nhất',
   'eligible.rows': 'Từng đồng chí được tính thế nào',
   'eligible.counted': 'được tính',
   'eligible.excluded': 'không tính',
@@ -102,7 +102,7 @@ export const convene = {
   'eligible.why.exempt': 'được miễn công tác và sinh hoạt',
   'eligible.why.suspended': 'đang bị đình chỉ sinh hoạt',
   'eligible.why.probationary': 'đảng viên dự bị',
-  'eligible.rule': 'Hướng dẫn 03-HD/TW, mục II.1.1. Bộ quy định {version}.',
+  'eligible.rule': 'Tỷ lệ: {share}, theo {source}. Bộ quy định {version}.',
 
   'permit.title': 'Văn bản cho phép của cấp trên',
   'permit.none': 'Chưa có văn bản nào.',

@@ -10,6 +10,7 @@ export const rulings = {
   limit: '{body} đã quy định bắt buộc: {value}.',
   'limit.stricter': 'Chỉ ghi được mức này hoặc chặt hơn.',
   'limit.same': 'Không ghi được mức khác.',
+  replacement: 'Ghi văn bản mới về họp trực tuyến. Bắt buộc với cấp dưới.',
   below: 'Đối với cấp dưới',
   'below.binding': 'Bắt buộc: cấp dưới không được nới lỏng',
   'below.help': 'Chỉ quy định bắt buộc mới tự chuyển đến máy chủ của cấp dưới.',

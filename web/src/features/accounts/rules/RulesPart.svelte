@@ -58,6 +58,7 @@
     !readonly && open_to && !(technical && open_to === 'confirmation' && !rulings.length);
   const shown = $derived(
     all
+      .map((rule): RuleListed => ({ ...rule, ...rule.replacement }))
       .filter((rule) => wanted.trim() || rule.technical === (view === 'technical'))
       .filter((one) => matchesText(`${one.note} ${one.words} ${one.source} ${one.key}`, wanted))
       .toSorted((a, b) => Number(b.unconfirmed) - Number(a.unconfirmed)),
@@ -154,7 +155,7 @@
     rule={deciding}
     {bars}
     unsure={all.filter(
-      (one) => one.unconfirmed && one.open_to && one !== deciding && !bars.includes(one),
+      (one) => one.unconfirmed && one.open_to && one.key !== deciding?.key && !bars.includes(one),
     )}
     {aspect}
     bind:paper

@@ -54,7 +54,7 @@
   let lifted = $state(untrack(() => liftedBy(bars)));
   const own = (of: RuleListed) => of.rulings.filter((one) => !one.inherited);
   let below = $state(untrack(() => (own(rule).at(-1)?.binding ? ['binding'] : [])));
-  const binding = $derived(below.length > 0);
+  const binding = $derived(below.length > 0 || Boolean(rule.replacement));
   let also = $state<string[]>([]);
   const choices = $derived(rule.choices.map((one) => ({ value: one.value, label: one.words })));
   const others = $derived(
@@ -184,7 +184,9 @@
       <Checkboxes label={t('ruling.choice')} options={choices} bind:chosen={ticked} />
     {/if}
     <PaperFields bind:paper {tried} />
-    {#if canBind}
+    {#if rule.replacement}
+      <p>{inTree('replacement')}</p>
+    {:else if canBind}
       <div>
         <Checkboxes
           label={inTree('below')}

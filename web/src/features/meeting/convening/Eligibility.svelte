@@ -44,7 +44,9 @@
       <dt><b>{t('eligible.cannot')}</b></dt>
       <dd><b>{view.cannot_meet}</b></dd>
     </dl>
-    <p class="meta">{t('eligible.rule', { version: view.rule_version })}</p>
+    <p class="meta">
+      {t('eligible.rule', { share: view.share, source: view.source, version: view.rule_version })}
+    </p>
     <details>
       <summary>{t('eligible.rows')}</summary>
       <ul>
