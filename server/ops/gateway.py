@@ -3,6 +3,7 @@
 import asyncio
 import errno
 import os
+import re
 import signal
 import socket
 import ssl
@@ -25,6 +26,8 @@ from server.ops.supervisor import bind_errno
 
 log = structlog.get_logger()
 RETRY_EVERY = 5.0  # seconds
+# The first release of each branch without the integer overflow in the TCP and TLS reader.
+KAMAILIO_FIXED = ((5, 8, 8), (6, 0, 6), (6, 1, 1))
 
 
 def run_gateway(config: Config) -> None:
@@ -80,6 +83,23 @@ def gateway_faults(config: Config) -> Iterator[str]:
             context.load_verify_locations(settings.trusted_ca)
     except OSError:
         yield say("gateway_fault.authority", file=settings.trusted_ca)
+
+
+def kamailio_warnings() -> Iterator[str]:
+    """Warns of an old or unreadable version number. A distribution may have backported the fix."""
+    if not (kamailio := find_kamailio()):
+        return
+    output = b""
+    with suppress(OSError, subprocess.TimeoutExpired):
+        output = subprocess.run((kamailio, "-v"), capture_output=True, timeout=10).stdout
+    fixed = ", ".join(".".join(map(str, release)) for release in KAMAILIO_FIXED)
+    if not (match := re.search(rb"kamailio (\d+\.\d+\.\d+)", output)):
+        yield say("check.kamailio_unknown", program=kamailio, fixed=fixed)
+        return
+    version = tuple(map(int, match[1].split(b".")))
+    needed = next((fix for fix in KAMAILIO_FIXED if fix[:2] == version[:2]), KAMAILIO_FIXED[-1])
+    if version < needed:
+        yield say("check.kamailio_old", version=match[1].decode(), fixed=fixed)
 
 
 def _has_tls_module(kamailio: str) -> bool:

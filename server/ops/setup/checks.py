@@ -33,7 +33,7 @@ from server.gateway.prompts import prompts_folder, unrecorded_prompts, voice_fau
 from server.ops.alarm_texts import describe_alarm, describe_code
 from server.ops.backup.backup import MIN_LENGTH, stores_left_out
 from server.ops.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
-from server.ops.gateway import gateway_faults, port_faults
+from server.ops.gateway import gateway_faults, kamailio_warnings, port_faults
 from server.ops.launch import FORBIDDEN, Plan, port_problems
 from server.ops.monitoring.alert_receivers import receivers
 from server.ops.setting_names import SECRETS
@@ -185,6 +185,7 @@ def check_gateway(config: Config) -> Iterator[CheckResult]:
     if not settings.enabled:
         return
     yield from [CheckResult(FAULT, text) for text in gateway_faults(config)] or [good("gateway")]
+    yield from (CheckResult(NOTE, text) for text in kamailio_warnings())
     if settings.exchanges and (text := voice_fault(config)):
         yield CheckResult(FAULT, text)
     elif settings.exchanges and settings.prompts and (codes := unrecorded_prompts(config)):

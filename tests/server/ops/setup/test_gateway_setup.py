@@ -49,6 +49,28 @@ def printed(results):
     return "\n".join(map(str, results))
 
 
+@pytest.mark.parametrize(
+    ("version", "warnings"),
+    [
+        *((old, [f"! Kamailio {old} cũ"]) for old in ("5.6.3", "5.7.9", "5.8.7", "6.0.5", "6.1.0")),
+        *((fixed, []) for fixed in ("5.8.8", "5.8.10", "6.0.6", "6.1.1", "6.2.0", "10.0.0")),
+        ("unknown", ["! Không đọc được"]),
+    ],
+)
+def test_check_warns_of_an_outdated_kamailio(tmp_path, monkeypatch, version, warnings):
+    program = tmp_path / "kamailio"
+    program.write_text(f"#!/bin/sh\necho 'version: kamailio {version} (x86_64/linux) '\n")
+    program.chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    lines = printed(check_gateway(Config.load(settings(tmp_path, **GATEWAY_ON)))).splitlines()
+    assert [" ".join(line.split()[:4]) for line in lines if "5.8.8, 6.0.6" in line] == warnings
+
+
+@pytest.mark.needs("kamailio")
+def test_check_reads_the_version_of_the_real_kamailio(tmp_path):
+    assert "Không đọc được số phiên bản" not in printed(check_gateway(with_telephones(tmp_path)))
+
+
 def test_check_names_a_missing_folder_of_recordings(tmp_path):
     config = with_telephones(tmp_path, CHIBO_SIP_PROMPTS_DIR=str(tmp_path / "none"))
     assert "CHIBO_SIP_PROMPTS_DIR" in printed(check_gateway(config))
