@@ -72,7 +72,7 @@ help:
 	echo 'make guide      take the pictures of the guide again'
 	echo 'make picture    take the picture of the README again'
 	echo 'make routes     print every route with its permission'
-	echo 'make audit      look up the pinned libraries in the databases of advisories'
+	echo 'make audit      look up advisories for the pinned libraries, and write their inventory'
 	echo 'make wheel      build the installable file, into build/'
 	echo 'make lock       pin the Python libraries again'
 	echo 'make clean      delete what was installed and built'

@@ -1,16 +1,25 @@
 """`make audit`: looks up the pinned libraries in the databases of published advisories.
 
 Both tools end with status 1 for an advisory and for an unreachable database, so their reports
-decide. The exit status is 0 if nothing is known, 1 for advisories, and 2 if a check was not made.
+decide. The exit status is 0 if nothing is known, 1 for advisories, and 2 if a check was not made
+or an inventory not written. The inventories are CycloneDX files, made from the lock files alone.
 """
 
 import argparse
 import json
+import re
 import subprocess
 import sys
+from contextlib import suppress
 from functools import partial
 from glob import glob
+from pathlib import Path
 from typing import Any
+
+from cyclonedx.model.bom import Bom
+from cyclonedx.model.component import Component
+from cyclonedx.output.json import JsonV1Dot5
+from packageurl import PackageURL
 
 TIMEOUT = 600  # seconds for each tool
 
@@ -20,14 +29,14 @@ class NotChecked(Exception):
 
 
 def python_advisories(osv_url: str | None) -> list[str]:
-    command = [sys.executable, "-m", "pip_audit", "-r", "requirements.txt", "--disable-pip"]
-    command += [f"--requirement={file}" for file in glob("server/packaging/requirements-*.txt")]
+    command = [sys.executable, "-m", "pip_audit", "--disable-pip"]
+    command += [f"--requirement={file}" for file in _python_locks()]
     command += ["--strict", "--format=json", "--vulnerability-service=osv"]
     command += ["--osv-url", osv_url] if osv_url else []
     return [
         f"{library['name']} {library['version']}: {advisory['id']}, "
         f"fixed in {', '.join(advisory['fix_versions']) or 'no release'}"
-        for library in _report(command, ".", "dependencies")
+        for library in _report(command, ".", "dependencies")["dependencies"]
         for advisory in library["vulns"]
     ]
 
@@ -38,28 +47,69 @@ def web_advisories(registry: str | None) -> list[str]:
     command += ["--no-update-notifier", *(["--registry", registry] if registry else [])]
     return [
         f"{name} {advisory['range']}: {advisory['title']} ({advisory['url']})"
-        for name, library in _report(command, "web", "vulnerabilities").items()
+        for name, library in _report(command, "web", "vulnerabilities")["vulnerabilities"].items()
         for advisory in library["via"]
         if isinstance(advisory, dict)  # a name only refers to another library of the report
     ]
 
 
-def _report(command: list[str], folder: str, part: str) -> Any:
+def python_inventory() -> str:
+    """Uses pip-audit's CycloneDX library: pip-audit itself omits package URLs and needs OSV."""
+    locks = "\n".join(Path(file).read_text("utf-8") for file in _python_locks())
+    components = []
+    for name, version in set(re.findall(r"^([\w.-]+)(?:\[.*\])?==([^\s;]+)", locks, re.M)):
+        url = PackageURL("pypi", name=name, version=version)
+        components.append(Component(name=name, version=version, purl=url, bom_ref=str(url)))
+    return JsonV1Dot5(Bom(components=components)).output_as_string(indent=2)
+
+
+def web_inventory() -> str:
+    command = ["npm", "sbom", "--sbom-format=cyclonedx", "--package-lock-only", "--include=dev"]
+    inventory = _report([*command, "--offline", "--no-update-notifier"], "web", "components")
+    for component in inventory["components"]:
+        component.pop("externalReferences", None)  # download addresses may name a private registry
+    return json.dumps(inventory, indent=2)
+
+
+def write_inventories(folder: Path) -> bool:
+    """Returns whether both inventories were written."""
+    complete = True
+    for name, build in (("Python", python_inventory), ("Web", web_inventory)):
+        file = folder / f"{name.lower()}.cdx.json"
+        try:
+            folder.mkdir(exist_ok=True)
+            file.unlink(missing_ok=True)  # an earlier one would pass for current
+            file.write_text(build(), "utf-8")
+        except (NotChecked, OSError) as reason:
+            print(f"{name} inventory: NOT WRITTEN.\n  {reason}")
+            complete = False
+        else:
+            print(f"{name} inventory: {file}")
+    return complete
+
+
+def _python_locks() -> list[str]:
+    return ["requirements.txt", *glob("server/packaging/requirements-*.txt")]
+
+
+def _report(command: list[str], folder: str, required: str) -> Any:
+    """Returns a tool's JSON report. Raises NotChecked unless it has the `required` key."""
     try:
         done = subprocess.run(command, cwd=folder, capture_output=True, text=True, timeout=TIMEOUT)
     except (OSError, subprocess.TimeoutExpired) as error:
         raise NotChecked(str(error)) from None
-    try:
-        return json.loads(done.stdout)[part]
-    except (ValueError, KeyError):
-        raise NotChecked("\n  ".join(done.stderr.strip().splitlines()[-3:])) from None
+    with suppress(ValueError):
+        if required in (report := json.loads(done.stdout)):
+            return report
+    raise NotChecked("\n  ".join(done.stderr.strip().splitlines()[-3:]))
 
 
 def main(arguments: list[str]) -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--osv-url", help="the query address of a mirror of OSV")
     parser.add_argument("--npm-registry", help="another registry than npm's configured one")
-    options, status = parser.parse_args(arguments), 0
+    options = parser.parse_args(arguments)
+    status = 0 if write_inventories(Path("build")) else 2
     for name, look_up in (
         ("Python", partial(python_advisories, options.osv_url)),
         ("Web", partial(web_advisories, options.npm_registry)),

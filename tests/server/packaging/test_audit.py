@@ -53,8 +53,9 @@ def test_audit_passes_only_if_python_and_npm_vulnerability_lookups_are_clean(
     monkeypatch.setenv("npm_config_offline", "true")
     Path("requirements.txt").write_text(f"sample==1.0 --hash=sha256:{'0' * 64}\n")
     Path("web").mkdir()
-    project = {"dependencies": {"sample": "1.0.0"}}
-    locked = {"": project, "node_modules/sample": {"version": "1.0.0"}}
+    project = {"name": "web", "version": "1.0.0", "dependencies": {"sample": "1.0.0"}}
+    sample = {"version": "1.0.0", "resolved": "https://mirror.invalid/sample-1.0.0.tgz"}
+    locked = {"": project, "node_modules/sample": sample}
     Path("web/package.json").write_text(json.dumps(project))
     Path("web/package-lock.json").write_text(json.dumps({"lockfileVersion": 3, "packages": locked}))
     with ThreadingHTTPServer(("127.0.0.1", 0), Database) as server:
@@ -64,3 +65,25 @@ def test_audit_passes_only_if_python_and_npm_vulnerability_lookups_are_clean(
         server.shutdown()
     printed = capsys.readouterr().out
     assert (ended, [sentence for sentence in words if sentence not in printed]) == (status, [])
+    assert package_urls(Path("build/python.cdx.json")) == ["pkg:pypi/sample@1.0"]
+    assert package_urls(Path("build/web.cdx.json")) == ["pkg:npm/sample@1.0.0"]
+    assert "mirror.invalid" not in Path("build/web.cdx.json").read_text()
+
+
+def package_urls(file: Path) -> list[str]:
+    inventory = json.loads(file.read_text())
+    assert inventory["bomFormat"] == "CycloneDX"
+    return [component["purl"] for component in inventory["components"]]
+
+
+def test_inventories_cover_the_real_lock_files_and_a_failure_leaves_none(tmp_path, monkeypatch):
+    monkeypatch.chdir(Path(__file__).parents[3])
+    assert audit.write_inventories(tmp_path)
+    names = {
+        url.split("@")[0] for file in tmp_path.glob("*.cdx.json") for url in package_urls(file)
+    }
+    assert names >= {"pkg:pypi/av", "pkg:pypi/future", "pkg:pypi/sippy", "pkg:npm/svelte"}
+
+    monkeypatch.chdir(tmp_path)
+    assert not audit.write_inventories(tmp_path)
+    assert not list(tmp_path.glob("*.cdx.json"))
