@@ -90,6 +90,12 @@ ENTRY = PrivilegeGrant(
     "entry", "POST /api/cells/{cell_id}/members", MEMBER, "one more cell's sessions"
 )
 ROLE = PrivilegeGrant("role", "PUT /api/members/{member_id}/roles", MEMBER, "a role")
+TELEPHONE_CODE = PrivilegeGrant(
+    "telephone_code",
+    "POST /api/sessions/{session_id}/telephone/codes",
+    MEMBER,
+    "a call to one session in their name",
+)
 STAFF = "/api/admin/staff/{account_id}"
 STAFF_ROLE = replace(ROLE, route="POST /api/admin/bodies/{body_id}/staff")
 STAFF_INVITATION = replace(INVITATION, route=f"POST {STAFF}/invitation")
@@ -122,6 +128,7 @@ PEER_BODY = PrivilegeGrant(
 )
 PRIVILEGE_GRANTS = (
     LIST_INVITATIONS,
+    TELEPHONE_CODE,
     *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),
     *STAFF_GRANTS,
     *(PASSKEY, OUTSIDE_IDENTITY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS, PEER_BODY),

@@ -1,11 +1,13 @@
 """HTTP handlers for the number to call and the members' codes."""
 
+from server.accounts.identity.access_grants import TELEPHONE_CODE, prepare_grant
 from server.base.errors import Conflict, NotFound
 from server.base.model import Model
 from server.http.call import Call
 from server.meeting.calls.telephone import codes, queries
 from server.session.law import telephone
 from server.session.log.stages import ENDED
+from server.store.accounts import people
 from server.store.database import Connection
 
 
@@ -61,7 +63,10 @@ async def _issue(call: Call, member_id: str) -> TelephoneCode:
 
     def write(conn: Connection) -> str:
         if not own:
-            call.actor.audit(conn, "member.telephone_code", f"{name} ({state.convened.cell_name})")
+            cell, member = state.convened.cell_name, people.member_by_id(conn, member_id)
+            if member and member.account_id:
+                prepare_grant(conn, TELEPHONE_CODE, call.actor, member.account_id, cell=cell)
+            call.actor.audit(conn, "member.telephone_code", f"{name} ({cell})")
         return codes.issue(conn, services.keys, state.session, member_id)
 
     code = await services.database.write(write)

@@ -11,7 +11,7 @@ import pytest
 
 from server.accounts.identity import access_grants
 from server.base.keys import new_id
-from server.base.texts import say
+from server.base.texts import say, template
 from server.routes import ROUTES
 from server.store.accounts import accounts, people
 from server.store.database import Connection
@@ -247,7 +247,11 @@ async def test_access_grants_need_step_up_and_notify_recipient(hands: Hands):
     gone = people_[2].account
     await hands.services.database.write(accounts.set_password, gone, HASHED)
     acts = requests(hands, *people_)
-    tested_elsewhere = {access_grants.PAIRING, *access_grants.STAFF_GRANTS}
+    tested_elsewhere = {
+        access_grants.PAIRING,
+        access_grants.TELEPHONE_CODE,
+        *access_grants.STAFF_GRANTS,
+    }
     assert {*acts, *tested_elsewhere} == set(access_grants.PRIVILEGE_GRANTS)
     hands.clock.forward(minutes=11)
     for grant, (who, path, body) in acts.items():
@@ -266,6 +270,12 @@ async def test_access_grants_need_step_up_and_notify_recipient(hands: Hands):
         reset = answer["id"] if grant is access_grants.ASKED else reset
         text = await hands.services.database.read(newest_notice, f"given_{grant.name}")
         assert {"secretary": "Lò Văn Chung", "administrator": "Mùa A Phong"}[who] in text
+
+
+def test_every_grant_to_a_member_has_a_notice_that_names_the_grantor() -> None:
+    for grant in access_grants.PRIVILEGE_GRANTS:
+        if grant.to == access_grants.MEMBER:
+            assert "{by}" in template(f"notice.given_{grant.name}")
 
 
 def newest_notice(conn: Connection, code: str) -> str:
@@ -292,8 +302,7 @@ def test_routes_returning_secrets_are_listed_as_privilege_grants() -> None:
     # A cell's number in the Party's lists; a code that opens nothing until a key is confirmed.
     harmless = {"POST /api/cells", "PUT /api/cells/{cell_id}", "POST /api/admin/peers/code"}
     harmless.add("POST /api/peer/boxes/{box}/key")  # the public half of a trustee's key
-    # A telephone code leads only to the waiting room, from which the chair admits the caller.
-    harmless |= {f"POST /api/sessions/{{session_id}}/telephone/{to}" for to in ("my-code", "codes")}
-    # So does a guest's link.
+    harmless.add("POST /api/sessions/{session_id}/telephone/my-code")  # the caller's own
+    # A guest's link leads only to the waiting room, from which the chair admits them.
     harmless |= {f"POST /api/sessions/{{session_id}}/guests{to}" for to in ("", "/{guest}/link")}
     assert giving - redeemed - harmless <= {way.route for way in access_grants.PRIVILEGE_GRANTS}

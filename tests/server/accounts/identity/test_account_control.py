@@ -26,9 +26,10 @@ async def attempt(
     return await who(method, path, bodies.get(grant))
 
 
-def test_only_roster_and_role_grants_need_no_authority_over_recipients_account() -> None:
+def test_only_grants_that_open_no_account_need_no_authority_over_it() -> None:
     personal = (g for g in grants.PRIVILEGE_GRANTS if g.to in (grants.MEMBER, grants.SELF))
-    assert {grant.name for grant in personal if not grant.power} == {"entry", "return", "role"}
+    names = {grant.name for grant in personal if not grant.power}
+    assert names == {"entry", "return", "role", "telephone_code"}
 
 
 @pytest.mark.parametrize("tie", ["former", "guest", "older guest"])

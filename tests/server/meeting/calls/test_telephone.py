@@ -21,6 +21,7 @@ from server.meeting.live.media import AuthorisedDevices, may_join_media_room
 from server.meeting.live.telephones import LostCalls
 from server.session.log.state import State
 from server.store.meeting import presence
+from server.store.tables.messages import notice
 from server.store.tables.people import member
 from tests.support.live_session import SESSION, application, inhabited, persons, recorder, settle
 from tests.support.settings import GATEWAY_KEY, GATEWAY_ON, settings
@@ -264,6 +265,17 @@ async def test_guesses_are_limited_and_block_only_similar_codes(
 
     monkeypatch.setattr("server.meeting.calls.telephone.socket.CODE_SECONDS", 0.05)
     await (await cell.dial("e")).is_hung_up_with("code_timeout")
+
+
+async def test_member_is_told_only_of_a_code_that_somebody_else_issued(cell: Cell):
+    await cell.code()
+    assert (await cell.chair.post("telephone/codes", {"member_id": "member1"})).is_success
+    code = (await cell.chair.post("telephone/codes", {"member_id": "member4"})).json()["code"]
+    query = notice.select().filter_by(code="given_telephone_code")
+    [row] = await cell.services.database.read(lambda conn: conn.execute(query).all())
+    assert row.account_id == "account4"
+    assert (await cell.state()).name("p01") in say(f"notice.{row.code}", **row.params)
+    assert code[-4:] not in str(row.params)
 
 
 async def test_replacing_the_code_or_leaving_the_cell_ends_code_and_call(cell: Cell):
