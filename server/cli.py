@@ -129,7 +129,13 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
 
         add_flags(setup_command)
     check_command = add("check", check, "xem máy chủ có chạy tốt không, và cần sửa gì")
-    check_command.add_argument(
+    instead = check_command.add_mutually_exclusive_group()
+    instead.add_argument(
+        "--describe",
+        action="store_true",
+        help="chỉ in các cổng, luồng dữ liệu và thời hạn lưu, cho người thẩm định",
+    )
+    instead.add_argument(
         "--send",
         action="append",
         metavar="NƠI_NHẬN",
@@ -393,6 +399,13 @@ def check(options: argparse.Namespace) -> int:
     from server.ops.setup.command import check as look
     from server.ops.setup.command import send
 
+    if options.describe:
+        from datetime import UTC, datetime
+
+        from server.ops.assessment.description import describe_installation
+
+        print(describe_installation(os.environ, datetime.now(UTC)))
+        return 0
     if options.send:
         return send(os.environ, options.send)
     return look(os.environ, options.settings_read)

@@ -126,7 +126,7 @@ def programs(plan: Plan) -> list[Program]:
     children = [Program(f"{kind}/app", ("app",), env, ready, hangs=unresponsive_probe(local))]
     if plan.media:
         ready = readiness_probe(local, ("media",))
-        media = _media_config(plan)
+        media = media_config(plan)
         host, port = media.host, media.port
         url = f"{'https' if media.tls_cert else 'http'}://{reachable(host)}:{port}"
         listen, hangs = ((host, port), unresponsive_probe(url)) if port else (None, None)
@@ -285,7 +285,7 @@ def unavailable_ports(plans: list[Plan]) -> dict[int, list[str]]:
         config = plan.config
         wanted = [(config.host, config.port, socket.SOCK_STREAM, "CHIBO_PORT")]
         if plan.media:
-            media = _media_config(plan)
+            media = media_config(plan)
             for name, first, kind, count in (
                 ("CHIBO_MEDIA_PORT", media.port, socket.SOCK_STREAM, 1),
                 ("CHIBO_MEDIA_TCP_PORT", media.tcp_port, socket.SOCK_STREAM, media.workers),
@@ -299,7 +299,7 @@ def unavailable_ports(plans: list[Plan]) -> dict[int, list[str]]:
     return by_errno
 
 
-def _media_config(plan: Plan) -> MediaConfig:
+def media_config(plan: Plan) -> MediaConfig:
     """Reads the engine's settings with placeholder keys: the real ones may not exist yet."""
     keys = {"LIVEKIT_API_KEY": API_KEY, "LIVEKIT_API_SECRET": "0" * MIN_SECRET}
     try:

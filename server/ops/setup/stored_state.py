@@ -42,7 +42,7 @@ def read_stored_status(config: Config) -> StoredStatus:
 
 def _read(config: Config) -> StoredStatus:
     url = config.database_url
-    if _is_missing_file(url):
+    if is_missing_file(url):
         return StoredStatus()
     with closing(Database(url)) as database, database.engine.connect() as conn:
         copy = None if config.demo else key_values.get(conn, "copy")
@@ -58,7 +58,7 @@ def check_database(config: Config) -> Iterator[CheckResult]:
     """Checks the database's connection and schema version. Skips an SQLite file not yet made."""
     if refusal := _wrong_database(config):
         yield CheckResult(FAULT, refusal)
-    if refusal or _is_missing_file(config.database_url):
+    if refusal or is_missing_file(config.database_url):
         return
     with closing(Database(config.database_url)) as database:
         place = database.url.render_as_string(hide_password=True)
@@ -96,6 +96,6 @@ def _schema_version(database: Database) -> str | None:
         return schema.current(conn)
 
 
-def _is_missing_file(url: str) -> bool:
+def is_missing_file(url: str) -> bool:
     prefix = "sqlite:///"
     return url.startswith(prefix) and not os.path.exists(unquote(url.removeprefix(prefix)))

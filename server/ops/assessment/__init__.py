@@ -1,0 +1,1 @@
+"""The description of an installation that `chibo check --describe` prints for an assessor."""

@@ -1,0 +1,55 @@
+"""Describes how long each kind of data is kept. Pure."""
+
+from collections.abc import Iterator, Sequence
+
+from server.archive.metadata import KINDS
+from server.base.texts import say
+from server.config import Config
+from server.notebook.opinions import exchange
+from server.notebook.review import assessments
+from server.ops.backup.schedule import MONTHS, WEEKS
+from server.recordings.retention.rules import RetentionPeriod
+from voting.ruleset import RuleSet
+
+
+def by_rules(bodies: Sequence[tuple[str, RuleSet]]) -> Iterator[str]:
+    """Yields the first body's periods, then those in which another body differs from it."""
+    general = list(_periods(bodies[0][1]))
+    yield from general
+    for name, rules in bodies[1:]:
+        for period in _periods(rules):
+            if period not in general:
+                yield say("description.kept.of_body", body=name, period=period)
+    yield say("description.kept.destruction")
+
+
+def _periods(rules: RuleSet) -> Iterator[str]:
+    for kind in KINDS:
+        rule, words = rules.rule(f"archive.{kind}_permanent"), say("archive.permanent")
+        if not rule.value:
+            rule = rules.rule(f"archive.{kind}_years")
+            words = say("description.kept.years", n=rule.value)
+        yield _period(f"archive.kind.{kind}", words, rule.source, rule.to_be_confirmed)
+    term = RetentionPeriod.from_rules(rules)
+    words = say("archive.months", n=term.months) if term.months else say("archive.until_accepted")
+    yield _period("archive.kind.recording", words, term.source, term.uncertain)
+    rule = rules.rule("archive.ballots_months")
+    words = say("description.kept.then_destroyed", n=rule.value)
+    yield _period("description.kept.ballots", words, rule.source, rule.to_be_confirmed)
+
+
+def _period(label_code: str, words: str, source: str, uncertain: bool) -> str:
+    basis = say("description.kept.default") if uncertain else source
+    return f"{say(label_code)}: {words} ({basis})."
+
+
+def by_program(config: Config) -> Iterator[str]:
+    """Yields the periods that no ruling changes."""
+    if config.installation_kind == "cell":
+        yield say("description.kept.opinions", n=exchange.RETENTION.days)
+        yield say("description.kept.assessments", n=assessments.RETENTION.days)
+    if (upkeep := config.upkeep).backup_dir:
+        yield say("description.kept.backups", days=upkeep.backup_keep, weeks=WEEKS, months=MONTHS)
+    else:
+        yield say("description.kept.no_backups")
+    yield say("description.kept.unlimited")
