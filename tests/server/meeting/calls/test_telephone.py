@@ -274,7 +274,7 @@ async def test_member_is_told_only_of_a_code_that_somebody_else_issued(cell: Cel
     query = notice.select().filter_by(code="given_telephone_code")
     [row] = await cell.services.database.read(lambda conn: conn.execute(query).all())
     assert row.account_id == "account4"
-    assert (await cell.state()).name("p01") in say(f"notice.{row.code}", **row.params)
+    assert "Đồng chí p01 vừa cấp" in say(f"notice.{row.code}", **row.params)
     assert code[-4:] not in str(row.params)
 
 

@@ -57,6 +57,7 @@ def printed(results):
         ("unknown", ["! Không đọc được"]),
     ],
 )
+@pytest.mark.needs("kamailio")
 def test_check_warns_of_an_outdated_kamailio(tmp_path, monkeypatch, version, warnings):
     program = tmp_path / "kamailio"
     program.write_text(f"#!/bin/sh\necho 'version: kamailio {version} (x86_64/linux) '\n")
@@ -71,12 +72,13 @@ def test_check_reads_the_version_of_the_real_kamailio(tmp_path):
     assert "Không đọc được số phiên bản" not in printed(check_gateway(with_telephones(tmp_path)))
 
 
+@pytest.mark.needs("kamailio")
 def test_check_names_a_missing_folder_of_recordings(tmp_path):
     config = with_telephones(tmp_path, CHIBO_SIP_PROMPTS_DIR=str(tmp_path / "none"))
     assert "CHIBO_SIP_PROMPTS_DIR" in printed(check_gateway(config))
 
 
-@pytest.mark.needs("espeak-ng")
+@pytest.mark.needs("espeak-ng", "kamailio")
 def test_check_names_a_prompt_without_recording(tmp_path):
     config = with_telephones(tmp_path, **short_prompts(tmp_path))
     (tmp_path / "help.wav").rename(tmp_path / "help.wav.wav")
