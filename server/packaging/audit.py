@@ -64,7 +64,7 @@ def python_inventory() -> str:
 
 
 def web_inventory() -> str:
-    command = ["npm", "sbom", "--sbom-format=cyclonedx", "--package-lock-only", "--include=dev"]
+    command = ["npm", "sbom", "--sbom-format=cyclonedx", "--package-lock-only", "--omit=dev"]
     inventory = _report([*command, "--offline", "--no-update-notifier"], "web", "components")
     for component in inventory["components"]:
         component.pop("externalReferences", None)  # download addresses may name a private registry
