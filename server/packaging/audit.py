@@ -56,19 +56,27 @@ def web_advisories(registry: str | None) -> list[str]:
 def python_inventory() -> str:
     """Uses pip-audit's CycloneDX library: pip-audit itself omits package URLs and needs OSV."""
     locks = "\n".join(Path(file).read_text("utf-8") for file in _python_locks())
-    components = []
-    for name, version in set(re.findall(r"^([\w.-]+)(?:\[.*\])?==([^\s;]+)", locks, re.M)):
-        url = PackageURL("pypi", name=name, version=version)
-        components.append(Component(name=name, version=version, purl=url, bom_ref=str(url)))
-    return JsonV1Dot5(Bom(components=components)).output_as_string(indent=2)
+    return _inventory("pypi", re.findall(r"^([\w.-]+)(?:\[.*\])?==([^\s;]+)", locks, re.M))
 
 
 def web_inventory() -> str:
-    command = ["npm", "sbom", "--sbom-format=cyclonedx", "--package-lock-only", "--omit=dev"]
-    inventory = _report([*command, "--offline", "--no-update-notifier"], "web", "components")
-    for component in inventory["components"]:
-        component.pop("externalReferences", None)  # download addresses may name a private registry
-    return json.dumps(inventory, indent=2)
+    """Reads the lock file: `npm sbom --omit=dev` drops libraries that test tools also use."""
+    locked = json.loads(Path("web/package-lock.json").read_bytes())["packages"]
+    libraries = [
+        (entry.get("name") or path.rpartition("node_modules/")[2], entry["version"])
+        for path, entry in locked.items()
+        if path and not entry.get("dev")
+    ]
+    return _inventory("npm", libraries)
+
+
+def _inventory(ecosystem: str, libraries: list[tuple[str, str]]) -> str:
+    components = []
+    for name, version in set(libraries):
+        scope, _, short_name = name.rpartition("/")
+        url = PackageURL(ecosystem, scope or None, short_name, version)
+        components.append(Component(name=name, version=version, purl=url, bom_ref=str(url)))
+    return JsonV1Dot5(Bom(components=components)).output_as_string(indent=2)
 
 
 def write_inventories(folder: Path) -> bool:
@@ -80,7 +88,7 @@ def write_inventories(folder: Path) -> bool:
             folder.mkdir(exist_ok=True)
             file.unlink(missing_ok=True)  # an earlier one would pass for current
             file.write_text(build(), "utf-8")
-        except (NotChecked, OSError) as reason:
+        except (OSError, ValueError) as reason:
             print(f"{name} inventory: NOT WRITTEN.\n  {reason}")
             complete = False
         else:
