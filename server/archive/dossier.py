@@ -136,10 +136,11 @@ class DossierSource:
             blob = received[paper["sha256"]]
         if done := await self.services.database.read(disposals.destroyed, self.session, "papers"):
             return _destroyed(done)
-        content, read = await self._stored(blob), self.services.database.read
-        if content == LOST and await read(revocations.history, "paper", paper["id"]):
-            return LOST | {"cause": "withdrawn"}  # released verifiers reject a new reason
-        return content
+        if (content := await self._stored(blob)) != LOST:
+            return content
+        withdrawals = await self.services.database.read(revocations.history, "paper", paper["id"])
+        # Released verifiers reject a new reason.
+        return LOST | {"cause": "withdrawn"} if withdrawals else LOST
 
     async def _stored(self, blob: str) -> Content:
         try:
