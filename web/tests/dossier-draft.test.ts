@@ -14,8 +14,8 @@ test.each([
   [true, /Dự thảo tại tổ đảng.*Tổ tán thành bản số 2/s],
 ])('only the cell adopts a resolution (in a round: %s)', async (inRound, words) => {
   const requests = stubServer();
-  const props = { base: '/api/officer/sessions/s1', inRound };
-  const shown = mount(VotedText as Component<any>, { target: document.body, props });
+  const props = { base: '/api/officer/sessions/s1', inRound } as const;
+  const shown = mount(VotedText as Component<typeof props>, { target: document.body, props });
   await settle();
   const text = { title: 'Tháng 11', hash: '', parts: [], tasks: [], versions: [] };
   const draft = { id: 'd1', state: 'adopted', version: 2, ...text };
