@@ -4,6 +4,8 @@ import datetime as dt
 from dataclasses import dataclass
 from typing import Annotated, Any, Literal
 
+from sqlalchemy import Index
+
 from server.store.columns import Flag, Id, Key, Sql, ref, table
 
 FactorKind = Literal["totp", "card", "recovery", "passkey"]
@@ -183,6 +185,22 @@ class AuditRow:
     account_id: Id | None
     action: Annotated[str, Sql(60)]
     subject: str
+    about_id: Id | None  # the account concerned
+    address: Annotated[str, Sql(64, default="")]
+    # earlier: written by a release without a retention period.
+    origin: Annotated[Literal["server", "command", "earlier"], Sql(10, default="earlier")]
+    times: Annotated[int, Sql(default="1")]
+    counter: Annotated[str | None, Sql(200, unique=True, index=True)]  # while `times` can grow
+    seq: Annotated[int | None, Sql(unique=True, index=True)]  # position in the hash chain
+    hash: Annotated[str | None, Sql(64)]
 
 
-audit = table("audit", AuditRow)
+audit = table(
+    "audit",
+    AuditRow,
+    Index("ix_audit_at", "at", "n"),
+    *(
+        Index(f"ix_audit_{name}", name, "at", "n")
+        for name in ("account_id", "about_id", "address", "action")
+    ),
+)

@@ -20,13 +20,13 @@ from server.store.accounts.people import (
     record_manager,
     record_suspensions,
 )
+from server.store.accounts.security_log import write_entries
 from server.store.meeting.sessions import GOING_ON
 from server.store.rows import fetch_all
 from server.store.tables.accounts import (
     ApprovalRow,
     account,
     approval,
-    audit,
     factor,
     one_time_link,
     reset,
@@ -176,4 +176,4 @@ def write_audit(
 ) -> None:
     same = {"at": now, "account_id": account_id, "action": action}
     for part in chunks(subjects):
-        conn.execute(insert(audit), [{**same, "subject": subject} for subject in part])
+        write_entries(conn, [{**same, "subject": subject} for subject in part])
