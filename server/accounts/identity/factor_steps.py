@@ -26,7 +26,8 @@ def throttle_keys(call: Call) -> list[throttling.Key]:
     """Returns the throttle keys that a failed attempt counts against."""
     keys, account_id = call.services.keys, account_of(call)
     if call.principal.complete:
-        return [throttling.key(keys, throttling.SIGN_IN, call.principal.sign_in_id or "")]
+        # Counted apart from the password, or giving that would clear the count of wrong codes.
+        return [throttling.key(keys, throttling.SIGN_IN, call.principal.sign_in_id or "", "factor")]
     source = client_address(call.request)
     return [
         throttling.key(keys, throttling.SOURCE, source),

@@ -80,3 +80,15 @@ async def test_second_factor_throttle_says_attempts_may_come_from_other_device(v
     answer = await browser("POST", "/api/sign-in/factor", code)
     assert answer.status_code == 429
     assert "có thể từ máy khác" in answer.json()["message"]
+
+
+async def test_right_password_does_not_clear_the_count_of_wrong_codes(village: Village) -> None:
+    browser = await village.signed_in(SECRETARY)
+
+    async def guess() -> int:
+        return (await browser("POST", "/api/me/factor", {"kind": "totp", "code": "0"})).status_code
+
+    assert [await guess() for _ in range(5)] == [403] * 5
+    same = {"old_password": PASSWORD, "new_password": PASSWORD}
+    await browser.ok("POST", "/api/me/password", same)
+    assert [await guess(), await guess()] == [403, 429]
