@@ -17,6 +17,7 @@ LOG = "log.jsonl"
 MAX_READ_BYTES = 256 * 1024 * 1024  # bytes unpacked; a log of ten hours has a tenth of it
 MAX_COMPRESSION_RATIO = 100  # times; hashes and media, of which evidence is made, hardly shrink
 DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError)  # raised for a damaged ZIP
+BOUNDED_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)  # zipfile unpacks others unbounded
 _BLOCK = 1024 * 1024
 
 
@@ -61,6 +62,15 @@ class FolderSource:
             return hashlib.file_digest(file, "sha256").hexdigest()
 
 
+def read_member(archive: zipfile.ZipFile, name: str) -> bytes:
+    """Unpacks no more than a member's declared size, if its method is one of `BOUNDED_METHODS`.
+
+    `ZipFile.read` unpacks up to a gigabyte before it cuts the result to that size.
+    """
+    with archive.open(name) as file:
+        return file.read(archive.getinfo(name).file_size + 1)  # also checks an empty one's CRC
+
+
 class ZipSource:
     """Evidence in a ZIP file. Raises Unreadable for duplicate names, which are ambiguous."""
 
@@ -74,8 +84,8 @@ class ZipSource:
 
     def obstacle(self) -> str:
         """Returns why the ZIP cannot be read (password, compression method, size), or ""."""
-        files, plain = self.file.infolist(), (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
-        if any(info.flag_bits & 1 or info.compress_type not in plain for info in files):
+        files = self.file.infolist()
+        if any(info.flag_bits & 1 or info.compress_type not in BOUNDED_METHODS for info in files):
             return phrase("source.locked")
         if (
             sum(info.file_size for info in files)
@@ -88,10 +98,9 @@ class ZipSource:
         return sorted(info.filename for info in self.file.infolist() if not info.is_dir())
 
     def read(self, name: str) -> bytes:
-        # zipfile stops at the declared size, so that it bounds what is unpacked.
         if self.file.getinfo(name).file_size > MAX_READ_BYTES:
             raise Unreadable(phrase("source.too_large", file=name))
-        return self.file.read(name)
+        return read_member(self.file, name)
 
     def sha256(self, name: str) -> str:
         digest = hashlib.sha256()

@@ -31,6 +31,7 @@ from server.session.log.chain import Entry
 from server.session.minutes.facts import FoldedLog, SessionFacts, fold_ended_entries
 from server.session.minutes.minutes import minutes_document, report_document
 from server.session.minutes.numbers import format_document_number
+from server.verify.source import BOUNDED_METHODS, read_member
 from voting.signing import PrivateKey, PublicKey, canonical_bytes, statement_hash, to_base64url
 from voting.succession import Rotation
 
@@ -249,8 +250,9 @@ def unpack_report(data: bytes) -> ReportPackage:
             )
             if sum(sizes.values()) > MAX_PACKAGE_BYTES or min(headroom, default=0) < 0:
                 raise PackageUnusable("too_large")
-            # zipfile stops at the declared sizes, so that they bound what is unpacked.
-            files = {info.filename: file.read(info) for info in infos}
+            if any(info.compress_type not in BOUNDED_METHODS for info in infos):
+                raise PackageUnusable("not_zip")
+            files = {name: read_member(file, name) for name in names}
     except _ZIP_ERRORS:
         raise PackageUnusable("not_zip") from None
     try:

@@ -22,6 +22,7 @@ from server.store.federation import verdicts
 from server.store.federation.peers import ReceivedReport
 from server.verify.files.reports import PACKAGE, SIGNATURE
 from server.verify.recording.manifest import STATEMENTS
+from server.verify.source import read_member
 from voting.signing import canonical_bytes, to_base64url
 
 
@@ -61,7 +62,7 @@ def _write(archive: zipfile.ZipFile, name: str, data: bytes) -> None:
 def _keys(services: Services, package: bytes) -> dict[str, object]:
     """Returns the cell's public key from its report, and our keys for the countersignatures."""
     with zipfile.ZipFile(io.BytesIO(package)) as file:
-        seal = json.loads(file.read(SIGNATURE))
+        seal = json.loads(read_member(file, SIGNATURE))
     name = services.config.name
     own_keys = [
         {"name": name, "key_id": key.key_id, "spki": to_base64url(key.spki)}

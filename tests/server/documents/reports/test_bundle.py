@@ -115,6 +115,20 @@ def test_unpacking_report_refuses_zip_bomb_file_as_too_large(name: str, size: in
         unpack_report(bomb)
 
 
+@pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
+def test_file_larger_than_it_declares_is_refused_without_being_unpacked(method: int):
+    with zipfile.ZipFile(out := io.BytesIO(), "w", method) as archive:
+        archive.writestr("log.jsonl", bytes(8 << 20))
+        archive.getinfo("log.jsonl").file_size = 10
+    tracemalloc.start()
+    try:
+        with pytest.raises(PackageUnusable, match="not_zip"):
+            unpack_report(out.getvalue())
+        assert tracemalloc.get_traced_memory()[1] < 4 << 20
+    finally:
+        tracemalloc.stop()
+
+
 def test_report_over_total_unpacked_size_is_refused():
     files = [(f"{kind}.{form}", bytes(7 << 20)) for kind in KINDS for form in FORMS]
     with pytest.raises(PackageUnusable, match="too_large"):
