@@ -20,6 +20,7 @@ from signaling.shared.connection_limits import (
     SocketProtocol,
     raise_file_limit,
 )
+from signaling.shared.tls import SERVER_CIPHERS
 from signaling.tls_reload import ReloadingServer
 
 MAX_FRAME = max(route.max_body for route in ROUTES if route.method == "WS")
@@ -63,6 +64,7 @@ def uvicorn_config(app: ASGIApp, config: Config) -> uvicorn.Config:
         forwarded_allow_ips=config.trusted_proxies,
         ssl_certfile=config.tls_cert or None,
         ssl_keyfile=config.tls_key or None,
+        ssl_ciphers=SERVER_CIPHERS,
         timeout_graceful_shutdown=STOP_SECONDS,
     )
 

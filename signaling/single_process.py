@@ -12,6 +12,7 @@ from signaling.compression import CompressingProtocol
 from signaling.config import MediaConfig
 from signaling.engine import Engine
 from signaling.shared.connection_limits import LimitedConnection, raise_file_limit
+from signaling.shared.tls import SERVER_CIPHERS
 from signaling.tls_reload import ReloadingServer
 
 STOP_SECONDS = 1  # for requests under way; clients have been told to reconnect by then
@@ -45,6 +46,7 @@ def uvicorn_config(app: object, config: MediaConfig) -> uvicorn.Config:
         log_level="warning",
         ssl_certfile=config.tls_cert or None,
         ssl_keyfile=config.tls_key or None,
+        ssl_ciphers=SERVER_CIPHERS,
         timeout_graceful_shutdown=STOP_SECONDS,
     )
 

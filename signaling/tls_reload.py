@@ -17,6 +17,7 @@ from pathlib import Path
 import uvicorn
 
 from signaling.shared.tasks import spawn
+from signaling.shared.tls import server_context
 
 log = logging.getLogger(__name__)
 DATE_INTERVAL = 5.0  # seconds by which the Date header may be behind
@@ -41,8 +42,7 @@ class CertificateReloader:
         if times == self._seen:
             return
         try:
-            renewed = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-            renewed.load_cert_chain(*self._files)
+            renewed = server_context(*self._files)
         except (OSError, ssl.SSLError) as error:
             if times != self._refused:
                 log.warning("the new certificate cannot be used: %s", error)

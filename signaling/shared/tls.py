@@ -1,7 +1,18 @@
-"""The TLS settings of every outgoing connection."""
+"""The TLS settings of every outgoing connection, and of the HTTPS listeners."""
 
 import ssl
 from pathlib import Path
+
+# For TLS 1.2: forward secrecy and AEAD, which no earlier version has.
+SERVER_CIPHERS = "ECDHE+AESGCM:ECDHE+CHACHA20"
+
+
+def server_context(cert: str, key: str) -> ssl.SSLContext:
+    """Returns a new context that serves this certificate. Raises OSError."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.set_ciphers(SERVER_CIPHERS)
+    context.load_cert_chain(cert, key)
+    return context
 
 
 def client_context(authorities: Path | str | None = None) -> ssl.SSLContext:

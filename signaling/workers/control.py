@@ -20,6 +20,7 @@ from signaling.config import MediaConfig
 from signaling.errors import Denied, LocalError
 from signaling.shared import overload
 from signaling.shared.tasks import spawn
+from signaling.shared.tls import server_context
 from signaling.tls_reload import CertificateReloader
 from signaling.tokens import may_read_metrics, worker_key
 from signaling.workers.acceptor import Acceptor, linger
@@ -80,12 +81,10 @@ async def _serve(
 def _tls(config: MediaConfig) -> ssl.SSLContext | None:
     if not config.tls_cert:
         return None
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     try:
-        context.load_cert_chain(config.tls_cert, config.tls_key)
+        return server_context(config.tls_cert, config.tls_key)
     except (OSError, ssl.SSLError) as error:
         raise LocalError(f"cannot use the certificate: {error}") from error
-    return context
 
 
 class Control:

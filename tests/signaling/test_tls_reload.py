@@ -10,6 +10,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from cryptography.x509.oid import NameOID
 
+from signaling.shared.tls import server_context
 from signaling.tls_reload import CertificateReloader
 
 KEYS = {
@@ -45,15 +46,17 @@ async def test_renewed_certificate_is_served_once_its_key_matches(
 
     for file, data in zip((cert, key), pair(1, old), strict=True):
         write(file, data)
-    served = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    served.load_cert_chain(cert, key)
+    served = server_context(str(cert), str(key))
     certificate = CertificateReloader(served, str(cert), str(key))
     server = await asyncio.start_server(lambda _r, w: w.close(), "127.0.0.1", 0, ssl=served)
     port = server.sockets[0].getsockname()[1]
 
-    async def served_serial() -> int:
+    async def served_serial(tls12_ciphers: str = "") -> int:
         trusting = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         trusting.check_hostname, trusting.verify_mode = False, ssl.CERT_NONE
+        if tls12_ciphers:
+            trusting.maximum_version = ssl.TLSVersion.TLSv1_2
+            trusting.set_ciphers(tls12_ciphers)
         _, writer = await asyncio.open_connection("127.0.0.1", port, ssl=trusting)
         der = writer.get_extra_info("ssl_object").getpeercert(binary_form=True)
         writer.close()
@@ -66,4 +69,7 @@ async def test_renewed_certificate_is_served_once_its_key_matches(
     write(key, new_key)
     certificate.refresh()
     assert await served_serial() == 2
+    assert await served_serial("ECDHE+AESGCM") == 2
+    with pytest.raises((ssl.SSLError, ConnectionError)):
+        await served_serial("AES:!AESGCM:kRSA")
     server.close()

@@ -150,5 +150,10 @@ def test_example_proxy_configs_pass_media_and_uploads_and_hide_metrics(
             # A request through the proxy does not count as local.
             assert browser.get("/metrics").status_code == 401
             browser.get("/xac-nhan/the-members-token")
+        trusted.maximum_version = ssl.TLSVersion.TLSv1_2
+        assert httpx.get(f"{site.url}/healthz", verify=trusted, timeout=SOON).is_success
+        trusted.set_ciphers("AES:!AESGCM")
+        with pytest.raises(httpx.ConnectError):
+            httpx.get(site.url, verify=trusted, timeout=SOON)
         assert httpx.get(f"http://127.0.0.1:{site.app}/metrics").status_code == 200
     assert not any("the-members-token" in log.read_text() for log in site.folder.glob("*.log"))
