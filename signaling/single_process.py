@@ -11,6 +11,7 @@ from signaling.app import create_app
 from signaling.compression import CompressingProtocol
 from signaling.config import MediaConfig
 from signaling.engine import Engine
+from signaling.headers import SECURITY_HEADERS
 from signaling.shared.connection_limits import LimitedConnection, raise_file_limit
 from signaling.shared.tls import SERVER_CIPHERS
 from signaling.tls_reload import ReloadingServer
@@ -43,6 +44,7 @@ def uvicorn_config(app: object, config: MediaConfig) -> uvicorn.Config:
         ws_max_size=MAX_FRAME,
         lifespan="on",
         access_log=False,  # its lines would hold tokens and addresses
+        headers=list(SECURITY_HEADERS),
         log_level="warning",
         ssl_certfile=config.tls_cert or None,
         ssl_keyfile=config.tls_key or None,

@@ -16,7 +16,12 @@ log = structlog.get_logger()
 _POLLED = ("/api/recorder/jobs", "/api/scribe/jobs", "/api/scribe/{session_id}/captions")
 UNLOGGED = ("/healthz", "/readyz", "/readyz/app", "/metrics", *_POLLED, "web")
 METHODS = ("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS")
-NOTHING = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; font-src data:"
+# For data and files. A stricter policy can stop the browser's own PDF viewer and media player.
+OWN_FRAMES = "frame-ancestors 'self'"
+NOTHING = (
+    "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; font-src data:; "
+    f"object-src 'none'; base-uri 'none'; form-action 'none'; {OWN_FRAMES}"
+)
 
 
 def content_security_policy(config: Config) -> str:
@@ -41,7 +46,7 @@ def content_security_policy(config: Config) -> str:
             "object-src 'none'",
             "base-uri 'none'",
             "form-action 'self'",
-            "frame-ancestors 'self'",
+            OWN_FRAMES,
         )
     )
 
@@ -62,7 +67,7 @@ class SecurityHeaders:
             "X-Frame-Options": "SAMEORIGIN",
         }
         if config.tls:
-            self.always["Strict-Transport-Security"] = "max-age=31536000"
+            self.always["Strict-Transport-Security"] = "max-age=31536000; includeSubDomains"
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -80,6 +85,7 @@ class SecurityHeaders:
                 # A peer's report is served as HTML, and must not run scripts in our origin.
                 if not api or headers.get("content-type", "").startswith("text/html"):
                     headers.setdefault("Content-Security-Policy", NOTHING if api else self.policy)
+                headers.setdefault("Content-Security-Policy", OWN_FRAMES)
             await send(message)
 
         await self.app(scope, receive, send_with_headers)

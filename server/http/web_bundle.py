@@ -26,7 +26,7 @@ TYPES = {
     ".js": "text/javascript; charset=utf-8",
     ".css": "text/css; charset=utf-8",
     ".html": "text/html; charset=utf-8",
-    ".svg": "image/svg+xml",
+    ".svg": "image/svg+xml; charset=utf-8",
     ".wasm": "application/wasm",
     ".woff2": "font/woff2",
     ".webmanifest": "application/manifest+json",
@@ -34,7 +34,10 @@ TYPES = {
 # A worker obeys the policy that comes with its own file. Only the one that finds the person for
 # background blur may compile WebAssembly; the pages may not.
 SEGMENTER = "assets/segmenter.worker"
-SEGMENTER_POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'"
+SEGMENTER_POLICY = (
+    "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; "
+    "frame-ancestors 'none'"
+)
 
 
 @dataclass

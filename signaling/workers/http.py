@@ -12,6 +12,8 @@ from urllib.parse import parse_qs, urlsplit
 
 import h11
 
+from signaling.headers import SECURITY_HEADERS
+
 MAX_HEAD = 16 << 10  # bytes, as in signaling.shared.connection_limits
 MAX_BODY = 1 << 20
 CHUNK = 16 << 10
@@ -106,6 +108,7 @@ class HttpConnection:
             ("Content-Length", str(len(answer.body))),
             ("Content-Type", answer.content_type),
             ("Access-Control-Allow-Origin", "*"),  # tokens never travel in cookies
+            *SECURITY_HEADERS,
             *answer.headers,
         ]
         if self._http.their_state is not h11.DONE:

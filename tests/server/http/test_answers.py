@@ -72,7 +72,8 @@ async def test_only_background_blur_worker_may_compile_webassembly(browser: Brow
         return (await browser("GET", path)).headers["content-security-policy"]
 
     assert await policy("/assets/segmenter.worker-a1b2c3.js") == (
-        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'"
+        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; "
+        "frame-ancestors 'none'"
     )
     for path in ("/", "/assets/room-a1b2c3.js", "/assets/segmenter.worker/page"):
         assert "eval" not in await policy(path)
@@ -82,6 +83,7 @@ async def test_every_response_has_security_headers(browser: Browser) -> None:
     for path in ("/", "/api/installation", "/api/nothing", "/healthz"):
         headers = (await browser("GET", path)).headers
         assert headers["x-content-type-options"] == "nosniff"
+        assert "frame-ancestors 'self'" in headers["content-security-policy"]
         assert headers["referrer-policy"] == "same-origin"
         assert "camera=(self), microphone=(self)" in headers["permissions-policy"]
         assert "strict-transport-security" not in headers
@@ -100,7 +102,7 @@ async def test_https_enables_secure_host_prefixed_cookie_and_hsts(tmp_path: Path
     for word in ("Secure", "HttpOnly", "SameSite=lax", "Path=/"):
         assert word in cookie
     assert "Domain" not in cookie
-    assert answer.headers["strict-transport-security"].startswith("max-age=")
+    assert answer.headers["strict-transport-security"] == "max-age=31536000; includeSubDomains"
 
 
 async def test_missing_web_bundle_returns_build_instructions(tmp_path: Path) -> None:

@@ -81,6 +81,7 @@ async def test_dossier_serves_documents_of_signed_report(pair: Pair):
             assert len(file.content) > 100
         page = await officer.get(f"/api/officer/sessions/{SESSION}/documents/minutes.html")
         assert page.headers["content-security-policy"].startswith("default-src 'none'")
+        assert "form-action 'none'" in page.headers["content-security-policy"]
         gone = await officer.get(f"/api/officer/sessions/{SESSION}/documents/manifest.json")
         assert gone.status_code == 404
 
