@@ -15,7 +15,7 @@ from starlette.websockets import WebSocket
 
 from server.http.call import Call
 from server.http.services import Services
-from server.meeting.live.media import ENGINE_TIMEOUT, engine_connector, guest_token
+from server.meeting.live.media import ENGINE_TIMEOUT, engine_client, guest_token
 from server.meeting.live.media_admission import is_admitted
 from server.session.law.guests import media_identity
 from server.session.log.state import State
@@ -67,7 +67,7 @@ async def relay(call: Call, socket: WebSocket) -> None:
         "Authorization": f"Bearer {guest_token(services.config, *admission)}",
         "User-Agent": socket.headers.get("user-agent", ""),
     }
-    async with aiohttp.ClientSession(connector=engine_connector(base)) as http:
+    async with engine_client(base) as http:
         try:
             async with asyncio.timeout(ENGINE_TIMEOUT):
                 engine = await http.ws_connect(url, params=params, headers=headers)

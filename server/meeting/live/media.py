@@ -286,7 +286,7 @@ class MediaReconciler:
 
     async def _reconcile_all(self) -> None:
         if self._api is None:
-            self._http = _http(self._config.livekit_internal_url)
+            self._http = engine_client(self._config.livekit_internal_url, _timeout_middleware)
             self._api = api.LiveKitAPI(
                 self._config.livekit_internal_url,
                 self._config.livekit_api_key,
@@ -390,14 +390,20 @@ def _sources_to_mute(order: events.Muted | events.AllMuted, person: str) -> tupl
     return _SOURCES_OF[order.source] if person == order.person else ()
 
 
-def engine_connector(url: str) -> aiohttp.TCPConnector:
-    return aiohttp.TCPConnector(ssl=tls_context(url) if url.startswith("https") else True)
+def engine_client(url: str, *middlewares: aiohttp.ClientMiddlewareType) -> aiohttp.ClientSession:
+    """Returns an HTTP client for the media engine, which follows no redirect."""
+    connector = aiohttp.TCPConnector(ssl=tls_context(url) if url.startswith("https") else True)
+    return aiohttp.ClientSession(connector=connector, middlewares=(_refuse_redirect, *middlewares))
 
 
-def _http(url: str) -> aiohttp.ClientSession:
-    return aiohttp.ClientSession(
-        connector=engine_connector(url), middlewares=(_timeout_middleware,)
-    )
+async def _refuse_redirect(
+    request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
+) -> aiohttp.ClientResponse:
+    answer = await send(request)
+    if 300 <= answer.status < 400:
+        answer.close()
+        raise aiohttp.ClientConnectionError("the media engine answered with a redirect")
+    return answer
 
 
 async def _timeout_middleware(
