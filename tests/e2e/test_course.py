@@ -128,7 +128,7 @@ async def test_session_reviews_last_months_task_and_is_scored(stack: Stack) -> N
         await sen.sees("Điểm của buổi họp: 90/100")
         await chair.press("Thông qua 90 điểm")
         await sen.press_control("Việc giao, điểm")
-        await sen.sees("Xếp loại Tốt. Chi bộ đã thông qua.")
+        await sen.sees("Xếp loại Tốt. Đã thông qua.")
         await chair.press_step()
         await chair.sees(re.compile(f"{TASK}.*Đã hoàn thành. “Xong 300 m"))
         await chair.sees(re.compile("Thông báo .chủ trì ghi.*“Đảng phí tháng .* được miễn"))

@@ -232,7 +232,7 @@ export function closedView(): SessionView {
 export function minutesView(agreed: boolean): SessionView {
   const code = agreed ? 'waiting_closing' : 'waiting_minutes';
   const reason = agreed
-    ? 'Chi bộ đã thông qua biên bản. Chờ chủ trì bế mạc.'
+    ? 'Biên bản đã được thông qua. Chờ chủ trì bế mạc.'
     : 'Thư ký đang đọc biên bản.';
   return {
     ...baseView(),

@@ -304,7 +304,7 @@ def agreed() -> Meeting:
 def test_members_are_told_to_await_close_after_minutes_agreed():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve").to_agreement()
     waits = m.view("p03").next.blocked
-    assert waits.reason == "Chi bộ đã thông qua biên bản. Chờ chủ trì bế mạc."
+    assert waits.reason == "Biên bản đã được thông qua. Chờ chủ trì bế mạc."
 
 
 def test_leaving_after_minutes_agreed_does_not_block_close():

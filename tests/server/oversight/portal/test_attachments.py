@@ -150,4 +150,4 @@ def test_conclusion_missing_from_minutes_read_aloud_is_flagged(text: str) -> Non
     )
     log = read_log(package.files[LOG].split(b"\n")[:-1], Findings())
     [finding] = [row for row in check_documents_against_log(package, log) if row.level != "ok"]
-    assert "đã đọc trước chi bộ không có kết luận “Giao đất.”" in finding.sentence
+    assert "đã đọc tại buổi họp không có kết luận “Giao đất.”" in finding.sentence

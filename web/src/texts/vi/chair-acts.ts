@@ -278,7 +278,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Kết luận buổi họp',
     line: 'Tóm tắt, giao việc và kết luận của chủ trì.',
   },
-  note_dues: { button: 'Ghi đảng phí vào biên bản', head: 'Đọc trước chi bộ', line: '{text}' },
+  note_dues: { button: 'Ghi đảng phí vào biên bản', head: 'Đọc tại buổi họp', line: '{text}' },
   review_task: { button: 'Kiểm điểm việc này', head: 'Còn {count} việc kỳ trước', line: '{text}' },
   claim_score: {
     button: 'Chấm điểm',
