@@ -23,7 +23,6 @@ from server.http.services import Services
 from server.oversight.exports import cell as cell_exports
 from server.oversight.exports import committee as committee_exports
 from server.recordings.playback.export import recording_files
-from server.store import revocations
 from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals
 from server.store.attachment_blobs import file_blob
@@ -31,6 +30,7 @@ from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers, routing
 from server.store.federation.peers import ReceivedReport
+from server.store.meeting import convening
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files import enclosed as parts
 from server.verify.files.dossier import FORMAT
@@ -138,9 +138,11 @@ class DossierSource:
             return _destroyed(done)
         if (content := await self._stored(blob)) != LOST:
             return content
-        withdrawals = await self.services.database.read(revocations.history, "paper", paper["id"])
+        withdrawn = await self.services.database.read(
+            convening.withdrawn_documents, self.session, [paper["id"]]
+        )
         # Released verifiers reject a new reason.
-        return LOST | {"cause": "withdrawn"} if withdrawals else LOST
+        return LOST | {"cause": "withdrawn"} if withdrawn else LOST
 
     async def _stored(self, blob: str) -> Content:
         try:

@@ -175,6 +175,11 @@ async def test_paper_withdrawn_after_the_backup_is_withdrawn_again(large: Groupe
     assert not state.documents
     assert "khôi phục" in state.withdrawn[0].reason
 
+    await large.desk.services.blobs.delete(f"document/{paper.id}/file.pdf")
+    log = log_as_jsonl(await database.read(events.entries_after, opened, 0))
+    dossier = DossierSource(large.desk.services, None, {LOG: log}, EVENING)
+    assert await dossier._attachment({"id": paper.id}) == {"reason": "lost"}
+
 
 async def test_last_group_gets_the_draft_as_last_circulated(large: GroupedCell) -> None:
     draft = await large.round_draft()
