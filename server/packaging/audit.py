@@ -10,7 +10,6 @@ import json
 import re
 import subprocess
 import sys
-from contextlib import suppress
 from functools import partial
 from glob import glob
 from pathlib import Path
@@ -36,7 +35,7 @@ def python_advisories(osv_url: str | None) -> list[str]:
     return [
         f"{library['name']} {library['version']}: {advisory['id']}, "
         f"fixed in {', '.join(advisory['fix_versions']) or 'no release'}"
-        for library in _report(command, ".", "dependencies")["dependencies"]
+        for library in _report(command, ".", "dependencies")
         for advisory in library["vulns"]
     ]
 
@@ -47,7 +46,7 @@ def web_advisories(registry: str | None) -> list[str]:
     command += ["--no-update-notifier", *(["--registry", registry] if registry else [])]
     return [
         f"{name} {advisory['range']}: {advisory['title']} ({advisory['url']})"
-        for name, library in _report(command, "web", "vulnerabilities")["vulnerabilities"].items()
+        for name, library in _report(command, "web", "vulnerabilities").items()
         for advisory in library["via"]
         if isinstance(advisory, dict)  # a name only refers to another library of the report
     ]
@@ -100,16 +99,16 @@ def _python_locks() -> list[str]:
     return ["requirements.txt", *glob("server/packaging/requirements-*.txt")]
 
 
-def _report(command: list[str], folder: str, required: str) -> Any:
-    """Returns a tool's JSON report. Raises NotChecked unless it has the `required` key."""
+def _report(command: list[str], folder: str, part: str) -> Any:
+    """Returns one part of a tool's JSON report. Raises NotChecked if it is missing."""
     try:
         done = subprocess.run(command, cwd=folder, capture_output=True, text=True, timeout=TIMEOUT)
     except (OSError, subprocess.TimeoutExpired) as error:
         raise NotChecked(str(error)) from None
-    with suppress(ValueError):
-        if required in (report := json.loads(done.stdout)):
-            return report
-    raise NotChecked("\n  ".join(done.stderr.strip().splitlines()[-3:]))
+    try:
+        return json.loads(done.stdout)[part]
+    except (ValueError, KeyError):
+        raise NotChecked("\n  ".join(done.stderr.strip().splitlines()[-3:])) from None
 
 
 def main(arguments: list[str]) -> int:
