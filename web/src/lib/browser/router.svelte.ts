@@ -36,8 +36,10 @@ export function match(pages: readonly Page[], path: string): Match | null {
     const fits = wanted.every((part, i) => {
       const value = given[i] ?? '';
       if (!part.startsWith(':')) return part === value;
-      params[part.slice(1)] = decodeURIComponent(value);
-      return true;
+      const decoded = decodeURIComponent(value);
+      params[part.slice(1)] = decoded;
+      // Pages put parameters into API paths, where these would let a link choose the route.
+      return !/[\p{Cc} #%&/?\\]/u.test(decoded);
     });
     if (fits) return { page, params };
   }
