@@ -67,11 +67,12 @@ _length = _ffi.new("int *")
 
 
 class Certificate(RTCCertificate):
-    """An aiortc certificate whose SSL context is limited to DTLS 1.2."""
+    """An aiortc certificate whose SSL context is limited to DTLS 1.2 and AEAD suites."""
 
     def _create_ssl_context(self, srtp_profiles: list[Any]) -> SSL.Context:
         context = super()._create_ssl_context(srtp_profiles)
         context.set_max_proto_version(DTLS_1_2)
+        context.set_cipher_list(":".join(FORWARD_SECRET).encode())
         return context
 
 

@@ -129,6 +129,15 @@ async def test_fragmented_post_quantum_client_hello_gets_server_hello(size: int,
     assert b"DOWNGRD" not in body[2:34]  # a browser that has 1.3 would take it for an attack
 
 
+async def test_client_hello_with_only_cbc_suites_aborts_handshake() -> None:
+    hello = browser_hello().replace(bytes.fromhex("c02bcca9"), bytes.fromhex("c009c00a"))
+    wire = RecordChannel(lambda data: None)
+    for piece in pieces(hello, 1150):
+        wire.push(piece)
+    with pytest.raises(ConnectionError):
+        await asyncio.wait_for(Handshake(wire).connect([("sha-256", "00")], client=False), 5)
+
+
 async def test_client_hello_as_large_as_receive_queue_is_answered() -> None:
     """Datagrams beyond the queue's size are dropped, and the sender must repeat them."""
     datagrams = pieces(browser_hello(padding=13_000), 231)
