@@ -85,7 +85,8 @@ class StoreChecked(Model):
 async def show_verifier(call: Call) -> Response:
     """Serves the dossier verifier page, which embeds its CSP so that a saved copy keeps it."""
     page = await in_thread_pool(verifier_page, call.services.config.web_dist)
-    return HTMLResponse(page, headers={"Content-Security-Policy": "frame-ancestors 'none'"})
+    policy = "object-src 'none'; base-uri 'none'; frame-ancestors 'none'"
+    return HTMLResponse(page, headers={"Content-Security-Policy": policy})
 
 
 async def download_dossier(call: Call) -> Response:
