@@ -23,6 +23,7 @@ from server.ops.fleet.reporting import health_kind
 from server.ops.recovery.outbox import Recovery
 from server.ops.recovery.refetch_files import damaged_files_kind
 from server.ops.recovery.revocations import access_check_kind
+from server.ops.security_log.heads import heads_kind
 from server.recordings.cell.handover import RecordingSender
 from server.recordings.cell.key_escrow import audit_key_kind
 from server.replicas import REPLICAS
@@ -44,6 +45,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
             *Comparison(REPLICAS, link_to).kinds(),
             *replicas("polls"),
             health_kind(services, client, app),
+            heads_kind(services, client),
         ],
         "register": [
             access_check_kind(link_to),

@@ -42,6 +42,7 @@ from server.ops import routes as ops
 from server.ops.fleet import routes as fleet
 from server.ops.onboarding import routes as onboarding
 from server.ops.recovery import routes as recovery
+from server.ops.security_log import routes as security_log
 from server.oversight.confirmations import routes as confirmations
 from server.oversight.desk import routes as desk
 from server.oversight.dispatches import routes as dispatches
@@ -102,6 +103,7 @@ ROUTES = [
     *fleet.ROUTES,
     *onboarding.ROUTES,
     *recovery.ROUTES,
+    *security_log.ROUTES,
     *confirmations.ROUTES,
     *desk.ROUTES,
     *dispatches.ROUTES,

@@ -69,6 +69,7 @@ class HealthStatus:
     failing_channels: Mapping[str, str] = field(default_factory=dict)  # why, by email or sms
     committee_away: datetime | None = None  # since when countersigning has failed
     history_differs: bool = False  # the committee holds log entries that differ from ours
+    security_log_changed: bool = False
     gate_reasons: Mapping[str, str] = field(default_factory=dict)  # why nothing is destroyed
     ruling_missing: bool = False  # our rules allow a secret vote that the committee's do not
     unclear_cells: int = 0  # that report to none of the paired committees
@@ -160,6 +161,8 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
         alarms.append(Alarm("committee_away", params={"since": health.committee_away}))
     if health.history_differs:
         alarms.append(Alarm("history_differs"))
+    if health.security_log_changed:
+        alarms.append(Alarm("security_log_changed"))
     alarms += gate_alarms(health.gate_reasons)
     if health.ruling_missing:
         alarms.append(Alarm("ruling_missing"))

@@ -16,6 +16,7 @@ from server.base.texts import say
 from server.base.times import to_text
 from server.config import Config
 from server.ops.queries import heartbeats
+from server.ops.security_log import chain
 from server.recordings.keys import age_key
 from server.store.accounts import accounts, people
 from server.store.database import Connection, Database
@@ -74,7 +75,10 @@ def replace_lost_keys(config: Config, now: datetime) -> str:
     for name in (*FILES, ROTATIONS):
         (config.keys_dir / name).unlink(missing_ok=True)  # foreign or incomplete
     create_key_files(config.keys_dir, installation)
-    print_ = fingerprint(Keyring.open(config.keys_dir).seal.public.spki)
+    keys = Keyring.open(config.keys_dir)
+    with closing(Database(config.database_url)) as database:
+        database.write_blocking(chain.restart, keys, now)
+    print_ = fingerprint(keys.seal.public.spki)
     again = (
         f"Triệu tập lại: {', '.join(unfinished)}; nhật ký đã mở nêu khóa cũ. " if unfinished else ""
     )
@@ -96,7 +100,7 @@ def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[
     if _key_owner(config) == row.id:
         raise RotationRefused("Khóa vẫn còn đủ. Muốn đổi khóa, hãy chạy: chibo rotate-key")
     accounts.forget_secrets(conn, now)
-    people.write_audit(conn, now, None, "keys.replace", "")
+    people.write_audit(conn, now, None, "keys.replace", "", command=True)
     return str(row.id), sessions.titles(conn, sessions.NOT_ENDED)
 
 

@@ -13,6 +13,8 @@ from server.base.settings.messages import mail_address
 from server.base.texts import say
 from signaling.shared.settings import SettingsReader
 
+SECURITY_LOG_DAYS, MIN_SECURITY_LOG_DAYS = 730, 90
+
 
 @dataclass(frozen=True, slots=True)
 class CertificateFiles:
@@ -32,6 +34,8 @@ class OperationsSettings:
     backup_at: time = time(2, 30)  # in Vietnam
     backup_keep: int = 7
     backup_passphrase_file: Path | None = None  # if set, backups include the encrypted keys
+    security_log_days: int = SECURITY_LOG_DAYS  # 0: unlimited
+    security_log_output: bool = False
 
     @classmethod
     def read(cls, read: SettingsReader) -> Self:
@@ -61,6 +65,15 @@ class OperationsSettings:
         keep = read.number(
             "CHIBO_BACKUP_KEEP", 7, partial(say, "config.backup_keep"), range(1, 1001)
         )
+        log_days = read.number(
+            "CHIBO_SECURITY_LOG_DAYS",
+            SECURITY_LOG_DAYS,
+            partial(say, "config.security_log_days"),
+            (0, *range(MIN_SECURITY_LOG_DAYS, 7301)),
+        )
+        log_output = read.number(
+            "CHIBO_SECURITY_LOG_OUTPUT", 0, partial(say, "config.security_log_output"), (0, 1)
+        )
         hour, _, minute = at.partition(":")
         return cls(
             certificates=certificates,
@@ -70,6 +83,8 @@ class OperationsSettings:
             backup_at=time(int(hour), int(minute)),
             backup_keep=keep,
             backup_passphrase_file=read.optional_path("CHIBO_BACKUP_PASSPHRASE_FILE"),
+            security_log_days=log_days,
+            security_log_output=bool(log_output),
         )
 
 

@@ -40,7 +40,7 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
             if remote and (part := _loss(conn, keys, session_id, remote)):
                 lost[session_id] = part
             if last and lost.get(session_id) != "access":
-                heads[session_id] = _sign(keys, session_id, last.seq, last.hash, call.now)
+                heads[session_id] = sign_head(keys, session_id, last.seq, last.hash, call.now)
         return heads, lost
 
     def record(conn: Connection) -> None:
@@ -59,12 +59,16 @@ def _loss(
     """Returns the fault if an access log entry that we once signed is missing, else None."""
     if access_log.has_access_entry(conn, session_id, head.seq, head.head):
         return None
-    if not any(key.verify(head.statement(session_id), head.signature) for key in keys.public_keys):
+    if not is_own_head(keys, session_id, head):
         return None
     restored = any(restore.covers(from_text(head.at)) for restore in restores.own(conn))
     return "access_restored" if restored else "access"
 
 
-def _sign(keys: Keyring, session_id: str, seq: int, digest: str, now: datetime) -> AccessHead:
+def is_own_head(keys: Keyring, session_id: str, head: AccessHead) -> bool:
+    return any(key.verify(head.statement(session_id), head.signature) for key in keys.public_keys)
+
+
+def sign_head(keys: Keyring, session_id: str, seq: int, digest: str, now: datetime) -> AccessHead:
     head = AccessHead(seq=seq, head=digest, at=to_text(now), signature="")
     return head.model_copy(update={"signature": keys.seal.sign(head.statement(session_id))})

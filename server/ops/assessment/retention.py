@@ -52,4 +52,8 @@ def by_program(config: Config) -> Iterator[str]:
         yield say("description.kept.backups", days=upkeep.backup_keep, weeks=WEEKS, months=MONTHS)
     else:
         yield say("description.kept.no_backups")
+    if days := upkeep.security_log_days:
+        yield say("description.kept.security_log", n=days)
+    else:
+        yield say("description.kept.security_log_unlimited")
     yield say("description.kept.unlimited")

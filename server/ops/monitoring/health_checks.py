@@ -26,6 +26,7 @@ from server.ops.condition import PEER_SILENT, BackupStatus, HealthStatus
 from server.ops.monitoring import alert_receivers
 from server.ops.monitoring.alert_receivers import receivers
 from server.ops.queries import health, heartbeats
+from server.ops.security_log.chain import has_recent_fault
 from server.ops.tls.certificates import CertificateReport, inspect_certificate, served_certificates
 from server.recordings.storage import disk_space
 from server.recordings.transcription import health as transcription_health
@@ -98,6 +99,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         committee_away=stored.committee_away,
         gate_reasons=stored.gate_reasons,
         history_differs=stored.history_differs,
+        security_log_changed=stored.security_log_changed,
         ruling_missing=stored.ruling_missing,
         unclear_cells=stored.unclear_cells,
         older_committees=stored.formats.older_committees,
@@ -143,6 +145,7 @@ class _StoredHealth:
     committee_away: datetime | None = None
     gate_reasons: Mapping[str, str] = field(default_factory=dict)
     history_differs: bool = False
+    security_log_changed: bool = False
     ruling_missing: bool = False
     unclear_cells: int = 0
     formats: FormatMismatches = field(default_factory=FormatMismatches)
@@ -170,6 +173,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         failing_channels=failing_channels(conn, now),
         committee_away=committee[1] if committee else None,
         history_differs=key_values.get(conn, "history_differs") is not None,
+        security_log_changed=has_recent_fault(conn, now),
         ruling_missing=key_values.get(conn, "ruling_missing") is not None,
         unclear_cells=routing.count_unclear_cells(conn, vietnam_day(now)),
         formats=format_mismatches(conn),

@@ -187,7 +187,7 @@ class AuditRow:
     subject: str
     about_id: Id | None  # the account concerned
     address: Annotated[str, Sql(64, default="")]
-    # earlier: written by a release without a retention period.
+    # earlier: written by release 0.4.0 or older, which did not record it.
     origin: Annotated[Literal["server", "command", "earlier"], Sql(10, default="earlier")]
     times: Annotated[int, Sql(default="1")]
     counter: Annotated[str | None, Sql(200, unique=True, index=True)]  # while `times` can grow

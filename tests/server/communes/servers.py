@@ -33,6 +33,7 @@ DECODING_JOBS = {"paper_texts", "recording_samples"}  # they start processes, an
 # Idle workers write these too.
 ROUTINE_TOPICS = {"outbox", "peer_backoff", "comparison", "peer_health", "audit_key", "formats"}
 ROUTINE_TOPICS |= {"held_access_head", "verdict_summary"}  # these follow from the test's reading
+ROUTINE_TOPICS |= {"security_log"}
 ADDRESSES = count(1)
 
 

@@ -1,0 +1,1 @@
+"""The security log: its hash chain, retention, search and export."""

@@ -1,0 +1,160 @@
+"""The administrator's view of the security log: search, export and what has been checked."""
+
+from codecs import BOM_UTF8
+from collections.abc import AsyncIterator, Sequence
+from contextlib import suppress
+from datetime import date, datetime, time, timedelta
+from ipaddress import ip_address
+
+from starlette.responses import Response, StreamingResponse
+
+from server.base.errors import BadInput
+from server.base.keys import Keyring
+from server.base.names import normalise_name, sign_in_number, stored_phone_forms
+from server.base.texts import say
+from server.base.times import VIETNAM, date_vi, from_text, hour_vi
+from server.base.user_text import one_line
+from server.http.call import Call
+from server.ops.security_log import chain, heads, queries
+from server.ops.security_log.models import (
+    Kind,
+    LoggedPerson,
+    SecurityLogFilter,
+    SecurityLogLine,
+    SecurityLogPage,
+    SecurityLogSearch,
+    SecurityLogStatus,
+)
+from server.ops.security_log.queries import Match, Selection
+from server.oversight.desk.sheets import Value, as_csv
+from server.store import key_values
+from server.store.database import Connection
+from server.store.tables.accounts import AuditRow
+
+PAGE, EXPORT_BATCH = 50, 2000
+MAX_PEOPLE = 30  # whom a typed name may match
+# By the first word of an action.
+KINDS: dict[Kind, str] = {
+    "sign_in": "sign_in",
+    "failed": "failed",
+    "access": "account approval enrolment factor followers grant invite link password reset role"
+    " room_system sso staff",
+    "server": "command copy keys log peer",
+}
+COLUMNS = "seq at action actor actor_id about about_id subject address times"
+
+
+async def search(call: Call[SecurityLogSearch]) -> SecurityLogPage:
+    def read(conn: Connection) -> SecurityLogPage:
+        rows = queries.newest(conn, _selection(conn, call.body), call.body.before, PAGE + 1)
+        people = _people(conn, rows)
+        lines = [
+            SecurityLogLine.from_row(
+                row,
+                actor=people.get(row.account_id),
+                about=people.get(row.about_id),
+                command=row.origin == "command",
+            )
+            for row in rows[:PAGE]
+        ]
+        return SecurityLogPage(lines=lines, older=rows[PAGE - 1].n if len(rows) > PAGE else None)
+
+    return await call.services.database.read(read)
+
+
+def _selection(conn: Connection, wanted: SecurityLogFilter) -> Selection:
+    first, last, matches = wanted.first_day, wanted.last_day, []
+    if first and last and first > last:
+        raise BadInput("log_period")
+    if person := wanted.person.strip():
+        numbers = stored_phone_forms(sign_in_number(person))
+        ids = queries.find_accounts(conn, numbers, normalise_name(person) or person, MAX_PEOPLE + 1)
+        if len(ids) > MAX_PEOPLE:
+            raise BadInput("log_many_people")
+        matches.append(Match(("account_id", "about_id"), ids or [person]))
+    if address := wanted.address.strip():
+        forms = {address}
+        with suppress(ValueError):
+            forms.add(str(ip_address(address)))
+        matches.append(Match(("address",), sorted(forms)))
+    if wanted.kind:
+        actions = [action for action in queries.actions(conn) if _kind(action) == wanted.kind]
+        matches.append(Match(("action",), actions))
+    return Selection(matches, _midnight(first), _midnight(last and last + timedelta(days=1)))
+
+
+def _midnight(day: date | None) -> datetime | None:
+    return datetime.combine(day, time(), VIETNAM) if day else None
+
+
+def _kind(action: str) -> Kind:
+    word = action.partition(".")[0]
+    return next((kind for kind, words in KINDS.items() if word in words.split()), "other")
+
+
+def _people(conn: Connection, rows: Sequence[AuditRow]) -> dict[str | None, LoggedPerson]:
+    ids = {id_ for row in rows for id_ in (row.account_id, row.about_id) if id_}
+    known = dict.fromkeys(ids, (say("security_log.deleted"), ""))
+    known |= {row.id: (row.name, row.phone) for row in queries.accounts(conn, ids)}
+    return {id_: LoggedPerson(name=name, number=n or id_) for id_, (name, n) in known.items()}
+
+
+async def export(call: Call[SecurityLogFilter]) -> Response:
+    """Streams the selected entries as CSV, newest first. The export is logged before it begins."""
+    database = call.services.database
+    selection = await database.read(_selection, call.body)
+    # Names the filters only: a subject is no place for an address or a telephone number.
+    used = [say(f"security_log.filter.{name}", value=value) for name, value in call.body if value]
+    await database.write(call.actor.audit, "log.export", ", ".join(used))
+
+    async def parts() -> AsyncIterator[bytes]:
+        yield as_csv([[say(f"security_log.column.{name}") for name in COLUMNS.split()]])
+        before = None
+        while rows := await database.read(queries.newest, selection, before, EXPORT_BATCH):
+            yield await database.read(_csv_lines, rows)
+            before = rows[-1].n
+
+    headers = {
+        "Content-Disposition": 'attachment; filename="nhat-ky-an-ninh.csv"',
+        "Cache-Control": "no-store",
+    }
+    return StreamingResponse(parts(), headers=headers, media_type="text/csv; charset=utf-8")
+
+
+def _csv_lines(conn: Connection, rows: Sequence[AuditRow]) -> bytes:
+    names = {id_: person.name for id_, person in _people(conn, rows).items()}
+    lines: list[list[Value]] = [
+        [
+            *(row.seq, row.at.astimezone(VIETNAM).isoformat(timespec="seconds"), row.action),
+            *(names.get(row.account_id), row.account_id, names.get(row.about_id), row.about_id),
+            one_line(row.subject),
+            say("security_log.command") if row.origin == "command" else row.address,
+            row.times,
+        ]
+        for row in rows
+    ]
+    return as_csv(lines).removeprefix(BOM_UTF8)
+
+
+async def show_status(call: Call) -> SecurityLogStatus:
+    days = call.services.config.upkeep.security_log_days
+    return await call.services.database.read(status, call.services.keys, days)
+
+
+def status(conn: Connection, keys: Keyring, days: int) -> SecurityLogStatus:
+    """Words what the last check and the last comparison with a peer covered. It checks nothing."""
+    state, fault = chain.load(conn, keys), queries.latest(conn, action=chain.FAULT)
+    sentences = [say("security_log.unchecked")]
+    if state and state.checked > state.base:
+        at, since = hour_vi(from_text(state.checked_at)), date_vi(from_text(state.started))
+        code = "security_log.checked" if fault else "security_log.intact"
+        sentences = [say(code, at=at, since=since, first=state.base + 1, last=state.checked)]
+    if not (seen := key_values.get(conn, heads.WITNESSED)):
+        sentences.append(say("security_log.unwitnessed"))
+    elif not fault:
+        sentences.append(say("security_log.witnessed", seq=seen[0]["seq"], at=hour_vi(seen[1])))
+    if restored := queries.latest(conn, action=chain.RESTORED):
+        sentences.append(restored.subject)
+    sentences.append(say("security_log.kept", n=days) if days else say("security_log.unlimited"))
+    found = say("security_log.found", at=hour_vi(fault.at), what=fault.subject) if fault else ""
+    return SecurityLogStatus(fault=found, sentences=sentences)

@@ -1,0 +1,71 @@
+"""Background jobs of the security log: chaining, output for a collector, checks and retention."""
+
+from datetime import datetime, timedelta
+from functools import partial
+
+import structlog
+
+from server.base.times import from_text, to_text
+from server.jobs.scheduler import Job
+from server.ops.security_log import chain, queries
+from server.store import key_values
+from server.store.core import CoreServices
+
+PRINTED = "security_log/printed"  # key: the last position that went to the collector
+PRINTED_AT_ONCE = 500  # every two seconds; journald drops more than 10,000 lines in 30
+LARGE = 50_000  # rows, above which the log is checked daily instead of hourly
+log = structlog.get_logger()
+
+
+async def chain_entries(services: CoreServices) -> datetime | None:
+    while await services.database.write(chain.extend, services.keys, services.clock()):
+        pass
+    more = services.config.upkeep.security_log_output and await _print_entries(services)
+    return services.clock() if more else None
+
+
+async def _print_entries(services: CoreServices) -> bool:
+    """Prints each chained entry at least once. Omits its subject, which holds names."""
+    stored = await services.database.read(key_values.get, PRINTED)
+    after = stored[0]["seq"] if stored else 0
+    rows = await services.database.read(queries.chained, after, 2**31 - 1, PRINTED_AT_ONCE)
+    for row in rows:
+        log.info(
+            "security_log",
+            installation=services.keys.installation_id,
+            seq=row.seq,
+            at=to_text(row.at),
+            action=row.action,
+            actor=row.account_id,
+            about=row.about_id,
+            address=row.address,
+            command=row.origin == "command",
+            times=row.times,
+        )
+    if rows:
+        reached = {"seq": rows[-1].seq}
+        await services.database.write(key_values.put, PRINTED, reached, services.clock())
+    return len(rows) == PRINTED_AT_ONCE
+
+
+async def check_and_expire(services: CoreServices) -> None:
+    database, keys, now = services.database, services.keys, services.clock()
+    state = await database.write(chain.lock, keys, now)
+    interval = timedelta(hours=24 if state.seq - state.base > LARGE else 1)
+    if state.checked and abs(now - from_text(state.checked_at)) < interval:
+        return
+    faults, seq, prev = list[chain.Range](), state.base, state.base_hash
+    while seq < state.seq:
+        found, seq, prev = await database.read(chain.check_batch, keys, state, seq, prev)
+        faults += found
+    await database.write(chain.record_check, keys, state, faults, now)
+    days = services.config.upkeep.security_log_days
+    while days and await database.write(chain.expire, keys, now, days):
+        pass
+
+
+def jobs(services: CoreServices) -> list[Job]:
+    return [
+        Job("security_log", partial(chain_entries, services), ["audit"], min_interval=2),
+        Job("security_log_check", partial(check_and_expire, services)),
+    ]

@@ -1,0 +1,56 @@
+"""API models of the security log."""
+
+from datetime import date, datetime
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.federation.protocol.recovery_models import AccessHead
+
+Kind = Literal["sign_in", "failed", "access", "server", "other"]
+Day = Annotated[date, Field(ge=date(1970, 1, 1), le=date(2999, 12, 31))]
+
+
+class SecurityLogFilter(Model):
+    person: str = Field(default="", max_length=80)  # a sign-in number, or part of a name
+    kind: Kind | None = None
+    address: str = Field(default="", max_length=64)
+    first_day: Day | None = None
+    last_day: Day | None = None
+
+
+class SecurityLogSearch(SecurityLogFilter):
+    before: int | None = Field(default=None, ge=1, lt=2**31)  # `older` of the previous page
+
+
+class LoggedPerson(Model):
+    name: str
+    number: str  # for signing in; the account's id if it was deleted
+
+
+class SecurityLogLine(Model):
+    seq: int | None  # None: not yet in the hash chain
+    at: datetime
+    actor: LoggedPerson | None
+    about: LoggedPerson | None
+    action: str
+    subject: str
+    address: str
+    command: bool
+    times: int  # above 1: failures from `at` to the end of that hour
+
+
+class SecurityLogPage(Model):
+    lines: list[SecurityLogLine]
+    older: int | None
+
+
+class SecurityLogStatus(Model):
+    fault: str
+    sentences: list[str]
+
+
+class SecurityLogHeads(Model):
+    held: AccessHead | None = None  # of the receiver's log, as the sender holds it
+    own: AccessHead | None = None  # of the sender's log, for the receiver to hold
