@@ -31,6 +31,12 @@ ONCE_FIXED: tuple[Rule, ...] = (
 OUTSIDE_SESSIONS: tuple[Rule, ...] = (
     *ARCHIVE,
     _choice(
+        "record.answer_days",
+        2,
+        "Thời hạn trả lời đề nghị sửa hồ sơ của đảng viên. Chưa thấy quy định của Đảng; mặc định "
+        "thận trọng là hạn ngắn.",
+    ),
+    _choice(
         "recording.handed_over_whole",
         False,
         "Máy chủ của cấp trên có nhận về toàn bộ hình của bản ghi không? Nếu không thì chỉ nhận "

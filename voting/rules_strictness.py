@@ -43,6 +43,7 @@ _LESS = (
     "online.secret_ballot_allowed",
     "opening.early_minutes",
     *("reading.grant_days", "reading.many_dossiers"),
+    "record.answer_days",
     *("recording.listeners_small", "recording.watching_minutes"),
     "session.last_regular_day",
     *("signature.remind_hours", "signature.server_key"),

@@ -5,7 +5,7 @@ government settles the days around Tết and 2 September each year; until the li
 decision, they are its estimate.
 """
 
-from datetime import date
+from datetime import date, timedelta
 from functools import cache
 from typing import TYPE_CHECKING
 
@@ -24,6 +24,13 @@ def day_off(day: date, rules: RuleSet) -> str | None:
     if day in rules.days("session.added_days_off"):
         return say("days_off.added")
     return None if calendar.is_working_day(day) else say("days_off.weekend")
+
+
+def working_days_after(day: date, count: int, rules: RuleSet) -> date:
+    while count:
+        day += timedelta(days=1)
+        count -= day_off(day, rules) is None
+    return day
 
 
 @cache

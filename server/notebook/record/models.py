@@ -79,6 +79,9 @@ class RecordRequest(Model):
     answer: str
     answered_by: str | None
     answered_at: dt.datetime | None
+    due_on: dt.date  # the last day for the answer
+    due_uncertain: bool  # no Party body has confirmed the period
+    overdue: bool  # and still unanswered
 
 
 class RecordReader(Model):

@@ -6,8 +6,9 @@ from server.accounts.people.effective_days import standing_changes
 from server.accounts.people.party_dates import probation_ends
 from server.base.errors import NotFound
 from server.base.texts import say
-from server.base.times import VIETNAM
+from server.base.times import VIETNAM, vietnam_day
 from server.meeting.followup import queries as followup_queries
+from server.meeting.followup.days_off import working_days_after
 from server.meeting.followup.open_tasks import event_of
 from server.meeting.followup.session_summary import Roll
 from server.notebook.attention import Attention
@@ -18,12 +19,14 @@ from server.notebook.tasks.listing import cell_tasks
 from server.session.log.events import CountAnnounced, MotionProposed
 from server.store.accounts import people, permissions
 from server.store.accounts.member_periods import history_of
+from server.store.accounts.rulings import rules_of_cell
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.tables.people import MemberRow
 from voting.matter import SANCTIONS, Matter, Purpose
 from voting.paper import CLASSES, Verdict
 
+ANSWER_DAYS = "record.answer_days"
 _EVER = datetime(1970, 1, 1, tzinfo=UTC)
 
 
@@ -47,7 +50,7 @@ def read_record(conn: Connection, member_id: str, reader: Actor) -> models.Membe
         dues=[models.RecordDues(month=month, mark=mark) for month, mark in dues],
         tasks=[task for task in reversed(tasks) if task.member_id == member_id],
         decisions=sorted(decisions, key=lambda decision: decision.date, reverse=True),
-        requests=[models.RecordRequest.from_row(row) for row in queries.requests(conn, member_id)],
+        requests=_requests(conn, member.cell_id, member_id, reader.today),
         readers=[
             models.RecordReader.from_row(row, own=row.account_id == member.account_id)
             for row in (queries.readers(conn, member_id) if own else ())
@@ -77,16 +80,38 @@ def may_change(conn: Connection, member: MemberRow, account_id: str | None) -> b
     return account_id in (leaders - {member.account_id} or leaders)
 
 
-def waiting_requests(conn: Connection, cell_id: str, _today: date) -> list[Attention]:
+def waiting_requests(conn: Connection, cell_id: str, today: date) -> list[Attention]:
     """Returns an alert for each member whose request to correct their record is unanswered.
 
     The alert omits the request's text, because every read of that must be logged.
     """
-    waiting = queries.waiting_members(conn, cell_id)
-    return [
-        Attention(say("record.asks", name=name), say("record.asks_detail"), f"/dang-vien/{member}")
-        for member, name in waiting.items()
-    ]
+    alerts = []
+    for member_id, name in queries.waiting_members(conn, cell_id).items():
+        waiting = (row for row in _requests(conn, cell_id, member_id, today) if not row.answered_at)
+        if first := min(waiting, key=lambda row: row.due_on, default=None):
+            code = "record.overdue" if first.overdue else "record.due"
+            title, detail = say("record.asks", name=name), say(code, day=f"{first.due_on:%d/%m/%Y}")
+            alerts.append(Attention(title, detail, f"/dang-vien/{member_id}", first.overdue))
+    return alerts
+
+
+def _requests(
+    conn: Connection, cell_id: str, member_id: str, today: date
+) -> list[models.RecordRequest]:
+    """Lists the correction requests, each with its deadline by the rules of the day it was sent."""
+    requests = []
+    for row in queries.requests(conn, member_id):
+        sent_on = vietnam_day(row.asked_at)
+        rules = rules_of_cell(conn, cell_id, sent_on)
+        due_on = working_days_after(sent_on, rules.number(ANSWER_DAYS), rules)
+        request = models.RecordRequest.from_row(
+            row,
+            due_on=due_on,
+            due_uncertain=rules.rule(ANSWER_DAYS).to_be_confirmed,
+            overdue=row.answered_at is None and today > due_on,
+        )
+        requests.append(request)
+    return requests
 
 
 def _standing(conn: Connection, member: MemberRow) -> models.RecordStanding:

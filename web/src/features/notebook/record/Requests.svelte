@@ -52,6 +52,11 @@
           {#if one.answered_at}
             <b>{t('answered', { name: one.answered_by ?? '', day: day(one.answered_at) })}</b>
             <p>{one.answer}</p>
+          {:else}
+            <span class={['meta', { overdue: one.overdue }]}>
+              {t(one.overdue ? 'overdue' : 'due', { day: day(one.due_on) })}
+              {#if one.due_uncertain}{t('dueUncertain')}{/if}
+            </span>
           {/if}
         </div>
         {#if !one.answered_at && record.may_change}
@@ -85,6 +90,9 @@
 {/if}
 
 <style>
+  .overdue {
+    color: var(--warn);
+  }
   p {
     white-space: pre-line;
     overflow-wrap: anywhere;
