@@ -32,6 +32,7 @@ from server.notebook.checklist import routes as checklist
 from server.notebook.dues import routes as dues
 from server.notebook.notices import routes as notices
 from server.notebook.opinions import routes as opinions
+from server.notebook.privacy import routes as privacy
 from server.notebook.record import routes as record
 from server.notebook.rehearsal import routes as rehearsal
 from server.notebook.review import routes as review
@@ -93,6 +94,7 @@ ROUTES = [
     *dues.ROUTES,
     *notices.ROUTES,
     *opinions.ROUTES,
+    *privacy.ROUTES,
     *record.ROUTES,
     *rehearsal.ROUTES,
     *review.ROUTES,

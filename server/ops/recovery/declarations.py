@@ -112,6 +112,7 @@ DECLARATIONS = (
     Declaration("derived", "on_request", "film"),
     Declaration("harmless", "sign_ins", "sign_in device_key stated_purpose throttle"),
     Declaration("harmless", "live_state", "presence reminder caption rehearsal_device"),
+    Declaration("harmless", "shown_again", "privacy_notice privacy_showing"),
     # A message that was waiting at the backup may be sent twice.
     Declaration(
         "harmless", "reminders", "notice message signing_reminder read_mark notice_read_mark"

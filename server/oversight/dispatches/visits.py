@@ -16,10 +16,12 @@ from server.documents.papers.stored_text import paper_text
 from server.documents.papers.text import PaperText
 from server.http.call import Call
 from server.http.rate_limits import RateLimit
+from server.http.security_events import log_failure
 from server.meeting.live.guest_invitations import (
     accept_key,
     append,
     link_is_valid,
+    log_subject,
     require_officers_allowed,
     send_out,
 )
@@ -93,12 +95,13 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
             raise Conflict("visit_older_version")
         fields = {"session_id": session_id, "title": session.title, "about": _guest(key)}
         sending.queue_dispatch(conn, call, cell, kind="visit", **fields)
+        call.actor.audit(conn, "guest.visit", assignments.cell_name(conn, cell) or "")
         return VisitLink(url=f"{peer.url}/du-hop#{key}")
 
     return await call.services.database.write(write)
 
 
-async def _visit(call: Call, key: str) -> tuple[State, events.GuestAsked] | KeyFault:
+async def find_visit(call: Call, key: str) -> tuple[State, events.GuestAsked] | KeyFault:
     """Returns the key's session and its holder's request, or else the stage that says why not."""
     read, state_of = call.services.database.read, call.services.session.state
     link = await read(guest_links.by_hash, dispatch_envelopes.digest([key]))
@@ -139,8 +142,9 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
 
     A guest who was turned away must ask again explicitly.
     """
-    visit = await _visit(call, call.body.key)
+    visit = await find_visit(call, call.body.key)
     if isinstance(visit, str):
+        await log_failure(call.services, "failed.guest", call.actor.address)
         return GuestScreen(stage=visit)
     state, request = visit
     if state.stage in RUNNING:
@@ -174,6 +178,7 @@ async def _ask(call: Call[GuestBody], session_id: str, request: events.GuestAske
     def store_browser(conn: Connection, state: State) -> None:
         key_hash = dispatch_envelopes.digest([call.body.key])
         guest_links.set_asked_from(conn, key_hash, _asked_from(state, request.guest, call.body))
+        call.acting_as(None).audit(conn, "sign_in.guest", log_subject(state, request.guest))
 
     done = await session_service(call.services).log.append(
         session_id,
@@ -201,7 +206,7 @@ async def show_page(call: Call[GuestPaperBody]) -> GuestPage:
 
 
 async def _require_shown(call: Call[GuestPaperBody]) -> None:
-    visit = await _visit(call, call.body.key)
+    visit = await find_visit(call, call.body.key)
     if isinstance(visit, str):
         raise NotFound
     state, request = visit
