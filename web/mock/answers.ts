@@ -35,6 +35,7 @@ import { disputedWitnesses, linkedStatement, witnesses } from './witnesses.ts';
 import { attendance } from './attendance.ts';
 import { chapters, recording } from './recording.ts';
 import { listedPaper, paperText, showing, showings } from './papers.ts';
+import { privacyNotices } from './privacy.ts';
 import * as review from './review.ts';
 import { crowdedView, resultView } from './room.ts';
 import { callableSystems, registeredSystems } from './room-systems.ts';
@@ -209,6 +210,7 @@ const plain: Record<string, () => unknown> = {
   ...monthly.answers,
   ...told.answers,
   ...register.answers,
+  '/api/me/privacy': privacyNotices,
   '/api/officer/board': board,
   '/api/officer/grants': grants,
   '/api/admin/grants': grants,

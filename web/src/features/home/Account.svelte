@@ -20,6 +20,7 @@
   import { member } from '$texts/vi/member';
   import { entry } from '$texts/vi/entry';
   import ThisDevice from '$features/notebook/app/ThisDevice.svelte';
+  import OwnData from '$features/notebook/privacy/OwnData.svelte';
   import Factors from '$features/accounts/identity/Factors.svelte';
   import SsoLink from '$features/accounts/identity/SsoLink.svelte';
   import ThemeChoice from './ThemeChoice.svelte';
@@ -144,6 +145,7 @@
     <p class="second">{t('factorsLead')}</p>
     <Factors ondone={(said) => (done = said)} />
   </section>
+  <OwnData />
   {#if onBoard.value}<Banner title={b('holdsPart')}>{b('holdsPartWhy')}</Banner>{/if}
   <Button kind="quiet" wide onclick={leave}>{t('signOut')}</Button>
 </main>

@@ -87,6 +87,7 @@
           <Running />
           <Due />
           <Unread />
+          <Lazy of={() => import('$features/notebook/privacy/NewNotice.svelte')} given={{}} />
         </div>
       </div>
     {/snippet}

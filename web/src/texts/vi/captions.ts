@@ -1,6 +1,5 @@
 /** What members read of speech that a machine turned into text. */
 export const captions = {
-  told: 'Buổi họp được ghi âm, ghi hình. Lời phát biểu được máy chép thành chữ ngay trên máy chủ, không qua dịch vụ nào bên ngoài. Bản máy chép được giữ, gửi cấp trên và hủy cùng bản ghi; nó có thể sai và không phải là bằng chứng.',
   captions: 'Phụ đề',
   on: 'bật',
   off: 'tắt',

@@ -11,5 +11,5 @@ export const telephoneCode = {
   choose: 'Chọn một đồng chí',
   issue: 'Cấp mã',
   once: 'Mã chỉ hiện một lần và chỉ dùng cho buổi này. Mời đồng chí ghi lại, giữ kín.',
-  tell: 'Mời đồng chí báo riêng mã này cho đồng chí {name}. Mã cũ, nếu có, đã hết hiệu lực.',
+  tell: 'Mời đồng chí báo riêng mã này cho đồng chí {name}. Mã cũ, nếu có, đã hết hiệu lực. Lần đầu, xin đọc cho đồng chí ấy mục “Ghi gì, ai xem, khi nào hủy” ở trang Tài khoản.',
 } as const;

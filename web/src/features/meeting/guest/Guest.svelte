@@ -15,6 +15,7 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import InApp from '$lib/ui/InApp.svelte';
   import { guestPage } from '$texts/vi/guest-page';
+  import GuestNotice from '$features/notebook/privacy/GuestNotice.svelte';
   import GuestCall from './GuestCall.svelte';
 
   const t = texts(guestPage);
@@ -71,6 +72,7 @@
     {/if}
     {#if previewing}
       <p><b>{screen.name}.</b> {t(screen.speaks ? 'recorded' : 'listens')}</p>
+      <GuestNotice key={credentials.key} />
       {#if screen.speaks}<Preview name={screen.name} {check} />{/if}
       <div class="entry">
         <Button kind="primary" onclick={() => enter(screen.speaks)}>{t('enter')}</Button>

@@ -167,6 +167,9 @@
       {#if check.camera}<div class="blur on-stage"><BlurSwitch /></div>{/if}
     </div>
     <BlurFailure />
+    {#if view && view.kind !== 'rehearsal' && !live.me?.checked_in}
+<Lazy of={() => import('$features/notebook/privacy/NewNotice.svelte')} given={{joining: true}} />
+{/if}
     <SoundCheck track={check.microphone}>
       <li>
         {#if outcome.startsWith('no_')}<TriangleAlert size={24} />{:else}<ConnectionBars

@@ -17,7 +17,6 @@
   import { member } from '$texts/vi/member';
   import { stages } from '$texts/vi/stages';
   import { vote } from '$texts/vi/vote';
-  import TranscriptionNotice from '$features/recordings/transcription/TranscriptionNotice.svelte';
   import Withdrawn from '$features/documents/papers/Withdrawn.svelte';
   import { itemPlan, plannedRoles } from '$features/session/planned';
   import { entryPath, isOver, memberStep } from '$features/session/sessions';
@@ -151,7 +150,9 @@
     {/if}
 
     {#if joining}{@render summons()}{/if}
-    {#if !isOver(session) && session.stage !== 'draft'}<TranscriptionNotice {id} />{/if}
+    {#if !isOver(session) && session.stage !== 'draft'}
+<Lazy of={() => import('$features/notebook/privacy/NewNotice.svelte')} given={{summonedBy: session.mode === 'in_room' ? '' : session.cell_id}} />
+{/if}
 
     <section>
       <h2>{t('documents')}</h2>

@@ -1,0 +1,54 @@
+<!-- One privacy notice. It reports a new version once that has been on the screen. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { PrivacyNotice } from '$lib/api/types';
+  import Card from '$lib/ui/Card.svelte';
+  import { t } from '$texts/vi/privacy';
+
+  interface Props {
+    notice: PrivacyNotice;
+    cellName?: string;
+    /** Before joining, its beginning counts; elsewhere the reader must reach its end. */
+    joining?: boolean;
+    onshown: (version: string) => Promise<unknown>;
+    children?: Snippet;
+  }
+  let { notice, cellName = '', joining = false, onshown, children }: Props = $props();
+
+  function watch(list: HTMLElement) {
+    const point = joining ? list.firstElementChild : list.lastElementChild;
+    if (notice.shown_at || !point) return;
+    const { version } = notice;
+    const observer = new IntersectionObserver(
+      (entries) => {
+        if (!entries.some((entry) => entry.isIntersecting)) return;
+        observer.disconnect();
+        onshown(version).catch(() => {}); // it is then shown again
+      },
+      // Buttons or tabs cover the bottom of the screen.
+      { rootMargin: `0px 0px ${joining ? '-35%' : '-80px'} 0px` },
+    );
+    observer.observe(point);
+    return () => observer.disconnect();
+  }
+</script>
+
+<Card>
+  <h2>{t('notice')}{cellName && `: ${cellName}`}</h2>
+  <ul {@attach watch}>
+    {#each notice.points as point (point.title)}
+      <li><b>{point.title}</b> {point.text}</li>
+    {/each}
+  </ul>
+  {@render children?.()}
+</Card>
+
+<style>
+  h2 {
+    font-size: 1.125rem;
+  }
+  li {
+    margin-block: 8px;
+    font-size: 1rem;
+  }
+</style>
