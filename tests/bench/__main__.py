@@ -34,6 +34,7 @@ from tests.bench import (
     province,
     receipt,
     screens,
+    security_log,
     soak,
     startup,
     storage,
@@ -88,6 +89,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     startup.NAME: lambda options: startup.measure(compared(options.baseline), options.runs),
     storage.NAME: lambda options: storage.measure(options.engine or list(ENGINES), options.runs),
     archive.NAME: lambda _options: archive.measure(),
+    security_log.NAME: lambda _options: security_log.measure(),
     move.NAME: lambda options: move.measure(options.held or move.SIZES),
     words.NAME: lambda options: words.measure(options.speech),
 }

@@ -1,6 +1,6 @@
 /** Fictional work of an administrator, for looking at the screens without a server. Development and tests only. */
 import type {
-  Audit,
+  SecurityLogPage,
   Followers,
   Grants,
   Peers,
@@ -168,7 +168,8 @@ export const resets = (): Resets => ({
   ],
 });
 
-export const audit = (): Audit => ({
+export const audit = (): SecurityLogPage => ({
+  older: 1,
   lines: [
     ['session.convene', 'Sinh hoạt thường kỳ tháng 12'],
     ['role.grant', 'Hà Thị Mến (Chi bộ bản Nà Lúa): phó bí thư'],
@@ -176,7 +177,12 @@ export const audit = (): Audit => ({
     ['member.change', 'Lường Thị Sen (Chi bộ bản Nà Lúa): danh hiệu'],
   ].map(([action, subject], index) => ({
     at: at(`08:0${index}:00`),
-    who: index === 2 ? 'Lường Thị Sen' : 'Lò Văn Chung',
+    seq: 9 - index,
+    actor: { name: index === 2 ? 'Lường Thị Sen' : 'Lò Văn Chung', number: '0900000101' },
+    about: index === 1 ? { name: 'Hà Thị Mến', number: '0900000102' } : null,
+    address: '192.0.2.17',
+    command: false,
+    times: 1,
     action: action!,
     subject: subject!,
   })),

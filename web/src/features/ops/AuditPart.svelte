@@ -1,40 +1,145 @@
-<!-- The audit log, newest first. -->
+<!-- The security log, newest first, with its filters and export. -->
 <script lang="ts">
-  import { get } from '$lib/api/client';
+  import { get, post } from '$lib/api/client';
+  import { saveFile } from '$lib/api/files';
+  import type { LoggedPerson } from '$lib/api/types';
   import { lookUp, texts } from '$lib/i18n';
   import { clockSeconds, day } from '$lib/i18n/format';
+  import { Action } from '$lib/state/action.svelte';
   import { resource } from '$lib/state/resource.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import { admin } from '$texts/vi/admin';
+  import DateField from '$lib/ui/DateField.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import Field from '$lib/ui/Field.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
+  import Select from '$lib/ui/Select.svelte';
+  import StepUp from '$features/accounts/identity/StepUp.svelte';
+  import { admin } from '$texts/vi/admin';
+  import { securityLog } from '$texts/vi/security-log';
 
-  const t = texts(admin);
-  const audit = resource(() => get('/api/admin/audit'));
+  const KINDS = ['sign_in', 'failed', 'access', 'server', 'other'] as const;
+  interface Form {
+    person: string;
+    kind: (typeof KINDS)[number] | '';
+    address: string;
+    first: string;
+    last: string;
+  }
+  const EMPTY: Form = { person: '', kind: '', address: '', first: '', last: '' };
+  const filterOf = ({ person, kind, address, first, last }: Form) => ({
+    person,
+    address,
+    kind: kind || null,
+    first_day: first || null,
+    last_day: last || null,
+  });
+
+  const t = texts(securityLog);
+  const shared = texts(admin);
+  let form = $state({ ...EMPTY });
+  let filter = $state.raw(filterOf(EMPTY));
+  /** Where each page after the first begins, the current one first. */
+  let starts = $state.raw<(number | null)[]>([]);
+  const unreadable = $state({ first: false, last: false });
+  const blocked = $derived(unreadable.first || unreadable.last ? t('badDay') : '');
+  const status = resource(() => get('/api/admin/security-log'));
+  const page = resource(
+    () => post('/api/admin/security-log/search', { ...filter, before: starts[0] ?? null }),
+    { clear: true },
+  );
+  const action = new Action({ stepUp: true });
+
+  function find(event?: Event) {
+    event?.preventDefault();
+    filter = filterOf(form);
+    starts = [];
+  }
+  function only(part: Partial<Form>) {
+    form = { ...EMPTY, ...part };
+    find();
+  }
+  const save = () =>
+    action.run(() =>
+      saveFile('/api/admin/security-log/export', 'nhat-ky-an-ninh.csv', filterOf(form)),
+    );
+  const label = (code: string) =>
+    lookUp(admin, `audit.do.${code}`) ?? lookUp(securityLog, code) ?? code;
 </script>
 
-<Loaded of={audit}>
+{#snippet named(person: LoggedPerson)}
+  <button onclick={() => only({ person: person.number })}>{person.name}</button>
+{/snippet}
+
+<Loaded of={status}>
+  {#snippet children(value)}
+    {#if value.fault}<Banner urgent title={value.fault} />{/if}
+    <p class="second">{value.sentences.join(' ')}</p>
+  {/snippet}
+</Loaded>
+
+<form onsubmit={find}>
+  <Field label={t('person')} maxlength={80} bind:value={form.person} />
+  <Select
+    label={t('kind')}
+    empty={t('kind.all')}
+    options={KINDS.map((value) => ({ value, label: t(`kind.${value}`) }))}
+    bind:value={form.kind}
+  />
+  <Field label={t('address')} maxlength={64} bind:value={form.address} />
+  <DateField label={t('firstDay')} bind:value={form.first} bind:unreadable={unreadable.first} />
+  <DateField label={t('lastDay')} bind:value={form.last} bind:unreadable={unreadable.last} />
+  <div class="buttons">
+    <Button small kind="primary" type="submit" {blocked} quietReason>{t('find')}</Button>
+    <Button small busy={action.busy} {blocked} quietReason onclick={save}>{t('export')}</Button>
+  </div>
+</form>
+<ErrorText text={action.error} />
+<StepUp {action} />
+
+<Loaded of={page}>
   {#snippet children(value)}
     {#if value.lines.length}
       <Card rows>
         <!-- Wide tables scroll by keyboard. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-        <div class="scroll" tabindex="0" role="group" aria-label={t('tab.audit')}>
+        <div class="scroll" tabindex="0" role="group" aria-label={shared('tab.audit')}>
           <table>
             <thead>
               <tr>
-                <th>{t('audit.at')}</th>
-                <th>{t('audit.who')}</th>
-                <th>{t('audit.action')}</th>
-                <th>{t('audit.subject')}</th>
+                <th>{shared('audit.at')}</th>
+                <th>{shared('audit.who')}</th>
+                <th>{shared('audit.action')}</th>
+                <th>{shared('audit.subject')}</th>
+                <th>{t('address')}</th>
               </tr>
             </thead>
             <tbody>
               {#each value.lines as line, i (i)}
                 <tr>
-                  <td>{clockSeconds(line.at)}, {day(line.at)}</td>
-                  <td>{line.who}</td>
-                  <td>{lookUp(admin, `audit.do.${line.action}`) ?? line.action}</td>
-                  <td>{line.subject}</td>
+                  <td>
+                    {clockSeconds(line.at)}, {day(line.at)}
+                    {#if line.seq && status.value?.fault}<br />{t('seq', { n: line.seq })}{/if}
+                  </td>
+                  <td>
+                    {#if line.actor}{@render named(line.actor)}{/if}
+                  </td>
+                  <td>
+                    {label(line.action)}
+                    {#if line.times > 1}{t('times', { n: line.times })}{/if}
+                  </td>
+                  <td>
+                    {#if line.about}{@render named(line.about)}{/if}
+                    {#if line.subject !== line.about?.name}<div>{line.subject}</div>{/if}
+                  </td>
+                  <td>
+                    {#if line.address}
+                      <button onclick={() => only({ address: line.address })}>
+                        {line.address}
+                      </button>
+                    {:else if line.command}{t('command')}{/if}
+                  </td>
                 </tr>
               {/each}
             </tbody>
@@ -42,12 +147,43 @@
         </div>
       </Card>
     {:else}
-      <p class="second">{t('audit.none')}</p>
+      <p class="second">{t('none')}</p>
     {/if}
+    <div class="buttons">
+      {#if starts.length}
+        <Button small onclick={() => (starts = starts.slice(1))}>{t('newer')}</Button>
+      {/if}
+      {#if value.older}
+        <Button small onclick={() => (starts = [value.older, ...starts])}>{t('older')}</Button>
+      {/if}
+    </div>
   {/snippet}
 </Loaded>
 
 <style>
+  form {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 17rem), 1fr));
+    gap: 12px 16px;
+    align-items: end;
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 12px;
+  }
+  button {
+    min-width: 48px;
+    min-height: 48px;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: inherit;
+    font: inherit;
+    text-align: left;
+    text-decoration: underline;
+    cursor: pointer;
+  }
   .scroll {
     overflow-x: auto;
   }
@@ -64,7 +200,7 @@
     padding: 8px 14px;
     border-bottom: 1px solid var(--line);
     text-align: left;
-    vertical-align: top;
+    vertical-align: baseline;
   }
   th {
     background: var(--sunken);

@@ -41,10 +41,12 @@ export const getFile = (url: string) => download(url, (response) => response.blo
 export const startDownload = (href: string) =>
   Object.assign(document.createElement('a'), { href, download: '' }).click();
 
-/** Rejects with the server's reason, which a plain link could not show. */
-export async function saveFile(url: string, name: string) {
+/** Rejects with the server's reason, which a plain link could not show. `data` makes it a POST. */
+export async function saveFile(url: string, name: string, data?: object) {
+  const headers = { 'content-type': 'application/json', 'x-csrf': csrf };
+  const init = data && { method: 'POST', headers, body: JSON.stringify(data) };
   const link = document.createElement('a');
-  link.href = URL.createObjectURL(await getFile(url));
+  link.href = URL.createObjectURL(await download(url, (response) => response.blob(), init));
   link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), STALLED_MS);

@@ -57,7 +57,8 @@ export type RulingBody = S['RulingBody'];
 export type RulingListed = S['RulingListed'];
 export type AlarmShown = S['AlarmShown'];
 export type BackgroundJob = S['BackgroundJob'];
-export type Audit = S['Audit'];
+export type LoggedPerson = S['LoggedPerson'];
+export type SecurityLogPage = S['SecurityLogPage'];
 
 export type ManagedBody = S['ManagedBody'];
 export type ManagedBodies = S['ManagedBodies'];

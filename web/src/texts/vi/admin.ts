@@ -19,7 +19,7 @@ export const admin = {
   'tab.restore': 'Rà soát khôi phục',
   'tab.resets': 'Cấp lại mật khẩu',
   'tab.rules': 'Quy định áp dụng',
-  'tab.audit': 'Nhật ký quản trị',
+  'tab.audit': 'Nhật ký an ninh',
   'tab.health': 'Tình trạng máy chủ',
 
   'cells.add': 'Thêm chi bộ',
@@ -155,7 +155,7 @@ export const admin = {
   'ruling.withdraw': 'Ghi nhầm, rút lại',
   'ruling.withdraw.title': 'Rút quyết định ghi nhầm',
   'ruling.withdraw.help':
-    'Quy định trở về như trước khi ghi. Việc đã ghi và lý do rút vẫn còn trong nhật ký quản trị.',
+    'Quy định trở về như trước khi ghi. Việc đã ghi và lý do rút vẫn còn trong nhật ký an ninh.',
   'ruling.withdraw.yes': 'Rút lại',
   'ruling.reason': 'Lý do',
   'confidence.decided': 'Cấp ủy đã quyết định',
@@ -165,7 +165,6 @@ export const admin = {
   'confidence.inference': 'Suy ra, chưa có văn bản',
   'confidence.default': 'Mặc định của phần mềm',
 
-  'audit.none': 'Chưa có việc nào.',
   'audit.at': 'Lúc',
   'audit.who': 'Người làm',
   'audit.action': 'Việc',
