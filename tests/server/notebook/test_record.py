@@ -1,6 +1,7 @@
 """A member's personal record: visibility, access log and correction requests."""
 
 from dataclasses import replace
+from datetime import UTC, date, datetime
 from typing import Any
 
 import pytest
@@ -100,6 +101,20 @@ async def test_record_correction_request_is_answered_once(cell: Cell) -> None:
     assert answers == [("Đã sửa.", "Lò Văn A")] * 3
     assert "đã được trả lời" in (await notices(cell))[0]
     assert await desk.services.database.read(waiting_requests, cell.id, desk.now.date()) == []
+
+
+async def test_correction_request_is_overdue_after_two_working_days(cell: Cell) -> None:
+    desk = cell.desk
+    cell.become(3)
+    desk.now = datetime(2026, 11, 5, 18, tzinfo=UTC)  # already Friday in Vietnam
+    await ask(cell, "Sai ngày vào Đảng.")
+    for day, overdue in ((10, False), (11, True)):
+        desk.now = datetime(2026, 11, day, 16, tzinfo=UTC)
+        (request,) = (await own(cell, 3)).requests
+        (alert,) = await desk.services.database.read(waiting_requests, cell.id, desk.now.date())
+        assert (request.due_on, request.due_uncertain) == (date(2026, 11, 10), True)
+        assert (request.overdue, alert.urgent) == (overdue, overdue)
+        assert "10/11/2026" in alert.detail
 
 
 async def test_record_entry_must_cite_document_and_leader_cannot_add_own(cell: Cell) -> None:
