@@ -4,7 +4,7 @@ import datetime as dt
 from dataclasses import dataclass
 from typing import Annotated, Any, Literal
 
-from sqlalchemy import Index
+from sqlalchemy import Index, text
 
 from server.store.columns import Flag, Id, Key, Sql, ref, table
 
@@ -195,10 +195,12 @@ class AuditRow:
     hash: Annotated[str | None, Sql(64)]
 
 
+_UNCHAINED = text("seq IS NULL")
 audit = table(
     "audit",
     AuditRow,
     Index("ix_audit_at", "at", "n"),
+    Index("ix_audit_unchained", "n", sqlite_where=_UNCHAINED, postgresql_where=_UNCHAINED),
     *(
         Index(f"ix_audit_{name}", name, "at", "n")
         for name in ("account_id", "about_id", "address", "action")

@@ -23,3 +23,7 @@ def upgrade() -> None:
         op.create_index(f"ix_audit_{name}", "audit", [name, "at", "n"])
     for name in ("counter", "seq"):
         op.create_index(f"ix_audit_{name}", "audit", [name], unique=True)
+    unchained = sa.text("seq IS NULL")
+    op.create_index(
+        "ix_audit_unchained", "audit", ["n"], sqlite_where=unchained, postgresql_where=unchained
+    )

@@ -25,9 +25,9 @@ __all__ = ["cell_side", "committee", "pair"]
 FORGET_STATE = "DELETE FROM upkeep WHERE name = 'security_log/chain'"
 
 
-async def sql(services: CoreServices, statement: str) -> list[Any]:
+async def sql(services: CoreServices, statement: str, **values: str) -> list[Any]:
     def run(conn: Connection) -> list[Any]:
-        result = conn.execute(text(statement))
+        result = conn.execute(text(statement), values)
         return list(result.scalars()) if result.returns_rows else []
 
     return await services.database.write(run)
@@ -46,14 +46,14 @@ async def write(services: CoreServices, *days: int) -> None:
 
 
 async def subjects(services: CoreServices, action: str = "log.fault") -> list[str]:
-    return await sql(services, f"SELECT subject FROM audit WHERE action = '{action}' ORDER BY n")
+    return await sql(services, "SELECT subject FROM audit WHERE action = :a ORDER BY n", a=action)
 
 
 @pytest.mark.parametrize(
     ("change", "finding"),
     [
         *(
-            (f"UPDATE audit SET {column} = '7' WHERE seq = 3", "dòng 3 đến dòng 3")
+            (f"UPDATE audit SET {column} = '7' WHERE seq = 3", "dòng 3 đến dòng 3")  # noqa: S608
             for column in ("account_id", "about_id", "action", "subject", "address", "times")
         ),
         ("UPDATE audit SET at = '2001-01-01 00:00:00'", "dòng 1 đến dòng 5"),
