@@ -26,6 +26,14 @@ LINUX_ONLY = "The server needs Linux: use WSL 2 on Windows, or a Linux virtual m
 # New objects between garbage collections. Most of a request's are gone by then, and collecting
 # more often slows down the imports.
 GC_THRESHOLD = 20_000
+# The commands that change the installation or copy its data, which the security log records.
+# `move-database` writes its own entry, into the new database.
+LOGGED = (
+    *("setup", "migrate", "model fetch", "voice fetch", "import-list", "invite"),
+    *("pair code", "pair join", "pair confirm"),
+    *("rotate-key", "rotate-recording-key", "replace-lost-keys"),
+    *("backup", "restore", "copy-blobs", "take-over"),
+)
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -74,7 +82,7 @@ def _run(argv: Sequence[str] | None) -> int:
             named = getattr(options, "settings", None)
             by_default = options.run not in (demo, verify, recount, export_election, openapi)
             options.settings_read = apply(os.environ, named, by_default=by_default)
-        return int(options.run(options))
+        return _run_and_log(options)
     except ConfigError as error:
         for problem in error.problems:
             print(f"chibo: {problem}", file=sys.stderr)
@@ -90,6 +98,19 @@ def _run(argv: Sequence[str] | None) -> int:
     return 1
 
 
+def _run_and_log(options: argparse.Namespace) -> int:
+    name = f"{options.command} {getattr(options, 'action', '')}".strip()
+    status = 1
+    try:
+        status = int(options.run(options))
+    finally:
+        if name in LOGGED and not getattr(options, "ask", False):
+            from server.ops.command_log import log_command
+
+            log_command(options, status)
+    return status
+
+
 def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     common = argparse.ArgumentParser(add_help=False, argument_default=argparse.SUPPRESS)
     common.add_argument("--settings", metavar="TỆP", help="tệp thiết đặt, mỗi dòng TÊN=giá trị")
@@ -98,7 +119,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     top.add_argument(
         "--version", action="version", version=f"chibo {VERSION}", help="in số phiên bản"
     )
-    commands = top.add_subparsers(required=True, metavar="LỆNH")
+    commands = top.add_subparsers(required=True, metavar="LỆNH", dest="command")
 
     def add(
         name: str, run: Callable[[argparse.Namespace], int], text: str

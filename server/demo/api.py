@@ -42,6 +42,7 @@ async def sign_in_as(call: Call[models.DemoSignInBody]) -> Annotated[Response, D
     new = sign_in.NewSignIn(new_id(), account.id, token_hash(token), describe_device(call.request))
     await database.write(sign_in.begin, new, call.principal.sign_in_id, call.now)
     await database.write(sign_in.complete, new.id, new.token_hash, call.now)
+    await database.write(call.acting_as(account.id).audit, "sign_in.demo")
     return with_cookie(call, Done(), token)
 
 

@@ -6,7 +6,7 @@ from server.http.routing import Route, Who
 
 ROUTES = [
     Route("GET", "/api/demo/people", Who.ANYONE, api.demo_people),
-    Route("POST", "/api/demo/sign-in", Who.ANYONE, api.sign_in_as),
+    Route("POST", "/api/demo/sign-in", Who.ANYONE, api.sign_in_as, logs="sign_in.demo"),
     Route("POST", "/api/demo/tour", Who.ANYONE, api.request_tour),
     Route("GET", "/api/demo/tour", Who.ANYONE, api.show_tour),
     Route("GET", "/api/demo/copies", Who.ANYONE, api.list_changes, rate=HEAVY_RATE),

@@ -7,6 +7,7 @@ from typing import Generic
 from starlette.requests import HTTPConnection
 from typing_extensions import TypeVar
 
+from server.http.client_addresses import client_address
 from server.http.routing import Route
 from server.http.services import Services
 from server.store.caller import Actor, Principal
@@ -33,5 +34,10 @@ class Call(Generic[Body_co]):
     @property
     def actor(self) -> Actor:
         """The caller as the author of a change."""
-        caller = self.principal
-        return Actor(caller.account_id, self.now, self.services.new_id, caller.stepped_up_at)
+        return self.acting_as(self.principal.account_id, self.principal.stepped_up_at)
+
+    def acting_as(self, account_id: str | None, stepped_up_at: datetime | None = None) -> Actor:
+        """The author of a change whom the request's body identifies, whatever its cookie says."""
+        # The gateway's address is not that of the telephone or room system behind it.
+        address = "" if self.principal.kind == "gateway" else client_address(self.request)
+        return Actor(account_id, self.now, self.services.new_id, stepped_up_at, address)

@@ -32,6 +32,7 @@ from server.http.problems import problem_response
 from server.http.rate_limits import ANONYMOUS_RATE, require_capacity
 from server.http.route_index import RouteIndex
 from server.http.routing import PEERS, Route, Who
+from server.http.security_events import concerns, log_refusal
 from server.http.services import Services
 from server.store.caller import Principal
 from signaling.shared.metrics_auth import may_scrape
@@ -81,6 +82,7 @@ class HttpEndpoint:
         except ClientDisconnect:
             return
         except Exception as error:
+            await log_refusal(self.services, self.route, request, error)
             response = problem_response(error)
         await response(scope, receive, send)
 
@@ -95,6 +97,8 @@ class HttpEndpoint:
         if principal.peer_id:
             services.probes.peers_seen[principal.peer_id] = now
         check_origin(services.config, services.keys, route, request, principal)
+        if route.who is not Who.ANYONE:
+            concerns(request, principal.account_id)
         if principal.sign_in_id:
             services.rate_limiter.require(principal.sign_in_id, route.rate)
         elif route.who is Who.ANYONE and route.method not in SAFE:
@@ -105,6 +109,7 @@ class HttpEndpoint:
                 stack.enter_context(services.rate_limiter.large_body_slot(sender))
             path = {name: str(value) for name, value in request.path_params.items()}
             principal = await authorise(services, route, path, principal, now)
+            request.scope["chibo.authorised"] = True
             if route.who in PEERS:
                 await require_signed_body(request)
             body = validate_body(route.body, await request.body()) if route.body else None
@@ -136,12 +141,14 @@ class SocketEndpoint:
         try:
             principal = await authenticate(services, socket, now)
             check_origin(services.config, services.keys, route, socket, principal)
+            concerns(socket, principal.account_id)
             if sign_in_id := principal.sign_in_id:
                 services.rate_limiter.require(sign_in_id, route.rate)
                 services.revocations.require_capacity(sign_in_id)
             path = {name: str(value) for name, value in socket.path_params.items()}
             principal = await authorise(services, route, path, principal, now)
         except Exception as error:
+            await log_refusal(services, route, socket, error)
             await socket.receive()  # websocket.connect comes before any answer
             await socket.send_denial_response(problem_response(error))
             return

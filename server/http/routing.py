@@ -88,6 +88,7 @@ class Route:
     summary: str = ""
     rehearsed: bool = False  # whether {session_id} may be a rehearsal
     urgent: bool = False  # of a peer: a running session needs it, so overload refuses it last
+    logs: str = ""  # if it changes access: its actions in the security log, as glob patterns
 
     def __post_init__(self) -> None:
         hints = get_type_hints(self.handler, include_extras=True)

@@ -40,10 +40,16 @@ class Actor:
     now: datetime
     new_id: Callable[[], str]
     stepped_up_at: datetime | None = None
+    address: str = ""  # of the request
+    command: bool = False  # acts at the command line
 
     @property
     def today(self) -> date:
         return self.now.astimezone(VIETNAM).date()
 
-    def audit(self, conn: Connection, action: str, subject: str) -> None:
-        store.write_audit(conn, self.now, self.account_id, action, subject)
+    def audit(
+        self, conn: Connection, action: str, subject: str = "", about: str | None = None
+    ) -> None:
+        """Writes to the security log. `about` is the account concerned, if it is another one."""
+        entry = self.now, self.account_id, action, subject
+        store.write_audit(conn, *entry, about=about, address=self.address, command=self.command)

@@ -14,6 +14,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from server.base.errors import Refused
+from server.http import security_events
 from server.http.call import Call
 from server.http.routing import Route
 from tests.support.site import ORIGIN, Browser, Site
@@ -73,8 +74,11 @@ async def status_of(site: Site, method: str, path: str, headers: Mapping[str, st
 
 
 @contextmanager
-def walking(site: Site) -> Iterator[None]:
-    """Caches database reads and captures logs. The clock and data must not change meanwhile."""
+def walking(site: Site) -> Iterator[list[tuple[Any, ...]]]:
+    """Caches database reads and captures logs. The clock and data must not change meanwhile.
+
+    Yields the failures that would go to the security log.
+    """
     database, known = site.services.database, dict[Any, Any]()
     read = database.read
 
@@ -84,6 +88,12 @@ def walking(site: Site) -> Iterator[None]:
             known[key] = await read(f, *args, **kwargs)
         return known[key]
 
+    failures: list[tuple[Any, ...]] = []
+
+    async def log_failure(_services: Any, *entry: Any) -> None:
+        failures.append(entry)
+
     with capture_logs(), pytest.MonkeyPatch.context() as patch:
         patch.setattr(database, "read", once)
-        yield
+        patch.setattr(security_events, "log_failure", log_failure)
+        yield failures

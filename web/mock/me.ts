@@ -69,6 +69,12 @@ export const notices = (): Notices => ({
 });
 
 export const signIns = (): SignIns => ({
+  history: [
+    { at: at('07:00:00'), outcome: 'signed_in', address: '203.0.113.7', times: 1 },
+    { at: at('06:30:00'), outcome: 'wrong_password', address: '2001:db8:4f21:9c0::/64', times: 4 },
+    { at: at('06:00:00'), outcome: 'signed_in', address: '203.0.113.7', times: 1 },
+    { at: at('05:00:00'), outcome: 'called', address: '', times: 1 },
+  ],
   sign_ins: [
     {
       id: 'd1',

@@ -87,7 +87,7 @@ def _grant(
     access_grants.prepare_grant(conn, access_grants.STAFF_ROLE, actor, account_id, others, **words)
     consent.before_staff_role(conn, account_id, actor.now)
     write_role(conn, actor, account_id, role, None if body.id == managed.tree.root else body.id)
-    actor.audit(conn, "role.grant", _subject(conn, account_id, body, role))
+    actor.audit(conn, "role.grant", _subject(conn, account_id, body, role), account_id)
 
 
 def write_role(
@@ -121,7 +121,7 @@ def end_role(conn: Connection, actor: Actor, role: RoleRow, body: Body) -> None:
     recipients = {role.account_id} - {actor.account_id}
     access_grants.notify_accounts(conn, "role_ended", recipients, words, actor.now)
     people.end_role(conn, role.id, actor.now)
-    actor.audit(conn, "role.end", _subject(conn, role.account_id, body, role.role))
+    actor.audit(conn, "role.end", _subject(conn, role.account_id, body, role.role), role.account_id)
 
 
 def person_revision(name: str, phone: str) -> str:
@@ -148,7 +148,12 @@ def change_person(
             conn, access_grants.STAFF_NUMBER, actor, account_id, phone=phone
         )
     people.change_account(conn, account_id, phone, name)
-    actor.audit(conn, "staff.change", name if name == account.name else f"{account.name} → {name}")
+    actor.audit(
+        conn,
+        "staff.change",
+        name if name == account.name else f"{account.name} → {name}",
+        account.id,
+    )
 
 
 def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) -> None:

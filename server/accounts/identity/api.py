@@ -16,6 +16,7 @@ from server.accounts.identity.factor_steps import (
 from server.accounts.identity.installation import countersigner_of, describe_installation
 from server.accounts.identity.me import build_me, describe_device, with_cookie, without_cookie
 from server.accounts.identity.queries import factors
+from server.accounts.identity.sign_in_history import attempts_of
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, NotSignedIn
 from server.base.keys import new_id, token_hash
 from server.base.model import Done
@@ -24,6 +25,7 @@ from server.base.qr_codes import qr_svg
 from server.base.user_text import one_line
 from server.http.call import Call
 from server.http.client_addresses import client_address
+from server.http.security_events import concerns
 from server.store.accounts import accounts, people, rulings, sign_ins
 from server.store.database import Connection
 
@@ -50,8 +52,9 @@ async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, 
         throttling.key(keys, throttling.SOURCE, source),
         throttling.key(keys, throttling.SOURCE_ACCOUNT, source, phone),
     ]
-    await database.write(throttling.count_attempt, tries, call.now)
     account = await database.read(people.account_by_phone, phone)
+    concerns(call.request, account.id if account else None)
+    await database.write(throttling.count_attempt, tries, call.now)
     valid = await passwords.verify_password(
         account.password_hash if account else None, body.password
     )
@@ -60,14 +63,19 @@ async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, 
     await database.write(throttling.record_success, tries, call.now)
     token = keys.token()
     new = sign_in.NewSignIn(new_id(), account.id, token_hash(token), describe_device(call.request))
-    await database.write(sign_in.begin, new, call.principal.sign_in_id, call.now)
+
+    def begin(conn: Connection) -> None:
+        sign_in.begin(conn, new, call.principal.sign_in_id, call.now)
+        call.acting_as(new.account_id).audit(conn, "sign_in.password")
+
+    await database.write(begin)
     step = await database.read(sign_in.next_step, account.id, account.name)
     return with_cookie(call, step, token)
 
 
 async def give_factor(call: Call[models.CodeBody]) -> Annotated[Response, models.Me]:
     await _check_code(call)
-    return await complete_sign_in(call)
+    return await complete_sign_in(call, call.body.kind)
 
 
 async def begin_totp(call: Call) -> models.TotpSecret:
@@ -101,17 +109,23 @@ async def confirm_totp(call: Call[models.CodeBody]) -> Annotated[Response, model
     await database.write(throttling.record_success, throttle_keys(call), call.now)
     texts = [(new_id(), code) for code in codes.new_recovery_codes()]
     await database.write(sign_in.add_recovery, keys, account_id, new_id(), texts, call.now)
-    await database.write(people.write_audit, call.now, account_id, "factor.totp", "")
+    await database.write(call.actor.audit, "factor.totp")
     if call.principal.complete:  # an additional factor, not the first
         await _end_other_devices(call)
         await database.write(
             access_grants.prepare_grant, access_grants.AUTHENTICATOR, call.actor, account_id
         )
-    return await complete_sign_in(call, models.RecoveryCodes(codes=[code for _, code in texts]))
+    return await complete_sign_in(
+        call, "totp", models.RecoveryCodes(codes=[code for _, code in texts])
+    )
 
 
 async def sign_out(call: Call) -> Annotated[Response, Done]:
-    await call.services.database.write(sign_ins.end, call.principal.sign_in_id or "", call.now)
+    def write(conn: Connection) -> None:
+        sign_ins.end(conn, call.principal.sign_in_id or "", call.now)
+        call.actor.audit(conn, "sign_in.end")
+
+    await call.services.database.write(write)
     return without_cookie(call, Done())
 
 
@@ -142,7 +156,7 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     await database.write(accounts.change_password, account_id, hashed, call.now)
     await database.write(throttling.record_success, tries, call.now)
     await _end_other_devices(call)
-    await database.write(people.write_audit, call.now, account_id, "password.change", "")
+    await database.write(call.actor.audit, "password.change")
     return Done()
 
 
@@ -165,16 +179,18 @@ async def list_sign_ins(call: Call) -> models.SignIns:
                 current=row.id == call.principal.sign_in_id,
             )
             for row in rows
-        ]
+        ],
+        history=await call.services.database.read(attempts_of, account_of(call)),
     )
 
 
 async def revoke_sign_in(call: Call) -> Done:
-    done = await call.services.database.write(
-        sign_ins.revoke, account_of(call), call.path["sign_in_id"], call.now
-    )
-    if not done:
-        raise NotFound
+    def write(conn: Connection) -> None:
+        if not sign_ins.revoke(conn, account_of(call), call.path["sign_in_id"], call.now):
+            raise NotFound
+        call.actor.audit(conn, "sign_in.revoke")
+
+    await call.services.database.write(write)
     ended = {"sign_in_id": call.path["sign_in_id"]}
     await revoke_device_keys(call.services, account_of(call), "member", call.now, **ended)
     return Done()
@@ -245,4 +261,4 @@ def _remove(conn: Connection, call: Call) -> None:
     factors.revoke_one(conn, factor_id, call.now)
     words = {"device": row.label}
     access_grants.notify_accounts(conn, f"removed_{row.kind}", [account_id], words, call.now)
-    people.write_audit(conn, call.now, account_id, "factor.remove", row.label or row.kind)
+    call.actor.audit(conn, "factor.remove", row.label or row.kind)

@@ -14,6 +14,7 @@ from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.store.accounts import sign_ins
+from server.store.database import Connection
 
 
 def account_of(call: Call) -> str:
@@ -46,17 +47,29 @@ async def require_may_add_factor(call: Call) -> None:
     await require_step_up(call.services, call.principal, call.now)
 
 
-async def complete_sign_in(call: Call, answer: Model | None = None) -> Response:
+async def complete_sign_in(call: Call, factor: str, answer: Model | None = None) -> Response:
     """Completes the sign-in with a new token. Responds with `answer`, or else Me."""
     token = call.services.keys.token()
     sign_in_id = call.principal.sign_in_id or ""
-    await call.services.database.write(sign_in.complete, sign_in_id, token_hash(token), call.now)
+
+    def write(conn: Connection) -> None:
+        sign_in.complete(conn, sign_in_id, token_hash(token), call.now)
+        call.actor.audit(
+            conn, "sign_in.step_up" if call.principal.complete else f"sign_in.{factor}"
+        )
+
+    await call.services.database.write(write)
     whole = replace(call.principal, complete=True, factor_at=call.now, stepped_up_at=call.now)
     return with_cookie(call, answer or await build_me(call.services, whole, call.now), token)
 
 
 async def complete_step_up(call: Call) -> models.Me:
     sign_in_id = call.principal.sign_in_id or ""
-    await call.services.database.write(sign_ins.record_step_up, sign_in_id, call.now)
+
+    def write(conn: Connection) -> None:
+        sign_ins.record_step_up(conn, sign_in_id, call.now)
+        call.actor.audit(conn, "sign_in.step_up")
+
+    await call.services.database.write(write)
     principal = replace(call.principal, factor_at=call.now, stepped_up_at=call.now)
     return await build_me(call.services, principal, call.now)

@@ -176,8 +176,18 @@ class SignInListed(Model):
     current: bool
 
 
+class SignInAttempt(Model):
+    at: datetime
+    outcome: Literal[
+        "signed_in", "called", "unfinished", "wrong_password", "wrong_factor", "locked"
+    ]
+    address: str  # empty for a call, or if the attempts came from several
+    times: int
+
+
 class SignIns(Model):
     sign_ins: list[SignInListed]
+    history: list[SignInAttempt]  # the newest first
 
 
 class NewPasswordBody(Model):

@@ -23,6 +23,7 @@ from server.base.keys import new_id, token_hash
 from server.base.model import Done
 from server.http.call import Call
 from server.http.client_addresses import client_address
+from server.http.security_events import concerns
 from server.store.accounts import accounts, permissions, sign_ins
 from server.store.accounts.rulings import RuleBook
 from server.store.bodies import administration
@@ -56,6 +57,7 @@ async def enter(call: Call[PasskeyAloneAnswer]) -> Annotated[Response, Done]:
     row = await database.read(_usable_passkey, str(body.credential.get("id")))
     if row is None:
         raise NotSignedIn("passkey_wrong")
+    concerns(call.request, row.account_id)
     counter = passkey_checks.check_assertion(
         body.credential, body.challenge.encode(), page_origin(call), row.host, row.public_key
     )
@@ -72,10 +74,11 @@ async def enter(call: Call[PasskeyAloneAnswer]) -> Annotated[Response, Done]:
             raise Conflict("passkey_late")
         if not _is_allowed(conn, row.account_id, call.actor.today):
             raise Forbidden("passkey_needs_password")
-        if not advance_counter(conn, row, counter, call.now):
+        if not advance_counter(conn, row, counter, call):
             return False  # commits the warning to the owner
         sign_in.begin(conn, new, call.principal.sign_in_id, call.now)
         sign_in.complete(conn, new.id, new.token_hash, call.now)
+        call.acting_as(row.account_id).audit(conn, "sign_in.passkey_alone")
         return True
 
     if not await database.write(create):

@@ -6,7 +6,6 @@ key.
 """
 
 from dataclasses import asdict
-from datetime import datetime
 from typing import Annotated, Any
 
 from starlette.responses import Response
@@ -26,7 +25,8 @@ from server.base import passkey_checks
 from server.base.errors import BadInput, Conflict, Forbidden, NotSignedIn
 from server.base.keys import new_id
 from server.http.call import Call
-from server.store.accounts import accounts, people, sign_ins
+from server.store.accounts import accounts, sign_ins
+from server.store.caller import Actor
 from server.store.database import Connection
 
 MAX_PASSKEYS = 10  # of one account
@@ -69,20 +69,20 @@ async def register_passkey(call: Call[models.PasskeyAnswer]) -> Annotated[Respon
         "confirmed_at": call.now,
     }
     passkey = {"factor_id": factor["id"], **asdict(credential)}
-    await database.write(_store_passkey, factor, passkey)
-    return await complete_sign_in(call)
+    await database.write(_store_passkey, call.actor, factor, passkey)
+    return await complete_sign_in(call, "passkey")
 
 
-def _store_passkey(conn: Connection, factor: dict[str, Any], passkey: dict[str, Any]) -> None:
+def _store_passkey(
+    conn: Connection, actor: Actor, factor: dict[str, Any], passkey: dict[str, Any]
+) -> None:
     if factors.passkey_owner(conn, passkey["credential_id"]):
         raise Conflict("passkey_known")
     if len(factors.passkeys(conn, factor["account_id"])) >= MAX_PASSKEYS:
         raise Conflict("passkeys_many", most=MAX_PASSKEYS)
     factors.create(conn, factor)
     factors.create_passkey(conn, passkey)
-    _notify_and_audit(
-        conn, factor["account_id"], "given_passkey", factor["label"], factor["created_at"]
-    )
+    _notify_and_audit(conn, actor, "given_passkey", factor["label"])
 
 
 async def authentication_options(call: Call) -> models.PasskeyQuestion:
@@ -98,7 +98,7 @@ async def authentication_options(call: Call) -> models.PasskeyQuestion:
 
 async def sign_in(call: Call[models.PasskeyAnswer]) -> Annotated[Response, models.Me]:
     await _check(call)
-    return await complete_sign_in(call)
+    return await complete_sign_in(call, "passkey")
 
 
 async def prove(call: Call[models.PasskeyAnswer]) -> models.Me:
@@ -121,16 +121,16 @@ async def _check(call: Call[models.PasskeyAnswer]) -> None:
     counter = passkey_checks.check_assertion(assertion, challenge, origin, row.host, row.public_key)
     if counter is None:
         raise refused("passkey_wrong")
-    if not await database.write(advance_counter, row, counter, call.now):
+    if not await database.write(advance_counter, row, counter, call):
         raise refused("passkey_copied")
     await database.write(throttling.record_success, tries, call.now)
 
 
-def advance_counter(conn: Connection, row: AccountPasskey, counter: int, now: datetime) -> bool:
+def advance_counter(conn: Connection, row: AccountPasskey, counter: int, call: Call) -> bool:
     """Advances the passkey's counter. If it seems cloned, warns the owner and returns False."""
     if factors.advance_passkey_counter(conn, row.id, counter):
         return True
-    _notify_and_audit(conn, row.account_id, "passkey_copied", row.label, now)
+    _notify_and_audit(conn, call.acting_as(row.account_id), "passkey_copied", row.label)
     return False
 
 
@@ -157,8 +157,8 @@ def page_origin(call: Call) -> str:
     return call.request.headers.get("origin") or call.services.config.public_url
 
 
-def _notify_and_audit(
-    conn: Connection, account_id: str, code: str, label: str, now: datetime
-) -> None:
-    access_grants.notify_accounts(conn, code, [account_id], {"device": label}, now)
-    people.write_audit(conn, now, account_id, f"factor.{code}", label)
+def _notify_and_audit(conn: Connection, owner: Actor, code: str, label: str) -> None:
+    access_grants.notify_accounts(
+        conn, code, [owner.account_id or ""], {"device": label}, owner.now
+    )
+    owner.audit(conn, f"factor.{code}", label)

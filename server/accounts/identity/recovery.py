@@ -46,19 +46,15 @@ async def use_one_time_link(call: Call[models.OneTimeLinkBody]) -> Done:
     passwords.check_password_policy(body.new_password, phone)
     hashed = await passwords.hash_password(body.new_password)
     name = normalise_name(body.name or "") or ""
-    await database.write(_use_link, body, hashed, name, phone, call.now)
+    await database.write(_use_link, call, hashed, name, phone)
     await database.write(throttling.record_success, tries, call.now)
     return Done()
 
 
 def _use_link(
-    conn: Connection,
-    body: models.OneTimeLinkBody,
-    hashed: str,
-    name: str,
-    phone: str,
-    now: datetime,
+    conn: Connection, call: Call[models.OneTimeLinkBody], hashed: str, name: str, phone: str
 ) -> None:
+    body, now = call.body, call.now
     used = accounts.use_link(conn, token_hash(body.token), now)
     if used is None:
         raise BadInput("link_unknown")
@@ -81,7 +77,7 @@ def _use_link(
     sign_ins.revoke_all(conn, account_id, now)
     if issuer_id:
         consent.after_link(conn, Actor(issuer_id, now, new_id), account_id, agreed)
-    people.write_audit(conn, now, account_id, f"link.{used.purpose}", "")
+    call.acting_as(account_id).audit(conn, f"link.{used.purpose}")
 
 
 def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> str:
@@ -126,7 +122,7 @@ def _invite(
         raise Conflict("has_password", remedy=remedy).with_message("has_password_elsewhere")
     access_grants.prepare_grant(conn, access_grants.INVITATION, giver, account.id)
     link_id = _write_link(conn, giver, account.id, "invitation", token, expires)
-    giver.audit(conn, "invite", account.name)
+    giver.audit(conn, "invite", account.name, account.id)
     if second_person.ask_about_invitation(conn, giver, account.id, link_id):
         return True
     for cell_id in {line.cell_id for line in people.members_of_account(conn, account.id)}:
@@ -191,7 +187,7 @@ def vouch_for_reset(conn: Connection, actor: Actor, account_id: str, reason: str
     """Records the first of the two approvals of an account reset. Returns the reset's id."""
     ids = {"id": new_id(), "account_id": account_id, "secretary_id": actor.account_id}
     accounts.request_reset(conn, {**ids, "reason": reason, "requested_at": actor.now})
-    actor.audit(conn, "reset.request", accounts.name_of(conn, account_id))
+    actor.audit(conn, "reset.request", accounts.name_of(conn, account_id), account_id)
     return str(ids["id"])
 
 
@@ -246,7 +242,7 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     )
     link_id = _write_link(conn, actor, account_id, "reset", token, call.now + RESET_LINK_LASTS)
     second_person.ask_about_reset(conn, actor, account_id, link_id)
-    actor.audit(conn, "reset.approve", row.name)
+    actor.audit(conn, "reset.approve", row.name, account_id)
     return account_id
 
 
@@ -281,7 +277,7 @@ def _write_card(
         conn, keys, account_id, new_id(), "card", secret, giver.now, confirmed=True, counter=0
     )
     consent.after_card(conn, giver, account_id)
-    giver.audit(conn, "factor.card", account.name)
+    giver.audit(conn, "factor.card", account.name, account_id)
 
 
 async def _reset(services: Services, reset_id: str) -> models.Reset:

@@ -117,7 +117,7 @@ def ask(
     words = {"by": accounts.name_of(conn, by), "subject": subject, "link": PAGE}
     to = to or deciders(conn, cell_id, by, account_id, body_id=body_id)
     notify_accounts(conn, "approval_asked", to, words, actor.now)
-    actor.audit(conn, "approval.ask", subject)
+    actor.audit(conn, "approval.ask", subject, account_id)
 
 
 def withdraw(

@@ -29,7 +29,7 @@ from server.base.oidc import flow
 from server.http.authenticate import cookie, cookie_name
 from server.http.authorise import require_step_up
 from server.http.call import Call
-from server.store.accounts import accounts, people, sign_ins
+from server.store.accounts import accounts, sign_ins
 from server.store.database import Connection
 
 if TYPE_CHECKING:
@@ -90,6 +90,8 @@ async def finish_sign_in(call: Call[SsoCallbackBody]) -> Annotated[Response, Sso
         device = describe_device(call.request)
         new = sign_in.NewSignIn(new_id(), account.id, token_hash(token), device, settings.issuer)
         sign_in.begin(conn, new, call.principal.sign_in_id, call.now)
+        action = "sign_in.sso_with_factor" if factor_at else "sign_in.sso"
+        call.acting_as(account.id).audit(conn, action)
         if factor_at is not None:
             sign_ins.complete_by_provider(conn, new.id, factor_at, call.now)
             return None
@@ -130,7 +132,7 @@ async def finish_link(call: Call[SsoCallbackBody]) -> Annotated[Response, Done]:
         grant = access_grants.OUTSIDE_IDENTITY
         access_grants.prepare_grant(conn, grant, call.actor, account_id, label=settings.label)
         outside_identities.link(conn, account_id, settings.issuer, subject_hash, call.now)
-        people.write_audit(conn, call.now, account_id, "sso.link", settings.label)
+        call.actor.audit(conn, "sso.link", settings.label)
 
     await call.services.database.write(link)
     return _set_attempt_cookie(call, _json(Done()), None)
@@ -145,7 +147,7 @@ async def remove_link(call: Call) -> Done:
         if not outside_identities.unlink(conn, account_id, call.now):
             raise NotFound
         access_grants.notify_accounts(conn, "removed_outside_identity", [account_id], {}, call.now)
-        people.write_audit(conn, call.now, account_id, "sso.unlink", "")
+        call.actor.audit(conn, "sso.unlink", "")
         others = set(outside_identities.sign_ins_through(conn, account_id))
         others.discard(call.principal.sign_in_id or "")
         return [other for other in others if sign_ins.revoke(conn, account_id, other, call.now)]

@@ -1,6 +1,6 @@
 """E-mail and SMS from the committee to members without an account on its installation.
 
-They contain a link and no content.
+They contain at most a link, and no content.
 """
 
 from datetime import datetime
@@ -19,7 +19,7 @@ from server.store.database import Connection
 from server.store.tables.messages import MessageRow
 
 TOKEN_LENGTH = 32  # hex digits: 128 bits
-Kind = Literal["confirm", "write", "answered"]  # the last two lead to the page for opinions
+Kind = Literal["confirm", "code", "write", "answered"]  # the last two lead to the opinions page
 
 
 def channels(config: Config) -> list[str]:

@@ -112,8 +112,10 @@ def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> 
     lapsed = has_lapsed(conn, row, actor.now)
     if (approve and lapsed) or not queries.settle(conn, row.id, state, actor.account_id, actor.now):
         raise Conflict("approval_over")
-    actor.audit(conn, "approval.give" if approve else "approval.refuse", row.subject)
-    asker = replace(actor, account_id=row.asked_by)
+    actor.audit(
+        conn, "approval.give" if approve else "approval.refuse", row.subject, row.account_id
+    )
+    asker = replace(actor, account_id=row.asked_by, address="")  # the address is the approver's
     if approve and row.kind in consent.STEPS:
         consent.apply(conn, asker, row)
     if approve and row.kind == "role":

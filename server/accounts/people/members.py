@@ -197,7 +197,7 @@ def change_member(
         if field in changed:
             resend_to_new_address(conn, actor, member_id, way)
     subject = f"{values['name']} ({cell.name}): {_differences(before, changed)}"
-    actor.audit(conn, "member.change", subject + _since(body, values))
+    actor.audit(conn, "member.change", subject + _since(body, values), before.account_id)
     return True
 
 
@@ -338,7 +338,7 @@ def _grant(
     ids = {"id": actor.new_id(), "account_id": account_id}
     cell_id = cell.id if name in LEADERS else None
     store.grant_role(conn, {**ids, "cell_id": cell_id, "role": name, "granted_at": actor.now})
-    actor.audit(conn, "role.grant", _role_subject(name, member.name, cell.name))
+    actor.audit(conn, "role.grant", _role_subject(name, member.name, cell.name), account_id)
 
 
 def _tell_of_own_entry(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> None:
@@ -480,7 +480,7 @@ def end_role(conn: Connection, actor: Actor, row: RoleRow, name: str, cell: str)
         conn, "role_ended", to - {actor.account_id or ""}, words, actor.now
     )
     store.end_role(conn, row.id, actor.now)
-    actor.audit(conn, "role.end", _role_subject(row.role, name, cell))
+    actor.audit(conn, "role.end", _role_subject(row.role, name, cell), row.account_id)
 
 
 def _role_subject(role: str, name: str, cell: str) -> str:

@@ -141,11 +141,16 @@ async def set_peer_contact(call: Call[ContactBody]) -> Peer:
 
 
 async def accept_enrolment(call: Call[PeerHello]) -> PeerCard:
-    return await pairing.answer_pairing(call.services, call.body, call.now)
+    card = await pairing.answer_pairing(call.services, call.body, call.now)
+    await call.services.database.write(call.acting_as(None).audit, "peer.enrol", call.body.name)
+    return card
 
 
 async def accept_lower_committee(call: Call[CommitteeHello]) -> PeerCard:
-    return await pairing.answer_lower_committee(call.services, call.body, call.now)
+    card = await pairing.answer_lower_committee(call.services, call.body, call.now)
+    name = call.body.hello.name
+    await call.services.database.write(call.acting_as(None).audit, "peer.enrol", name)
+    return card
 
 
 async def _peer(call: Call, peer_id: str) -> Peer:
@@ -196,7 +201,7 @@ def _proposed_key(row: ProposedKeyRow | None) -> ProposedKey | None:
 
 
 async def receive_key_rotation(call: Call[KeyRotations]) -> Done:
-    await key_rotation.apply_rotations(call.services, call.body, call.now)
+    await key_rotation.apply_rotations(call.services, call.body, call.acting_as(None))
     return Done()
 
 

@@ -33,7 +33,7 @@ MAX_ROTATIONS = 20  # rotations in one message: a peer that missed more must pai
 log = structlog.get_logger()
 
 
-async def apply_rotations(services: CoreServices, body: KeyRotations, now: datetime) -> None:
+async def apply_rotations(services: CoreServices, body: KeyRotations, sender: Actor) -> None:
     """Applies a peer's signed key rotations, starting from the key we know. Idempotent.
 
     Raises NotSignedIn for an unknown peer, and BadInput if the chain does not start from
@@ -50,7 +50,7 @@ async def apply_rotations(services: CoreServices, body: KeyRotations, now: datet
         raise BadInput("peer_rotation") from None
     if later:
         signed = {rotation.spki: rotation for rotation in body.rotations}
-        await services.database.write(_follow, services, row, later, signed, now)
+        await services.database.write(_follow, services, row, later, signed, sender)
     elif not changes or changes[-1].spki != row.spki:
         log.warning("key_rotation_refused", peer=row.id, reason="not from the key we know")
         raise BadInput("peer_rotation")
@@ -62,8 +62,9 @@ def _follow(
     row: PeerRow,
     later: tuple[PublicKey, ...],
     signed: Mapping[str, KeyRotation],
-    now: datetime,
+    sender: Actor,
 ) -> None:
+    now = sender.now
     for order, key in enumerate(later):
         _require_unknown(conn, services.keys, key)
         current = store.peer_by_id(conn, row.id)
@@ -74,7 +75,7 @@ def _follow(
         ):
             raise Conflict("peer_busy")
     _notify_administrators(conn, services, row, "peer_key_rotated", later[-1], now)
-    people.write_audit(conn, now, None, "peer.key.rotate", _change(row, later[-1]))
+    sender.audit(conn, "peer.key.rotate", _change(row, later[-1]))
 
 
 def propose_peer_key(

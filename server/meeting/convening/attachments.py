@@ -174,7 +174,7 @@ async def store_attachment(call: Call, upload: Upload) -> str:
             if (other.sha256, other.item_id) == (row.sha256, row.item_id):
                 raise Conflict("document_twice", name=other.name)
         store.create_document(conn, replace(row, name=name))
-        call.actor.audit(conn, "document.create", f"{name} ({session.title})")
+        call.actor.audit(conn, "document.create", session.title)
 
     def add_to_draft(conn: Connection) -> bool:
         """Adds the attachment to a draft session. Returns False if it is already convened."""
@@ -256,7 +256,8 @@ async def delete_attachment(call: Call) -> DocumentRow:
         if document is None:
             raise NotFound()
         store.withdraw_document(conn, document, call.now)
-        call.actor.audit(conn, "document.delete", document.name)
+        session = store.session_by_id(conn, session_id)
+        call.actor.audit(conn, "document.delete", session.title if session else "")
         return document
 
     deleted = await call.services.database.write(drop)

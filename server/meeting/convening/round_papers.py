@@ -60,7 +60,7 @@ def _delete_unused_copies(conn: Connection, call: Call, document: DocumentRow) -
         unchanged = store.lock_session(conn, session.id) in UNLOGGED
         if unchanged and (copy := _copy_of(conn, document, session.id, item_id)):
             store.withdraw_document(conn, copy, call.now)
-            call.actor.audit(conn, "document.withdraw", copy.name)
+            call.actor.audit(conn, "document.withdraw", session.title)
             deleted.append(copy.id)
     return deleted
 
@@ -72,7 +72,7 @@ async def withdraw(call: Call, document: DocumentRow, reason: str) -> State:
         store.withdraw_document(conn, document, call.now)
         words = {"title": state.convened.title, "name": document.name, "reason": reason}
         notify_summoned(conn, call.actor, state.session, SessionNotice("document_withdrawn", words))
-        call.actor.audit(conn, "document.withdraw", document.name)
+        call.actor.audit(conn, "document.withdraw", state.convened.title)
 
     state = await call.services.session.change_convened(
         document.session_id,

@@ -120,7 +120,7 @@ async def invite(call: Call[InviteGuestBody]) -> GuestLink:
     invitation = GuestInvited(guest, *names, body.kind, body.place, items)
     if body.place == "remote":
         await _require_linkable(call, state, invitation)
-    await _as_leader(call, lambda fresh: guests.invite(fresh, invitation))
+    await _as_leader(call, "guest.invite", guest, lambda fresh: guests.invite(fresh, invitation))
     return GuestLink(guest=guest, link=await _link(call, guest) if body.place == "remote" else "")
 
 
@@ -130,11 +130,14 @@ async def renew_link(call: Call) -> GuestLink:
     if not (guest and guest.invitation) or guest.withdrawn or guest.in_room or state.stage in ENDED:
         raise Unlawful("guest_not_invited")
     await _require_linkable(call, state, guest.invitation)
-    return GuestLink(guest=key, link=await _link(call, key))
+    link = await _link(call, key)
+    await call.services.database.write(call.actor.audit, "guest.link", log_subject(state, key))
+    return GuestLink(guest=key, link=link)
 
 
 async def withdraw(call: Call) -> Done:
-    await _as_leader(call, lambda state: guests.uninvite(state, call.path["guest"]))
+    guest = call.path["guest"]
+    await _as_leader(call, "guest.withdraw", guest, lambda state: guests.uninvite(state, guest))
     return Done()
 
 
@@ -145,13 +148,19 @@ async def _require_linkable(call: Call, state: State, invitation: GuestInvited) 
         await call.services.database.read(require_officers_allowed, call, state.session)
 
 
-async def _as_leader(call: Call, decide: Callable[[State], Events]) -> None:
+def log_subject(state: State, guest: str) -> str:
+    return f"{state.guests[guest].name} ({state.convened.cell_name})"
+
+
+async def _as_leader(
+    call: Call, action: str, guest: str, decide: Callable[[State], Events]
+) -> None:
     await session_service(call.services).change_convened(
         call.path["session_id"],
         call.principal.member_id,
         call.now,
         lambda state, _: decide(state),
-        lambda _conn, _state: None,
+        lambda conn, state: call.actor.audit(conn, action, log_subject(state, guest)),
     )
 
 

@@ -4,7 +4,6 @@ A one-time code pairs the device. From then on it authenticates with the key tha
 given, so a reload or a power cut during the session needs no new pairing.
 """
 
-import hashlib
 import hmac
 from datetime import timedelta
 
@@ -32,8 +31,9 @@ PAIRING_CODE_TTL = timedelta(minutes=10)
 NO_CODE = ""  # the `code_hash` of a room system, which is listed with the status of its call
 
 
-def code_hash(code: str) -> str:
-    return hashlib.sha256(code.encode()).hexdigest()
+def code_hash(keys: Keyring, code: str) -> str:
+    """Keyed, because a reader of the database could try all eight digits in seconds."""
+    return keys.mac("pairing-code", code.encode())
 
 
 async def create_pairing_code(call: Call) -> models.RoomPairing:
@@ -47,7 +47,7 @@ async def create_pairing_code(call: Call) -> models.RoomPairing:
     row = {
         "id": device,
         "session_id": session_id,
-        "code_hash": code_hash(code),
+        "code_hash": code_hash(services.keys, code),
         "expires_at": expires,
         "person": person,
     }
@@ -55,6 +55,7 @@ async def create_pairing_code(call: Call) -> models.RoomPairing:
     def add(conn: Connection) -> None:
         access_grants.require_recent_factor(conn, actor)
         store.add_pairing(conn, row, call.now)
+        actor.audit(conn, "room.code", state.convened.cell_name)
 
     await services.database.write(add)
     return models.RoomPairing(code=f"{code[:4]} {code[4:]}", expires_at=expires)
@@ -98,10 +99,15 @@ async def list_hall_devices(call: Call) -> models.PairedRooms:
 
 async def unpair_hall_device(call: Call) -> Done:
     """Unpairs a meeting room's shared device, which loses its key and the call within seconds."""
-    await require_chair_or_secretary(call)
+    state, _ = await require_chair_or_secretary(call)
     session_id, device = call.path["session_id"], call.path["device_id"]
-    if not await call.services.database.write(store.end_pairing, session_id, device, call.now):
-        raise NotFound
+
+    def write(conn: Connection) -> None:
+        if not store.end_pairing(conn, session_id, device, call.now):
+            raise NotFound
+        call.actor.audit(conn, "room.unpair", state.convened.cell_name)
+
+    await call.services.database.write(write)
     return Done()
 
 
@@ -113,11 +119,13 @@ async def pair_hall_device(call: Call[models.PairBody]) -> models.RoomDevice:
     ]
     await services.database.write(throttling.count_attempt, tries, call.now)
     code = "".join(c for c in call.body.code if c.isdecimal())
-    row = await services.database.write(store.use_pairing, code_hash(code), call.now)
+    row = await services.database.write(store.use_pairing, code_hash(services.keys, code), call.now)
     if row is None:
         raise Unlawful("pairing_code_wrong")
     await services.database.write(throttling.record_success, tries, call.now)
-    return await _screen(call, row)
+    screen = await _screen(call, row)
+    await services.database.write(call.acting_as(None).audit, "sign_in.room", screen.cell_name)
+    return screen
 
 
 async def hall_device_view(call: Call[models.RoomKeyBody]) -> models.RoomDevice:

@@ -14,6 +14,7 @@ from server.base.settings.messages import mail_address
 from server.base.user_text import paragraphs
 from server.federation.queries import register
 from server.http.call import Call
+from server.http.security_events import log_visit
 from server.notebook.opinions import exchange, models, queries
 from server.notebook.opinions.tables import CommitteeOpinionRow
 from server.oversight.confirmations.member_api import require_challenge
@@ -67,7 +68,10 @@ def _own(conn: Connection, writer: Writer) -> models.CommitteeOpinions:
 
 
 async def list_own(call: Call[models.OpinionCaller]) -> models.CommitteeOpinions:
-    return await call.services.database.read(_own, await _writer(call, "opinions"))
+    writer = await _writer(call, "opinions")
+    action = "sign_in.device" if writer.device_id else "sign_in.link"
+    await log_visit(call, action, writer.device_id or writer.member.id)
+    return await call.services.database.read(_own, writer)
 
 
 async def send(call: Call[models.CommitteeOpinionBody]) -> models.CommitteeOpinions:

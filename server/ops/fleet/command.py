@@ -41,8 +41,10 @@ Row = dict[str, Any]
 class _Operator(Actor):
     """The command-line user, who has no account. Audit entries name the command instead."""
 
-    def audit(self, conn: Connection, action: str, subject: str) -> None:
-        super().audit(conn, action, say("pair.audited", subject=subject).strip())
+    def audit(
+        self, conn: Connection, action: str, subject: str = "", about: str | None = None
+    ) -> None:
+        super().audit(conn, action, say("pair.audited", subject=subject).strip(), about)
 
 
 def run(config: Config, options: Namespace) -> int:
@@ -54,7 +56,8 @@ def run(config: Config, options: Namespace) -> int:
 
 
 async def run_action(services: CoreServices, options: Namespace) -> int:
-    database, actor = services.database, _Operator(None, services.clock(), services.new_id)
+    database = services.database
+    actor = _Operator(None, services.clock(), services.new_id, command=True)
     await database.write(register_installation, services.config, services.keys, actor.now)
     own_key = {"fingerprint": fingerprint(services.keys.seal.public.spki)}
     match options.action:

@@ -16,7 +16,9 @@ from server.base.texts import say
 from server.config import Config, sqlite_url
 from server.ops import settings_file
 from server.ops.backup.queries import check_logs
+from server.ops.command_log import describe_command
 from server.ops.queries import heartbeats
+from server.ops.queries.command_entries import write_command
 from server.ops.setup.command import save, start_command
 from server.secret_ballots.tables import box_secret
 from server.store import schema
@@ -124,6 +126,7 @@ def _move(source: Connection, file: Path, address: str, report: Report) -> str:
             raise TransferFailed(say("move.outdated", file=file, place=earlier[0]))
         else:
             summary = _copy_and_verify(source, target, place, report)
+            write_command(target, datetime.now(UTC), describe_command("move-database"))
             _write_marker(marker, place)
     _write_marker(marker, place, COMMITTED)
     return summary

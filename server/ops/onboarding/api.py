@@ -74,6 +74,8 @@ async def confirm_list(call: Call[models.ListConfirmation]) -> models.LatestList
         row = list_imports.find(conn, account_id=_account(call), id=call.body.id)
         if row is None or row.summary is None or row.summary["errors"]:
             raise Conflict("list_unchecked")
+        if row.state == "checked":
+            call.actor.audit(conn, "list.confirm")
         list_imports.advance(
             conn, row.id, "checked", {"state": "importing", "changed_at": call.now}
         )
@@ -118,6 +120,7 @@ async def download_absent(call: Call) -> Response:
 
 async def download_cards(call: Call) -> Response:
     data = await cards.latest_cards(call.services, call.actor)
+    await call.services.database.write(call.actor.audit, "invite.cards")
     return _download(say("invitations.cards_name"), "pdf", data)
 
 

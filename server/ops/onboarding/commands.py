@@ -37,12 +37,7 @@ def import_command(config: Config, options: Namespace) -> int:
         if options.findings:
             options.findings.touch()  # before anything is imported
         if options.apply:
-            outcome, written = import_list(
-                services.database,
-                actor,
-                file,
-                then=lambda conn, _: actor.audit(conn, "command", "chibo import-list"),
-            )
+            outcome, written = import_list(services.database, actor, file)
         else:
             outcome, written = check_list(services.database, actor, file), False
     _print_outcome(outcome)
@@ -107,7 +102,6 @@ async def _invite_all(
     services: CoreServices, actor: Actor, body_id: str, spec: InvitationsBody, folder: Path | None
 ) -> int:
     write, invited, part, more = services.database.write, 0, 0, True
-    await write(actor.audit, "command", "chibo invite")
     while more:
         now = services.clock()
         acting = replace(actor, now=now, stepped_up_at=now)
@@ -172,7 +166,7 @@ def _as_administrator(config: Config, phone: str | None) -> Iterator[tuple[CoreS
     services = build_core(config)
     with closing(services.database):
         now = services.clock()
-        nobody = Actor(None, now, services.new_id, stepped_up_at=now)
+        nobody = Actor(None, now, services.new_id, stepped_up_at=now, command=True)
         account_id = services.database.write_blocking(_administrator, nobody, phone)
         yield services, replace(nobody, account_id=account_id)
 

@@ -140,7 +140,7 @@ class _Import:
     def write_members(self, conn: Connection) -> None:
         actor = self._actor
         rosters.write_rosters(conn, self._writes, actor.now)
-        rosters.write_audit(conn, actor.now, actor.account_id, "member.change", self._audit)
+        rosters.write_audit(conn, actor, "member.change", self._audit)
         by = accounts.name_of(conn, actor.account_id)
         for n in set(self._to_decide.values()):
             to = [decider for decider, count in self._to_decide.items() if count == n]

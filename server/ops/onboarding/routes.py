@@ -8,11 +8,11 @@ from server.ops.onboarding import api
 ROUTES = [
     Route("GET", "/api/admin/list", Who.ANY_ADMINISTRATOR, api.show_list),
     Route("POST", "/api/admin/list", Who.ANY_ADMINISTRATOR, api.upload_list, max_body=MAX_FILE + 64 * 1024, rate=PREVIEW_RATE),
-    Route("POST", "/api/admin/list/import", Who.ANY_ADMINISTRATOR, api.confirm_list, StepUp.RECENT),
+    Route("POST", "/api/admin/list/import", Who.ANY_ADMINISTRATOR, api.confirm_list, StepUp.RECENT, logs="list.confirm"),
     Route("GET", "/api/admin/list/findings", Who.ANY_ADMINISTRATOR, api.download_findings, rate=HEAVY_RATE),
     Route("GET", "/api/admin/list/template", Who.ANY_ADMINISTRATOR, api.download_template, rate=HEAVY_RATE),
     Route("GET", "/api/admin/bodies/{body_id}/invitations", Who.ADMINISTRATOR_OF_BODY, api.show_invitations, rate=HEAVY_RATE),
-    Route("POST", "/api/admin/bodies/{body_id}/invitations", Who.ADMINISTRATOR_OF_BODY, api.invite, StepUp.RECENT),
+    Route("POST", "/api/admin/bodies/{body_id}/invitations", Who.ADMINISTRATOR_OF_BODY, api.invite, StepUp.RECENT, logs="invite.list"),
     Route("GET", "/api/admin/bodies/{body_id}/absent", Who.ADMINISTRATOR_OF_BODY, api.download_absent, rate=IMPORT_RATE),
-    Route("GET", "/api/admin/invitation-cards", Who.ANY_ADMINISTRATOR, api.download_cards, StepUp.RECENT, rate=PREVIEW_RATE),
+    Route("GET", "/api/admin/invitation-cards", Who.ANY_ADMINISTRATOR, api.download_cards, StepUp.RECENT, rate=PREVIEW_RATE, logs="invite.cards"),
 ]  # fmt: skip

@@ -53,12 +53,14 @@ async def show_restore_review(call: Call) -> RestoreReview:
 
 async def confirm_restore_review(call: Call[RestoreConfirmation]) -> RestoreReview:
     """Confirms the review of a restore, so that destruction and the pruning of backups resume."""
-    by = call.principal.account_id
-    await call.services.database.write(confirm, by, call.now, call.body.without_peers)
+    by, address = call.principal.account_id, call.actor.address
+    await call.services.database.write(confirm, by, call.now, call.body.without_peers, address)
     return await show_restore_review(call)
 
 
-def confirm(conn: Connection, by: str | None, now: datetime, without_peers: bool) -> None:
+def confirm(
+    conn: Connection, by: str | None, now: datetime, without_peers: bool, address: str = ""
+) -> None:
     """Ends a pending review. Raises Conflict while a peer may hold more."""
     if not restore_waits.review_pending(conn):
         return
@@ -67,7 +69,7 @@ def confirm(conn: Connection, by: str | None, now: datetime, without_peers: bool
         raise Conflict("review_waits", names=silent)
     restore_waits.set_review_pending(conn, False, now)
     subject = say("restore_review.without", names=silent) if silent else ""
-    people.write_audit(conn, now, by, "copy.reviewed", subject)
+    people.write_audit(conn, now, by, "copy.reviewed", subject, address=address, command=by is None)
 
 
 def load(conn: Connection, kind: str, now: datetime) -> RestoreReview:

@@ -8,6 +8,7 @@ from server.base.keys import token_hash
 from server.base.model import Done
 from server.federation.queries import register
 from server.http.call import Call
+from server.http.security_events import log_visit
 from server.oversight.confirmations import models, queries
 from server.oversight.confirmations.answering import record_answer
 from server.oversight.confirmations.links import is_of_earlier_holder
@@ -49,7 +50,7 @@ def _linked(
 
 
 async def open_link(call: Call[models.ConfirmationToken]) -> models.LinkedStatement:
-    """Returns the attendance to confirm through a link. Read-only, as mail scanners open links."""
+    """Returns the attendance to confirm through a link. Mail scanners open links too."""
 
     def read(conn: Connection) -> models.LinkedStatement:
         confirmation, _ = _linked(conn, call.body.token, call.now)
@@ -62,7 +63,9 @@ async def open_link(call: Call[models.ConfirmationToken]) -> models.LinkedStatem
             passkeys=passkeys_of(conn, confirmation.member_id) if confirmation.member_id else [],
         )
 
-    return await call.services.database.read(read)
+    linked = await call.services.database.read(read)
+    await log_visit(call, "sign_in.link", linked.id)
+    return linked
 
 
 async def answer_by_link(call: Call[models.LinkAnswerBody]) -> Done:
@@ -81,6 +84,7 @@ async def list_own(call: Call[models.OwnStatementsBody]) -> models.OwnStatements
     body = call.body
     require_challenge(call, body.challenge)
     device = await verify_proof(call, body.member_id, "read", body.challenge, body.proof)
+    await log_visit(call, "sign_in.device", device.id)
 
     def read(conn: Connection) -> models.OwnStatements:
         unexpired = queries.of_member(conn, body.member_id, call.now)

@@ -233,8 +233,8 @@ async def release_dispute(call: Call[models.ReleaseDisputeBody]) -> models.Witne
 
 
 def _subject(dispute: ConfirmationAnswerRow) -> str:
-    """Describes a dispute for the audit log without the member's name: administrators read it."""
-    return say("confirmation.audit", cell=dispute.shown["cell_name"], at=hour_vi(dispute.at))
+    """Describes a dispute for the security log. Its time would identify the member's sign-in."""
+    return str(dispute.shown["cell_name"])
 
 
 def require_disputes_seen(conn: Connection, session_id: str, seen: int) -> None:

@@ -18,8 +18,8 @@ ROUTES = [
     Route("GET", "/api/officer/sessions/{session_id}/dispatches", Who.READER, sending.list_of_session),
     Route("POST", "/api/officer/sessions/{session_id}/dispatches", Who.READER_IN_BODY, sending.send_remark, rate=HEAVY_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/signing-question", Who.READER_IN_BODY, sending.ask_signature, rate=HEAVY_RATE),
-    Route("POST", "/api/officer/visits", Who.OFFICER, visits.announce_visit, rate=HEAVY_RATE),
-    Route("POST", "/api/guest", Who.ANYONE, visits.attend),
+    Route("POST", "/api/officer/visits", Who.OFFICER, visits.announce_visit, rate=HEAVY_RATE, logs="guest.visit"),
+    Route("POST", "/api/guest", Who.ANYONE, visits.attend, logs="sign_in.guest"),
     Route("POST", "/api/guest/paper/text", Who.ANYONE, visits.show_text),
     Route("POST", "/api/guest/paper/page", Who.ANYONE, visits.show_page),
 ]  # fmt: skip

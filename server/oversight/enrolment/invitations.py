@@ -5,12 +5,15 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from server.accounts.identity.codes import ALPHABET, normalise_code
+from server.accounts.messages import direct
 from server.base.errors import Conflict
 from server.base.keys import Keyring
+from server.base.names import is_generated_number
 from server.base.qr_codes import qr_svg
 from server.base.texts import say
 from server.federation.queries import register
 from server.http.call import Call
+from server.oversight.enrolment.devices import verified_contact
 from server.oversight.enrolment.models import EnrolmentCard
 from server.oversight.enrolment.queries import invitations
 from server.oversight.enrolment.tables import EnrolmentInvitationRow, EnrolmentWay
@@ -54,7 +57,7 @@ def cell_name(conn: Connection, peer_id: str, cell_id: str) -> str:
 def issue(
     conn: Connection, call: Call, member: register.RegisteredMember, way: EnrolmentWay
 ) -> Issued:
-    """Issues a code to enrol a member's device, and revokes their earlier codes.
+    """Issues a code to enrol a member's device, tells them, and revokes their earlier codes.
 
     If the code goes by e-mail or SMS, the caller revokes them after sending.
     """
@@ -73,8 +76,26 @@ def issue(
     if way != "contact":
         invitations.revoke_open(conn, [member.id], call.now)
     invitations.create(conn, row)
+    _tell(conn, call, member, way)
     subject = f"{subject_of(conn, member)}: {say(f'enrolment.way.{way}')}"
     call.actor.audit(conn, "enrolment.invite", subject)
     # A browser sends what follows the # to no server, so it is in no request log.
     link = f"{call.services.config.public_url}{PAGE}#{code}"
     return Issued(row.id, member.name, code, link, row.expires_at)
+
+
+def _tell(
+    conn: Connection, call: Call, member: register.RegisteredMember, way: EnrolmentWay
+) -> None:
+    """Queues a notice to each known address that does not get the code itself.
+
+    The cell's addresses are included, because the issuing officer can replace the verified one.
+    """
+    phone = "" if is_generated_number(member.phone) else member.phone
+    addresses = {("email", member.email), ("sms", phone)}
+    if contact := verified_contact(conn, member.id):
+        verified = {("email", contact.email), ("sms", contact.phone)}
+        addresses = addresses - verified if way == "contact" else addresses | verified
+    for channel, to in sorted(addresses):
+        if to and channel in direct.channels(call.services.config):
+            direct.enqueue(conn, call.services.new_id(), channel, to, call.now, call.now, "code")

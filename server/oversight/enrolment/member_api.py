@@ -18,7 +18,7 @@ from server.oversight.enrolment.invitations import cell_name, code_hash, subject
 from server.oversight.enrolment.models import EnrolDeviceBody, EnrolmentOffer, MemberCode
 from server.oversight.enrolment.queries import devices, invitations
 from server.oversight.enrolment.tables import EnrolmentInvitationRow, MemberDeviceRow
-from server.store.accounts import people
+from server.store.caller import Actor
 from server.store.database import Connection
 from voting.errors import VotingError
 from voting.signing import PublicKey, to_base64url
@@ -53,7 +53,7 @@ async def enrol(call: Call[EnrolDeviceBody]) -> Done:
     """Enrols a member's device with a code. The same browser may safely repeat the request."""
     invitation, member = await _invitation(call)
     device = _new_device(call, invitation, member)
-    await call.services.database.write(_store, invitation, member, device)
+    await call.services.database.write(_store, call.acting_as(None), invitation, member, device)
     return Done()
 
 
@@ -122,6 +122,7 @@ def _new_device(
 
 def _store(
     conn: Connection,
+    actor: Actor,
     invitation: EnrolmentInvitationRow,
     member: register.RegisteredMember,
     device: MemberDeviceRow,
@@ -148,4 +149,4 @@ def _store(
     subject = (
         f"{subject_of(conn, member)}: {device.label}, {say(f'enrolment.way.{invitation.way}')}"
     )
-    people.write_audit(conn, now, None, "enrolment.device", subject)
+    actor.audit(conn, "enrolment.device", subject)

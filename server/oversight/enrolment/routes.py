@@ -6,13 +6,13 @@ from server.oversight.enrolment import member_api, officer_api
 
 ROUTES = [
     Route("POST", "/api/enrolment/offer", Who.ANYONE, member_api.show_offer),
-    Route("POST", "/api/enrolment", Who.ANYONE, member_api.enrol),
+    Route("POST", "/api/enrolment", Who.ANYONE, member_api.enrol, logs="enrolment.device"),
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/enrolments", Who.FOLLOWER, officer_api.list_enrolments),
-    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/cards", Who.ASSIGNED, officer_api.print_cards, StepUp.RECENT, rate=HEAVY_RATE),
-    Route("DELETE", "/api/officer/cells/{peer_id}/{cell_id}/cards", Who.ASSIGNED, officer_api.revoke_cards, StepUp.RECENT),
-    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/invitation", Who.ASSIGNED, officer_api.invite, StepUp.RECENT),
-    Route("DELETE", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/invitation", Who.ASSIGNED, officer_api.revoke_invitation, StepUp.RECENT),
-    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/link", Who.ASSIGNED, officer_api.send_link, StepUp.RECENT, rate=HEAVY_RATE),
-    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/devices/{device_id}/check", Who.ASSIGNED, officer_api.check_device, StepUp.RECENT),
-    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/devices/{device_id}/revoke", Who.ASSIGNED, officer_api.revoke_device, StepUp.RECENT),
+    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/cards", Who.ASSIGNED, officer_api.print_cards, StepUp.RECENT, rate=HEAVY_RATE, logs="enrolment.invite"),
+    Route("DELETE", "/api/officer/cells/{peer_id}/{cell_id}/cards", Who.ASSIGNED, officer_api.revoke_cards, StepUp.RECENT, logs="enrolment.withdraw"),
+    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/invitation", Who.ASSIGNED, officer_api.invite, StepUp.RECENT, logs="enrolment.invite"),
+    Route("DELETE", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/invitation", Who.ASSIGNED, officer_api.revoke_invitation, StepUp.RECENT, logs="enrolment.withdraw"),
+    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/link", Who.ASSIGNED, officer_api.send_link, StepUp.RECENT, rate=HEAVY_RATE, logs="enrolment.invite"),
+    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/devices/{device_id}/check", Who.ASSIGNED, officer_api.check_device, StepUp.RECENT, logs="enrolment.check"),
+    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/devices/{device_id}/revoke", Who.ASSIGNED, officer_api.revoke_device, StepUp.RECENT, logs="enrolment.revoke enrolment.disown"),
 ]  # fmt: skip

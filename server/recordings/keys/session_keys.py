@@ -219,7 +219,9 @@ async def rotate(services: CoreServices) -> str:
     """
     database, folder = services.database, services.config.keys_dir
     await asyncio.to_thread(age_key.rotate_archive_key, folder)
-    await database.write(people.write_audit, services.clock(), None, "recording.rotate", "")
+    await database.write(
+        people.write_audit, services.clock(), None, "recording.rotate", "", command=True
+    )
     done, failed = 0, list[str]()
     for session_id in await database.read(retention.all_sessions):
         for which in (OWN_KEY_FILE, ESCROWED_KEY_FILE):

@@ -42,7 +42,13 @@ def window_start(now: datetime) -> datetime:
 
 
 def write_failure(
-    conn: Connection, now: datetime, action: str, *, about: str | None = None, address: str = ""
+    conn: Connection,
+    now: datetime,
+    action: str,
+    *,
+    about: str | None = None,
+    address: str = "",
+    route: str = "",
 ) -> None:
     """Logs a failure that anybody can repeat at will, in a bounded number of rows.
 
@@ -55,7 +61,7 @@ def write_failure(
     recent = audit.c.action == action, audit.c.at >= start, audit.c.at < start + WINDOW
     rows = conn.scalar(select(func.count()).where(*recent)) or 0
     if rows < MAX_SINGLE:
-        write_audit(conn, now, None, action, about=about, address=address)
+        write_audit(conn, now, None, action, route, about=about, address=address)
         return
     shared = f"{start:%Y%m%d%H} {action}"
     counter = f"{shared} {about or ''} {'' if about else address}"

@@ -37,6 +37,7 @@ class RoomSystemCall:
     def __init__(self, call: Call, gateway: GatewaySocket) -> None:
         self._services, self._gateway, self._began = call.services, gateway, call.now
         self._system_id, self._call_id = call.path["system_id"], call.path["call_id"]
+        self._actor = call.actor
         self._display = Display(call.services)
         self._shown: Screen | None = None
         self._seq = 0  # of the last log entry that was applied to the call
@@ -64,6 +65,8 @@ class RoomSystemCall:
         state = "hearing" if known and row.call_state == "hearing" else "answered"
         values = {"call_id": self._call_id, "call_state": state, "call_at": now}
         queries.change(conn, row.id, values)
+        if not known or row.call_state not in ("answered", "hearing"):
+            self._actor.audit(conn, "sign_in.room", row.name)
         return True
 
     async def _receive(self) -> bool:

@@ -71,6 +71,7 @@ def _call(conn: Connection, call: Call, state: State, person: str) -> None:
     if status != "waiting" and not queries.is_gateway_up(conn, now):
         raise Conflict("room_system_gateway_away")
     access_grants.require_recent_factor(conn, call.actor)
+    call.actor.audit(conn, "room_system.call", row.name)
     new_id = call.services.new_id
     if system.holder(now) is None:
         device = RoomDeviceRow(new_id(), state.session, NO_CODE, now, now, person, None)

@@ -13,6 +13,7 @@ from server.http.services import Services
 from server.meeting.calls.gateway_socket import GatewaySocket
 from server.meeting.calls.room_systems import queries, refusals
 from server.store import key_values
+from server.store.accounts.security_log import write_failure
 from server.store.database import Connection
 from signaling.shared.tasks import first_result
 
@@ -39,6 +40,8 @@ def _store_status(conn: Connection, status: protocol.Status, now: datetime) -> N
     key_values.put(conn, "gateway", {"registered": status.registered}, now)
     if status.refused:
         refusals.record(conn, status.refused, now)
+    if status.refused.get("password"):
+        write_failure(conn, now, "failed.room")
 
 
 async def _send(services: Services, gateway: GatewaySocket) -> None:

@@ -62,11 +62,11 @@ async def _issue(call: Call, member_id: str) -> TelephoneCode:
         raise Conflict("telephone_code_in_use", name=name)
 
     def write(conn: Connection) -> str:
-        if not own:
-            cell, member = state.convened.cell_name, people.member_by_id(conn, member_id)
-            if member and member.account_id:
-                prepare_grant(conn, TELEPHONE_CODE, call.actor, member.account_id, cell=cell)
-            call.actor.audit(conn, "member.telephone_code", f"{name} ({cell})")
+        cell, member = state.convened.cell_name, people.member_by_id(conn, member_id)
+        account_id = member.account_id if member else None
+        if account_id and not own:
+            prepare_grant(conn, TELEPHONE_CODE, call.actor, account_id, cell=cell)
+        call.actor.audit(conn, "member.telephone_code", f"{name} ({cell})", account_id)
         return codes.issue(conn, services.keys, state.session, member_id)
 
     code = await services.database.write(write)

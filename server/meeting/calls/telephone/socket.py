@@ -9,6 +9,7 @@ from starlette.websockets import WebSocket
 from server.base.errors import TooMany, Unavailable
 from server.base.gateway_protocol import CALL_REPORT, CallReport, HangUp, Key
 from server.http.call import Call
+from server.http.security_events import log_failure
 from server.meeting.calls.gateway_socket import GatewaySocket
 from server.meeting.calls.telephone import codes, queries
 from server.meeting.calls.telephone.caller import Caller
@@ -21,6 +22,7 @@ from server.session.law.refusal import Unlawful
 from server.session.log.events import SYSTEM, CallEnded
 from server.session.log.stages import ENDED
 from server.session.log.state import State
+from server.store.accounts import people
 from server.store.database import Connection
 from server.store.meeting import presence
 from server.store.tables.meeting import TelephoneCodeRow
@@ -68,10 +70,12 @@ async def _identify(
             )
             if row is not None and (arrived := await _arrive(call, row)):
                 return arrived
+            await log_failure(services, "failed.telephone", "")
         await prompter.hang_up("code_blocked")
     except TimeoutError:
         await prompter.hang_up("code_timeout")
     except TooMany:
+        await log_failure(services, "failed.locked", "")
         await prompter.hang_up("code_blocked")
     except Unlawful as refusal:
         await prompter.hang_up(_REFUSAL_PROMPTS.get(refusal.code, "not_allowed"))
@@ -110,6 +114,9 @@ async def _arrive(call: Call, row: TelephoneCodeRow) -> TelephoneCodeRow | None:
         queries.update_call(conn, row.code_hash, {"device": device, "unmuted_seq": 0})
         lease = presence.Lease(row.session_id, person, device, "none", False, False, timedelta())
         presence.renew(conn, services.config.instance, [lease])
+        member = people.member_by_id(conn, row.member_id)
+        caller = call.acting_as(member.account_id if member else None)
+        caller.audit(conn, "sign_in.telephone", state.convened.cell_name)
 
     await log.append(state.session, SYSTEM, None, services.clock(), arrival, bind)
     return await services.database.read(queries.by_device, device)

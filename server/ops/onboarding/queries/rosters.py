@@ -21,6 +21,7 @@ from server.store.accounts.people import (
     record_suspensions,
 )
 from server.store.accounts.security_log import write_entries
+from server.store.caller import Actor
 from server.store.meeting.sessions import GOING_ON
 from server.store.rows import fetch_all
 from server.store.tables.accounts import (
@@ -171,9 +172,8 @@ def is_session_running(conn: Connection) -> bool:
     return conn.scalar(running.limit(1)) is not None
 
 
-def write_audit(
-    conn: Connection, now: datetime, account_id: str | None, action: str, subjects: Sequence[str]
-) -> None:
-    same = {"at": now, "account_id": account_id, "action": action}
+def write_audit(conn: Connection, actor: Actor, action: str, subjects: Sequence[str]) -> None:
+    same = {"at": actor.now, "account_id": actor.account_id, "action": action}
+    same["origin"] = "command" if actor.command else "server"
     for part in chunks(subjects):
         write_entries(conn, [{**same, "subject": subject} for subject in part])

@@ -22,6 +22,7 @@
   import ThisDevice from '$features/notebook/app/ThisDevice.svelte';
   import OwnData from '$features/notebook/privacy/OwnData.svelte';
   import Factors from '$features/accounts/identity/Factors.svelte';
+  import SignInHistory from '$features/accounts/identity/SignInHistory.svelte';
   import SsoLink from '$features/accounts/identity/SsoLink.svelte';
   import ThemeChoice from './ThemeChoice.svelte';
 
@@ -107,6 +108,10 @@
       </ul>
     </Card>
   </section>
+
+  {#if signIns.value?.history.length}
+    <section><SignInHistory attempts={signIns.value.history} /></section>
+  {/if}
 
   <section>
     <h2>{t('password')}</h2>

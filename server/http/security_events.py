@@ -1,0 +1,85 @@
+"""Writes refused requests, and sign-ins of people without an account, to the security log.
+
+A change of access is logged by its handler, in its own transaction, as `Route.logs` declares.
+"""
+
+from contextlib import suppress
+
+from starlette.requests import HTTPConnection
+
+from server.base.errors import Forbidden, Refused, TooMany, Unavailable
+from server.http.call import Call
+from server.http.client_addresses import client_address
+from server.http.rate_limits import BALLOT_RATE, RateLimit
+from server.http.routing import Route
+from server.http.services import Services
+from server.store.accounts.security_log import write_failure
+
+FORBIDDEN = "failed.forbidden"
+_CODES = {
+    "failed.password": "wrong_password wrong_old_password",
+    "failed.factor": "wrong_code passkey_wrong passkey_needs_password",
+    "failed.sso": "sso_not_linked sso_refused",
+    "failed.link": "link_unknown confirmation_link_unknown opinion_link_unknown",
+    "failed.enrolment": "enrolment_unknown enrolment_used enrolment_ended",
+    "failed.device": "device_unknown",
+    "failed.room": "pairing_code_wrong",
+    "failed.peer": "peer_code peer_signature",
+    "failed.locked": "too_many_tries",
+}
+FAILURES = {code: action for action, codes in _CODES.items() for code in codes.split()}
+# Steps of ordinary use, and a refusal whose handler has logged it.
+_UNLOGGED = ("step_up_needed", "only_a_rehearsal", "passkey_copied")
+# Throttling limits these. Any other refusal costs nothing, so logging it must not cost much.
+_THROTTLED = ("failed.password", "failed.factor")
+FAILURE_RATE = RateLimit("logged failure", 10, 1 / 30)  # of one action by one caller
+VISIT_RATE = RateLimit("logged visit", 1, 1 / 600)
+_ACCOUNT = "chibo.account"
+
+
+def concerns(request: HTTPConnection, account_id: str | None) -> None:
+    """Names the existing account, if any, that a refusal of this request is logged about."""
+    request.scope[_ACCOUNT] = account_id
+
+
+def carries_ballots(route: Route) -> bool:
+    return route.rate is BALLOT_RATE or "{box}" in route.path
+
+
+async def log_refusal(
+    services: Services, route: Route, request: HTTPConnection, error: Exception
+) -> None:
+    """Logs a wrong credential, a lockout, or a signed-in caller's missing permission."""
+    if not isinstance(error, Refused) or error.code in _UNLOGGED or carries_ballots(route):
+        return
+    account_id = request.scope.get(_ACCOUNT)
+    # The permission check answers 404 where the caller may not know that the object exists.
+    hidden = error.status == 404 and not request.scope.get("chibo.authorised")
+    if action := FAILURES.get(error.code):
+        await log_failure(services, action, client_address(request), account_id)
+    elif account_id and (hidden or isinstance(error, Forbidden)):
+        template = f"{route.method} {route.path}"
+        await log_failure(services, FORBIDDEN, client_address(request), account_id, template)
+
+
+async def log_failure(
+    services: Services, action: str, address: str, about: str | None = None, route: str = ""
+) -> None:
+    """Logs a failure. The work does not depend on whether a typed account exists."""
+    with suppress(TooMany, Unavailable):
+        if action not in _THROTTLED:
+            caller = about if action == FORBIDDEN else address
+            services.rate_limiter.require(f"{action} {caller}", FAILURE_RATE)
+        await services.database.write_batched(
+            write_failure, services.clock(), action, about=about, address=address, route=route
+        )
+
+
+async def log_visit(call: Call, action: str, credential: str) -> None:
+    """Logs that a member opened a page at the committee, once in ten minutes per credential.
+
+    It names neither member nor page: administrators must not learn who disputes or writes.
+    """
+    with suppress(TooMany, Unavailable):
+        call.services.rate_limiter.require(f"{action} {credential}", VISIT_RATE)
+        await call.services.database.write_batched(call.acting_as(None).audit, action)
