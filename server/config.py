@@ -39,6 +39,7 @@ _AT_IN_PASSWORD = re.compile(r"postgresql[^:]*://[^:/]*:[^@]*@[^/?]*@")
 NOT_A_PORT = partial(say, "config.port")
 NOT_A_NUMBER = partial(say, "config.number")
 TRANSFER_KBPS = 2000
+STAFF_IDLE_MINUTES = 15
 
 
 class ConfigError(Exception):
@@ -95,6 +96,7 @@ class Config:
     sessions_at_once: int  # limit on concurrent sessions; 0: no limit
     # For large transfers to peers while a session runs.
     transfer_kbps: int = field(default=TRANSFER_KBPS, kw_only=True)
+    staff_idle_minutes: int = field(default=STAFF_IDLE_MINUTES, kw_only=True)  # 0: no idle lock
     trusted_proxies: str  # addresses whose X-Forwarded-For is believed
     web_dist: Path
     name: str  # of the installation, shown before anybody signs in
@@ -186,6 +188,12 @@ class Config:
                 _default_session_capacity(),
                 NOT_A_NUMBER,
                 range(1_000_000),
+            ),
+            staff_idle_minutes=read.number(
+                "CHIBO_STAFF_IDLE_MINUTES",
+                0 if read.text("CHIBO_DEMO") == "1" else STAFF_IDLE_MINUTES,
+                partial(say, "config.idle_minutes"),
+                (0, *range(5, 721)),
             ),
             trusted_proxies=read.text("CHIBO_TRUSTED_PROXIES"),
             web_dist=web_folder(read),

@@ -10,6 +10,7 @@ from server.base.errors import Forbidden
 from server.base.keys import Keyring, token_hash
 from server.base.times import VIETNAM
 from server.config import Config
+from server.http.idle_lock import lock_if_idle
 from server.http.routing import PEERS, Route, Who
 from server.store.accounts import permissions, sign_ins
 from server.store.accounts.permissions import ActiveSignIn
@@ -66,7 +67,9 @@ async def authenticate(services: CoreServices, request: HTTPConnection, now: dat
     if not token or len(token) > 100:
         return ANONYMOUS
     principal, last_seen = await services.database.read_batched(_accounts, (token_hash(token), now))
-    if principal.sign_in_id and principal.complete and now - last_seen > SEEN_EVERY:
+    principal = await lock_if_idle(services, principal, now)
+    usable = principal.complete and (not principal.locked or principal.member_id)
+    if principal.sign_in_id and usable and now - last_seen > SEEN_EVERY:
         await services.database.write_batched(sign_ins.touch, principal.sign_in_id, now)
     return principal
 
@@ -104,6 +107,8 @@ def _principal(
         sso_issuer=row.sso_issuer,
         provider_factor=row.provider_factor,
         passkey_alone=row.passkey_alone,
+        active_at=row.active_at,
+        locked=row.locked,
     )
 
 

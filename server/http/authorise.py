@@ -11,7 +11,7 @@ from datetime import datetime
 from server.base.access_scope import AccessScope, Cell
 from server.base.errors import Forbidden, NotFound, NotSignedIn
 from server.base.times import VIETNAM
-from server.http import administrators
+from server.http import administrators, idle_lock
 from server.http.authenticate import playback_lifetime, step_up_lifetime
 from server.http.routing import Route, StepUp, Who
 from server.store.accounts import assignments, paper_access, permissions, scopes
@@ -35,12 +35,26 @@ async def authorise(
 
     Raises NotSignedIn, Forbidden or NotFound.
     """
-    principal = await CHECKS[route.who](services, path, principal, now)
+    if principal.locked:
+        principal = await _check_locked(services, route, path, principal, now)
+    else:
+        principal = await CHECKS[route.who](services, path, principal, now)
     if route.step_up:
         await require_step_up(services, principal, now, route.step_up)
     if is_rehearsal(path.get("session_id", "")) and not route.rehearsed:
         raise Forbidden("only_a_rehearsal")
     return principal
+
+
+async def _check_locked(
+    core: CoreServices, route: Route, path: Path, principal: Principal, now: datetime
+) -> Principal:
+    check, restricted = CHECKS[route.who], idle_lock.restrict(route, principal)
+    try:
+        return await check(core, path, restricted, now)
+    except (Forbidden, NotFound):
+        await check(core, path, principal, now)  # raises if unlocking would not help
+        raise Forbidden("sign_in_locked") from None
 
 
 async def anyone(_: CoreServices, _path: Path, principal: Principal, _now: datetime) -> Principal:

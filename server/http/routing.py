@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from enum import Enum
-from typing import Any, get_args, get_type_hints
+from typing import Any, Literal, get_args, get_type_hints
 
 from server.base.model import Model
 from server.http.rate_limits import DEFAULT_RATE, RateLimit
@@ -88,6 +88,8 @@ class Route:
     summary: str = ""
     rehearsed: bool = False  # whether {session_id} may be a rehearsal
     urgent: bool = False  # of a peer: a running session needs it, so overload refuses it last
+    # For a staff sign-in under the idle lock. `as_member`: only with the rights of a membership.
+    when_locked: Literal["open", "as_member", "refused"] = "as_member"
     logs: str = ""  # if it changes access: its actions in the security log, as glob patterns
 
     def __post_init__(self) -> None:

@@ -30,6 +30,8 @@ class Principal:
     provider_factor: bool = False  # the factor of `factor_at` was given there
     peer_kind: str = ""  # cell, committee (the one above), lower_committee
     passkey_alone: bool = False  # signed in with a passkey, without the password
+    active_at: datetime | None = None  # the last activity that the pages reported
+    locked: bool = False  # by the idle lock of staff
 
 
 @dataclass(frozen=True, slots=True)

@@ -50,6 +50,8 @@ const staff = (): Staff => ({
       state: 'new',
       cell_id: null,
       managed: true,
+      last_used_at: null,
+      dormant: true,
       revision: '1',
     },
   ],

@@ -47,6 +47,7 @@ export const me = (): Me => ({
     { role: 'administrator', ...IN_ROOT },
   ],
   has_bodies: false,
+  locks_when_idle: false,
   factor_at: at('19:20:00'),
   factor_fresh_until: at('20:40:00'),
   stepped_up_until: null,

@@ -134,6 +134,7 @@ def _staff(conn: Connection, actor: Actor) -> models.Staff:
             state="active" if first.has_password else "reset" if first.was_reset else "new",
             cell_id=first.cell_id if in_roster else None,
             managed=control.administers(conn, managed, first.account_id, actor.today),
+            dormant=staff.is_dormant(first, actor.now),
             revision=staff.person_revision(first.name, first.phone),
         )
 
@@ -157,6 +158,11 @@ async def change_person(call: Call[models.StaffPersonBody]) -> Done:
 async def end_role(call: Call) -> Done:
     ids = call.path["account_id"], call.path["role_id"]
     await call.services.database.write(staff.end_staff_role, call.actor, *ids)
+    return Done()
+
+
+async def end_sign_ins(call: Call) -> Done:
+    await call.services.database.write(staff.end_sign_ins, call.actor, call.path["account_id"])
     return Done()
 
 

@@ -1,6 +1,6 @@
 """Request and response models for the administration of bodies and their staff."""
 
-from datetime import date
+from datetime import date, datetime
 from typing import Literal
 
 from server.accounts.bodies.staff import StaffRole
@@ -86,6 +86,8 @@ class StaffPerson(Model):
     state: Literal["new", "active", "reset"]
     cell_id: str | None  # the roster that holds their name and number, if the caller manages it
     managed: bool  # the caller may rename the account and give access to it
+    last_used_at: datetime | None = None
+    dormant: bool = False  # unused for 45 days as staff
     revision: str
 
 

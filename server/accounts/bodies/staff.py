@@ -1,5 +1,6 @@
 """Officers and administrators: accounts that hold a role in a body and need no membership."""
 
+from datetime import datetime, timedelta
 from typing import Literal
 
 from server.accounts.bodies import rules
@@ -11,7 +12,7 @@ from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.tree import Body
 from server.base.user_text import shorten
-from server.store.accounts import accounts, people
+from server.store.accounts import accounts, people, sign_ins
 from server.store.bodies import administration as store
 from server.store.bodies.administration import Managed
 from server.store.caller import Actor
@@ -20,6 +21,7 @@ from server.store.tables.accounts import AccountRow
 from server.store.tables.people import RoleRow
 
 StaffRole = Literal["officer", "body_administrator", "administrator"]
+DORMANT_AFTER = timedelta(days=45)
 
 
 def add_staff(
@@ -122,6 +124,20 @@ def end_role(conn: Connection, actor: Actor, role: RoleRow, body: Body) -> None:
     access_grants.notify_accounts(conn, "role_ended", recipients, words, actor.now)
     people.end_role(conn, role.id, actor.now)
     actor.audit(conn, "role.end", _subject(conn, role.account_id, body, role.role), role.account_id)
+
+
+def is_dormant(oldest: store.StaffRoleHeld, now: datetime) -> bool:
+    """Returns whether an account has long been unused, counting from its oldest role at most."""
+    return now - max(oldest.granted_at, oldest.last_used_at or oldest.granted_at) >= DORMANT_AFTER
+
+
+def end_sign_ins(conn: Connection, actor: Actor, account_id: str) -> None:
+    """Signs a staff account out everywhere. Refuses a member, whom that could keep from voting."""
+    account = managed_account(conn, actor, rules.locked_tree(conn, actor), account_id)
+    if control.load(conn, account_id).cells:
+        raise Conflict("staff_sign_out_member", name=account.name)
+    sign_ins.revoke_all(conn, account_id, actor.now)
+    actor.audit(conn, "staff.sign_out", account.name, account_id)
 
 
 def person_revision(name: str, phone: str) -> str:

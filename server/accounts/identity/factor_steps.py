@@ -69,6 +69,8 @@ async def complete_step_up(call: Call) -> models.Me:
     def write(conn: Connection) -> None:
         sign_ins.record_step_up(conn, sign_in_id, call.now)
         call.actor.audit(conn, "sign_in.step_up")
+        if call.principal.active_at and sign_ins.unlock(conn, sign_in_id, call.now):
+            call.actor.audit(conn, "sign_in.unlock")
 
     await call.services.database.write(write)
     principal = replace(call.principal, factor_at=call.now, stepped_up_at=call.now)

@@ -16,6 +16,7 @@ from server.accounts.identity.sign_in import PASSKEY_ALONE, factor_choices
 from server.base.errors import NotSignedIn
 from server.base.model import Model
 from server.base.times import vietnam_day
+from server.http import idle_lock
 from server.http.authenticate import cookie_name, csrf_token, factor_lifetime, step_up_lifetime
 from server.http.call import Call
 from server.http.services import Services
@@ -98,6 +99,7 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
         cell_name=facts.cell_name,
         roles=sorted(cell_roles + facts.staff_roles, key=lambda entry: entry.role),
         has_bodies=facts.has_bodies,
+        locks_when_idle=idle_lock.applies_to(services.config, principal),
         factor_at=proven,
         factor_fresh_until=proven + facts.factor_lasts if proven else None,
         stepped_up_until=stepped_up + facts.step_up_lasts if stepped_up else None,

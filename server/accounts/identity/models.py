@@ -142,6 +142,7 @@ class Me(Model):
     cell_name: str | None
     roles: list[RoleHeld]
     has_bodies: bool = False  # for staff only: whether there are bodies below the root
+    locks_when_idle: bool = False  # the pages are to report activity
     factor_at: datetime | None
     factor_fresh_until: datetime | None
     stepped_up_until: datetime | None

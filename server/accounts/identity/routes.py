@@ -1,6 +1,7 @@
 """Routes for sign-in, second factors and account recovery."""
 
 from server.accounts.identity import api, passkey_alone, passkeys, recovery, single_sign_on
+from server.accounts.identity.activity import report_activity
 from server.http.routing import Route, StepUp, Who
 
 ROUTES = [
@@ -9,7 +10,7 @@ ROUTES = [
     Route("POST", "/api/sign-in/factor", Who.PASSWORD_GIVEN, api.give_factor, logs="sign_in.*"),
     Route("POST", "/api/sign-in/totp", Who.PASSWORD_GIVEN, api.begin_totp),
     Route("POST", "/api/sign-in/totp/confirm", Who.PASSWORD_GIVEN, api.confirm_totp, logs="factor.totp"),
-    Route("POST", "/api/sign-in/passkey/question", Who.PASSWORD_GIVEN, passkeys.authentication_options),
+    Route("POST", "/api/sign-in/passkey/question", Who.PASSWORD_GIVEN, passkeys.authentication_options, when_locked="open"),
     Route("POST", "/api/sign-in/passkey", Who.PASSWORD_GIVEN, passkeys.sign_in, logs="sign_in.*"),
     Route("POST", "/api/sign-in/passkey-alone/question", Who.ANYONE, passkey_alone.authentication_options),
     Route("POST", "/api/sign-in/passkey-alone", Who.ANYONE, passkey_alone.enter, logs="sign_in.passkey_alone"),
@@ -17,10 +18,11 @@ ROUTES = [
     Route("POST", "/api/sign-in/new-passkey", Who.PASSWORD_GIVEN, passkeys.register_passkey, logs="factor.given_passkey"),
     Route("POST", "/api/sign-in/sso", Who.ANYONE, single_sign_on.begin_sign_in),
     Route("POST", "/api/sign-in/sso/callback", Who.ANYONE, single_sign_on.finish_sign_in, logs="sign_in.sso*"),
-    Route("POST", "/api/sign-out", Who.PASSWORD_GIVEN, api.sign_out, logs="sign_in.end"),
-    Route("GET", "/api/me", Who.SIGNED_IN, api.me),
-    Route("POST", "/api/me/factor", Who.SIGNED_IN, api.prove_factor, logs="sign_in.step_up"),
-    Route("POST", "/api/me/passkey", Who.SIGNED_IN, passkeys.prove, logs="sign_in.step_up"),
+    Route("POST", "/api/sign-out", Who.PASSWORD_GIVEN, api.sign_out, logs="sign_in.end", when_locked="open"),
+    Route("GET", "/api/me", Who.SIGNED_IN, api.me, when_locked="open"),
+    Route("POST", "/api/me/activity", Who.SIGNED_IN, report_activity, when_locked="open"),
+    Route("POST", "/api/me/factor", Who.SIGNED_IN, api.prove_factor, logs="sign_in.step_up", when_locked="open"),
+    Route("POST", "/api/me/passkey", Who.SIGNED_IN, passkeys.prove, logs="sign_in.step_up", when_locked="open"),
     Route("GET", "/api/me/factors", Who.SIGNED_IN, api.list_factors),
     Route("PUT", "/api/me/factors/{factor_id}", Who.SIGNED_IN, api.rename_factor),
     Route("DELETE", "/api/me/factors/{factor_id}", Who.SIGNED_IN, api.remove_factor, logs="factor.remove"),

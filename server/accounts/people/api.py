@@ -46,7 +46,8 @@ def _cells(conn: Connection, principal: Principal, today: date) -> models.Cells:
     if not is_administrator(principal):
         only = {cell_id for _, cell_id in principal.roles if cell_id is not None}
         only |= {principal.cell_id} if principal.cell_id is not None else set()
-        if tops := {body_id for _, body_id in staff_roles(conn, account_id)}:
+        tops = {body_id for _, body_id in staff_roles(conn, account_id)}
+        if tops and not principal.locked:
             bodies = tree_on(conn, today).subtree(tops)
             placed = placed_cells(conn, today).items()
             only |= {key[1] for key, cell in placed if not key[0] and cell.body_id in bodies}

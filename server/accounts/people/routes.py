@@ -5,8 +5,8 @@ from server.http.rate_limits import IMPORT_RATE, PREVIEW_RATE
 from server.http.routing import Route, StepUp, Who
 
 ROUTES = [
-    Route("GET", "/api/me/approvals", Who.SIGNED_IN, approvals.list_approvals),
-    Route("POST", "/api/me/approvals/{approval_id}", Who.SIGNED_IN, approvals.decide, logs="approval.give approval.refuse"),
+    Route("GET", "/api/me/approvals", Who.SIGNED_IN, approvals.list_approvals, when_locked="refused"),
+    Route("POST", "/api/me/approvals/{approval_id}", Who.SIGNED_IN, approvals.decide, logs="approval.give approval.refuse", when_locked="refused"),
     Route("GET", "/api/cells", Who.SIGNED_IN, api.list_cells),
     Route("POST", "/api/cells", Who.ANY_ADMINISTRATOR, api.create_cell),
     Route("PUT", "/api/cells/{cell_id}", Who.ADMINISTRATOR_OF_CELL, api.change_cell),

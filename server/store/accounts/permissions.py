@@ -30,6 +30,7 @@ MAY_SIGN = _STAYS | and_(
 _SIGN_INS = (
     select(*sign_in_table.c["id", "account_id", "last_seen_at", "factor_at", "stepped_up_at"])
     .add_columns(*sign_in_table.c["sso_issuer", "provider_factor", "passkey_alone", "token_hash"])
+    .add_columns(*sign_in_table.c["active_at", "locked"])
     .join(account, account.c.id == sign_in_table.c.account_id)
     .where(
         sign_in_table.c.token_hash.in_(KEYS),
@@ -98,6 +99,8 @@ class ActiveSignIn:
     sso_issuer: str
     provider_factor: bool
     passkey_alone: bool
+    active_at: dt.datetime | None
+    locked: bool
 
 
 def sign_ins_by_token(

@@ -39,10 +39,9 @@ def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) 
             factor_at=now,
             provider_factor=False,
             stepped_up_at=now,
-            last_seen_at=now,
-            expires_at=now + IDLE,
         )
     )
+    touch(conn, sign_in_id, now)
 
 
 def complete_by_provider(
@@ -71,6 +70,27 @@ def record_step_up(conn: Connection, sign_in_id: str, now: datetime) -> None:
         .where(sign_in.c.id == sign_in_id)
         .values(factor_at=now, provider_factor=False, stepped_up_at=now, last_seen_at=now)
     )
+
+
+def record_activity(conn: Connection, sign_in_id: str, at: datetime) -> None:
+    """Moves an unlocked sign-in's last activity forward."""
+    earlier = sign_in.c.active_at.is_(None) | (sign_in.c.active_at < at)
+    unlocked = update(sign_in).filter_by(id=sign_in_id, locked=False)
+    conn.execute(unlocked.where(earlier).values(active_at=at))
+
+
+def lock(conn: Connection, sign_in_id: str, active_at: datetime | None) -> bool:
+    """Locks a sign-in and ends its step-up. Returns False if it was locked or used meanwhile."""
+    idle = update(sign_in).filter_by(id=sign_in_id, locked=False, active_at=active_at)
+    return conn.execute(idle.values(locked=True, stepped_up_at=None)).rowcount == 1
+
+
+def unlock(conn: Connection, sign_in_id: str, now: datetime) -> bool:
+    """Restarts the idle time of a sign-in that can lock. Returns whether it was locked."""
+    own = update(sign_in).filter_by(id=sign_in_id).where(sign_in.c.active_at.is_not(None))
+    conn.execute(own.values(active_at=now))
+    touch(conn, sign_in_id, now)
+    return conn.execute(own.filter_by(locked=True).values(locked=False)).rowcount == 1
 
 
 def set_challenge(conn: Connection, sign_in_id: str, challenge: str, until: datetime) -> None:

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 
 from sqlalchemy import CompoundSelect, Connection, delete, exists, func, select, update
@@ -11,7 +11,7 @@ from server.base.tree import Cell, Tree
 from server.store.bodies.tree import OWN_BODY, bodies_of_role, body_of_cell, on_day, tree_on
 from server.store.columns import whole_schema
 from server.store.rows import fetch_all
-from server.store.tables.accounts import account, reset
+from server.store.tables.accounts import account, reset, sign_in
 from server.store.tables.bodies import body, body_parent, cell_body, tree_change
 from server.store.tables.federation import enrolment_code, peer
 from server.store.tables.people import member, role
@@ -110,6 +110,8 @@ class StaffRoleHeld:
     phone: str
     has_password: bool
     was_reset: bool
+    granted_at: datetime
+    last_used_at: datetime | None  # of any sign-in that passed the second factor
     cell_id: str | None  # of a current membership
 
 
@@ -119,13 +121,17 @@ def staff_in(conn: Connection, bodies: Collection[str]) -> list[StaffRoleHeld]:
         select(member.c.cell_id).where(*stays).order_by(member.c.control != "manages", member.c.id)
     )
     was_reset = exists().where(reset.c.account_id == account.c.id, reset.c.approved_at.is_not(None))
+    last_used = select(func.max(sign_in.c.last_seen_at)).where(
+        sign_in.c.account_id == account.c.id, sign_in.c.factor_at.is_not(None)
+    )
     query = (
         select(
-            *role.c["id", "role", "account_id"],
+            *role.c["id", "role", "account_id", "granted_at"],
             *account.c["name", "phone"],
             ROLE_BODY.label("body_id"),
             account.c.password_hash.is_not(None).label("has_password"),
             was_reset.label("was_reset"),
+            last_used.scalar_subquery().label("last_used_at"),
             home.limit(1).scalar_subquery().label("cell_id"),
         )
         .join_from(role, account, role.c.account_id == account.c.id)

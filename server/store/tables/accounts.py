@@ -97,6 +97,8 @@ class SignInRow:
     sso_issuer: str  # the OpenID provider that stood in for the password
     provider_factor: Flag  # that provider also checked the second factor
     passkey_alone: Flag  # a passkey stood in for phone number and password
+    active_at: dt.datetime | None  # as reported by the pages; null: the idle lock does not apply
+    locked: Flag
 
 
 sign_in = table("sign_in", SignInRow)
