@@ -29,7 +29,7 @@ _CODES = {
 }
 FAILURES = {code: action for action, codes in _CODES.items() for code in codes.split()}
 # Steps of ordinary use, and a refusal whose handler has logged it.
-_UNLOGGED = ("step_up_needed", "only_a_rehearsal", "passkey_copied")
+_UNLOGGED = ("step_up_needed", "sign_in_locked", "only_a_rehearsal", "passkey_copied")
 # Throttling limits these. Any other refusal costs nothing, so logging it must not cost much.
 _THROTTLED = ("failed.password", "failed.factor")
 FAILURE_RATE = RateLimit("logged failure", 10, 1 / 30)  # of one action by one caller

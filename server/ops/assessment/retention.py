@@ -9,6 +9,7 @@ from server.notebook.opinions import exchange
 from server.notebook.review import assessments
 from server.ops.backup.schedule import MONTHS, WEEKS
 from server.recordings.retention.rules import RetentionPeriod
+from server.store.accounts.sign_ins import IDLE, LONGEST
 from voting.ruleset import RuleSet
 
 
@@ -56,4 +57,7 @@ def by_program(config: Config) -> Iterator[str]:
         yield say("description.kept.security_log", n=days)
     else:
         yield say("description.kept.security_log_unlimited")
+    yield say("description.kept.sign_ins", hours=IDLE.seconds // 3600, days=LONGEST.days)
+    if config.staff_idle_minutes:
+        yield say("description.kept.idle_lock", n=config.staff_idle_minutes)
     yield say("description.kept.unlimited")
