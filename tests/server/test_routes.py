@@ -430,6 +430,31 @@ async def test_step_up_expires_after_ten_minutes_except_for_playback(world: Worl
         assert admitted[f"{route.method} {route.path}"] == expected, who
 
 
+async def test_idle_lock_leaves_only_unlocking_and_the_rights_of_a_member(world: World) -> None:
+    write, now = world.services.database.write, world.clock()
+    sign_ins = accounts_tables.sign_in.update()
+    members = ("member", "secretary")
+    for name, role in zip(members, ("administrator", "officer"), strict=True):
+        await write(add_role, f"account {name}", role, now, id=f"idle {name}")
+    await write(lambda conn: conn.execute(sign_ins.values(active_at=now, locked=True)))
+    routes = [route for route in STATELESS if route.who is not Who.ANYONE]
+    admitted: dict[str, list[Route]] = {name: [] for name in ("officer", "administrator", *members)}
+    with walking(world):
+        for route in routes:
+            path = address(route, body=world.services.keys.installation_id)
+            for name, reachable in admitted.items():
+                if await world.status(name, route, path) not in NOT_ALLOWED:
+                    reachable.append(route)
+    await write(lambda conn: conn.execute(sign_ins.values(active_at=None, locked=False)))
+    added = people_tables.role.c.id.startswith("idle ")
+    await write(lambda conn: conn.execute(people_tables.role.delete().where(added)))
+    unlocking = {"/api/me", "/api/me/activity", "/api/me/factor", "/api/me/passkey"}
+    assert {route.path for route in admitted["officer"] + admitted["administrator"]} == unlocking
+    for name in members:
+        own = [r for r in routes if name in MAY[r.who] and "/api/me/approvals" not in r.path]
+        assert admitted[name] == own
+
+
 async def test_draft_session_admits_only_cell_leaders(world: World) -> None:
     routes = [r for r in ROUTES if r.who in (Who.PARTICIPANT, Who.SIGNER, Who.SESSION_LEADER)]
     admitted = await let_in_by(world, routes, session="draft")
