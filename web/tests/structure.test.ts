@@ -23,6 +23,7 @@ test('pages poll with Resource.poll', () => {
     '../src/features/recordings/late-speech/speaking.svelte.ts',
     '../src/features/recordings/playback/player.svelte.ts', // the playback clock
     '../src/features/session/protocol/live.svelte.ts',
+    '../src/frame/idle/monitor.svelte.ts',
     '../src/frame/upgrade.svelte.ts',
   ]);
 });

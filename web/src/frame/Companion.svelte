@@ -63,6 +63,9 @@
   });
 </script>
 
+{#if self.me?.locks_when_idle}
+  <Lazy of={() => import('./idle/IdleLock.svelte')} given={{}} />
+{/if}
 {#each speechSessions.all as kept (kept)}
   {#if !kept.inRoom}
     <Lazy of={() => import('$features/recordings/late-speech/Offer.svelte')} given={{ kept }} />

@@ -46,6 +46,11 @@ export const connectionError = (code: 'network' | 'slow') => new ApiError(code, 
 export let csrf = '';
 let signedOut: () => void = () => {};
 
+/** For the idle lock: the number of running file transfers, and whether to repeat a request. */
+export const traffic: { files: number; repeat?: (error: unknown) => Promise<boolean> } = {
+  files: 0,
+};
+
 export function useCsrf(token: string) {
   csrf = token;
 }
@@ -85,6 +90,7 @@ export async function request<T>(
   try {
     return await read(await fetch(url, { ...init, signal, credentials: 'same-origin' }));
   } catch (error) {
+    if (traffic.repeat && (await traffic.repeat(error))) return request(url, init, read, timeout);
     throw error instanceof ApiError ? error : connectionError(signal.aborted ? 'slow' : 'network');
   } finally {
     clearTimeout(timer);

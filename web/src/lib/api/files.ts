@@ -1,5 +1,5 @@
 /** Requests for files: upload with progress, a document's HTML, and whether a file can be had. */
-import { connectionError, csrf, request, responseError } from './client';
+import { connectionError, csrf, request, responseError, traffic } from './client';
 import type { IfRoute, ResponseOf } from './routes';
 
 /** Phones buffer much of an upload and report its progress in steps. */
@@ -27,7 +27,8 @@ function download<T>(
     if (!response.ok) throw await responseError(response);
     return body(response);
   };
-  return request(url, init, read, timeout);
+  traffic.files++;
+  return request(url, init, read, timeout).finally(() => traffic.files--);
 }
 
 /** Loads a few seconds of a recording. `signal` cancels the download. */
@@ -78,7 +79,10 @@ export function upload<Url extends string>(
       if (event.lengthComputable) onprogress?.(event.loaded / event.total);
     };
     xhr.upload.onload = () => within(PROCESSING_MS, 'slow');
-    xhr.onloadend = () => clearTimeout(timer);
+    xhr.onloadend = () => {
+      clearTimeout(timer);
+      traffic.files--;
+    };
     xhr.onerror = () => fail('network');
     xhr.onload = () => {
       const response = new Response(xhr.responseText, { status: xhr.status });
@@ -86,6 +90,7 @@ export function upload<Url extends string>(
       else response.json().then(resolve, () => fail('network'));
     };
     within(STALLED_MS, 'network');
+    traffic.files++;
     xhr.send(form);
   });
 }

@@ -29,6 +29,7 @@
   const url = $derived(`/api/admin/staff/${person.account_id}` as const);
   let step = $state.raw<Held | 'reset' | null>(null);
   let reason = $state('');
+  let signedOut = $state(false);
   const edit = new Edit(
     untrack(() => person),
     {
@@ -43,6 +44,12 @@
     action.error = '';
     step = next;
   }
+
+  const signOut = () =>
+    action.run(async () => {
+      await del(`${url}/sign-ins`);
+      signedOut = true;
+    });
 
   async function save() {
     if (step === 'reset') await post(`${url}/reset`, { reason });
@@ -95,6 +102,8 @@
     </Rows>
     {#if person.managed && !person.cell_id && person.state !== 'new' && person.account_id !== self.me?.account_id}
       <div><Button small onclick={() => show('reset')}>{t('reset')}</Button></div>
+      <div><Button small onclick={signOut}>{t('signOut')}</Button></div>
+      {#if signedOut}<p role="status">{t('signedOut')}</p>{/if}
     {/if}
   {/if}
 </FormDialog>

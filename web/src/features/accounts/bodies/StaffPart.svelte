@@ -7,6 +7,7 @@
   import BodyPicker from './BodyPicker.svelte';
   import { existing, subtree } from './tree';
   import { texts } from '$lib/i18n';
+  import { day } from '$lib/i18n/format';
   import { matchesPhone, phone } from '$lib/i18n/phone';
   import { matchesText } from '$lib/i18n/search';
   import { self } from '$lib/state/me.svelte';
@@ -51,6 +52,8 @@
         (matchesText(one.name, typed) || matchesPhone(one.phone, typed)),
     ),
   );
+  const dormant = $derived(found.filter((one) => one.dormant));
+  const ordered = $derived([...dormant, ...found.filter((one) => !one.dormant)]);
   const words = ({ role, body_name }: StaffPerson['roles'][number]) =>
     t(`role.${role}`) + (self.me?.has_bodies && role !== 'administrator' ? `, ${body_name}` : '');
 
@@ -93,14 +96,21 @@
 {/if}
 {#if people.length > SHORT}<Field label={t('find')} type="search" bind:value={typed} />{/if}
 <ErrorText text={action.error || tree.error} />
+{#if dormant.length}
+  <p><b>{t('dormant', { count: dormant.length })}.</b> {t('dormant.help')}</p>
+{/if}
 <Loaded of={listed}>
   {#snippet children()}
-    <LongList items={found} key={(one) => one.account_id}>
+    <LongList items={ordered} key={(one) => one.account_id}>
       {#snippet row(one)}
         <div>
           <b>{one.name}</b>
           <span class="meta">{one.roles.map(words).join('; ')}. {phone(one.phone)}</span>
         </div>
+        {#if one.dormant}
+          {@const at = one.last_used_at}
+          <Chip kind="warn">{at ? t('dormant.since', { day: day(at) }) : t('dormant.never')}</Chip>
+        {/if}
         {#if one.state === 'new' && one.managed}
           <Button small busy={action.running === one.account_id} onclick={() => invite(one)}>
             {t('invite')}<span class="sr"> {one.name}</span>

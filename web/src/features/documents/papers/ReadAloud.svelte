@@ -47,5 +47,6 @@
     {:else if active}{t('pause')}
     {:else}{t(playlist.at === null ? 'listen' : 'resume')}{/if}
   </Button>
+  <span hidden data-in-use={active}></span>
   <ErrorText text={playlist.error} />
 {/if}

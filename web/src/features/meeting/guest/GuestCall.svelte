@@ -79,7 +79,7 @@
         >{/if}{/snippet}
   </Banner>
 {/if}
-<div class="call on-stage">
+<div class="call on-stage" data-in-use="true">
   <div class={['stage', { small: screen.paper }]}>
     {#if shown}
       {@const name = shown.own

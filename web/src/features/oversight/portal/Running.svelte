@@ -13,7 +13,7 @@
   const t = texts(desk);
 </script>
 
-<div class="running on-stage">
+<div class="running on-stage" data-in-use="true">
   <p class="top">
     <b>{t('board.running')}</b>
     <span class="rec">

@@ -85,7 +85,7 @@
 </script>
 
 <div class={['viewer', { open: player, split: !panelOnly, compact }]}>
-  <div class="player" hidden={panelOnly}>
+  <div class="player" hidden={panelOnly} data-in-use={player?.playing}>
     {#if player}
       {#key player}<Players {player} {base} />{/key}
     {:else if compact}
