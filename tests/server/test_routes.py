@@ -20,6 +20,7 @@ from server.http.authenticate import worker_key
 from server.http.dispatch import validate_body
 from server.http.peer_signatures import signed_headers
 from server.http.routing import PEERS, Route, StepUp, Who
+from server.http.security_events import carries_ballots
 from server.routes import ROUTES
 from server.session.law.requests import ProposeMotion
 from server.store.columns import whole_schema
@@ -333,13 +334,22 @@ async def let_in_by(world: World, routes: list[Route], **where: str) -> dict[str
         ]
         if group:
             await world.services.database.write(pair_for, group[0])
-        with walking(world):
+        with walking(world) as failures:
             for route in group:
+                failures.clear()
                 path = address(route, body=root, **where)
                 statuses = {caller: await world.status(caller, route, path) for caller in CALLERS}
                 assert max(statuses.values()) < 500, (route.path, statuses)
                 let_in = {caller for caller in CALLERS if statuses[caller] not in NOT_ALLOWED}
                 admitted[f"{route.method} {route.path}"] = let_in
+                refused = {
+                    name for name in ACCOUNTS - MAY[route.who] if statuses[name] in (403, 404)
+                }
+                logged = [about.removeprefix("account ") for _, _, about, *_ in failures if about]
+                if carries_ballots(route):
+                    assert not failures, route.path
+                elif route.who not in (*PEERS, Who.METRICS):  # which read no cookie
+                    assert refused <= set(logged), route.path
     return admitted
 
 

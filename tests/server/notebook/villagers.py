@@ -24,11 +24,11 @@ def mail_settings(office: PostOffice) -> dict[str, str]:
 
 
 async def new_mail(site: Site, office: PostOffice) -> list[EmailMessage]:
-    """Sends the e-mails that are due by noon tomorrow, and returns them."""
+    """Sends the e-mails that are due by noon tomorrow, and returns all but notices of codes."""
     noon = (site.clock().astimezone(VIETNAM) + timedelta(days=1)).replace(hour=12)
     before = len(office.taken)
     await send_due(replace(site.services, clock=lambda: noon), "email")
-    return office.taken[before:]
+    return [mail for mail in office.taken[before:] if "Đã cấp mã" not in mail["Subject"]]
 
 
 class Village(Site):

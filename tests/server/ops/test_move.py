@@ -130,6 +130,9 @@ async def test_moved_release_gives_same_answers_and_old_file_is_retired(data: Pa
     assert "Đang đối chiếu: 100%" in output
     assert "bi-mat" not in output + (data / "chibo.db-moved").read_text()
     assert configured(data) == address
+    with psycopg.connect(bare) as moved:
+        logged = moved.execute("SELECT 1 FROM audit WHERE subject LIKE 'chibo move-database (%'")
+        assert logged.rowcount == 1
     new = Site(data, address)
     new.clock.now = old.clock.now
     async with new.running():

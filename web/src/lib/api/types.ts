@@ -34,6 +34,7 @@ export type RoleHeld = S['RoleHeld'];
 export type Me = S['Me'];
 export type Card = S['Card'];
 export type Invitation = S['Invitation'];
+export type SignInAttempt = S['SignInAttempt'];
 export type SignInListed = S['SignInListed'];
 export type SignIns = S['SignIns'];
 export type RefusedCallCount = S['RefusedCallCount'];
