@@ -1,6 +1,5 @@
 /** The privacy notice of a member who has been shown it. */
 import type { CellPrivacyNotice } from '../src/lib/api/types.ts';
-import { evening } from './clock.ts';
 import { detail } from './convene.ts';
 
 export const privacyNotices = (): { notices: CellPrivacyNotice[] } => ({
@@ -9,7 +8,7 @@ export const privacyNotices = (): { notices: CellPrivacyNotice[] } => ({
       cell_id: detail('convened').cell_id,
       cell_name: 'Chi bộ bản Phiêng Lót',
       version: '3f9a1c07b2de',
-      shown_at: evening('2026-11-03'),
+      shown_at: '2026-11-03T12:30:00Z',
       points: [{ title: 'Ghi gì?', text: 'Buổi họp có dự trực tuyến được ghi âm, ghi hình.' }],
     },
   ],

@@ -23,11 +23,11 @@ _FAILURES = {
 }
 
 
-def attempts_of(conn: Connection, account_id: str) -> list[SignInAttempt]:
+def attempts_of(conn: Connection, account_id: str, most: int = MOST) -> list[SignInAttempt]:
     """Lists the latest attempts. A first step is shown only if its address gave no second one."""
     rows = [
-        *history.newest(conn, "account_id", account_id, _SUCCESSES, MOST),
-        *history.newest(conn, "about_id", account_id, _FAILURES, MOST),
+        *history.newest(conn, "account_id", account_id, _SUCCESSES, most),
+        *history.newest(conn, "about_id", account_id, _FAILURES, most),
     ]
     attempts, completed = [], dict[str, datetime]()
     for row in sorted(rows, key=lambda row: (row.at, row.n), reverse=True):

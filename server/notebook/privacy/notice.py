@@ -18,13 +18,12 @@ def notice_points(rules: RuleSet, config: Config, *, guest: bool) -> list[Notice
         "players": [say("privacy.players"), say("privacy.operator")],
         "destroyed": list(_destruction(rules)),
         "log": list(_log(rules, guest)),
+        "sign_ins": list(_security_log(config)),
     }
     if transcribed:
         summarised = config.words.language_model is not None
         sentences["recorded"].append(say("privacy.summarised" if summarised else "privacy.typed"))
         sentences["players"].insert(1, say("privacy.replayed"))
-    if not guest:
-        sentences["sign_ins"] = [say("privacy.sign_ins")]
     return [
         NoticePoint(title=say(f"privacy.title.{key}"), text=" ".join(texts))
         for key, texts in sentences.items()
@@ -44,6 +43,13 @@ def _log(rules: RuleSet, guest: bool) -> Iterator[str]:
     if not guest:
         rule = rules.rule("archive.ballots_months")
         yield say("privacy.ballots", n=rule.value, basis=_basis(rule.to_be_confirmed))
+
+
+def _security_log(config: Config) -> Iterator[str]:
+    days = config.upkeep.security_log_days
+    yield say("privacy.sign_ins" if days else "privacy.sign_ins_unlimited", n=days)
+    if config.upkeep.security_log_output:
+        yield say("privacy.collected")
 
 
 def _basis(uncertain: bool) -> str:

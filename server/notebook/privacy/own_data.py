@@ -5,6 +5,7 @@ from datetime import date
 
 from starlette.responses import HTMLResponse, Response
 
+from server.accounts.identity.sign_in_history import attempts_of
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.http.call import Call
@@ -29,7 +30,7 @@ Sections = dict[str, list[Entry]]
 async def download_own_data(call: Call) -> Response:
     """Serves the caller's own data as one HTML page, with the same data as JSON inside it."""
     database = call.services.database
-    await database.write(call.actor.audit, "account.data_downloaded", "")
+    await database.write(call.actor.audit, "account.data_downloaded")
     page = await in_thread_pool(render_page, await database.read(_collect, call.actor))
     name = f"du-lieu-cua-toi-{call.actor.today}.html"
     headers = {"Content-Disposition": f'attachment; filename="{name}"', "Cache-Control": "no-store"}
@@ -43,6 +44,8 @@ def _collect(conn: Connection, actor: Actor) -> OwnData:
         for copied in COPIED
         if copied.scope == "account"
     }
+    attempts = attempts_of(conn, account_id, MAX_ROWS)
+    account["security_log"] = _pick(attempts, "at outcome address times")
     notices = received(conn, account_id, MAX_ROWS, unread=False)
     account["notices"] = _pick(notices, "sent_at title read_at")
     members = [require_member(conn, member_id) for member_id in memberships(conn, account_id)]

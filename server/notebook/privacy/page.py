@@ -26,6 +26,7 @@ _CODED = {
     **dict.fromkeys(("attendance.mark", "dues.mark", "decisions.kind"), "own_data.value"),
     **dict.fromkeys(("factor.kind", "tasks.outcome", "task_report.state"), "own_data.value"),
     **dict.fromkeys(("summons.reply", "summons.answer"), "own_data.answer"),
+    "security_log.outcome": "own_data.value",
     "role.role": "role",
     "self_assessment.level": "ballots.verdict",
 }
