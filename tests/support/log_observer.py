@@ -15,7 +15,8 @@ from server.routes import ROUTES
 # The actions by which somebody issues a code, link or card for a member.
 ISSUING = {"invite", "invite.list", "factor.card", "reset.approve"}
 ISSUING |= {"member.telephone_code", "enrolment.invite"}
-NOTICES = "SELECT id FROM notice WHERE code LIKE 'given%' UNION SELECT id FROM message WHERE kind = 'code'"
+NOTICES = """SELECT id FROM notice WHERE code LIKE 'given%'
+    UNION SELECT id FROM message WHERE kind = 'code'"""
 
 
 def name_of(route: Route) -> str:
@@ -27,7 +28,7 @@ def name_of(route: Route) -> str:
 def observing() -> Iterator[set[str]]:
     """Collects the handlers that, in one call, wrote exactly one entry of their route's actions.
 
-    It must have the caller's account and address. If it issues a code to another, they must be told.
+    It must have the caller's account and address. Whoever is issued a code must be told.
     """
     seen: set[str] = set()
     originals = [(route, route.handler) for route in ROUTES if route.logs]
@@ -49,7 +50,7 @@ def _observed(handler: Handler, seen: set[str]) -> Handler:
             return await handler(call, *socket)
         finally:
             patterns = call.route.logs.split()
-            rows = _query(call, f"SELECT * FROM audit WHERE n > {last}")
+            rows = _query(call, "SELECT * FROM audit WHERE n > :last", last=last)
             rows = {row for row in rows if any(fnmatch(row.action, one) for one in patterns)}
             if len(rows) == 1 and _is_right(call, *rows, bool(_query(call, NOTICES) - notices)):
                 seen.add(name_of(call.route))
@@ -66,6 +67,6 @@ def _is_right(call: Call, row: Any, told: bool) -> bool:
     )
 
 
-def _query(call: Call, sql: str) -> set[Any]:
+def _query(call: Call, sql: str, **values: int) -> set[Any]:
     with call.services.database.engine.connect() as conn:
-        return set(conn.execute(text(sql)))
+        return set(conn.execute(text(sql), values))
