@@ -200,6 +200,7 @@ export const admin = {
   'audit.do.failed.telephone': 'Sai mã dự họp qua điện thoại',
   'audit.do.failed.locked': 'Tạm chặn vì sai nhiều lần',
   'audit.do.failed.forbidden': 'Bị từ chối vì không có quyền',
+  'audit.do.account.data_downloaded': 'Tải dữ liệu của mình',
   'audit.do.guest.invite': 'Mời khách',
   'audit.do.guest.link': 'Cấp đường dẫn mới cho khách',
   'audit.do.guest.withdraw': 'Thôi mời khách',
