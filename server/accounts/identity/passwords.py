@@ -12,11 +12,17 @@ from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerificationError
 
 from server.base.errors import BadInput
-from server.base.names import normalized
+from server.base.names import fold_for_matching, normalized
 
 SHORTEST = 10  # characters; the second factor guards against guessing
 LONGEST = 200
 AT_ONCE = 2  # concurrent hashes, 64 MiB each (RFC 9106, second recommended option)
+# What a guesser would try first here, without diacritics and spaces.
+CONTEXT_WORDS = (
+    *("chibo", "matkhau", "dangvien", "danguy", "dangbo", "chiuy", "bithu", "phobithu"),
+    *("dongchi", "canbo", "quantri", "sinhhoat", "dangcongsan", "vietnam", "hochiminh"),
+)
+FEWEST_GUESSES = 10**6
 
 _hasher = PasswordHasher()
 _hashing_pool = ThreadPoolExecutor(AT_ONCE, "password")
@@ -86,6 +92,18 @@ def check_password_policy(password: str, phone: str) -> None:
         raise BadInput("password_long", most=LONGEST)
     if len(set(password)) < 4 or (phone and phone in password.replace(" ", "")):
         raise BadInput("password_plain")
+    if _is_common(password):
+        raise BadInput("password_plain").with_message("password_common")
+
+
+def _is_common(password: str) -> bool:
+    """Whether its letters and digits are little more than a leaked password, word or sequence."""
+    from zxcvbn import zxcvbn  # its word lists take 17 MB, and passwords are rarely set
+
+    # Symbols or a long text could cost zxcvbn seconds. A short rest means that there were many
+    # symbols, which the estimate would miss.
+    bare = fold_for_matching(password).replace(" ", "")
+    return 8 <= len(bare) <= 32 and zxcvbn(bare, CONTEXT_WORDS)["guesses"] < FEWEST_GUESSES
 
 
 async def hash_password(password: str) -> str:
