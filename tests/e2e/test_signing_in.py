@@ -178,6 +178,7 @@ async def test_unsent_text_survives_a_reload_until_sending_or_sign_out(tmp_path:
         await field.fill(words)
         await page.goto("/tai-khoan", wait_until="networkidle")
         assert words in await page.evaluate("JSON.stringify(localStorage)")
+        await page.evaluate("words => sessionStorage.setItem('roll', words)", words)
         await page.get_by_role("button", name="Đăng xuất", exact=True).click()
         await page.get_by_label("Số điện thoại").wait_for()
-        assert words not in await page.evaluate("JSON.stringify(localStorage)")
+        assert words not in await page.evaluate("JSON.stringify([localStorage, sessionStorage])")

@@ -54,6 +54,7 @@
   addEventListener('signed-out', () => void device.forget());
   addEventListener('signed-out', eraseAtSignOut);
   addEventListener('signed-out', eraseOwnUnsent);
+  addEventListener('signed-out', () => sessionStorage.clear()); // unsent hands, roll and counts
   addEventListener('signed-out', () => void speechSessions.eraseAll());
   document.addEventListener('visibilitychange', refresh);
   addEventListener('offline', () => (cutOff = device.offline && !openSessions.size));
