@@ -7,21 +7,23 @@ import time
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack
 from datetime import datetime, timedelta
-from itertools import islice
 from pathlib import Path
 from typing import Any
 
 from sqlalchemy import insert
 
+from server.accounts.access.audit_log import FIRST_PREV
+from server.base.keys import Keyring
+from server.base.times import to_text
+from server.ops.security_log import chain
 from server.ops.security_log.jobs import chain_entries, check_and_expire
-from server.store.accounts.security_log import write_entries
 from server.store.database import Connection
-from server.store.tables.accounts import account
+from server.store.tables.accounts import AuditRow, account
 from tests.support.postgres import Cluster
 from tests.support.site import Site
 
 NAME = "security_log"
-ROWS, ACCOUNTS, RUNS = 1_000_000, 20_000, 3
+ROWS, UNCHAINED, ACCOUNTS, RUNS = 1_000_000, 10_000, 20_000, 3
 SEARCH = "/api/admin/security-log/search"
 ADMINISTRATOR, PROXY, STRANGER = "0900000001", "192.0.2.1", "203.0.113.9"
 OWNER = "Lò Thị Mai"
@@ -42,7 +44,7 @@ def measure(rows: int = ROWS) -> dict[str, Any]:
     return {"rows": rows, "seconds": seconds}
 
 
-def _entries(rows: int, administrator: str, now: datetime) -> Iterator[dict[str, Any]]:
+def _entries(rows: int, administrator: str, now: datetime) -> Iterator[AuditRow]:
     """A fifth are the administrator's changes. Half of the others come from one address."""
     draw = random.Random(1)
     story = {
@@ -55,22 +57,43 @@ def _entries(rows: int, administrator: str, now: datetime) -> Iterator[dict[str,
         change = administrator, person, f"member.change{draw.randrange(60)}", "192.0.2.2"
         failure = None, person, "failed.password", address
         sign_in = person, None, "sign_in.complete", address
-        values = story.get(n) or (change, failure, sign_in, sign_in, sign_in)[n % 5]
-        entry = dict(zip(("account_id", "about_id", "action", "address"), values, strict=True))
-        yield {**entry, "at": now - timedelta(days=700) * (1 - n / rows)}
+        usual = (change, failure, sign_in, sign_in, sign_in)[n % 5]
+        actor, about, action, source = story.get(n) or usual
+        at = now - timedelta(days=700) * (1 - n / rows)
+        yield AuditRow(n + 1, at, actor, action, "", about, source, "server", 1, None, None, None)
 
 
-def _fill(conn: Connection, rows: int, administrator: str, now: datetime) -> None:
+def _fill(conn: Connection, keys: Keyring, rows: int, administrator: str, now: datetime) -> None:
+    """Loads the entries through the driver, for speed. All but the newest are already chained."""
     people = [
         {"id": f"a{n}", "phone": f"091{n:07}", "name": f"Hà Văn {n}" if n else OWNER}
         for n in range(ACCOUNTS)
     ]
     conn.execute(insert(account).values(created_at=now), people)
-    entries = _entries(rows, administrator, now)
-    while batch := list(islice(entries, 10_000)):
-        write_entries(conn, batch)
-    if conn.dialect.name == "postgresql":
-        conn.exec_driver_sql("ANALYZE audit")  # as autovacuum would have over the years
+    head, chained = FIRST_PREV, rows - UNCHAINED
+
+    def values() -> Iterator[tuple[object, ...]]:
+        nonlocal head
+        for row in _entries(rows, administrator, now):
+            seq = row.n if row.n <= chained else None
+            head = chain.row_hash(keys, row, seq, head) if seq else head
+            at = row.at.isoformat(" ", "microseconds").removesuffix("+00:00")
+            who = row.account_id, row.about_id, row.address, row.origin
+            yield at, row.action, *who, seq, seq and head
+
+    table = "audit (at, action, account_id, about_id, address, origin, seq, hash)"
+    cursor: Any = conn.connection.cursor()
+    if conn.dialect.name == "sqlite":
+        cursor.execute("PRAGMA cache_size = -600000")
+        cursor.executemany(f"INSERT INTO {table} VALUES (?,?,?,?,?,?,?,?)", values())  # noqa: S608
+        cursor.execute("PRAGMA cache_size = -2000")  # the default
+    else:
+        cursor.execute("SET LOCAL TIME ZONE 'UTC'")
+        with cursor.copy(f"COPY {table} FROM STDIN") as copy:
+            for line in values():
+                copy.write_row(line)
+        cursor.execute("ANALYZE audit")  # as autovacuum would have over the years
+    chain.save(conn, keys, chain.Chain(to_text(now), chained, head), now)
 
 
 def _filters(now: datetime, rows: int) -> dict[str, dict[str, Any]]:
@@ -100,11 +123,13 @@ async def _measure(site: Site, rows: int) -> dict[str, float]:
     seconds = dict[str, float]()
     async with site.running():
         administrator = await site.person(ADMINISTRATOR, "Đinh Thị Vân", "administrator")
-        await site.services.database.write(_fill, rows, administrator, site.clock())
-        for name, job in (("chain", chain_entries), ("check", check_and_expire)):
+        await site.services.database.write(
+            _fill, site.services.keys, rows, administrator, site.clock()
+        )
+        for name, job in ((f"chain {UNCHAINED:,}", chain_entries), ("check all", check_and_expire)):
             began = time.monotonic()
             await job(site.services)
-            seconds[f"background: {name} all entries"] = time.monotonic() - began
+            seconds[f"background: {name} entries"] = time.monotonic() - began
             print(seconds, flush=True)
         browser = await site.signed_in(ADMINISTRATOR)
         for name, body in _filters(site.clock(), rows).items():
