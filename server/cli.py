@@ -13,6 +13,7 @@ import select
 import signal
 import sys
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from pathlib import Path
 
 from server.base.release import VERSION
@@ -82,6 +83,8 @@ def _run(argv: Sequence[str] | None) -> int:
             named = getattr(options, "settings", None)
             by_default = options.run not in (demo, verify, recount, export_election, openapi)
             options.settings_read = apply(os.environ, named, by_default=by_default)
+            if options.settings_read:  # so that children also hide it from confined processes
+                os.environ["CHIBO_SETTINGS_READ"] = str(options.settings_read)
         return _run_and_log(options)
     except ConfigError as error:
         for problem in error.problems:
@@ -301,15 +304,16 @@ def app(_options: argparse.Namespace) -> int:
 
 def media(_options: argparse.Namespace) -> int:
     """Runs the media engine."""
-    from server.base.logs import configure
     from server.base.priority import raise_priority
+    from server.ops.media_engine import run_engine
     from signaling.config import MediaConfig
-    from signaling.endpoint import run
 
     config = MediaConfig.from_env(with_key_folder(os.environ))
-    configure("media")
+    if platform.system() == "Linux":
+        with suppress(ConfigError):  # the engine needs none of the others' settings
+            settings(at_work=False)  # marks their files as private
     raise_priority()
-    run(config)
+    run_engine(config)
     return 0
 
 

@@ -36,6 +36,10 @@ SESSIONS_PER_CORE, ON_TWO_CORES = 8, 25
 _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X25519 keys
 # Matches an unescaped @ in a database password: the text after it would be read as the host.
 _AT_IN_PASSWORD = re.compile(r"postgresql[^:]*://[^:/]*:[^@]*@[^/?]*@")
+# The variables that name a file with a secret.
+_SECRET_FILE = re.compile(
+    r"(CHIBO|LIVEKIT|AWS)_\w+((?<!_CA)_FILE|_TLS_KEY)|CHIBO_SETTINGS_READ|PG(\w+FILE|SSLKEY)"
+)
 NOT_A_PORT = partial(say, "config.port")
 NOT_A_NUMBER = partial(say, "config.number")
 TRANSFER_KBPS = 2000
@@ -213,9 +217,9 @@ class Config:
             helper_name=read.text("CHIBO_HELPER_NAME"),
             helper_phone=read.text("CHIBO_HELPER_PHONE"),
         )
+        keep_private(*config._private_paths(), *map(env.get, filter(_SECRET_FILE.fullmatch, env)))
         if problems := read.problems + config.problems(at_work):
             raise ConfigError(problems)
-        keep_private(*config._private_paths())
         return config
 
     def _private_paths(self) -> list[Path | str | None]:
@@ -226,7 +230,7 @@ class Config:
             *(self.tls_key, self.upkeep.backup_dir, self.upkeep.backup_passphrase_file),
             self.gateway.tls_key,
             *(unquote(urlsplit(url).path) for url in stores),
-            *(database + suffix for suffix in ("", "-wal") if database),
+            *(database + suffix for suffix in ("", "-wal", "-shm", "-journal") if database),
         ]
 
     def problems(self, at_work: bool) -> list[str]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import gc
 import socket
+from collections.abc import Callable
 from functools import partial
 
 from signaling.config import MediaConfig
@@ -16,13 +17,18 @@ from signaling.errors import LocalError
 BACKLOG = 2048  # connections that may wait while the engine starts or is started again
 
 
-def run(config: MediaConfig) -> None:
-    """Serves until SIGTERM or SIGINT, then stops within three seconds. Raises LocalError early."""
+def run(config: MediaConfig, confine: Callable[[], None] = lambda: None) -> None:
+    """Serves until SIGTERM or SIGINT, then stops within three seconds. Raises LocalError early.
+
+    Each process calls `confine`, or inherits its effect, before it reads from the network. That is
+    after the imports, which write the bytecode cache that makes a restart fast.
+    """
     sockets = listen(config)
     gc.disable()  # nothing is garbage yet, and looking for it takes a fifth of the start
     if config.workers == 1:
         from signaling.single_process import serve
 
+        confine()
         serve(config, sockets)
         return
     from signaling.workers.fork_server import ForkServer, Work
@@ -30,11 +36,13 @@ def run(config: MediaConfig) -> None:
     def load() -> Work:
         from signaling.workers.worker import work
 
+        confine()
         return partial(work, config)
 
     fork_server = ForkServer(load, sockets)  # loads the engine while we load the control process
     from signaling.workers.control import serve as control
 
+    confine()
     control(config, sockets, fork_server)
 
 

@@ -14,7 +14,7 @@ _SETTINGS = {
 NAMES: frozenset[str] = frozenset(_SETTINGS)
 SECRETS = frozenset(name for name in NAMES if _SETTINGS[name].get("secret"))
 # Set by a supervisor for its children only.
-INTERNAL = frozenset(("CHIBO_MEDIA_FDS", "CHIBO_PROCESS", "CHIBO_SEAT"))
+INTERNAL = frozenset(("CHIBO_MEDIA_FDS", "CHIBO_PROCESS", "CHIBO_SEAT", "CHIBO_SETTINGS_READ"))
 
 
 def is_known_setting(name: str) -> bool:

@@ -46,7 +46,7 @@ OUTSIDE = {
     *names("server.documents.signatures", "isolation keys timestamps token_subprocess"),
 }
 START_PROCESSES = {
-    *names("server.base.confined", "confinement runner"),
+    *names("server.base.confined", "confinement runner servers"),
     # chibo's own commands, and tools that get no outside bytes
     *names("server.ops", "backup.dumps backup.schedule launch onboarding.jobs setup.command"),
     *names("server", "base.child_processes ops.forking ops.gateway ops.supervisor"),
@@ -54,7 +54,7 @@ START_PROCESSES = {
     *names("server.packaging", "audit install_libraries wheel"),
     *names("signaling", "native.build workers.fork_server"),
     *("recording.synthetic", "server.recordings.recogniser.transducer"),
-    "server.gateway.sip.proxy",  # Kamailio, a network server, which is not confined
+    *names("server", "gateway.sip.proxy ops.media_engine"),  # confined servers
 }
 
 

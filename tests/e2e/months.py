@@ -114,9 +114,7 @@ def draw_figure(file: Path) -> Path:
 @asynccontextmanager
 async def months_from(data: Path, moment: str) -> AsyncIterator[Months]:
     await asyncio.to_thread(GUIDE_PICTURES.mkdir, parents=True, exist_ok=True)
-    stack = Stack(
-        data, PYTHONPATH=str(Path(__file__).parent / "faketime"), **faked_clock(data / "clock")
-    )
+    stack = Stack(data, **faked_clock(data / "clock"))
     offset = set_clock(stack, moment)
     camera = draw_figure(data / "camera.y4m")
     try:

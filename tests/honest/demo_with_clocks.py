@@ -20,6 +20,7 @@ def faked_clock(file: Path) -> dict[str, str]:
         raise SystemExit("libfaketime is missing: apt install faketime")
     return {
         "LD_PRELOAD": str(library),
+        "PYTHONPATH": str(Path(__file__).parents[1] / "e2e/faketime"),
         "FAKETIME_TIMESTAMP_FILE": str(file),
         "FAKETIME_CACHE_DURATION": "1",
         "FAKETIME_DONT_FAKE_MONOTONIC": "1",

@@ -1,4 +1,4 @@
-"""Confines this process, then runs a decoder in it. Started by `runner`.
+"""Confines this process, then runs a decoder in it. Started by `runner`; `servers` uses it too.
 
 Landlock limits the files that the program can open, and a seccomp filter its system calls.
 Neither needs a namespace or a privilege, and neither can be lifted. The filter does not rely on
@@ -39,7 +39,13 @@ _NETWORK = """
     bind connect shutdown sendto sendmsg sendmmsg recvmsg getsockname getpeername getsockopt
     setsockopt
 """
-_CLONE_THREAD = 0x10000
+# A server also accepts connections and has workers.
+_SERVER = """
+    listen accept accept4 recvmmsg epoll_create epoll_pwait2 fork wait4 waitid kill tgkill setsid
+    setpgid getsid getpgid getpgrp getpriority setrlimit pause alarm rt_sigsuspend rt_sigtimedwait
+    setitimer
+"""
+_CLONE_THREAD, _CLONE_NAMESPACES = 0x10000, 0x7E020000
 _FIOCLEX, _FIONCLEX, _FIONBIO, _FIONREAD = 0x5451, 0x5450, 0x5421, 0x541B
 _SOCKET_TYPE = 0xF  # without its flags
 _F_SETLKW = 7  # later commands of fcntl can direct signals to other processes
@@ -48,13 +54,17 @@ _PR_SET_PDEATHSIG, _PR_SET_NAME = 1, 15
 _STACK = 8 * 1024 * 1024  # bytes of address space that each thread reserves
 
 
-class Request(TypedDict):
-    command: list[str]
-    packages: dict[str, str]
-    libraries: list[str]
+class Rights(TypedDict):
     readable: dict[str, bool]  # by path; False: may only be listed
     writes: bool  # whether the working directory is writable
     network: bool
+    server: bool
+
+
+class Request(Rights):
+    command: list[str]
+    packages: dict[str, str]
+    libraries: list[str]
     isolation: str
     background: bool
     memory: int
@@ -74,7 +84,7 @@ def main(parent: int) -> None:
 
         lower_priority()
     _set_limits(request)
-    fault = "" if request["isolation"] == "none" else _confine(request)
+    fault = "" if request["isolation"] == "none" else confine(request)
     os.write(2, f"{REPORT}{' '.join(fault.split())}\n".encode(errors="replace"))
     if fault and request["isolation"] == "required":
         sys.exit(1)
@@ -118,7 +128,7 @@ def _follow_parent(parent: int) -> None:
         Path("/proc/self/oom_score_adj").write_text("1000")  # ended first when memory runs out
 
 
-def _confine(request: Request) -> str:
+def confine(request: Rights) -> str:
     """Applies Landlock and seccomp where possible; returns the first failure, or ""."""
     fault = ""
     for library in ("pyseccomp", "ifaddr") if request["network"] else ("pyseccomp",):
@@ -129,12 +139,15 @@ def _confine(request: Request) -> str:
             restrict(request)
         except Exception as error:
             fault = fault or f"{type(error).__name__}: {error}"
+            if request["server"]:
+                break  # the filter alone would protect no secret
     return fault
 
 
-def _restrict_files(request: Request) -> None:
+def _restrict_files(request: Rights) -> None:
     from landlock import FSAccess, Ruleset
 
+    ctypes.set_errno(0)  # the library takes any earlier error for its own
     files = Ruleset()
     for path, whole in request["readable"].items():
         rules = FSAccess.READ_DIR if os.path.isdir(path) else FSAccess(0)
@@ -143,6 +156,8 @@ def _restrict_files(request: Request) -> None:
             with suppress(FileNotFoundError):  # removed meanwhile
                 files.allow(path, rules=rules)
     files.allow("/dev/null", rules=FSAccess.READ_FILE | FSAccess.WRITE_FILE)
+    if request["server"]:  # Kamailio maps its shared memory from it
+        files.allow("/dev/zero", rules=FSAccess.READ_FILE | FSAccess.WRITE_FILE)
     if request["writes"]:
         special = FSAccess.MAKE_SYM | FSAccess.MAKE_FIFO | FSAccess.MAKE_SOCK
         devices = FSAccess.MAKE_CHAR | FSAccess.MAKE_BLOCK
@@ -150,7 +165,7 @@ def _restrict_files(request: Request) -> None:
     files.apply()
 
 
-def _restrict_calls(request: Request) -> None:
+def _restrict_calls(request: Rights) -> None:
     import pyseccomp  # here, because it fails on a system without libseccomp
 
     calls = pyseccomp.SyscallFilter(pyseccomp.ERRNO(errno.EPERM))
@@ -160,8 +175,19 @@ def _restrict_calls(request: Request) -> None:
 
     equal, masked = pyseccomp.EQ, pyseccomp.MASKED_EQ
     allowed = (_ALLOWED + _NETWORK if request["network"] else _ALLOWED).split()
+    if request["server"]:
+        allowed += _SERVER.split()
+        allow("clone", (0, masked, _CLONE_NAMESPACES | _CLONE_THREAD, 0))
+        allow("prctl", (0, equal, _PR_SET_PDEATHSIG))
+        allow("prlimit64", (0, equal, 0))
+        allow("socket", (0, equal, socket.AF_NETLINK), (2, equal, socket.NETLINK_ROUTE))
+        packets = (1, masked, _SOCKET_TYPE, socket.SOCK_SEQPACKET)
+        allow("socketpair", (0, equal, socket.AF_UNIX), packets)
+        # Kamailio does not start without a local socket that it never uses. It gets descriptor 0.
+        local = pyseccomp.Arg(0, equal, socket.AF_UNIX), pyseccomp.Arg(1, equal, socket.SOCK_DGRAM)
+        calls.add_rule(pyseccomp.ERRNO(0), "socket", *local)
     for name in allowed:
-        allow(name)
+        allow(name)  # without a condition, the kernel does not run the filter for it
     for name in set(_IGNORED.split()).difference(allowed):
         calls.add_rule(pyseccomp.ERRNO(0), name)
     # Before Linux 6.2, Landlock lets a file that is opened for reading be truncated.
@@ -169,12 +195,13 @@ def _restrict_calls(request: Request) -> None:
         allow(name, (flags, masked, os.O_TRUNC, 0))
         allow(name, (flags, masked, os.O_ACCMODE, os.O_WRONLY))
         allow(name, (flags, masked, os.O_ACCMODE, os.O_RDWR))
-    # Threads, but no further process: nothing can outlive this one or escape its limits.
+    # A decoder has threads, but no further process that could outlive it or escape its limits.
     allow("clone", (0, masked, _CLONE_THREAD, _CLONE_THREAD))
     calls.add_rule(pyseccomp.ERRNO(errno.ENOSYS), "clone3")  # the C library then uses clone
     # No process may both open a Unix socket and connect: local services trust their peer's user.
     for family in (socket.AF_INET, socket.AF_INET6) if request["network"] else (socket.AF_UNIX,):
-        allow("socket", (0, equal, family))
+        for kind in (socket.SOCK_STREAM, socket.SOCK_DGRAM):  # a raw one reads others' traffic
+            allow("socket", (0, equal, family), (1, masked, _SOCKET_TYPE, kind))
     # asyncio wakes itself through a pair of sockets. Nothing can be sent to an address.
     allow("socketpair", (0, equal, socket.AF_UNIX), (1, masked, _SOCKET_TYPE, socket.SOCK_STREAM))
     allow("sendto", (4, equal, 0))

@@ -20,6 +20,10 @@ NETWORK = (  # for resolving names and checking certificates
     ssl.get_default_verify_paths().openssl_cafile,
     ssl.get_default_verify_paths().openssl_capath,
 )
+SERVER = (  # the names of protocols, and the system's policy for TLS
+    *("/etc/protocols", "/etc/services", "/etc/host.conf", "/etc/ssl/openssl.cnf"),
+    *("/etc/pki/tls/openssl.cnf", "/etc/crypto-policies"),
+)
 # Only the code: `make run` keeps its data beside it.
 PACKAGES = {
     name: str(Path(__file__).parents[3] / name)

@@ -276,6 +276,7 @@ def _request(job: Job) -> confinement.Request:
         "readable": listable | readable,
         "writes": job.folder is not None,
         "network": bool(job.sockets),
+        "server": False,
         "isolation": job.isolation,
         "background": job.background,
         "memory": job.limits.memory,

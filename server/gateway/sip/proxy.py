@@ -1,4 +1,4 @@
-"""Keeps Kamailio running, with the current certificate, and counts what it refuses."""
+"""Keeps Kamailio running, confined and with the current certificate, and counts what it refuses."""
 
 import asyncio
 import os
@@ -7,11 +7,13 @@ import signal
 import socket
 from asyncio.subprocess import DEVNULL
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 
 import structlog
 
-from server.base.child_processes import child_command
+from server.base.confined.confinement import REPORT
+from server.base.confined.memory_files import Copies
+from server.base.confined.servers import confined_program
 from server.base.gateway_protocol import RefusalCause
 from server.config import Config
 from server.gateway.sip.proxy_config import PROXY_FOLDER, proxy_command, write_proxy_config
@@ -51,51 +53,59 @@ class Proxy:
             await asyncio.sleep(pause)
 
     async def _run_once(self, output: socket.socket, stderr: socket.socket) -> int | None:
-        folder = self._config.data_dir / PROXY_FOLDER
-        write_proxy_config(self._config.gateway, folder)
-        certificate = self._certificate()
-        process = await asyncio.create_subprocess_exec(
-            *child_command(*proxy_command(folder)),
-            env={name: value for name, value in os.environ.items() if name.startswith("PYTHON")},
-            stdin=DEVNULL,
-            stdout=DEVNULL,
-            stderr=stderr.fileno(),
-            start_new_session=True,
-        )
-        try:
-            await first_result(process.wait(), self._watch(certificate), self._count(output))
-        finally:
-            with suppress(ProcessLookupError):  # its workers would keep the ports
-                os.killpg(process.pid, signal.SIGKILL)
-            await process.wait()
+        settings, folder = self._config.gateway, self._config.data_dir / PROXY_FOLDER
+        folder.mkdir(parents=True, exist_ok=True)
+        with (
+            closing(Copies([f for f in (settings.tls_cert, settings.tls_key) if f])) as copies,
+            confined_program(proxy_command(folder), folder) as (arguments, options),
+        ):
+            write_proxy_config(settings, folder, copies.paths)
+            _refresh(copies)
+            process = await asyncio.create_subprocess_exec(
+                *arguments,
+                **options,
+                pass_fds=copies.descriptors,
+                stdout=DEVNULL,
+                stderr=stderr.fileno(),
+                start_new_session=True,
+            )
+            try:
+                await first_result(process.wait(), self._watch(copies), self._count(output))
+            finally:
+                with suppress(ProcessLookupError):  # its workers would keep the ports
+                    os.killpg(process.pid, signal.SIGKILL)
+                await process.wait()
         return process.returncode
 
     async def _count(self, output: socket.socket) -> None:
         """Counts refusals and discards the output, which quotes messages with numbers and keys."""
         output.setblocking(False)
-        rest = b""
+        rest, first = b"", True
         while data := await asyncio.get_running_loop().sock_recv(output, 65536):
+            if first and data.startswith(REPORT.encode()):
+                log.warning("kamailio_unconfined")
+            first = False
             *lines, rest = (line[:MAX_LINE] for line in (rest + data).split(b"\n"))
             for line in lines:
                 causes = [cause for cause, sign in _REFUSAL_LINES.items() if sign.search(line)]
                 self._stack.refused.update(causes[:1])
             await asyncio.sleep(0)  # `sock_recv` does not yield while there is more
 
-    async def _watch(self, loaded: bytes) -> None:
+    async def _watch(self, copies: Copies) -> None:
         """Returns when Kamailio no longer answers."""
         while await self._stack.ask_proxy("ping"):
             self.ready.set()
             await asyncio.sleep(PROBE_EVERY)
-            if (current := self._certificate()) != loaded:
-                loaded = current
+            if _refresh(copies):
                 if await self._stack.ask_proxy("reload"):
                     log.info("certificate_reloaded")
                 else:
                     log.warning("certificate_not_reloaded")
 
-    def _certificate(self) -> bytes:
-        files = (self._config.gateway.tls_cert, self._config.gateway.tls_key)
-        try:
-            return b"".join(file.read_bytes() for file in files if file)
-        except OSError:
-            return b""
+
+def _refresh(copies: Copies) -> bool:
+    try:
+        return copies.refresh()
+    except OSError as error:
+        log.warning("certificate_not_reloaded", reason=error.strerror)
+        return False

@@ -3,6 +3,7 @@
 import json
 import os
 import shutil
+from collections.abc import Sequence
 from pathlib import Path
 from string import Template
 
@@ -23,11 +24,15 @@ def find_kamailio() -> str | None:
 def proxy_command(folder: Path) -> tuple[str, ...]:
     """Returns the command that runs Kamailio in the foreground."""
     program = find_kamailio() or "kamailio"
-    return (program, "-DD", "-E", "--atexit=no", "-f", str(folder / FILE), "-Y", str(folder))
+    options = ("-DD", "-E", "--atexit=no", "-A", "CONFINED")
+    return (program, *options, "-f", str(folder / FILE), "-Y", str(folder))
 
 
-def write_proxy_config(settings: GatewaySettings, folder: Path) -> Path:
-    """Writes Kamailio's files, which hold no secret, and returns the main one."""
+def write_proxy_config(settings: GatewaySettings, folder: Path, copies: Sequence[str] = ()) -> Path:
+    """Writes Kamailio's files, which hold no secret, and returns the main one.
+
+    Confined, it reads certificate and key from `copies`; started by hand, from their own files.
+    """
     folder.mkdir(parents=True, exist_ok=True)
     lines = [
         f"listen={transport}:{settings.host}:{port} advertise {settings.public_ip}:{port}"
@@ -35,12 +40,9 @@ def write_proxy_config(settings: GatewaySettings, folder: Path) -> Path:
     ]
     if settings.tls_cert:
         lines.append("#!define WITH_TLS")
-        _replace(
-            folder / "kamailio-tls.cfg",
-            "[server:default]\nmethod = TLSv1.2+\n"
-            f"certificate = {_quoted(settings.tls_cert)}\n"
-            f"private_key = {_quoted(settings.tls_key)}\n",
-        )
+        _replace(folder / "kamailio-tls.cfg", _tls_config(settings.tls_cert, settings.tls_key))
+    if copies:
+        _replace(folder / "kamailio-tls-confined.cfg", _tls_config(*copies))
     text = _Template(Path(__file__).with_name(FILE).read_text("utf-8")).substitute(
         listen="\n".join(lines),
         host=settings.host,
@@ -53,8 +55,9 @@ def write_proxy_config(settings: GatewaySettings, folder: Path) -> Path:
     return folder / FILE
 
 
-def _quoted(path: Path | None) -> str:
-    return json.dumps(str(path), ensure_ascii=False)
+def _tls_config(*files: Path | str | None) -> str:
+    cert, key = (json.dumps(str(file), ensure_ascii=False) for file in files)
+    return f"[server:default]\nmethod = TLSv1.2+\ncertificate = {cert}\nprivate_key = {key}\n"
 
 
 def _replace(path: Path, text: str) -> None:

@@ -11,6 +11,7 @@ from server.base.times import vietnam_day
 from server.config import ConfigError
 from server.ops.assessment import network, retention
 from server.ops.launch import media_config, plan_from_environment
+from server.ops.setup.confinement import describe_confinement
 from server.ops.setup.stored_state import is_missing_file
 from server.ops.setup.timeouts import run_with_timeout
 from server.store.accounts.rulings import RuleBook
@@ -40,6 +41,7 @@ def describe_installation(environ: Mapping[str, str], now: datetime) -> str:
         "stores": network.stores(config, environ),
         "ruled": retention.by_rules(rules),
         "other": retention.by_program(config),
+        "processes": describe_confinement(config),
     }
     lines = [say("description.head", name=config.name, version=VERSION, day=f"{day:%d/%m/%Y}")]
     if config.demo:

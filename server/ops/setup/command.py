@@ -29,6 +29,7 @@ from server.ops.settings_file import (
     parse_entries,
 )
 from server.ops.setup import checks, peers, send_check
+from server.ops.setup.confinement import check_confinement
 from server.ops.setup.finding import FAULT, NOTE, CheckResult, fault, good, note
 from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_only
 from server.ops.setup.single_sign_on import check_single_sign_on
@@ -102,6 +103,7 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     yield from check_database(config)
     yield from check_speech_model(config)
     yield from checks.check_papers()
+    yield from check_confinement(config)
     yield from checks.check_gateway(config)
     yield from checks.check_backups(config)
     yield from send_check.check_mail_server(config)
