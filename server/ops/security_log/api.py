@@ -38,7 +38,7 @@ KINDS: dict[Kind, str] = {
     "sign_in": "sign_in",
     "failed": "failed",
     "access": "account approval enrolment factor followers grant invite link password reset role"
-    " room_system sso staff",
+    " guest room room_system sso staff",
     "server": "command copy keys log peer",
 }
 COLUMNS = "seq at action actor actor_id about about_id subject address times"
