@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import hashlib
 import sqlite3
 from collections.abc import AsyncIterator
 from contextlib import closing
@@ -250,9 +251,14 @@ async def test_media_token_lasts_one_minute_and_grants_no_data_or_admin_rights(t
     assert not video.get("roomAdmin")
 
 
-async def test_hall_device_pairing_code_is_single_use(town: Town):
+async def test_hall_device_pairing_code_is_single_use_and_its_hash_keyed(
+    town: Town, tmp_path: Path
+):
     assert (await town["p02"].post("room-pairing", {})).status_code == 403
     code = (await town["p01"].post("room-pairing", {})).json()["code"]
+    with closing(sqlite3.connect(tmp_path / "chibo.db")) as database:
+        [(stored,)] = database.execute("SELECT code_hash FROM room_device")
+    assert stored != hashlib.sha256(code.replace(" ", "").encode()).hexdigest()
     address, http = town["p01"].address, town["p01"].http
     url, origin = f"http://{address}/api/room-device", {"Origin": f"http://{address}"}
     first = await http.post(url, json={"code": code}, headers=origin)
