@@ -69,7 +69,7 @@ class IceLite:
         self._catch_up()
         while len(self.credentials) > 1:
             del self.credentials[next(iter(self.credentials))]
-        self.ufrag, self.password = secrets.token_hex(6), secrets.token_hex(12)
+        self.ufrag, self.password = secrets.token_hex(6), secrets.token_hex(16)
         self.credentials[self.ufrag] = self.password
         self._grace = 0.0 if self.last_check is None else RESTART_GRACE
 
