@@ -95,7 +95,10 @@
     <Lazy of={() => import('$features/notebook/review/Due.svelte')} given={{}} />
     <Lazy of={() => import('$features/notebook/notices/Unread.svelte')} given={{}} />
     {#if tasks.length}<TaskRows {tasks} onchange={loaded.reload} />{/if}
-    {#if session}<Lazy of={() => import('$features/notebook/privacy/NewNotice.svelte')} given={{}} />{/if}
+    {#if session}<Lazy
+        of={() => import('$features/notebook/privacy/NewNotice.svelte')}
+        given={{}}
+      />{/if}
     {#if resolutions.length}
       <Card rows>
         {#each resolutions as one (one.id)}

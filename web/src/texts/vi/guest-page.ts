@@ -17,8 +17,7 @@ export const guestPage = {
   askedEarly: 'Đồng chí đã sẵn sàng. Xin để trang này mở: khi khai mạc, máy tự xin vào họp.',
   disconnected: 'Máy này đã ngắt kết nối. Mời đồng chí bấm “Xin vào họp” để vào lại.',
   ownSilenceWhy: 'Mời bật tiếng, nói gần máy hơn, hoặc tải lại trang rồi vào lại.',
-  recorded:
-    'Tên, tiếng và hình của đồng chí được lưu vào hồ sơ gửi cấp ủy cấp trên.',
+  recorded: 'Tên, tiếng và hình của đồng chí được lưu vào hồ sơ gửi cấp ủy cấp trên.',
   listens: 'Cả chi bộ thấy tên đồng chí. Đồng chí nghe và xem; máy này không gửi tiếng, hình.',
   enter: 'Xin vào họp',
   enterUnseen: 'Xin vào, tắt hình',

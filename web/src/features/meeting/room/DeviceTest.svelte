@@ -168,8 +168,11 @@
     </div>
     <BlurFailure />
     {#if view && view.kind !== 'rehearsal' && !live.me?.checked_in}
-<Lazy of={() => import('$features/notebook/privacy/NewNotice.svelte')} given={{joining: true}} />
-{/if}
+      <Lazy
+        of={() => import('$features/notebook/privacy/NewNotice.svelte')}
+        given={{ joining: true }}
+      />
+    {/if}
     <SoundCheck track={check.microphone}>
       <li>
         {#if outcome.startsWith('no_')}<TriangleAlert size={24} />{:else}<ConnectionBars

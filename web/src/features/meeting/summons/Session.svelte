@@ -151,8 +151,11 @@
 
     {#if joining}{@render summons()}{/if}
     {#if !isOver(session) && session.stage !== 'draft'}
-<Lazy of={() => import('$features/notebook/privacy/NewNotice.svelte')} given={{summonedBy: session.mode === 'in_room' ? '' : session.cell_id}} />
-{/if}
+      <Lazy
+        of={() => import('$features/notebook/privacy/NewNotice.svelte')}
+        given={{ summonedBy: session.mode === 'in_room' ? '' : session.cell_id }}
+      />
+    {/if}
 
     <section>
       <h2>{t('documents')}</h2>
