@@ -125,6 +125,7 @@ async def test_removed_participant_is_disconnected_and_token_is_revoked(
     async with aiohttp.ClientSession() as session:
         answer = await session.get(engine.http + "/rtc/v1/validate", params={"access_token": old})
         assert answer.status == 401
+        assert answer.headers["x-content-type-options"] == "nosniff"
     await minh.disconnect()
     await lan.disconnect()
 

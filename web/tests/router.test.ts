@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 
 vi.stubGlobal('location', { pathname: '/', search: '' });
 vi.stubGlobal('addEventListener', () => {});
-const { match } = await import('./router.svelte');
+const { match } = await import('$lib/browser/router.svelte');
 const pages = [{ path: '/phien/:id', load: vi.fn() }];
 
 test('a parameter is decoded', () => {
