@@ -13,6 +13,7 @@ from server.config import Config
 from tests.support import forked_decoders
 from tests.support.databases import with_schema
 from tests.support.desk import NOW, Desk
+from tests.support.log_observer import observing
 from tests.support.settings import SECRETS
 
 
@@ -25,6 +26,17 @@ def fast_children(request: pytest.FixtureRequest) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         if not request.node.get_closest_marker("needs"):
             patch.setattr(runner, "_start", forked_decoders.start)
+        yield
+
+
+@pytest.fixture(autouse=True)
+def logged_handlers(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Checks the marker `logs`."""
+    if marker := request.node.get_closest_marker("logs"):
+        with observing() as seen:
+            yield
+        assert set(marker.args) <= seen, "these handlers must each write exactly one entry"
+    else:
         yield
 
 

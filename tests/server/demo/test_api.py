@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+import pytest
+
 from server.demo import tours
 from server.demo.people import CHAIR
 from server.routes import ROUTES
@@ -26,6 +28,7 @@ async def test_demo_routes_return_404_outside_demo_mode(tmp_path: Path) -> None:
         assert (await browser("GET", "/api/me")).status_code == 401
 
 
+@pytest.mark.logs("demo.sign_in_as")
 async def test_demo_sign_in_accepts_only_fictional_people(tmp_path: Path) -> None:
     async with Site(tmp_path, CHIBO_DEMO="1").running() as site:
         await site.person(CHAIR.phone, CHAIR.name, "administrator")

@@ -36,6 +36,13 @@ async def test_paired_committees_rank_code_issuer_higher_and_refuse_session_data
         assert "cấp ủy cấp trên tạo mã" in turned.json()["message"]
 
 
+@pytest.mark.logs(
+    "peers.accept_lower_committee",
+    "peers.confirm_peer_fingerprint",
+    "peers.create_enrolment_code",
+    "peers.enrol",
+    "peers.remove_peer",
+)
 async def test_committee_pairs_with_one_higher_committee_at_a_time(
     committee: Installation, province: Installation, tmp_path: Path
 ):

@@ -89,6 +89,7 @@ async def test_paired_peers_key_cannot_be_overwritten(
     assert not await committee.services.database.write(store.put_peer, values)
 
 
+@pytest.mark.logs("peers.change_address")
 async def test_report_is_delivered_after_committee_address_is_updated(
     pair: tuple[Installation, Installation],
 ):

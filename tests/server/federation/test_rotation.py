@@ -65,6 +65,7 @@ async def actions(side: Installation) -> list[str]:
     return [line.action for line in await side.services.database.read(people.audit_lines, 50)]
 
 
+@pytest.mark.logs("peers.receive_key_rotation")
 async def test_committee_accepts_signed_key_rotation_and_notifies_administrator(
     cell_side: Installation, committee: Installation
 ):
@@ -169,6 +170,7 @@ async def test_replayed_rotation_cannot_restore_old_key(
     assert await everything(committee) == before
 
 
+@pytest.mark.logs("peers.accept_enrolment", "peers.accept_key")
 async def test_unsigned_replacement_key_needs_administrator_to_enter_fingerprint(
     cell_side: Installation, committee: Installation
 ):
@@ -204,6 +206,7 @@ async def test_unsigned_replacement_key_needs_administrator_to_enter_fingerprint
     assert done[-2:] == ["peer.key.propose", "peer.code"]
 
 
+@pytest.mark.logs("peers.refuse_key")
 async def test_rejected_replacement_key_is_discarded_and_old_key_kept(
     cell_side: Installation, committee: Installation
 ):

@@ -169,6 +169,7 @@ async def is_reported(province: Province, session_id: str) -> bool:
     return {HeadWitnessed.TYPE, ReportReceived.TYPE} <= {entry.type for entry in log}
 
 
+@pytest.mark.logs("peers.choose_committee")
 async def test_each_committee_receives_only_its_own_cells_data(
     chosen: Province, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -100,6 +100,7 @@ def row_counts(conn: Connection) -> dict[str, int]:
     }
 
 
+@pytest.mark.logs("opinions.list_own")
 async def test_opinion_to_committee_leaves_no_trace_visible_to_cell(above: Committee):
     phone, other, database = MemberPhone(above), MemberPhone(above), above.services.database
     await phone.enrol(0, await above.invite(0, "officer"))

@@ -3,6 +3,8 @@
 from datetime import timedelta
 from typing import Any
 
+import pytest
+
 from server.base.times import vietnam_day
 from server.store.accounts.rulings import RuleBook, rules_of_cell
 from tests.server.accounts.bodies.province import BODIES, NHUNG, THA, Province, refusal
@@ -58,6 +60,7 @@ async def test_commune_ruling_applies_to_own_cells_but_cannot_loosen_province_ru
         ).status_code == 404
 
 
+@pytest.mark.logs("bodies.reorganise")
 async def test_moved_or_merged_body_gets_new_rules_from_effective_day(province: Province) -> None:
     p = province
     base = await p.body("Đảng ủy Trường học", p.tha)

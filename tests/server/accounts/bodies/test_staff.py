@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from server.accounts.identity import access_grants
 from tests.server.accounts.bodies.province import BODIES, THA, Province, refusal
 from tests.server.accounts.identity.links import NEW, token_of
@@ -22,6 +24,9 @@ async def enter(province: Province, link: str, phone: str) -> None:
     await browser.ok("POST", "/api/sign-in/password", {"phone": phone, "password": NEW})
 
 
+@pytest.mark.logs(
+    "bodies.change_person", "bodies.end_role", "bodies.invite", "bodies.request_reset"
+)
 async def test_officer_is_added_invited_has_password_reset_by_two_and_loses_role(
     province: Province,
 ) -> None:

@@ -61,6 +61,7 @@ async def test_other_commune_cannot_issue_credentials_for_account(communes: Comm
             assert (await attempt(grant, helper, home)).status_code == 200, grant.route
 
 
+@pytest.mark.logs("people.delete_member")
 async def test_cell_listing_member_without_consent_cannot_issue_credentials_later(
     communes: Communes,
 ) -> None:
@@ -118,6 +119,7 @@ async def test_former_cell_needs_members_consent_to_issue_credentials_again(comm
 
 
 @pytest.mark.parametrize("way", ["earlier link", "reset", "card"])
+@pytest.mark.logs("people.request_account")
 async def test_credentials_from_home_cell_open_host_cell_only_after_its_approval(
     communes: Communes, way: str
 ) -> None:
@@ -175,6 +177,20 @@ async def test_transfer_revokes_unused_links_and_code_cards(communes: Communes) 
     assert await use(communes, link) == 400
 
 
+@pytest.mark.logs(
+    "bodies.add_staff",
+    "identity.approve_reset",
+    "identity.confirm_totp",
+    "identity.give_factor",
+    "identity.give_password",
+    "identity.invite",
+    "identity.issue_card",
+    "identity.request_reset",
+    "identity.use_one_time_link",
+    "people.change_member",
+    "people.create_member",
+    "people.decide",
+)
 async def test_new_cell_can_reset_transferred_members_account(communes: Communes):
     a, b = communes.a, communes.b
     await communes.enrolled_in(a)
@@ -221,6 +237,7 @@ async def test_new_cell_can_issue_card_for_admin_added_member_once_old_cell_is_l
     assert (await c.card()).status_code == 200
 
 
+@pytest.mark.logs("people.import_csv")
 async def test_csv_import_of_existing_account_needs_consent(communes: Communes) -> None:
     sen, a = await communes.enrolled_in(communes.b), communes.a
     pasted = {"text": f"Họ và tên;Số điện thoại;Loại\n{SEN['name']};{SEN['phone']};CT"}

@@ -110,6 +110,7 @@ async def test_staff_are_dormant_45_days_after_their_last_use_or_appointment(vil
         assert {one["phone"] for one in listed["people"] if one["dormant"]} == expected
 
 
+@pytest.mark.logs("bodies.end_sign_ins")
 async def test_administrator_signs_out_staff_but_no_member(site: Village):
     administrator = await site.signed_in(ADMINISTRATOR)
     for phone, statuses in ((OFFICER, (200, 401)), (MEMBER, (409, 200))):

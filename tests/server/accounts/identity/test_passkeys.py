@@ -150,6 +150,13 @@ async def test_passkey_without_signature_counter_works_repeatedly(village: Villa
         assert (await unlock(browser, phone)).status_code == 200
 
 
+@pytest.mark.logs(
+    "identity.prove",
+    "identity.register_passkey",
+    "identity.remove_factor",
+    "identity.sign_in",
+    "people.change_roles",
+)
 async def test_user_can_list_rename_and_remove_factors_except_last(village: Village):
     secretary, phone = await village.signed_in(SECRETARY), Phone()
     await record(secretary, phone)
@@ -222,6 +229,7 @@ async def refusal_alone(village: Village, answer: dict[str, Any]) -> str:
     return code
 
 
+@pytest.mark.logs("identity.enter", "people.rule_on")
 async def test_passkey_signs_in_alone_only_while_a_ruling_allows_it(village: Village) -> None:
     phone, browser = Phone(), village.browser()
     await record(await village.signed_in(SECRETARY), phone)

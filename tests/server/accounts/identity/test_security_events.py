@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import pytest
 from structlog.testing import capture_logs
 
 from server.store.tables.accounts import audit
@@ -18,6 +19,7 @@ async def entries(site: Village, address: str) -> list[Any]:
     return list(await site.services.database.read(lambda conn: conn.execute(query).all()))
 
 
+@pytest.mark.logs("identity.change_password", "identity.prove_factor", "identity.sign_out")
 async def test_reset_and_later_use_are_logged_without_any_secret(village: Village) -> None:
     member = await village.person(MEMBER, "Quàng Văn Thịnh")
     path = f"/api/members/{village.members[MEMBER]}"

@@ -165,6 +165,7 @@ async def test_parallel_password_guesses_cannot_exceed_limit(village: Village) -
     assert statuses.count(401) == 6
 
 
+@pytest.mark.logs("identity.revoke_sign_in")
 async def test_user_can_list_and_revoke_own_sign_ins(village: Village) -> None:
     phone = await village.signed_in(SECRETARY)
     village.clock.forward(minutes=1)

@@ -194,6 +194,7 @@ async def test_sso_linking_needs_fresh_login_and_is_one_to_one(office: Office) -
     assert code(await chung("POST", LINK)) == "step_up_needed"
 
 
+@pytest.mark.logs("identity.finish_link", "identity.finish_sign_in", "identity.remove_link")
 async def test_sso_unlinking_revokes_sso_sign_ins(office: Office) -> None:
     elsewhere = await office.entered()
     assert (await office.own.ok("GET", LINK))["linked_at"]

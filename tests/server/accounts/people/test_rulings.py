@@ -78,6 +78,7 @@ async def test_future_ruling_applies_from_its_effective_date(desk: Desk, people:
     assert (await listed(desk, FLOOR)).value == "600"
 
 
+@pytest.mark.logs("people.withdraw_ruling")
 async def test_withdrawn_ruling_restores_value_and_stays_in_audit_log(
     desk: Desk, people: list[Any]
 ) -> None:

@@ -125,6 +125,12 @@ async def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator
         yield Site(people, services)
 
 
+@pytest.mark.logs(
+    "live.end_room",
+    "room_systems.call_system",
+    "room_systems.register_system",
+    "room_systems.serve_call",
+)
 async def test_chair_calls_a_registered_system_and_hangs_up(site: Site):
     given = await site.register(address=ADDRESS)
     assert given["password"] not in str([await site.rows(t) for t in ("room_system", "audit")])
@@ -316,6 +322,7 @@ async def test_screen_has_the_valid_code_and_the_shown_paper_and_nothing_private
             assert not screens[-1]["page"]
 
 
+@pytest.mark.logs("room_systems.remove_system")
 async def test_removal_ends_the_call_and_is_repeated_after_a_restore(site: Site):
     database = site.services.database
     async with site.admitted() as call, site.socket(CONTROL_PATH) as gateway:
@@ -326,7 +333,7 @@ async def test_removal_ends_the_call_and_is_repeated_after_a_restore(site: Site)
         assert not (await order(gateway, "directory"))["systems"]
     assert all(device.ended_at for device in await site.rows("room_device"))
     actions = [row.action for row in await site.rows("audit")]
-    assert actions[-2:] == ["room_system.register", "room_system.remove"]
+    assert [actions.count(f"room_system.{act}") for act in ("register", "remove")] == [1, 1]
     await database.write(queries.add, backed_up)
     (revocation,) = await site.rows("revocation")
     await database.write(REAPPLY[revocation.kind], revocation, datetime.now(UTC))

@@ -278,6 +278,9 @@ async def test_member_is_told_only_of_a_code_that_somebody_else_issued(cell: Cel
     assert code[-4:] not in str(row.params)
 
 
+@pytest.mark.logs(
+    "telephone.issue_code_for_member", "telephone.issue_own_code", "telephone.serve_telephone"
+)
 async def test_replacing_the_code_or_leaving_the_cell_ends_code_and_call(cell: Cell):
     request = "telephone/codes", {"member_id": "member4"}
     assert (await cell.people["p05"].post(*request)).status_code == 403

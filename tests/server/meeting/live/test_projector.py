@@ -3,6 +3,7 @@
 import json
 from pathlib import Path
 
+import pytest
 import typst
 
 from server.config import Config
@@ -24,6 +25,7 @@ async def upload(leader: Person, name: str, words: str) -> str:
     return answer.json()["id"]
 
 
+@pytest.mark.logs("live.join_as_room", "live.pair_room")
 async def test_projector_can_read_only_presented_attachment_and_no_private_data(tmp_path: Path):
     async with inhabited(Config.load(settings(tmp_path))) as (town, services):
         chair, base = town["p01"], f"http://{town['p01'].address}"

@@ -24,6 +24,7 @@ async def confirm(cell: Cell, proposal: Any, **more: Any) -> None:
     await cell("POST", path, DOCUMENT | more, proposal_id=proposal.id)
 
 
+@pytest.mark.logs("roster.confirm_change")
 async def test_passed_vote_proposes_roster_change_that_needs_decision_document(cell: Cell) -> None:
     m = hall("admit_member", text="Kết nạp quần chúng Lò Thị Mai")
     m.openly(5)
@@ -96,6 +97,7 @@ async def test_elected_leaders_get_roles_after_decision_document_and_second_appr
     assert await proposals(cell) == []
 
 
+@pytest.mark.logs("roster.hand_over")
 async def test_secretary_hands_office_to_deputy_with_second_approval(cell: Cell) -> None:
     m = hall("ordinary")
     m.openly()

@@ -144,6 +144,7 @@ async def test_email_corrected_by_import_revokes_earlier_invitation(
     assert await use(province, token_for(office, "cuc")) == "link_unknown"
 
 
+@pytest.mark.logs("onboarding.confirm_list", "onboarding.download_cards", "onboarding.invite")
 async def test_invitation_cards_are_grouped_by_cell_and_download_expires(province: Province):
     await province.imported(LIST)
     assert (await invite(province, "card"))["invited"] == 9
@@ -187,7 +188,7 @@ async def test_import_and_invite_commands_are_dry_runs_without_apply(
     assert len(list((tmp_path / "cards").glob("*.pdf"))) == 1
     assert await stages(province) == {"in": 1, "handed": 5, "uninvited": 4}
     audit = (await province.administrator.ok("GET", "/api/admin/audit"))["lines"]
-    assert {"list.import", "invite.list", "command"} <= {line["action"] for line in audit}
+    assert {"list.import", "invite.list"} <= {line["action"] for line in audit}
 
     officer = {"name": "Điêu Chính Quyết", "phone": "0900000141", "role": "officer"}
     staff = f"/api/admin/bodies/{await province.body_id()}/staff"

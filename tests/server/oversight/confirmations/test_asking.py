@@ -3,6 +3,8 @@
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
+import pytest
+
 from server.base.times import vietnam_day
 from server.federation.tables import registered_member
 from server.oversight.confirmations import queries as confirmations_queries
@@ -81,6 +83,7 @@ async def test_members_get_one_confirmation_link_and_reminder_if_they_do_not_ans
             assert answer.json()["code"] == f"confirmation_link_{code}"
 
 
+@pytest.mark.logs("confirmations.list_own")
 async def test_members_without_contact_details_confirm_by_officers_call_or_device(
     pair: Pair, office: PostOffice
 ) -> None:

@@ -22,6 +22,7 @@ from tests.support.post_office import PostOffice
 from tests.support.reported import delivered
 
 
+@pytest.mark.logs("confirmations.open_link")
 async def test_correcting_contact_voids_its_confirmation_but_not_its_dispute(
     pair: Pair, office: PostOffice
 ) -> None:

@@ -9,6 +9,7 @@ from sqlalchemy import delete
 from server.meeting.live.media import AuthorisedDevices, may_join_media_room
 from server.meeting.live.service import session_service
 from server.session.log import events
+from server.store.tables.accounts import audit
 from server.store.tables.meeting import guest_link
 from server.store.tables.ops import job_lease
 from tests.server.oversight.portal.grants import standing
@@ -44,6 +45,7 @@ def test_guest_cannot_be_admitted_after_minutes_are_agreed() -> None:
     assert m.state.guests["g"].stage == "out"
 
 
+@pytest.mark.logs("dispatches.announce_visit", "dispatches.attend")
 async def test_visiting_officer_joins_only_after_chair_admits(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -98,3 +100,22 @@ async def test_visiting_officer_joins_only_after_chair_admits(
         assert await screen(wish="leave") == await screen() == ("out", None)
         await standing(pair[1], "another", "cell")
         assert (await officer.post("/api/officer/visits", json=visit)).status_code == 403
+
+
+@pytest.mark.logs("live.invite", "live.renew_link", "live.withdraw")
+async def test_guests_invitation_and_arrival_are_logged_without_the_key(pair: Pair) -> None:
+    await pair[0].hold(meeting_of(pair[0]).gather().open())
+    path = "/api/sessions/s1/guests"
+    body = {"name": "Lò Thị Mai", "organisation": "Trạm y tế", "kind": "speaker", "place": "remote"}
+    async with await of_cell(pair[0], "secretary", "p01") as chair:
+        old = ok(await chair.post(path, json=body))
+        new = ok(await chair.post(f"{path}/{old['guest']}/link"))
+        keys = [answer["link"].partition("#")[2] for answer in (old, new, new)]
+        for key in keys:
+            ok(await chair.post("/api/guest", json={"key": key}))
+        ok(await chair.delete(f"{path}/{old['guest']}"))
+    query = audit.select().where(audit.c.action.contains("guest")).order_by(audit.c.n)
+    rows = await pair[0].services.database.read(lambda conn: conn.execute(query).all())
+    actions = ["guest.invite", "guest.link", "failed.guest", "sign_in.guest", "guest.withdraw"]
+    assert [row.action for row in rows] == actions
+    assert not any(key in str(rows) for key in keys)

@@ -58,6 +58,7 @@ async def test_enrolment_codes_expire_can_be_revoked_and_guessing_is_rate_limite
     assert (tried[0], tried[-1]) == (404, 429)
 
 
+@pytest.mark.logs("enrolment.check_device", "enrolment.enrol")
 async def test_phone_shared_by_three_is_not_independent_until_officer_verifies_it(above: Committee):
     shared = MemberPhone(above)
     for n in (0, 1):
@@ -84,6 +85,7 @@ async def test_three_enrolment_cards_used_at_once_from_one_ip_are_marked_doubtfu
     assert await above.count_independent() == 2
 
 
+@pytest.mark.logs("enrolment.revoke_device")
 async def test_revoked_device_cannot_sign_but_counts_as_independent_unless_disowned(
     above: Committee,
 ) -> None:

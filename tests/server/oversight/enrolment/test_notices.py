@@ -12,6 +12,14 @@ def settings() -> dict[str, str]:
     return {"CHIBO_SMTP_URL": "smtp://127.0.0.1:1", "CHIBO_MAIL_FROM": "a@example.vn"}
 
 
+@pytest.mark.logs(
+    "confirmations.set_contact",
+    "enrolment.invite",
+    "enrolment.print_cards",
+    "enrolment.revoke_cards",
+    "enrolment.revoke_invitation",
+    "enrolment.send_link",
+)
 async def test_every_code_is_announced(above: Committee, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(mail, "send", lambda *_: {})
     await above.officer.ok("POST", f"{CELL}/members/m0/contact", {"contact": "other@example.vn"})

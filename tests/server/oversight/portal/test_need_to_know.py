@@ -117,6 +117,9 @@ async def test_every_dossier_route_enforces_access_and_logs_it(pair: Pair, recor
                     assert await lines() == before, case
 
 
+@pytest.mark.logs(
+    "access.assign_followers", "access.decide_grant", "access.request_grant", "access.revoke_grant"
+)
 async def test_assigned_officer_grants_colleague_time_limited_dossier_access(
     pair: Pair, recorded: Recorded
 ) -> None:
