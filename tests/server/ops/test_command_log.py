@@ -60,20 +60,22 @@ def test_each_changing_command_writes_one_entry_without_its_arguments(data: Path
     assert sorted(logged(data)) == sorted(f"chibo {name} {USER}" for name in cli.LOGGED)
 
 
-@pytest.mark.parametrize("older", [False, True])
+def test_backup_before_an_upgrade_is_logged(data: Path) -> None:
+    run_sql(data, "UPDATE alembic_version SET version_num = '0067'")
+    run_sql(data, "ALTER TABLE audit RENAME origin TO unknown")
+    assert cli.main(["backup", str(data.with_name("backup.tar"))]) == 0
+    assert logged(data) == [f"chibo backup {USER}"]
+
+
 def test_restore_is_logged_in_the_restored_database(
-    data: Path, monkeypatch: pytest.MonkeyPatch, older: bool
+    data: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    if older:
-        run_sql(data, "UPDATE alembic_version SET version_num = '0067'")
-        run_sql(data, "ALTER TABLE audit RENAME origin TO unknown")
     archive, new = str(data.with_name("backup.tar")), data.with_name("new")
     assert cli.main(["backup", archive]) == 0
     monkeypatch.setenv("CHIBO_DATA", str(new))
     assert [cli.main(["restore", archive]) for _ in range(2)] == [0, 1]
     assert logged(data) == [f"chibo backup {USER}"]
-    refused = [] if older else [f"chibo restore {USER}, mã thoát 1"]
-    assert logged(new) == [f"chibo restore {USER}", *refused]
+    assert logged(new) == [f"chibo restore {USER}", f"chibo restore {USER}, mã thoát 1"]
 
 
 def test_backup_succeeds_and_warns_if_the_log_cannot_be_written(
