@@ -19,7 +19,7 @@ export const staff = {
   'help.administrator': 'Quản lý toàn bộ máy chủ này.',
   'state.new': 'Chưa đăng nhập',
   'state.reset': 'Chưa đặt lại mật khẩu',
-  dormant: 'Cần rà soát: {count} tài khoản không dùng từ 45 ngày trở lên',
+  dormant: 'Cần rà soát: {count} tài khoản lâu không dùng',
   'dormant.help': 'Ai không còn làm nhiệm vụ, mời đồng chí bấm “Sửa” rồi “Cho thôi”.',
   'dormant.since': 'Không dùng từ {day}',
   'dormant.never': 'Chưa dùng lần nào',
