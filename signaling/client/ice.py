@@ -29,7 +29,7 @@ class IceAgent:
 
     def __init__(self, *, controlling: bool, now: float) -> None:
         self.ufrag = random_text(8)
-        self.password = random_text(24)
+        self.password = random_text(25)  # 129 bits
         self.controlling = controlling
         self.selected: Address | None = None
         self._remote: tuple[str, str] | None = None
