@@ -163,7 +163,7 @@
 <style>
   form {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 17rem), 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
     gap: 12px 16px;
     align-items: end;
   }
@@ -200,7 +200,7 @@
     padding: 8px 14px;
     border-bottom: 1px solid var(--line);
     text-align: left;
-    vertical-align: baseline;
+    vertical-align: middle;
   }
   th {
     background: var(--sunken);
@@ -232,6 +232,9 @@
     td:first-child {
       font-size: 1rem;
       color: var(--ink-3);
+    }
+    td:last-child {
+      overflow-wrap: anywhere;
     }
     td:nth-child(3) {
       font-weight: 600;
