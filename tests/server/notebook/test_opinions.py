@@ -15,6 +15,7 @@ from server.oversight.enrolment.devices import signed_statement
 from server.store.accounts import assignments
 from server.store.columns import whole_schema
 from server.store.database import Connection
+from server.store.tables.accounts import audit
 from server.store.tables.federation import peer
 from tests.server.notebook.villagers import (
     MARKUP,
@@ -130,7 +131,12 @@ async def test_opinion_to_committee_leaves_no_trace_visible_to_cell(above: Commi
         "committee_opinion",
         "access_line",
         "access_head",
+        "audit",
     }
+    added = audit.select().order_by(audit.c.n).offset(before["audit"])
+    entries = await database.read(lambda conn: conn.execute(added).all())
+    assert [row.action for row in entries] == ["failed.device", "sign_in.device", "sign_in.device"]
+    assert not any(row.subject or row.account_id or row.about_id for row in entries)
     me = (await above.officer.ok("GET", "/api/me"))["account_id"]
     lines = await database.read(access_queries.entries_since, above.clock() - timedelta(days=1))
     assert [(row.session_id, sent["id"] in row.body) for row in lines] == [(f"by-{me}", True)] * 2
