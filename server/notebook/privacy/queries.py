@@ -55,9 +55,8 @@ def copy_rows(
     columns = [table.c[name] for name in copied.columns.split()]
     query: Select[Any] = select(*columns)
     if copied.scope == "session":
-        query = select(session.c.title.label("session"), *columns).where(
-            table.c.session_id == session.c.id, one_of(session.c.id, session_ids)
-        )
+        query = select(session.c.title.label("session"), *columns).join_from(table, session)
+        query = query.where(one_of(session.c.id, session_ids))
     is_own = table.c["id" if copied.table == "account" else owner] == owner_id
     return _entries(conn, query.where(is_own).order_by(columns[0].desc()))
 
