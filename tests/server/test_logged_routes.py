@@ -92,6 +92,7 @@ def test_every_change_of_access_has_a_test_that_observes_its_entry() -> None:
 
 def test_every_action_has_a_label() -> None:
     labels = re.findall(r"'audit\.do\.([\w.]+)'", sources("web/src/texts/vi/*.ts"))
+    labels += re.findall(r"'(log\.\w+)'", sources("web/src/texts/vi/security-log.ts"))
     code = sources("server/**/*.py")
     actions = {
         *re.findall(r'[._]audit[(,][\w\s,.]*"([a-z_]+\.[a-z_.]+)"', code),
