@@ -67,7 +67,7 @@ class SecurityHeaders:
             "X-Frame-Options": "SAMEORIGIN",
         }
         if config.tls:
-            self.always["Strict-Transport-Security"] = "max-age=31536000; includeSubDomains"
+            self.always["Strict-Transport-Security"] = "max-age=31536000"
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":

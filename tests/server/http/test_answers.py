@@ -102,7 +102,7 @@ async def test_https_enables_secure_host_prefixed_cookie_and_hsts(tmp_path: Path
     for word in ("Secure", "HttpOnly", "SameSite=lax", "Path=/"):
         assert word in cookie
     assert "Domain" not in cookie
-    assert answer.headers["strict-transport-security"] == "max-age=31536000; includeSubDomains"
+    assert answer.headers["strict-transport-security"] == "max-age=31536000"
 
 
 async def test_missing_web_bundle_returns_build_instructions(tmp_path: Path) -> None:
