@@ -3,17 +3,22 @@
 A change of access is logged by its handler, in its own transaction, as `Route.logs` declares.
 """
 
+import asyncio
+from collections.abc import Callable
 from contextlib import suppress
 
+import structlog
 from starlette.requests import HTTPConnection
 
-from server.base.errors import Forbidden, Refused, TooMany, Unavailable
+from server.base.errors import Forbidden, Refused, TooMany
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.rate_limits import BALLOT_RATE, RateLimit
-from server.http.routing import Route
+from server.http.routing import Route, Who
 from server.http.services import Services
-from server.store.accounts.security_log import write_failure
+from server.store.accounts.security_log import write_audit, write_failure
+from server.store.database import Connection
+from signaling.shared.tasks import spawn
 
 FORBIDDEN = "failed.forbidden"
 _CODES = {
@@ -34,7 +39,12 @@ _UNLOGGED = ("step_up_needed", "sign_in_locked", "only_a_rehearsal", "passkey_co
 _THROTTLED = ("failed.password", "failed.factor")
 FAILURE_RATE = RateLimit("logged failure", 10, 1 / 30)  # of one action by one caller
 VISIT_RATE = RateLimit("logged visit", 1, 1 / 600)
+_WITH_KEY = (Who.RECORDER, Who.GATEWAY, Who.WORKER, Who.METRICS)
+WRITE_WAIT = 5.0  # seconds that an answer waits for its entry
+# Members' pages at the committee. Other entries would tell whose address it is.
+_WITHOUT_ADDRESS = ("/api/confirmations", "/api/opinions")
 _ACCOUNT = "chibo.account"
+log = structlog.get_logger()
 
 
 def concerns(request: HTTPConnection, account_id: str | None) -> None:
@@ -53,33 +63,47 @@ async def log_refusal(
     if not isinstance(error, Refused) or error.code in _UNLOGGED or carries_ballots(route):
         return
     account_id = request.scope.get(_ACCOUNT)
+    address = "" if route.path.startswith(_WITHOUT_ADDRESS) else client_address(request)
     # The permission check answers 404 where the caller may not know that the object exists.
     hidden = error.status == 404 and not request.scope.get("chibo.authorised")
     if action := FAILURES.get(error.code):
-        await log_failure(services, action, client_address(request), account_id)
+        await log_failure(services, action, address, account_id)
+    elif route.who in _WITH_KEY and error.status == 401 and "authorization" in request.headers:
+        await log_failure(services, "failed.service_key", client_address(request), None)
     elif account_id and (hidden or isinstance(error, Forbidden)):
         template = f"{route.method} {route.path}"
-        await log_failure(services, FORBIDDEN, client_address(request), account_id, template)
+        await log_failure(services, FORBIDDEN, address, account_id, template)
 
 
 async def log_failure(
     services: Services, action: str, address: str, about: str | None = None, route: str = ""
 ) -> None:
     """Logs a failure. The work does not depend on whether a typed account exists."""
-    with suppress(TooMany, Unavailable):
+    with suppress(TooMany):
         if action not in _THROTTLED:
             caller = about if action == FORBIDDEN else address
             services.rate_limiter.require(f"{action} {caller}", FAILURE_RATE)
-        await services.database.write_batched(
-            write_failure, services.clock(), action, about=about, address=address, route=route
-        )
+        now, entry = services.clock(), {"address": address, "route": route}
+        await _write(services, lambda conn: write_failure(conn, now, action, about=about, **entry))
 
 
 async def log_visit(call: Call, action: str, credential: str) -> None:
     """Logs that a member opened a page at the committee, once in ten minutes per credential.
 
-    It names neither member nor page: administrators must not learn who disputes or writes.
+    It names no member, page or address: administrators must not learn who disputes or writes.
     """
-    with suppress(TooMany, Unavailable):
+    with suppress(TooMany):
         call.services.rate_limiter.require(f"{action} {credential}", VISIT_RATE)
-        await call.services.database.write_batched(call.acting_as(None).audit, action)
+        await _write(call.services, lambda conn: write_audit(conn, call.now, None, action))
+
+
+async def _write(services: Services, entry: Callable[[Connection], None]) -> None:
+    """Never changes the request's answer. A busy database gets the entry after that answer."""
+
+    async def write() -> None:
+        try:
+            await services.database.write_batched(entry)
+        except Exception as error:
+            log.warning("security_log_not_written", error=type(error).__name__)
+
+    await asyncio.wait([spawn(write())], timeout=WRITE_WAIT)

@@ -60,8 +60,9 @@ def _observed(handler: Handler, seen: set[str]) -> Handler:
 
 def _is_right(call: Call, row: Any, told: bool) -> bool:
     client, who = call.request.client, call.route.who
+    no_address = who is Who.GATEWAY or row.action in ("sign_in.device", "sign_in.link")
     return (
-        row.address == (client.host if client and who is not Who.GATEWAY else "")
+        row.address == (client.host if client and not no_address else "")
         and (who in (Who.ANYONE, Who.GATEWAY) or row.account_id == call.principal.account_id)
         and (told or row.action not in ISSUING or row.about_id == row.account_id)
     )

@@ -11,7 +11,7 @@ from server.ops.security_log import chain, queries
 from server.store import key_values
 from server.store.core import CoreServices
 
-PRINTED = "security_log/printed"  # key: the last position that went to the collector
+PRINTED = "security_log/printed"  # key: the last entry that went to the collector
 PRINTED_AT_ONCE = 500  # every two seconds; journald drops more than 10,000 lines in 30
 LARGE = 50_000  # rows, above which the log is checked daily instead of hourly
 log = structlog.get_logger()
@@ -27,7 +27,9 @@ async def chain_entries(services: CoreServices) -> datetime | None:
 async def _print_entries(services: CoreServices) -> bool:
     """Prints each chained entry at least once. Omits its subject, which holds names."""
     stored = await services.database.read(key_values.get, PRINTED)
-    after = stored[0]["seq"] if stored else 0
+    # Without the last printed entry, the log was emptied or put back: all of it is printed.
+    last = await services.database.read(queries.latest, **stored[0]) if stored else None
+    after = (last.seq or 0) if last else 0
     rows = await services.database.read(queries.chained, after, 2**31 - 1, PRINTED_AT_ONCE)
     for row in rows:
         log.info(
@@ -43,7 +45,7 @@ async def _print_entries(services: CoreServices) -> bool:
             times=row.times,
         )
     if rows:
-        reached = {"seq": rows[-1].seq}
+        reached = {"seq": rows[-1].seq, "hash": rows[-1].hash}
         await services.database.write(key_values.put, PRINTED, reached, services.clock())
     return len(rows) == PRINTED_AT_ONCE
 

@@ -38,7 +38,7 @@ class SecurityLogLine(Model):
     subject: str
     address: str
     command: bool
-    times: int  # above 1: failures from `at` to the end of that hour
+    times: int  # above 1: repetitions from `at` to the end of that hour
 
 
 class SecurityLogPage(Model):

@@ -38,7 +38,7 @@ class Match:
 
 @dataclass(frozen=True, slots=True)
 class Selection:
-    matches: Sequence[Match]
+    matches: Sequence[Match]  # in the order person, address, action
     since: datetime | None
     until: datetime | None
 
@@ -47,6 +47,7 @@ def newest(conn: Connection, wanted: Selection, before: int | None, limit: int) 
     """Returns the newest selected rows that are older than the row `before`.
 
     Each value of the rarest match is read from its index, in order, so nothing large is sorted.
+    If all are frequent, the first is read: its index also holds the columns of the later ones.
     """
     if not all(match.values for match in wanted.matches):
         return []
@@ -73,7 +74,7 @@ def newest(conn: Connection, wanted: Selection, before: int | None, limit: int) 
 def _count(conn: Connection, match: Match) -> int:
     found = (select(audit.c.n).where(audit.c[name].in_(match.values)) for name in match.columns)
     counts = (select(func.count()).select_from(rows.limit(_MANY).subquery()) for rows in found)
-    return sum(conn.scalar(count) or 0 for count in counts)
+    return min(_MANY, sum(conn.scalar(count) or 0 for count in counts))
 
 
 def _unindexed(match: Match) -> ColumnElement[bool]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 
-from sqlalchemy import Connection, case, exists, func, insert, select
+from sqlalchemy import ColumnElement, Connection, case, exists, func, insert, select
 
 from server.store.rows import Values, dialect_insert
 from server.store.tables.accounts import audit
@@ -26,10 +26,20 @@ def write_audit(
     address: str = "",
     command: bool = False,
 ) -> None:
-    """Logs what `account_id` did to the account `about`. `command`: at the command line."""
+    """Logs what `account_id` did to the account `about`. `command`: at the command line.
+
+    Entries without a subject, such as sign-ins, can be repeated at will by any account. After the
+    first ones of an hour they are counted by address.
+    """
     entry = {"at": now, "account_id": account_id, "action": action, "subject": subject}
     source = {"address": address[:64], "origin": "command" if command else "server"}
-    write_entries(conn, [{**entry, **source, "about_id": about}])
+    # The concatenation keeps the planner on the account's index.
+    same = audit.c.account_id == account_id, audit.c.action.concat("") == action
+    if account_id and not (subject or about) and _rows_in_window(conn, now, *same) >= MAX_SINGLE:
+        counter = f"{window_start(now):%Y%m%d%H} {action} {account_id} {source['address']}"
+        _count(conn, counter, {**entry, **source})
+    else:
+        write_entries(conn, [{**entry, **source, "about_id": about}])
 
 
 def write_entries(conn: Connection, entries: Iterable[Values]) -> None:
@@ -58,8 +68,7 @@ def write_failure(
     if not action.startswith(FAILED):
         raise ValueError(f"{action} does not start with {FAILED}")
     start, address = window_start(now), address[:64]
-    recent = audit.c.action == action, audit.c.at >= start, audit.c.at < start + WINDOW
-    rows = conn.scalar(select(func.count()).where(*recent)) or 0
+    rows = _rows_in_window(conn, now, audit.c.action == action)
     if rows < MAX_SINGLE:
         write_audit(conn, now, None, action, route, about=about, address=address)
         return
@@ -69,9 +78,18 @@ def write_failure(
         staff = exists().where(role.c.account_id == (about or ""), role.c.cell_id.is_(None))
         if not conn.scalar(select(exists().where(audit.c.counter == counter) | staff)):
             counter, about = shared, None
-    first = dialect_insert(conn.dialect.name, audit).values(
-        at=now, action=action, about_id=about, address=address, origin="server", counter=counter
-    )
-    common_address = case((audit.c.address == address, address), else_="")
+    _count(conn, counter, {"at": now, "action": action, "about_id": about, "address": address})
+
+
+def _rows_in_window(conn: Connection, now: datetime, *where: ColumnElement[bool]) -> int:
+    start = window_start(now)
+    query = select(func.count()).where(*where, audit.c.at >= start, audit.c.at < start + WINDOW)
+    return conn.scalar(query) or 0
+
+
+def _count(conn: Connection, counter: str, entry: Values) -> None:
+    values = {"origin": "server", **entry, "counter": counter}
+    first = dialect_insert(conn.dialect.name, audit).values(values)
+    common_address = case((audit.c.address == entry["address"], audit.c.address), else_="")
     again = {"times": audit.c.times + 1, "address": common_address}
     conn.execute(first.on_conflict_do_update(index_elements=["counter"], set_=again))

@@ -203,8 +203,9 @@ audit = table(
     AuditRow,
     Index("ix_audit_at", "at", "n"),
     Index("ix_audit_unchained", "n", sqlite_where=_UNCHAINED, postgresql_where=_UNCHAINED),
-    *(
-        Index(f"ix_audit_{name}", name, "at", "n")
-        for name in ("account_id", "about_id", "address", "action")
-    ),
+    # The columns after `n` let combined filters run on one index, without reading rows.
+    Index("ix_audit_account_id", "account_id", "at", "n", "address", "action"),
+    Index("ix_audit_about_id", "about_id", "at", "n", "address", "action"),
+    Index("ix_audit_address", "address", "at", "n", "action"),
+    Index("ix_audit_action", "action", "at", "n"),
 )

@@ -136,7 +136,7 @@ async def test_opinion_to_committee_leaves_no_trace_visible_to_cell(above: Commi
     added = audit.select().order_by(audit.c.n).offset(before["audit"])
     entries = await database.read(lambda conn: conn.execute(added).all())
     assert [row.action for row in entries] == ["failed.device", "sign_in.device", "sign_in.device"]
-    assert not any(row.subject or row.account_id or row.about_id for row in entries)
+    assert not any(row.subject or row.account_id or row.about_id or row.address for row in entries)
     me = (await above.officer.ok("GET", "/api/me"))["account_id"]
     lines = await database.read(access_queries.entries_since, above.clock() - timedelta(days=1))
     assert [(row.session_id, sent["id"] in row.body) for row in lines] == [(f"by-{me}", True)] * 2

@@ -19,8 +19,10 @@ def upgrade() -> None:
     ):
         op.add_column("audit", column)
     op.create_index("ix_audit_at", "audit", ["at", "n"])
-    for name in ("account_id", "about_id", "address", "action"):
-        op.create_index(f"ix_audit_{name}", "audit", [name, "at", "n"])
+    for name in ("account_id", "about_id"):
+        op.create_index(f"ix_audit_{name}", "audit", [name, "at", "n", "address", "action"])
+    op.create_index("ix_audit_address", "audit", ["address", "at", "n", "action"])
+    op.create_index("ix_audit_action", "audit", ["action", "at", "n"])
     for name in ("counter", "seq"):
         op.create_index(f"ix_audit_{name}", "audit", [name], unique=True)
     unchained = sa.text("seq IS NULL")

@@ -1,10 +1,12 @@
 """What signing in, failing to, and changing one's factors write to the security log."""
 
+import asyncio
 from typing import Any
 
 import pytest
 from structlog.testing import capture_logs
 
+from server.http import security_events
 from server.store.tables.accounts import audit
 from tests.server.accounts.identity.links import NEW, token_of
 from tests.support.site import PASSWORD
@@ -94,3 +96,19 @@ async def test_member_sees_only_attempts_on_their_own_account(village: Village) 
     history = (await deputy.ok("GET", "/api/me/sign-ins"))["history"]
     shown = [(row["outcome"], row["address"]) for row in history]
     assert shown == [("signed_in", HOME), ("unfinished", AWAY), ("wrong_password", AWAY)]
+
+
+async def test_refusal_is_answered_while_the_log_is_locked_or_broken(
+    village: Village, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    database, browser = village.services.database, village.browser()
+    request = "POST", "/api/confirmations/open", {"token": "a" * 26}
+    async with asyncio.timeout(25):
+        with database.engine.begin() as other, monkeypatch.context() as patch:
+            patch.setattr(security_events, "WRITE_WAIT", 0.1)
+            other.exec_driver_sql("DELETE FROM audit" if database.sqlite else "LOCK audit")
+            assert (await browser(*request)).status_code == 404
+        while "failed.link" not in str(await entries(village, "")):  # noqa: ASYNC110
+            await asyncio.sleep(0.02)
+    monkeypatch.setattr(security_events, "write_failure", None)
+    assert (await browser(*request)).status_code == 404

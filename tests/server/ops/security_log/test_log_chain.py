@@ -138,6 +138,11 @@ async def test_collector_gets_each_committed_entry_without_names(desk: Desk) -> 
         await work(services)
     assert [(line["action"], line["address"]) for line in lines] == [("x", "192.0.2.7")]
     assert "Mai" not in str(lines)
+    for emptying in ("DELETE FROM audit", FORGET_STATE):
+        await sql(services, emptying)
+    with capture_logs() as lines:
+        await write(services, 0, 0)
+    assert [line["seq"] for line in lines] == [1, 2]
 
 
 async def exchange(sides: list[CoreServices]) -> None:

@@ -90,3 +90,19 @@ async def test_flood_is_counted_in_bounded_rows_and_hides_nothing_else(desk: Des
     assert (len(lines), sum(line.times for line in lines)) == (203, 504)
     assert [(line.times, line.address) for line in await found(desk, person="Vân")] == [(2, "")]
     assert len(await found(desk, address="192.0.2.3")) == 2
+
+
+async def test_repeated_sign_ins_are_counted_and_hide_nothing_else(
+    desk: Desk, database: Database
+) -> None:
+    def repeat(conn: Connection) -> None:
+        for address in ["192.0.2.1"] * 100 + ["192.0.2.2"]:
+            write_audit(conn, NOW, "boss", "sign_in.step_up", address=address)
+        for _ in range(2):
+            write_audit(conn, NOW, "boss", "password.change")
+            write_audit(conn, NOW, "mai", "sign_in.step_up")
+
+    desk = Desk(replace(desk.services, database=database))
+    await desk.administer()
+    await database.write(repeat)
+    assert [line.times for line in await found(desk)] == [1] * 5 + [40] + [1] * 60
