@@ -46,7 +46,7 @@ def run_engine(config: MediaConfig) -> None:
             _copy_renewals(copies, ended)
         config = replace(config, tls_cert=copies.paths[0], tls_key=copies.paths[1])
         inherited += [alive, *copies.descriptors]
-    rules = servers.read_rules(*filter(None, [sys.pycache_prefix]))
+    rules = servers.read_rules(*paths.other_packages(), *filter(None, [sys.pycache_prefix]))
     request = memory_file(json.dumps([asdict(_resolved(config)), rules, sys.orig_argv]).encode())
     os.dup2(request, 0)
     _close_descriptors(inherited)

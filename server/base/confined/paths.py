@@ -6,6 +6,7 @@ import sys
 import sysconfig
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
+from glob import glob
 from pathlib import Path
 
 SYSTEM = (  # programs, libraries and fonts; no folder that holds settings or data
@@ -51,6 +52,15 @@ def installed_with(program: str) -> list[Path]:
     python = (folder / "python").resolve()
     prefixes = (folder.parent, python.parent.parent)
     return [folder, python, folder.parent / "pyvenv.cfg", *(root / "lib" for root in prefixes)]
+
+
+def other_packages() -> Iterator[Path]:
+    """Yields the packages outside `LIBRARIES`: on PYTHONPATH, or linked from a cache as by uv."""
+    for folder in sys.path:
+        for name in glob("*/__init__.py", root_dir=folder):
+            file = Path(folder, name)
+            if folder not in LIBRARIES or file.is_symlink() or file.parent.is_symlink():
+                yield from (file.parent, file.resolve().parent)
 
 
 def read_rules(wanted: Iterable[Path | str]) -> dict[str, bool]:

@@ -8,11 +8,14 @@ import ctypes
 import json
 import os
 import platform
+import resource
+import signal
 import struct
 import subprocess
 import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -22,7 +25,7 @@ from server.base.confined.memory_files import memory_file
 
 _CREATE_RULESET, _RESTRICT_SELF = 444, 446  # Landlock's system calls
 _SCOPE_SIGNAL = 2
-_PR_SET_NO_NEW_PRIVS = 38
+_PR_GET_SECCOMP, _PR_SET_NO_NEW_PRIVS = 21, 38
 
 
 def read_rules(*more: Path | str) -> dict[str, bool]:
@@ -34,6 +37,8 @@ def restrict_signals() -> None:
 
     Otherwise they could end the application and take its port. The library lacks this part.
     """
+    if _is_fatal():
+        return
     libc, attributes = ctypes.CDLL(None), struct.pack("3Q", 0, 0, _SCOPE_SIGNAL)
     ruleset = libc.syscall(_CREATE_RULESET, attributes, ctypes.c_size_t(len(attributes)), 0)
     if ruleset >= 0:
@@ -44,11 +49,31 @@ def restrict_signals() -> None:
 
 def confine(readable: dict[str, bool]) -> str:
     """Confines this process and its later threads and children; returns what failed, or ""."""
+    if _is_fatal():
+        return "a system call filter forbids landlock_* or seccomp"
     threads = len(os.listdir("/proc/self/task"))
-    fault = confinement.confine(
+    return _confine(readable) or ("a thread was already running" if threads > 1 else "")
+
+
+def _confine(readable: dict[str, bool]) -> str:
+    return confinement.confine(
         {"readable": readable, "writes": False, "network": True, "server": True}
     )
-    return fault or ("a thread was already running" if threads > 1 else "")
+
+
+@cache
+def _is_fatal() -> bool:
+    """Whether an inherited filter kills a process that confines itself, as systemd's may."""
+    if not ctypes.CDLL(None).prctl(_PR_GET_SECCOMP):
+        return False
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)  # if it is ignored, the status is lost
+    if (trial := os.fork()) == 0:
+        try:
+            resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+            _confine({})
+        finally:
+            os._exit(0)
+    return os.waitstatus_to_exitcode(os.waitpid(trial, 0)[1]) == -signal.SIGSYS
 
 
 @contextmanager

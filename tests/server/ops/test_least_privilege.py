@@ -12,6 +12,7 @@ from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 
 import pytest
+import uvicorn
 from landlock import landlock_abi_version
 
 from server.base.confined import paths, runner, servers
@@ -49,7 +50,7 @@ sys.modules["signaling.workers.control"] = types.SimpleNamespace(serve=control)
 NO_LANDLOCK = """
 import errno, pyseccomp as s
 calls = s.SyscallFilter(s.ALLOW)
-calls.add_rule(s.ERRNO(errno.ENOSYS), "landlock_create_ruleset")
+calls.add_rule(s.{}, "landlock_create_ruleset")
 calls.load()
 """
 
@@ -194,6 +195,16 @@ def test_running_engine_is_confined_and_serves_a_renewed_certificate(tmp_path, a
     until_blocking(copier_has_ended, 60)
 
 
+@pytest.mark.parametrize("folder", ["target", "site-packages"])
+def test_engine_runs_with_a_library_linked_from_elsewhere(tmp_path, folder):
+    cached = shutil.copytree(uvicorn.__path__[0], tmp_path / "cache/uvicorn")
+    shutil.copytree(cached, tmp_path / folder / "uvicorn", copy_function=os.symlink)
+    port = free_port()
+    with engine(port, PYTHONPATH=str(tmp_path / folder)) as process:
+        until_blocking(lambda: answers(f"http://127.0.0.1:{port}/healthz"), 60)
+        assert is_confined(process.pid)
+
+
 @pytest.mark.needs("kamailio")
 async def test_running_kamailio_is_confined(tmp_path):
     async with gateway_with_stand_in(tmp_path) as (gateway, _):
@@ -202,11 +213,12 @@ async def test_running_kamailio_is_confined(tmp_path):
         assert not is_confined(gateway.process.pid)
 
 
-def test_without_landlock_the_engine_runs_and_is_called_unconfined(at_python_start, capfd):
+@pytest.mark.parametrize("answer", ["ERRNO(errno.ENOSYS)", "KILL_PROCESS"])  # systemd's default
+def test_without_landlock_the_engine_runs_and_is_called_unconfined(at_python_start, capfd, answer):
     config, port = Config.load({"CHIBO_SIP": "on"}, at_work=False), free_port()
     names = "máy chủ hình và tiếng, Kamailio"
     assert f"Máy này cách ly được {names}" in next(describe_confinement(config))
-    at_python_start(NO_LANDLOCK)
+    at_python_start(NO_LANDLOCK.format(answer))
     (warning,) = check_confinement(config)
     assert f"không cách ly được {names}" in warning.text
     assert next(describe_confinement(config)).startswith("Máy này không cách ly được")
