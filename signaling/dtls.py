@@ -223,8 +223,10 @@ class Srtp:
         return _address(self._tx), _address(self._rx)
 
     def protect(self, packet: bytes) -> memoryview | None:
-        """Encrypts an RTP packet; returns None if libsrtp refuses it."""
+        """Encrypts an RTP packet; returns None if it is too long or libsrtp refuses it."""
         size = len(packet)
+        if size > MAX_PACKET:
+            return None
         _view[:size] = packet
         _length[0] = size
         if _lib.srtp_protect(self._tx, _cdata, _length) != _OK:
@@ -233,6 +235,8 @@ class Srtp:
 
     def protect_control(self, packet: bytes) -> memoryview | None:
         size = len(packet)
+        if size > MAX_PACKET:
+            return None
         _view[:size] = packet
         _length[0] = size
         if _lib.srtp_protect_rtcp(self._tx, _cdata, _length) != _OK:

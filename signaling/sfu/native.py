@@ -32,6 +32,8 @@ class NativeMedia:
         self.ffi: Any = module.ffi
         self.lib: Any = module.lib
         self.handle = self.ffi.gc(self.lib.media_new(), self.lib.media_free)
+        if not self.handle:
+            raise MemoryError
         self.transports: WeakValueDictionary[int, NativeTransport] = WeakValueDictionary()
         self.batching = False
         self.deltas = self.ffi.new("uint8_t[]", self.lib.ARRIVALS)
@@ -179,6 +181,7 @@ class NativeTransport:
 
     def close(self) -> None:
         self.state.open = 0
+        self.state.tx = self.state.rx = self.media.ffi.NULL
 
     def route(self, fd: int, address: bytes) -> None:
         """Sets the UDP socket and destination; with an empty address, Python does the sending."""
@@ -262,17 +265,22 @@ class NativePort:
         self._lib = media.lib
         self._ffi = media.ffi
         self._handle = media.ffi.gc(media.lib.port_new(secrets.randbits(64)), media.lib.port_free)
+        if not self._handle:
+            raise MemoryError
+        self._transports: dict[bytes, NativeTransport] = {}  # what the table points to
         self._items = media.ffi.new("item_t[]", media.lib.BATCH)
         self._count = media.ffi.new("int *")
 
     def listen(self, addresses: dict[bytes, NativeTransport]) -> None:
-        """Replaces all known addresses; the caller keeps the transports alive."""
+        """Replaces all known addresses."""
         self._lib.port_clear(self._handle)
+        self._transports = {}
         for address, transport in addresses.items():
-            self._lib.port_listen(self._handle, address, len(address), transport.state)
+            self.add(address, transport)
 
     def add(self, address: bytes, transport: NativeTransport) -> None:
-        self._lib.port_listen(self._handle, address, len(address), transport.state)
+        if self._lib.port_listen(self._handle, address, len(address), transport.state):
+            self._transports[address] = transport
 
     def waited(self) -> float:
         """Returns the seconds that the last datagram read had spent in the socket; 0 if unknown."""

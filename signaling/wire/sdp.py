@@ -185,7 +185,8 @@ def _attribute(description: Description, section: Section, value: str) -> None:
             section.bundle_only = True
         case "extmap":
             number, uri = rest.split()[:2]
-            section.extensions[int(number.partition("/")[0])] = uri
+            if 0 < (extension := int(number.partition("/")[0])) < 256:  # RFC 8285 §5
+                section.extensions[extension] = uri
         case "rtpmap" | "fmtp" | "rtcp-fb":
             _codec_line(section, name, rest)
         case "msid":
