@@ -1,5 +1,6 @@
 """Readers for evidence in a folder, a ZIP file (export or report) or a bare log."""
 
+import copy
 import hashlib
 import json
 import os
@@ -16,6 +17,7 @@ from server.verify.schema import FILES, Shape, shape_mismatch
 LOG = "log.jsonl"
 MAX_READ_BYTES = 256 * 1024 * 1024  # bytes unpacked; a log of ten hours has a tenth of it
 MAX_COMPRESSION_RATIO = 100  # times; hashes and media, of which evidence is made, hardly shrink
+MAX_FILES = 5_000_000  # of a ZIP file; a recording has one for each segment
 DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError)  # raised for a damaged ZIP
 BOUNDED_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)  # zipfile unpacks others unbounded
 _BLOCK = 1024 * 1024
@@ -71,6 +73,35 @@ def read_member(archive: zipfile.ZipFile, name: str) -> bytes:
         return file.read(archive.getinfo(name).file_size + 1)  # also checks an empty one's CRC
 
 
+def _repacked_blocks(archive: zipfile.ZipFile, info: zipfile.ZipInfo) -> Iterator[bytes]:
+    """Unpacks a bzip2 or LZMA member up to its declared size. Raises BadZipFile."""
+    try:  # a browser's Python may lack them
+        import bz2
+        import lzma
+    except ImportError:
+        raise Unreadable(phrase("source.locked")) from None
+
+    raw = copy.copy(info)
+    raw.compress_type, raw.file_size = zipfile.ZIP_STORED, info.compress_size
+    del raw.CRC  # which is of the unpacked bytes
+    left, crc = info.file_size, 0
+    with archive.open(raw) as file, suppress(lzma.LZMAError, OSError):
+        unpacker: bz2.BZ2Decompressor | lzma.LZMADecompressor = bz2.BZ2Decompressor()
+        if info.compress_type == zipfile.ZIP_LZMA:  # APPNOTE 5.8.8, as a header of unknown size
+            unpacker = lzma.LZMADecompressor(lzma.FORMAT_ALONE)
+            unpacker.decompress(file.read(9)[4:] + b"\xff" * 8)
+        while left and not unpacker.eof:
+            starved = unpacker.needs_input
+            packed = file.read(_BLOCK) if starved else b""
+            block = unpacker.decompress(packed, min(left, _BLOCK))
+            if not (packed or block) and starved:
+                break
+            left, crc = left - len(block), zlib.crc32(block, crc)
+            yield block
+    if left or crc != info.CRC:
+        raise zipfile.BadZipFile(f"Bad CRC-32 for file {info.filename!r}")
+
+
 class ZipSource:
     """Evidence in a ZIP file. Raises Unreadable for duplicate names, which are ambiguous."""
 
@@ -81,18 +112,16 @@ class ZipSource:
             if name in seen:
                 raise Unreadable(phrase("source.same_name", file=name))
             seen.add(name)
+        size = sum(info.file_size for info in file.infolist())
+        allowed = MAX_READ_BYTES + MAX_COMPRESSION_RATIO * file.start_dir
+        self._too_large = size > allowed or len(seen) > MAX_FILES
 
     def obstacle(self) -> str:
         """Returns why the ZIP cannot be read (password, compression method, size), or ""."""
         files = self.file.infolist()
         if any(info.flag_bits & 1 or info.compress_type not in BOUNDED_METHODS for info in files):
             return phrase("source.locked")
-        if (
-            sum(info.file_size for info in files)
-            > MAX_READ_BYTES + MAX_COMPRESSION_RATIO * self.file.start_dir
-        ):
-            return phrase("source.unpacks_too_large")
-        return ""
+        return phrase("source.unpacks_too_large") if self._too_large else ""
 
     def names(self) -> list[str]:
         return sorted(info.filename for info in self.file.infolist() if not info.is_dir())
@@ -100,14 +129,26 @@ class ZipSource:
     def read(self, name: str) -> bytes:
         if self.file.getinfo(name).file_size > MAX_READ_BYTES:
             raise Unreadable(phrase("source.too_large", file=name))
-        return read_member(self.file, name)
+        return b"".join(self._blocks(name))
 
     def sha256(self, name: str) -> str:
         digest = hashlib.sha256()
-        with self.file.open(name) as file:
-            while block := file.read(_BLOCK):
-                digest.update(block)
+        for block in self._blocks(name):
+            digest.update(block)
         return digest.hexdigest()
+
+    def _blocks(self, name: str) -> Iterator[bytes]:
+        info = self.file.getinfo(name)
+        if self._too_large:
+            raise Unreadable(phrase("source.unpacks_too_large"))
+        if info.compress_type in BOUNDED_METHODS:
+            with self.file.open(name) as file:
+                while block := file.read(_BLOCK):
+                    yield block
+        elif info.compress_type in (zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA):
+            yield from _repacked_blocks(self.file, info)
+        else:
+            raise NotImplementedError("That compression method is not supported")  # as zipfile
 
 
 class BareLogSource:

@@ -32,7 +32,7 @@ class Limits:
     text: int  # characters
     sheets: int
     rows: int  # non-empty rows per sheet, including those around the list
-    memory: int  # bytes of address space for a workbook
+    memory: int  # bytes of address space for a workbook, and of its unpacked parts
     seconds: int  # of processor time for a workbook; twice as many of wall clock
 
 
@@ -49,7 +49,7 @@ class Sheet:
     delimited: bool = False  # the same text, by one of its possible separators
 
 
-_Answer = list[Sheet] | Literal["locked", "not_a_table"]
+_Answer = list[Sheet] | Literal["locked", "not_a_table", "too_large"]
 _ANSWER = TypeAdapter[_Answer](_Answer)
 
 
@@ -94,7 +94,7 @@ def sheets_of_text(text: str, guessed: bool = False, limits: Limits = OF_A_CELL)
 
 def _workbook(data: bytes, limits: Limits) -> list[Sheet]:
     """Reads a workbook in a resource-limited process, as a small file may unpack to any size."""
-    command = [workbook.__name__, str(limits.sheets), str(limits.rows)]
+    command = [workbook.__name__, str(limits.sheets), str(limits.rows), str(limits.memory)]
     allowed = runner.Limits(limits.seconds, 2 * limits.seconds, limits.memory, limits.memory // 4)
     try:
         finished = runner.run_blocking(runner.Job(command, allowed, data, background=False))

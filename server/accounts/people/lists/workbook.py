@@ -1,18 +1,20 @@
 """The confined process that reads an untrusted workbook's visible sheets.
 
-Its arguments are the sheet and row limits. It reads the file from standard input and writes one
-JSON value: the sheets, or the code of a refusal.
+Its arguments are the limits of sheets, rows and unpacked bytes. It reads the file from standard
+input and writes one JSON value: the sheets, or the code of a refusal.
 """
 
 import io
 import json
 import sys
+import zipfile
 from datetime import date, datetime
 from itertools import islice
 
 import python_calamine
 
 MAX_WIDTH = 1000  # columns
+MAX_PARTS = 10_000  # of an archive
 
 
 def format_cell(value: object) -> str:
@@ -52,12 +54,24 @@ def sheets(data: bytes, max_sheets: int, max_rows: int) -> list[dict[str, object
     return visible
 
 
+def _fits(data: bytes, max_unpacked: int) -> bool:
+    """Checks the sizes that an archive declares. The process's limits stop one that lies."""
+    if not data.startswith(b"PK"):
+        return True
+    with zipfile.ZipFile(io.BytesIO(data)) as archive:
+        parts = archive.infolist()
+    return len(parts) <= MAX_PARTS and sum(part.file_size for part in parts) <= max_unpacked
+
+
 def main() -> None:
-    max_sheets, max_rows = map(int, sys.argv[1:])
+    max_sheets, max_rows, max_unpacked = map(int, sys.argv[1:])
+    data = sys.stdin.buffer.read()
+    answer: object = "too_large"
     try:
-        answer: object = sheets(sys.stdin.buffer.read(), max_sheets, max_rows)
+        if _fits(data, max_unpacked):
+            answer = sheets(data, max_sheets, max_rows)
     except python_calamine.PasswordError:
         answer = "locked"
-    except python_calamine.CalamineError:
+    except (python_calamine.CalamineError, zipfile.BadZipFile, NotImplementedError, UnicodeError):
         answer = "not_a_table"
     sys.stdout.write(json.dumps(answer))

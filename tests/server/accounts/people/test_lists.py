@@ -12,6 +12,7 @@ import pytest
 
 from server.accounts.people.lists.legacy_fonts import from_tcvn3, from_vni
 from server.accounts.people.lists.rows import ParsedList, read_list
+from server.accounts.people.lists.sheets import UnreadableSheet, sheets_of_file
 from tests.support.desk import NOW, Desk
 
 PEOPLE = [
@@ -395,3 +396,11 @@ def test_import_warns_about_unread_second_sheet() -> None:
             file.writestr(name, text)
     notes = read(both.getvalue()).notes
     assert any("Trang “Dự bị” cũng có danh sách, chưa đọc." in note for note in notes), notes
+
+
+def test_workbook_that_declares_a_gigabyte_is_refused() -> None:
+    with zipfile.ZipFile(data := io.BytesIO(workbook(form(), "A")), "a") as file:
+        file.writestr("large", "x")
+        file.getinfo("large").file_size = 1 << 30
+    with pytest.raises(UnreadableSheet, match="too_large"):
+        sheets_of_file(data.getvalue())
