@@ -2,5 +2,7 @@
 
 SECURITY_HEADERS = (
     ("X-Content-Type-Options", "nosniff"),
+    # Also without TLS, which a proxy may add. Browsers ignore it over plain HTTP.
+    ("Strict-Transport-Security", "max-age=31536000; includeSubDomains"),
     ("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'"),
 )

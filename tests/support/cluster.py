@@ -14,6 +14,7 @@ def caddy_command(folder: Path, front: int, app: str, engine: str) -> list[str]:
     certificate, key = Authority(folder).issue("localhost")
     site = f"https://localhost:{front} {{\nbind 127.0.0.1\ntls {certificate} {key}"
     text = (HOSTS.parent / "Caddyfile").read_text("utf-8").replace("hop.example.vn {", site)
+    text = text.partition("hop.example.vn:80")[0]
     text = text.replace("127.0.0.1:8000", app).replace("127.0.0.1:7880", engine)
     (file := folder / "Caddyfile").write_text("{\nadmin off\nauto_https off\n}\n" + text)
     return ["caddy", "run", "--config", str(file)]

@@ -30,6 +30,7 @@ class Site:
 
     folder: Path
     front: int  # the proxy's port
+    plain: int  # its port without TLS
     app: int
     media: int
     certificate: Path
@@ -62,7 +63,7 @@ class Site:
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     folder = tmp_path_factory.mktemp("site")
     files = Authority(folder).issue("localhost")
-    site = Site(folder, free_port(), free_port(), free_port(), *files)
+    site = Site(folder, free_port(), free_port(), free_port(), free_port(), *files)
     site.settings.write_text(
         f"CHIBO_PUBLIC_URL={site.url}\nCHIBO_TRUSTED_PROXIES=127.0.0.1\n"
         f"CHIBO_DATA={folder}/data\nCHIBO_PORT={site.app}\nCHIBO_MEDIA_PORT={site.media}\n"
@@ -96,7 +97,7 @@ def running(site: Site, *command: str, **env: str) -> Iterator[None]:
 
 def nginx(site: Site) -> AbstractContextManager[None]:
     changes = {
-        "listen 80;": f"listen 127.0.0.1:{free_port()};",
+        "listen 80;": f"listen 127.0.0.1:{site.plain};",
         "listen [::]:80;": "",
         "listen 443 ssl": f"listen 127.0.0.1:{site.front} ssl",
         "listen [::]:443 ssl http2;": "",
@@ -121,7 +122,9 @@ def caddy(site: Site) -> AbstractContextManager[None]:
     own = (
         f"https://localhost:{site.front} {{\n\tbind 127.0.0.1\n\ttls {site.certificate} {site.key}"
     )
-    example = site.adapted("Caddyfile", {"hop.example.vn { # yours": own})
+    plain = f"http://localhost:{site.plain} {{\n\tbind 127.0.0.1"
+    changes = {"hop.example.vn { # yours": own, "hop.example.vn:80 {": plain}
+    example = site.adapted("Caddyfile", changes)
     example.write_text("{\n\tadmin off\n\tauto_https off\n}\n" + example.read_text())
     home = {name: str(site.folder) for name in ("HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME")}
     return running(site, "caddy", "run", "--adapter", "caddyfile", "--config", str(example), **home)
@@ -150,6 +153,11 @@ def test_example_proxy_configs_pass_media_and_uploads_and_hide_metrics(
             # A request through the proxy does not count as local.
             assert browser.get("/metrics").status_code == 401
             browser.get("/xac-nhan/the-members-token")
+            for path, status in (("/", 3), ("/api/me", 4), ("/rtc/validate", 4)):
+                policies = browser.get(path).headers.get_list("Strict-Transport-Security")
+                assert set(policies) == {"max-age=31536000; includeSubDomains"}
+                answer = browser.get(f"http://localhost:{site.plain}{path}")
+                assert answer.status_code // 100 == status
         trusted.maximum_version = ssl.TLSVersion.TLSv1_2
         assert httpx.get(f"{site.url}/healthz", verify=trusted, timeout=SOON).is_success
         trusted.set_ciphers("AES:!AESGCM")
