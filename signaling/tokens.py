@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import hmac
+import logging
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, cast
@@ -18,6 +19,10 @@ from signaling.shared.metrics_auth import has_token, may_scrape
 LEEWAY = 10.0  # seconds of clock difference forgiven for `nbf` and `exp`
 REFRESH_TTL = 600  # seconds a refreshed token lives: LiveKit's default
 MAX_TOKEN = 16_384  # bytes
+LOG_EVERY = 60.0  # seconds between log lines for one reason of refusal
+
+log = logging.getLogger(__name__)
+_logged_at: dict[str, float] = {}
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,7 +83,18 @@ def _source(name: object) -> TrackSource:
 
 
 def verify(token: str, keys: Mapping[str, str], now: float) -> Grants:
-    """Checks signature, issuer and times (`now`: Unix seconds). Raises Denied (401)."""
+    """Checks signature, issuer and times (`now`: Unix seconds). Logs and raises Denied (401)."""
+    try:
+        return _verify(token, keys, now)
+    except Denied as error:
+        reason = str(error)  # one of a few constants
+        if token and abs(now - _logged_at.get(reason, 0)) >= LOG_EVERY:
+            _logged_at[reason] = now
+            log.warning("a token was refused: %s", reason)
+        raise
+
+
+def _verify(token: str, keys: Mapping[str, str], now: float) -> Grants:
     if not token or len(token) > MAX_TOKEN:
         raise Denied("no token")
     try:

@@ -93,3 +93,10 @@ def test_refreshed_token_carries_changed_permissions() -> None:
     assert not again.permission.can_publish
     with pytest.raises(Denied):
         tokens.verify(tokens.refresh(less, KEY, SECRET, later), KEYS, later + 700)
+
+
+def test_refusals_are_logged_once_a_minute(caplog: pytest.LogCaptureFixture) -> None:
+    for second in range(100):
+        with pytest.raises(Denied):
+            tokens.verify("wrong", KEYS, 2 * NOW + second)
+    assert caplog.messages == ["a token was refused: invalid token"] * 2

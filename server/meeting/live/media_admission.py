@@ -12,6 +12,8 @@ from livekit import api
 from server.base.errors import Forbidden, NotFound
 from server.base.model import Done
 from server.http.call import Call
+from server.http.client_addresses import client_address
+from server.http.security_events import log_failure
 from server.http.services import Services
 from server.meeting.live.media import load_authorised_devices, may_join_media_room
 
@@ -36,16 +38,18 @@ async def check_admission(call: Call) -> Done:
     if bearer := headers.get("x-forwarded-authorization"):
         tokens.append(bearer.removeprefix("Bearer "))
     # With two different tokens, the engine might use the one that was not checked.
-    if len(set(tokens)) != 1 or not await _admits_token(call.services, tokens[0]):
+    if len(set(tokens)) != 1 or not await _admits_token(call, tokens[0]):
         raise Forbidden
     return Done()
 
 
-async def _admits_token(services: Services, token: str) -> bool:
+async def _admits_token(call: Call, token: str) -> bool:
+    services = call.services
     key, secret = services.config.livekit_api_key, services.config.livekit_api_secret.value
     try:
         claims = api.TokenVerifier(key, secret).verify(token)
     except (jwt.InvalidTokenError, ValueError):
+        await log_failure(services, "failed.media_token", client_address(call.request))
         return False
     if claims.video is None or claims.video.room == REFUSED_ROOM:
         return False

@@ -195,6 +195,8 @@ export const admin = {
   'audit.do.failed.enrolment': 'Mã đăng ký máy sai hoặc hết hạn',
   'audit.do.failed.device': 'Máy chưa đăng ký hoặc đã thu hồi',
   'audit.do.failed.room': 'Máy phòng họp bị từ chối',
+  'audit.do.failed.service_key': 'Khóa dịch vụ bị từ chối',
+  'audit.do.failed.media_token': 'Kết nối hình và tiếng bị từ chối',
   'audit.do.failed.peer': 'Máy chủ khác bị từ chối',
   'audit.do.failed.guest': 'Đường dẫn của khách sai hoặc hết hạn',
   'audit.do.failed.telephone': 'Sai mã dự họp qua điện thoại',
