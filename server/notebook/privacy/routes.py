@@ -11,5 +11,5 @@ ROUTES = [
     Route("POST", "/api/me/privacy/shown", Who.SIGNED_IN, notice_api.mark_notice_shown),
     Route("GET", "/api/cells/{cell_id}/privacy/not-shown", Who.CELL_LEADER, notice_api.list_not_shown),
     Route("POST", "/api/guest/privacy", Who.ANYONE, notice_api.show_guest_notice),
-    Route("GET", "/api/me/data", Who.SIGNED_IN, own_data.download_own_data, StepUp.RECENT, rate=DOWNLOAD_RATE),
+    Route("GET", "/api/me/data", Who.SIGNED_IN, own_data.download_own_data, StepUp.RECENT, rate=DOWNLOAD_RATE, when_locked="refused"),
 ]  # fmt: skip
