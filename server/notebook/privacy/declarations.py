@@ -19,14 +19,15 @@ class Copied:
     table: str
     scope: Scope
     columns: str  # separated by spaces; the first gives the order
+    completed_at: str = ""  # rows in which this column is null were only begun, and stay out
 
 
 COPIED = (
     Copied("account", "account", "name phone created_at"),
     Copied("role", "account", "granted_at role ended_at"),
-    Copied("factor", "account", "created_at kind label revoked_at"),
+    Copied("factor", "account", "created_at kind label revoked_at", "confirmed_at"),
     Copied("outside_identity", "account", "linked_at issuer"),
-    Copied("sign_in", "account", "created_at device last_seen_at revoked_at"),
+    Copied("sign_in", "account", "created_at device last_seen_at revoked_at", "factor_at"),
     Copied("summons", "session", "sent_at seen_at reply reason answer"),
     Copied("draft_comment", "session", "at text"),
     Copied("task_report", "present", "reported_at state text"),

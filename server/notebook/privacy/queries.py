@@ -57,6 +57,8 @@ def copy_rows(
     if copied.scope == "session":
         query = select(session.c.title.label("session"), *columns).join_from(table, session)
         query = query.where(one_of(session.c.id, session_ids))
+    if copied.completed_at:
+        query = query.where(table.c[copied.completed_at].is_not(None))
     is_own = table.c["id" if copied.table == "account" else owner] == owner_id
     return _entries(conn, query.where(is_own).order_by(columns[0].desc()))
 

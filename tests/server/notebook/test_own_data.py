@@ -5,6 +5,7 @@ import re
 from pathlib import Path
 from typing import Any
 
+import pytest
 from sqlalchemy import Column, Connection, Table
 
 from server.notebook.privacy.declarations import COPIED, DERIVED, LEFT_OUT, NAMES_NOBODY
@@ -17,7 +18,7 @@ from tests.server.notebook.assigned_tasks import with_tasks
 from tests.support import convening
 from tests.support.convening import Cell
 from tests.support.desk import NOW, Desk
-from tests.support.site import Site
+from tests.support.site import PASSWORD, Site
 
 cell = convening.cell
 TABLES = whole_schema().tables
@@ -75,6 +76,8 @@ class Markers:
                 return FIXED[key]
         if isinstance(column.type, UtcDateTime):
             return NOW
+        if str(column) == "audit.n":  # beyond the numbers that PostgreSQL's sequence gives
+            return 1000 + len(who)
         kind = type(column.type).__name__
         if kind.endswith("Integer"):
             return 1 if who == "me" or column.name == "year" else 2
@@ -87,6 +90,11 @@ class Markers:
 
     def found_in(self, text: str) -> set[str]:
         return {self.places[int(number)] for number in re.findall(r"Z(\d{4})Z", text)}
+
+
+@pytest.fixture
+def desk_url(database_url: str) -> str:
+    return database_url
 
 
 async def download(desk: Desk) -> tuple[str, str]:
@@ -135,6 +143,13 @@ async def test_download_holds_exactly_the_markers_that_the_member_may_read(desk:
     await change("member", {"id": "me"}, left_at=NOW.date())
     await holds(ALWAYS)
 
+    # A membership of a second cell opens nothing of the first.
+    await write(insert_if_absent, TABLES["cell"], {"id": "second", "created_at": NOW})
+    await change("member", {"id": "other"}, account_id="me", cell_id="second")
+    present, former = json.loads((await download(desk))[1])["cells"]
+    assert "cell_opinion.text of another" in markers.found_in(str(present))
+    assert markers.found_in(str(former)) <= set(ALWAYS.split())
+
 
 async def test_attendance_stays_after_a_transfer_and_typed_markup_is_only_text(cell: Cell) -> None:
     await with_tasks(cell)
@@ -172,3 +187,15 @@ async def test_download_is_logged_limited_and_needs_a_fresh_factor(tmp_path: Pat
         assert by == [account_id] * 5
         site.clock.forward(minutes=11)
         assert (await browser("GET", "/api/me/data")).json()["code"] == "step_up_needed"
+
+
+async def test_unfinished_sign_in_and_factor_are_not_listed_as_in_use(tmp_path: Path) -> None:
+    async with Site(tmp_path).running() as site:
+        await site.person("0900000001", "Lò Thị Sen")
+        browser = await site.signed_in("0900000001")
+        await browser.ok("POST", "/api/sign-in/totp")
+        password = {"phone": "0900000001", "password": PASSWORD}
+        await site.browser().ok("POST", "/api/sign-in/password", password)
+        page = (await browser("GET", "/api/me/data")).text
+        account = json.loads(page.partition('id="data">')[2].partition("</script>")[0])["account"]
+        assert (len(account["sign_in"]), len(account["factor"])) == (1, 1)
