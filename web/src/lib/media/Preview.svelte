@@ -1,6 +1,6 @@
 <!-- The own picture and sound before anything is sent. The devices are open while it is mounted. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
   import { texts } from '$lib/i18n';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -14,7 +14,13 @@
   import DeviceChoice from './DeviceChoice.svelte';
   import SoundCheck from './SoundCheck.svelte';
 
-  let { name, check = new DeviceCheck() }: { name: string; check?: DeviceCheck } = $props();
+  interface Props {
+    name: string;
+    check?: DeviceCheck;
+    /** Shown directly below the picture. */
+    children?: Snippet;
+  }
+  let { name, check = new DeviceCheck(), children }: Props = $props();
   const t = texts(member);
 
   onMount(() => {
@@ -41,6 +47,7 @@
     mirrored
   />
 </div>
+{@render children?.()}
 <SoundCheck track={check.microphone} />
 {#if check.camera}<BlurSwitch />{/if}
 <BlurFailure />

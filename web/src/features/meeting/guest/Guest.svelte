@@ -72,8 +72,11 @@
     {/if}
     {#if previewing}
       <p><b>{screen.name}.</b> {t(screen.speaks ? 'recorded' : 'listens')}</p>
-      <GuestNotice key={credentials.key} />
-      {#if screen.speaks}<Preview name={screen.name} {check} />{/if}
+      {#if screen.speaks}
+        <Preview name={screen.name} {check}><GuestNotice key={credentials.key} /></Preview>
+      {:else}
+        <GuestNotice key={credentials.key} />
+      {/if}
       <div class="entry">
         <Button kind="primary" onclick={() => enter(screen.speaks)}>{t('enter')}</Button>
         {#if screen.speaks}<Button kind="quiet" onclick={() => enter(false)}
