@@ -155,7 +155,7 @@ def test_example_proxy_configs_pass_media_and_uploads_and_hide_metrics(
             browser.get("/xac-nhan/the-members-token")
             for path, status in (("/", 3), ("/api/me", 4), ("/rtc/validate", 4)):
                 policies = browser.get(path).headers.get_list("Strict-Transport-Security")
-                assert set(policies) == {"max-age=31536000; includeSubDomains"}
+                assert set(policies) == {"max-age=31536000"}
                 answer = browser.get(f"http://localhost:{site.plain}{path}")
                 assert answer.status_code // 100 == status
         trusted.maximum_version = ssl.TLSVersion.TLSv1_2
