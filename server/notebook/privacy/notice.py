@@ -33,7 +33,7 @@ def notice_points(rules: RuleSet, config: Config, *, guest: bool) -> list[Notice
 def _destruction(rules: RuleSet) -> Iterator[str]:
     term = RetentionPeriod.from_rules(rules)
     code = "privacy.kept_months" if term.months else "privacy.kept_until_accepted"
-    yield say(code, n=term.months, basis=_basis(term.uncertain))
+    yield say(code, period=_period(term.months or 0), basis=_basis(term.uncertain))
     yield say("privacy.destruction")
 
 
@@ -42,7 +42,11 @@ def _log(rules: RuleSet, guest: bool) -> Iterator[str]:
     yield say("privacy.guest_log" if guest else "privacy.log")
     if not guest:
         rule = rules.rule("archive.ballots_months")
-        yield say("privacy.ballots", n=rule.value, basis=_basis(rule.to_be_confirmed))
+        yield say(
+            "privacy.ballots",
+            period=_period(rules.number(rule.key)),
+            basis=_basis(rule.to_be_confirmed),
+        )
 
 
 def _security_log(config: Config) -> Iterator[str]:
@@ -50,6 +54,10 @@ def _security_log(config: Config) -> Iterator[str]:
     yield say("privacy.sign_ins" if days else "privacy.sign_ins_unlimited", n=days)
     if config.upkeep.security_log_output:
         yield say("privacy.collected")
+
+
+def _period(months: int) -> str:
+    return say("privacy.months", n=months) if months % 12 else say("privacy.years", n=months // 12)
 
 
 def _basis(uncertain: bool) -> str:

@@ -3,6 +3,7 @@ import { texts } from '$lib/i18n';
 
 export const privacy = {
   notice: 'Những gì được ghi lại',
+  more: 'Dữ liệu khác được lưu',
   again: 'Xem lại và tải dữ liệu của mình ở trang Tài khoản.',
   title: 'Dữ liệu của tôi',
   shown: 'Bản này đã hiện cho đồng chí ngày {day}.',

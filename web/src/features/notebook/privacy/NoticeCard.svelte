@@ -15,6 +15,9 @@
   }
   let { notice, cellName = '', joining = false, onshown, children }: Props = $props();
 
+  /** The first points: what is recorded, who plays it, when it is destroyed. */
+  const ON_RECORDING = 3;
+
   function watch(list: HTMLElement) {
     const point = joining ? list.firstElementChild : list.lastElementChild;
     if (notice.shown_at || !point) return;
@@ -33,19 +36,32 @@
   }
 </script>
 
+{#snippet items(points: PrivacyNotice['points'])}
+  {#each points as point (point.title)}
+    <li><b>{point.title}</b> {point.text}</li>
+  {/each}
+{/snippet}
+
 <Card>
   <h2>{t('notice')}{cellName && `: ${cellName}`}</h2>
-  <ul {@attach watch}>
-    {#each notice.points as point (point.title)}
-      <li><b>{point.title}</b> {point.text}</li>
-    {/each}
-  </ul>
+  <ul {@attach watch}>{@render items(notice.points.slice(0, ON_RECORDING))}</ul>
+  {#if notice.points.length > ON_RECORDING}
+    <details>
+      <summary>{t('more')}</summary>
+      <ul>{@render items(notice.points.slice(ON_RECORDING))}</ul>
+    </details>
+  {/if}
   {@render children?.()}
 </Card>
 
 <style>
   h2 {
     font-size: 1.125rem;
+  }
+  summary {
+    min-height: 48px;
+    padding-block: 12px;
+    cursor: pointer;
   }
   li {
     margin-block: 8px;
