@@ -135,7 +135,8 @@ async def _measure(site: Site, rows: int) -> dict[str, float]:
         for name, body in _filters(site.clock(), rows).items():
             for _ in range(RUNS):
                 began = time.monotonic()
-                await browser.ok("POST", SEARCH, body)
+                answer = await browser("POST", SEARCH, body)
+                assert answer.is_client_error if name == "absent person" else answer.is_success
                 assert not (await browser.ok("GET", "/api/admin/security-log"))["fault"]
                 seconds[name] = max(seconds.get(name, 0), time.monotonic() - began)
         used, reset = (await browser.ok("POST", SEARCH, {"person": OWNER}))["lines"]

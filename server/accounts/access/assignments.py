@@ -119,12 +119,13 @@ def apply_assignment(
     key = cell[0], cell[1]
     known = store.officers_of(conn, body_of_cell(conn, key, actor.today), actor.today)
     lock_peer(conn, key[0])
-    current = _followers_revision(store.assigned(conn, actor.today, key).get(key, {}))
-    if current != revision or set(officers) - known.keys():
+    before = store.assigned(conn, actor.today, key).get(key, {})
+    if _followers_revision(before) != revision or set(officers) - known.keys():
         raise Conflict("approval_outdated")
     store.assign(conn, key, officers, actor.now)
     name, who = store.cell_name(conn, key) or "", ", ".join(known[id_] for id_ in officers)
-    actor.audit(conn, "followers.assign", f"{name}: {who}" if who else name)
+    for about in sorted(set(before) ^ set(officers)) or [""]:
+        actor.audit(conn, "followers.assign", f"{name}: {who}" if who else name, about)
 
 
 async def list_grants(call: Call) -> Grants:
@@ -227,10 +228,10 @@ async def decide_grant(call: Call[DecisionBody]) -> Grants:
             raise BadInput("grant_until", most=max_days)
         if not store.decide_grant(conn, grant_id, actor.account_id or "", until, actor.now):
             raise Conflict("grant_decided")
-        requester, cell = store.grant_requester(conn, grant_id)
+        about, requester, cell = store.grant_requester(conn, grant_id)
         subject = f"{requester}, {store.cell_name(conn, cell) or ''}"
         subject += f", {until:%d/%m/%Y}" if until else ""
-        actor.audit(conn, "grant.give" if until else "grant.refuse", subject)
+        actor.audit(conn, "grant.give" if until else "grant.refuse", subject, about)
         return _grants(conn, call)
 
     return await call.services.database.write(write)
@@ -243,8 +244,8 @@ async def revoke_grant(call: Call) -> Grants:
     def write(conn: Connection) -> Grants:
         if not store.end_grant(conn, grant_id, actor.today, actor.now):
             raise Conflict("grant_not_running")
-        requester, cell = store.grant_requester(conn, grant_id)
-        actor.audit(conn, "grant.end", f"{requester}, {store.cell_name(conn, cell) or ''}")
+        about, requester, cell = store.grant_requester(conn, grant_id)
+        actor.audit(conn, "grant.end", f"{requester}, {store.cell_name(conn, cell) or ''}", about)
         return _grants(conn, call)
 
     return await call.services.database.write(write)

@@ -90,7 +90,7 @@ def correct_day(conn: Connection, actor: Actor, member: MemberRow, body: Effecti
     days = " → ".join(audited_day(day, asdict(member)) for day in (body.before, body.day))
     cell = accounts.cell_name(conn, member.cell_id)
     subject = say("standing_change.corrected", title=change.title, days=days)
-    actor.audit(conn, "member.change", f"{member.name} ({cell}): {subject}")
+    actor.audit(conn, "member.change", f"{member.name} ({cell}): {subject}", member.named_account)
 
 
 def audited_day(day: date | None, member: Mapping[str, Any]) -> str:

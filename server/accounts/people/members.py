@@ -103,7 +103,8 @@ def create_member(
     store.create_member(conn, {**values, **ids, **link, "created_at": actor.now}, body.effective_on)
     if known_id:
         consent.enter(conn, actor, member_id, approved_return=approved and returns)
-    actor.audit(conn, "member.create", f"{values['name']} ({cell.name}){_since(body, values)}")
+    subject = f"{values['name']} ({cell.name}){_since(body, values)}"
+    actor.audit(conn, "member.create", subject, link["account_id"] or known_id)
     return member_id
 
 
@@ -197,7 +198,8 @@ def change_member(
         if field in changed:
             resend_to_new_address(conn, actor, member_id, way)
     subject = f"{values['name']} ({cell.name}): {_differences(before, changed)}"
-    actor.audit(conn, "member.change", subject + _since(body, values), before.account_id)
+    about = link.get("account_id") or link.get("waiting_account_id") or before.named_account
+    actor.audit(conn, "member.change", subject + _since(body, values), about)
     return True
 
 
@@ -366,7 +368,7 @@ def delete_member(conn: Connection, actor: Actor, member_id: str) -> None:
     consent.withdraw(conn, member, actor.now)
     store.delete_member(conn, member)
     store.record_departure(conn, member_id, actor.now)
-    actor.audit(conn, "member.delete", f"{member.name} ({cell.name})")
+    actor.audit(conn, "member.delete", f"{member.name} ({cell.name})", member.named_account)
 
 
 def locked_member(

@@ -99,7 +99,8 @@ class _Import:
             listed.findings, listed.notes, Counter(), listed.asks_kind, listed.unclear_offices
         )
         self.outcome.counts["passed"] = listed.passed
-        self._writes, self._audit, self._to_decide = RosterWrites(), list[str](), Counter[str]()
+        self._writes, self._to_decide = RosterWrites(), Counter[str]()
+        self._audit: list[tuple[str, str | None]] = []
 
     def try_bodies(self, conn: Connection) -> None:
         self.write_bodies(conn)

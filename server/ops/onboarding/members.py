@@ -50,7 +50,7 @@ class MemberPlan:
         self._taken = set(directory.by_phone)
         self._secretaries: dict[str, Line] = {}  # by cell
         self._with_offices: set[str] = set()  # cells for which the list names an office holder
-        self.audit: list[str] = []
+        self.audit: list[tuple[str, str | None]] = []  # subject and account concerned
 
     def plan(self, listed: list[Line]) -> None:
         guests = [line for line in listed if line.person.details.get("temporary") == "here"]
@@ -274,7 +274,8 @@ class MemberPlan:
         words = {"field": _labels([name]), "before": before or say("value.empty"), "after": after}
         self._outcome.add("changed", line.person.source, "corrected", **words)
         self._outcome.counts["corrected"] += 1
-        self.audit.append(f"{line.person.name} ({line.cell.name}): {words['field']}")
+        subject = f"{line.person.name} ({line.cell.name}): {words['field']}"
+        self.audit.append((subject, line.account.id if line.account else None))
         if name != "name" and before and line.account:  # a link may have gone to the wrong one
             self._writes.readdressed.add(line.account.id)
 
@@ -338,7 +339,7 @@ class MemberPlan:
         if cell.id in known.cells:
             subject = say(f"list.proposal.{code}", cell=cell.name, **words)
             self._outcome.add("changed", line.person.source, "done", subject=subject)
-            self.audit.append(subject)
+            self.audit.append((subject, account_id))
 
     def _body(self, line: Line, name: str, phone: str) -> MemberBody:
         contact = {"name": name, "phone": phone, "email": line.person.email or None}
@@ -393,7 +394,7 @@ class MemberPlan:
         subject = say(f"list.proposal.{code}", cell=cell.name, **words)
         self._outcome.add("changed", source, "done", subject=subject)
         self._outcome.counts["left"] += 1
-        self.audit.append(subject)
+        self.audit.append((subject, member.account_id))
 
     def _plan_missing(self, lines: list[Line], matched: set[str]) -> None:
         """Proposes removing members who are missing from the list, unless it looks partial."""

@@ -2,15 +2,15 @@
 
 from codecs import BOM_UTF8
 from collections.abc import AsyncIterator, Sequence
-from contextlib import suppress
 from datetime import date, datetime, time, timedelta
+from functools import cache
 from ipaddress import ip_address
 
 from starlette.responses import Response, StreamingResponse
 
 from server.base.errors import BadInput
 from server.base.keys import Keyring
-from server.base.names import normalise_name, sign_in_number, stored_phone_forms
+from server.base.names import fold_for_matching, normalise_name, sign_in_number, stored_phone_forms
 from server.base.texts import say
 from server.base.times import VIETNAM, date_vi, from_text, hour_vi
 from server.base.user_text import one_line
@@ -30,6 +30,7 @@ from server.oversight.desk.sheets import Value, as_csv
 from server.store import key_values
 from server.store.database import Connection
 from server.store.tables.accounts import AuditRow
+from signaling.shared.connection_limits import network
 
 PAGE, EXPORT_BATCH = 50, 2000
 MAX_PEOPLE = 30  # whom a typed name may match
@@ -67,20 +68,42 @@ def _selection(conn: Connection, wanted: SecurityLogFilter) -> Selection:
     if first and last and first > last:
         raise BadInput("log_period")
     if person := wanted.person.strip():
-        numbers = stored_phone_forms(sign_in_number(person))
-        ids = queries.find_accounts(conn, numbers, normalise_name(person) or person, MAX_PEOPLE + 1)
-        if len(ids) > MAX_PEOPLE:
-            raise BadInput("log_many_people")
-        matches.append(Match(("account_id", "about_id"), ids or [person]))
+        matches.append(Match(("account_id", "about_id"), _account_ids(conn, person)))
     if address := wanted.address.strip():
-        forms = {address}
-        with suppress(ValueError):
-            forms.add(str(ip_address(address)))
-        matches.append(Match(("address",), sorted(forms)))
+        matches.append(Match(("address",), _address_forms(conn, address)))
     if wanted.kind:
         actions = [action for action in queries.actions(conn) if _kind(action) == wanted.kind]
         matches.append(Match(("action",), actions))
     return Selection(matches, _midnight(first), _midnight(last and last + timedelta(days=1)))
+
+
+def _account_ids(conn: Connection, person: str) -> list[str]:
+    """Finds accounts by number or name. Typed accents count if some name has them."""
+    numbers = stored_phone_forms(sign_in_number(person))
+    ids = {*queries.find_accounts(conn, numbers, normalise_name(person) or person, MAX_PEOPLE + 1)}
+    folded = fold_for_matching(person)
+    if folded[:1].isalpha() and (person.isascii() or not ids):
+        fold = cache(fold_for_matching)  # names share few words
+        names = queries.account_names(conn)
+        ids |= {id_ for id_, name in names if folded in " ".join(map(fold, name.split()))}
+    if len(ids) > MAX_PEOPLE:
+        raise BadInput("log_many_people")
+    if ids:
+        return sorted(ids)
+    if queries.latest(conn, about_id=person) or queries.latest(conn, account_id=person):
+        return [person]  # the id of a deleted account
+    raise BadInput("log_unknown_person")
+
+
+def _address_forms(conn: Connection, typed: str) -> list[str]:
+    """Returns the forms in which an address may be stored. A proxy can report any text."""
+    if queries.latest(conn, address=typed):
+        return sorted({typed, network(typed)})
+    try:
+        address = str(ip_address(typed.removesuffix("/64") if ":" in typed else typed))
+    except ValueError:
+        raise BadInput("log_address") from None
+    return sorted({address, network(address)})
 
 
 def _midnight(day: date | None) -> datetime | None:

@@ -96,6 +96,10 @@ def find_accounts(conn: Connection, numbers: Sequence[str], name: str, limit: in
     return list(conn.scalars(query.limit(limit)))
 
 
+def account_names(conn: Connection) -> Iterator[tuple[str, str]]:
+    yield from conn.execute(select(account.c.id, account.c.name)).tuples().all()
+
+
 def accounts(conn: Connection, ids: Collection[str]) -> list[AccountRow]:
     return fetch_all(conn, AccountRow, select(account).where(one_of(account.c.id, ids)))
 

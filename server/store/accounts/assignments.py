@@ -224,13 +224,13 @@ def grant_row(conn: Connection, grant_id: str) -> ReadingGrantRow | None:
     return fetch_first(conn, ReadingGrantRow, query)
 
 
-def grant_requester(conn: Connection, grant_id: str) -> tuple[str, Cell]:
-    """Returns the name of the officer who requested a grant, and the cell it is for."""
+def grant_requester(conn: Connection, grant_id: str) -> tuple[str, str, Cell]:
+    """Returns the id and name of the officer who requested a grant, and the cell it is for."""
     query = select(reading_grant, account.c.name).join(
         account, account.c.id == reading_grant.c.account_id
     )
     row = conn.execute(query.where(reading_grant.c.id == grant_id)).one()
-    return row.name, (row.peer_id, row.cell_id)
+    return row.account_id, row.name, (row.peer_id, row.cell_id)
 
 
 def has_pending_request(conn: Connection, account_id: str, of: Values) -> bool:

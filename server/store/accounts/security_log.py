@@ -39,7 +39,7 @@ def write_audit(
         counter = f"{window_start(now):%Y%m%d%H} {action} {account_id} {source['address']}"
         _count(conn, counter, {**entry, **source})
     else:
-        write_entries(conn, [{**entry, **source, "about_id": about}])
+        write_entries(conn, [{**entry, **source, "about_id": about or None}])
 
 
 def write_entries(conn: Connection, entries: Iterable[Values]) -> None:

@@ -172,8 +172,10 @@ def is_session_running(conn: Connection) -> bool:
     return conn.scalar(running.limit(1)) is not None
 
 
-def write_audit(conn: Connection, actor: Actor, action: str, subjects: Sequence[str]) -> None:
+def write_audit(
+    conn: Connection, actor: Actor, action: str, subjects: Sequence[tuple[str, str | None]]
+) -> None:
     same = {"at": actor.now, "account_id": actor.account_id, "action": action}
     same["origin"] = "command" if actor.command else "server"
     for part in chunks(subjects):
-        write_entries(conn, [{**same, "subject": subject} for subject in part])
+        write_entries(conn, [{**same, "subject": text, "about_id": id_} for text, id_ in part])

@@ -26,8 +26,8 @@ def story(conn: Connection) -> None:
     people.create_account(conn, "mai", "0912000001", "Lò Thị Mai", NOW)
     write_audit(conn, NOW, "boss", "cell.create", "a", address="192.0.2.1")
     write_audit(conn, NOW, "boss", "reset.approve", "b", about="mai", address="192.0.2.1")
-    write_audit(conn, NOW, "mai", "link.reset", "c", about="mai", address="2001:db8::1")
-    write_audit(conn, midnight, "mai", "sign_in.x", "d", address="2001:db8::1")
+    write_audit(conn, NOW, "mai", "link.reset", "c", about="mai", address="2001:db8::/64")
+    write_audit(conn, midnight, "mai", "sign_in.x", "d", address="2001:db8::/64")
     write_audit(conn, midnight, None, "command", "e", command=True)
 
 
@@ -42,7 +42,10 @@ async def test_filters_and_paging(
         ({}, "edcba"),
         ({"person": "thị mai"}, "dcb"),
         ({"person": "+84 912 000 001"}, "dcb"),
-        ({"person": "%"}, ""),
+        ({"person": "lo thi mai"}, "dcb"),
+        ({"address": "192.0.2.9"}, ""),
+        ({"address": "2001:db8::7"}, "dc"),
+        ({"address": "2001:db8::/64"}, "dc"),
         ({"kind": "access"}, "cb"),
         ({"kind": "other"}, "a"),
         ({"kind": "failed"}, ""),
@@ -57,6 +60,21 @@ async def test_filters_and_paging(
     assert "".join(line.subject for line in released.lines) == "ecba"
     with pytest.raises(BadInput, match="log_period"):
         await found(desk, first_day="2026-11-03", last_day="2026-11-02")
+    for person in ("%", "Không Có Ai", "0912000009"):
+        with pytest.raises(BadInput, match="log_unknown_person"):
+            await found(desk, person=person)
+    for address in ("999.x", "192.0.2", "192.0.2.0/24"):
+        with pytest.raises(BadInput, match="log_address"):
+            await found(desk, address=address)
+
+
+async def test_roster_entries_are_found_by_their_member(desk: Desk, cell_id: str) -> None:
+    body = {"name": "Cà Văn Bình", "phone": "0912000114", "kind": "official"}
+    member = await desk("POST", "/api/cells/{cell_id}/members", body, cell_id=cell_id)
+    assert [line.action for line in await found(desk, person="ca van binh")] == ["member.create"]
+    await desk("DELETE", "/api/members/{member_id}", member_id=member.id)
+    lines = await found(desk, person=(await found(desk))[0].about.number)
+    assert [line.action for line in lines] == ["member.delete", "member.create"]
 
 
 async def test_export_is_logged_and_holds_no_formula(

@@ -120,7 +120,7 @@
                 <tr>
                   <td>
                     {clockSeconds(line.at)}, {day(line.at)}
-                    {#if line.seq && status.value?.fault}<br />{t('seq', { n: line.seq })}{/if}
+                    {#if line.seq}<br />{t('seq', { n: line.seq })}{/if}
                   </td>
                   <td>
                     {#if line.actor}{@render named(line.actor)}{/if}
