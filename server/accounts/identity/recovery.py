@@ -169,10 +169,11 @@ async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
     def ask(conn: Connection) -> str:
         access_grants.prepare_grant(conn, access_grants.ASKED, actor, account.id)
         approvers = set(control.holders(conn, "administer", account.id, actor.today))
-        words = {"name": account.name, "link": "/quan-tri?phan=resets"}
+        reset_id = vouch_for_reset(conn, actor, account.id, reason)
+        words = {"name": account.name, "link": "/quan-tri?phan=resets", "request": reset_id}
         to = approvers - {actor.account_id or ""}
         access_grants.notify_accounts(conn, "reset_waits", to, words, actor.now)
-        return vouch_for_reset(conn, actor, account.id, reason)
+        return reset_id
 
     return await _reset(call.services, await database.write(ask))
 
@@ -233,6 +234,7 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
         raise control.refusal(conn, "vouch", row.account_id, call.actor.today)
     if not accounts.approve_reset(conn, reset_id, me, call.now):
         raise Conflict("reset_done")
+    accounts.close_request_notices(conn, "reset_waits", reset_id, call.now)
     account_id, actor = row.account_id, call.actor
     to_notify = {*_leaders(conn, account_id), *accounts.administrator_ids(conn)}
     if row.secretary_id:

@@ -116,7 +116,7 @@ def ask(
     approvals.create(conn, row)
     words = {"by": accounts.name_of(conn, by), "subject": subject, "link": PAGE}
     to = to or deciders(conn, cell_id, by, account_id, body_id=body_id)
-    notify_accounts(conn, "approval_asked", to, words, actor.now)
+    notify_accounts(conn, "approval_asked", to, words | {"request": row.id}, actor.now)
     actor.audit(conn, "approval.ask", subject, account_id)
 
 

@@ -225,6 +225,12 @@ def mark_notices_seen(
     )
 
 
+def close_request_notices(conn: Connection, code: str, request_id: str, now: datetime) -> None:
+    """Marks as read, for everybody, the notices that ask to decide a request that is now over."""
+    unread = update(notice).filter_by(code=code, seen_at=None).values(seen_at=now)
+    conn.execute(unread.where(notice.c.params["request"].as_string() == request_id))
+
+
 def drop_unseen_notices(conn: Connection, session_id: str, codes: Sequence[str]) -> None:
     """Deletes the unread notices about that session, which a newer one replaces."""
     conn.execute(

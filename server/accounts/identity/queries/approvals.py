@@ -7,6 +7,7 @@ from typing import Any
 
 from sqlalchemy import Connection, Select, exists, func, insert, or_, select, update
 
+from server.store.accounts.accounts import close_request_notices
 from server.store.bodies.administration import ADMINISTRATORS
 from server.store.columns import tables_tagged
 from server.store.rows import fetch_all
@@ -57,6 +58,7 @@ def settle(
     conn: Connection, approval_id: str, state: ApprovalState, by: str | None, now: datetime
 ) -> bool:
     """Records the outcome of an approval request. Returns False if no longer pending."""
+    close_request_notices(conn, "approval_asked", approval_id, now)
     query = update(approval).filter_by(id=approval_id, state="waiting")
     return conn.execute(query.values(state=state, decided_by=by, decided_at=now)).rowcount == 1
 

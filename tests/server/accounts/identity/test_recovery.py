@@ -107,6 +107,7 @@ async def test_account_reset_takes_two_people_and_sends_notices(village: Village
     assert (await secretary("POST", approve)).status_code == 403
     done = await administrator.ok("POST", approve)
     assert done["approved_by_administrator"] == "Đinh Thị Vân"
+    assert notices[-1] not in (await administrator.ok("GET", "/api/me/notices"))["notices"]
     assert (await administrator("POST", approve)).status_code == 409
     assert (await lost("GET", "/api/me")).status_code == 401
     old = {"phone": DEPUTY, "password": PASSWORD}
