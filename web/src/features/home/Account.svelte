@@ -82,6 +82,7 @@
     {/each}
   </div>
 
+  <OwnData />
   <ThisDevice />
   <ThemeChoice />
 
@@ -150,7 +151,6 @@
     <p class="second">{t('factorsLead')}</p>
     <Factors ondone={(said) => (done = said)} />
   </section>
-  <OwnData />
   {#if onBoard.value}<Banner title={b('holdsPart')}>{b('holdsPartWhy')}</Banner>{/if}
   <Button kind="quiet" wide onclick={leave}>{t('signOut')}</Button>
 </main>

@@ -121,6 +121,11 @@
       announcement = t('member.reset.sent');
     });
 
+  function reveal(box: HTMLElement) {
+    box.querySelector('input')?.focus();
+    box.scrollIntoView({ block: 'center' });
+  }
+
   async function remove() {
     await del(`/api/members/${member?.id}`);
     onsaved();
@@ -166,8 +171,8 @@
             {t('member.card')}
           </Button>
         {/if}
-        {#if powers?.leads}
-          <Button small kind="quiet" onclick={() => (resetting = !resetting)}>
+        {#if powers?.leads && !resetting}
+          <Button small kind="quiet" onclick={() => (resetting = true)}>
             {#snippet icon()}<KeyRound size={20} />{/snippet}
             {t('member.reset')}
           </Button>
@@ -183,7 +188,7 @@
         <p class="second">{t(powers?.leads ? 'member.card.above' : 'member.card.leaders')}</p>
       {/if}
       {#if resetting}
-        <div class="reset">
+        <div class="reset" {@attach reveal}>
           <Field
             label={t('member.reset.reason')}
             hint={t('member.reset.help')}
