@@ -71,7 +71,7 @@ def eligibility_view(rows: Sequence[MemberRow], rules: RuleSet, day: date) -> El
         denominator=outcome.denominator,
         cannot_meet=outcome.cannot_meet,
         needed=outcome.arithmetic.needed,
-        sentence=eligibility_sentence(outcome),
+        sentence=_eligibility_sentence(outcome),
         rows=[
             EligibilityRow(
                 member_id=row.id,
@@ -89,7 +89,7 @@ def eligibility_view(rows: Sequence[MemberRow], rules: RuleSet, day: date) -> El
     )
 
 
-def eligibility_sentence(outcome: Eligibility) -> str:
+def _eligibility_sentence(outcome: Eligibility) -> str:
     return say(
         "people.eligible" if outcome.eligible else "people.not_eligible",
         cannot_meet=outcome.cannot_meet,

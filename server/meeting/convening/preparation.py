@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 from server.accounts.people.roster import (
     cell_eligibility,
-    eligibility_sentence,
     eligibility_view,
     in_roster_order,
     standing_of,
@@ -366,7 +365,16 @@ def rule_violations(prepared: Preparation) -> list[str]:
     if kind == "group":
         violations += group_rule_violations(prepared.cell_members, prepared.group_months, rules)
     if not prepared.eligible:
-        violations.append(eligibility_sentence(prepared.eligibility))
+        view = eligibility_view(prepared.members, prepared.rules, prepared.day)
+        violations.append(
+            say(
+                "convening.not_eligible",
+                source=view.source,
+                cannot_meet=view.cannot_meet,
+                denominator=view.denominator,
+                needed=view.needed,
+            )
+        )
     if not prepared.authorised and prepared.revoked:
         violations.append(say("register.not_convened", number=prepared.revoked.number))
     elif not prepared.authorised:

@@ -174,7 +174,8 @@ async def test_convening_refusal_lists_all_obstacles(cell: Cell, log: Log) -> No
     for part in (
         "đã qua",
         "chưa có mục nào",
-        "chưa đủ điều kiện",
+        "chưa đủ điều kiện họp trực tuyến theo 03-HD/TW",
+        "chọn họp tập trung",
         "Chưa có văn bản",
         "cần ít nhất 3",
     ):

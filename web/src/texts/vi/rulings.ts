@@ -11,6 +11,8 @@ export const rulings = {
   'limit.stricter': 'Chỉ ghi được mức này hoặc chặt hơn.',
   'limit.same': 'Không ghi được mức khác.',
   replacement: 'Ghi văn bản mới về họp trực tuyến. Bắt buộc với cấp dưới.',
+  'replacement.share': 'Ghi tỷ lệ ở đây nghĩa là văn bản này thay Hướng dẫn 03-HD/TW.',
+  'replacement.unconfirms': '{n} quy định sau giữ mức cũ, nhưng thành “chưa xác nhận”:',
   below: 'Đối với cấp dưới',
   'below.binding': 'Bắt buộc: cấp dưới không được nới lỏng',
   'below.help': 'Chỉ quy định bắt buộc mới tự chuyển đến máy chủ của cấp dưới.',

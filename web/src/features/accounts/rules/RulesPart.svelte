@@ -157,6 +157,10 @@
     unsure={all.filter(
       (one) => one.unconfirmed && one.open_to && one.key !== deciding?.key && !bars.includes(one),
     )}
+    underGuidance={all.filter(
+      (one) =>
+        one.source.startsWith('03-HD/TW') && one.confidence !== 'decided' && !one.unconfirmed,
+    )}
     {aspect}
     bind:paper
     onruled={(answer) => {

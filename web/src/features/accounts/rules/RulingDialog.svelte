@@ -29,6 +29,8 @@
     bars: RuleListed[];
     /** Other rules that nobody has confirmed; the same document may. */
     unsure: RuleListed[];
+    /** Rules confirmed only by the guidance that a ruling on the share replaces. */
+    underGuidance: RuleListed[];
     /** Which of the four rules of one kind of decision this is; empty for others. */
     aspect: (rule: RuleListed) => string;
     paper: Paper;
@@ -42,6 +44,7 @@
     rule,
     bars,
     unsure,
+    underGuidance,
     aspect,
     paper = $bindable(),
     onruled,
@@ -143,6 +146,14 @@
   >
     <p><b>{rule.note}</b></p>
     <p>{aspect(rule) || t('ruling.now')}: <b>{rule.words}</b></p>
+    {#if rule.replacement && rule.key === 'eligibility.threshold'}
+      {@const affected = underGuidance.filter(({ key }) => key !== rule.key)}
+      <div>
+        <p><b>{inTree('replacement.share')}</b></p>
+        {#if affected.length}<p>{inTree('replacement.unconfirms', { n: affected.length })}</p>{/if}
+        {#each affected as { key, note } (key)}<p class="second">{note}</p>{/each}
+      </div>
+    {/if}
     {#if rule.limit}
       <p>
         {inTree('limit', { body: rule.limit.body_name, value: rule.limit.words })}
