@@ -25,7 +25,7 @@ async def chain_entries(services: CoreServices) -> datetime | None:
 
 
 async def _print_entries(services: CoreServices) -> bool:
-    """Prints each chained entry at least once. Omits its subject, which holds names."""
+    """Prints each chained entry at least once. Omits subjects that may name members."""
     stored = await services.database.read(key_values.get, PRINTED)
     # Without the last printed entry, the log was emptied or put back: all of it is printed.
     last = await services.database.read(queries.latest, **stored[0]) if stored else None
@@ -42,6 +42,7 @@ async def _print_entries(services: CoreServices) -> bool:
             about=row.about_id,
             address=row.address,
             command=row.origin == "command",
+            command_line=row.subject if row.action == "command" else "",
             times=row.times,
         )
     if rows:

@@ -142,7 +142,10 @@ async def test_collector_gets_each_committed_entry_without_names(desk: Desk) -> 
         await sql(services, emptying)
     with capture_logs() as lines:
         await write(services, 0, 0)
-    assert [line["seq"] for line in lines] == [1, 2]
+        await services.database.write(write_audit, NOW, None, "command", "chibo migrate (root)")
+        await work(services)
+    assert [line["seq"] for line in lines] == [1, 2, 3]
+    assert lines[2]["command_line"] == "chibo migrate (root)"
 
 
 async def exchange(sides: list[CoreServices]) -> None:
