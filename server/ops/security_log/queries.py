@@ -97,7 +97,7 @@ def find_accounts(conn: Connection, numbers: Sequence[str], name: str, limit: in
 
 
 def account_names(conn: Connection) -> Iterator[tuple[str, str]]:
-    yield from conn.execute(select(account.c.id, account.c.name)).tuples().all()
+    return ((id_, name) for id_, name in conn.execute(select(account.c.id, account.c.name)).all())
 
 
 def accounts(conn: Connection, ids: Collection[str]) -> list[AccountRow]:
