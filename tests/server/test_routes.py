@@ -319,10 +319,12 @@ def _handler(route: Route) -> Any:
     return route.handler if signs_in else reached
 
 
-def address(route: Route, session: str = "held", cell: str = "a", body: str = "1") -> str:
+def address(
+    route: Route, session: str = "held", cell: str = "a", body: str = "1", **more: str
+) -> str:
     """Returns the route's path with the test's cell, member and session ids filled in."""
     names = {"cell_id": cell, "member_id": f"member%20{cell}", "session_id": session}
-    return fill(route, names | {"body_id": body, "account_id": "account%20officer"})
+    return fill(route, names | {"body_id": body, "account_id": "account%20officer"} | more)
 
 
 async def let_in_by(world: World, routes: list[Route], **where: str) -> dict[str, set[str]]:
@@ -398,8 +400,7 @@ async def test_ballot_box_routes_admit_only_its_counting_board(world: World) -> 
     paths = {("POST", f"{at}/key"), ("GET", f"{at}/ballots"), ("POST", f"{at}/shares")}
     routes = [r for r in ROUTES if (r.method, r.path) in paths]
     for box, board in (("1", {"member"}), ("2", {"deputy"}), ("3", set())):
-        of_box = [replace(r, path=r.path.replace("{box}", box)) for r in routes]
-        assert list((await let_in_by(world, of_box)).values()) == [board] * 3
+        assert list((await let_in_by(world, routes, box=box)).values()) == [board] * 3
 
 
 async def test_secretary_role_does_not_extend_to_another_cell(world: World) -> None:
