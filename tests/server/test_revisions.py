@@ -37,7 +37,7 @@ NOT_EDITS = """
     CallAnswerBody ReleaseDisputeBody SettleDisputeBody InviteBody RevocationBody RevokeDeviceBody
     BoxBallotBody BoxShareBody KeyPartBody KeyRoundBody
     EndBody MergeBody MoveBody MoveCells NewBodyBody NewStaffBody SplitBody
-    ConfirmChangeBody DismissChangeBody SuccessorBody
+    ConfirmChangeBody DismissChangeBody SuccessorBody SecurityLogFilter SecurityLogSearch
     InvitationsBody LatePiece ListConfirmation ReferralBody RestoreConfirmation
     PassBody RulingBody SeenKeyBody SendBody SignBody InviteGuestBody VisitBody WithdrawalBody
 
