@@ -95,70 +95,72 @@
     <Button small busy={action.busy} {blocked} quietReason onclick={save}>{t('export')}</Button>
   </div>
 </form>
-<ErrorText text={action.error} />
+<ErrorText text={blocked || action.error} />
 <StepUp {action} />
 
-<Loaded of={page}>
-  {#snippet children(value)}
-    {#if value.lines.length}
-      <Card rows>
-        <!-- Wide tables scroll by keyboard. -->
-        <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-        <div class="scroll" tabindex="0" role="group" aria-label={shared('tab.audit')}>
-          <table>
-            <thead>
-              <tr>
-                <th>{shared('audit.at')}</th>
-                <th>{shared('audit.who')}</th>
-                <th>{shared('audit.action')}</th>
-                <th>{shared('audit.subject')}</th>
-                <th>{t('address')}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {#each value.lines as line, i (i)}
+{#if !blocked}
+  <Loaded of={page}>
+    {#snippet children(value)}
+      {#if value.lines.length}
+        <Card rows>
+          <!-- Wide tables scroll by keyboard. -->
+          <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+          <div class="scroll" tabindex="0" role="group" aria-label={shared('tab.audit')}>
+            <table>
+              <thead>
                 <tr>
-                  <td>
-                    {clockSeconds(line.at)}, {day(line.at)}
-                    {#if line.seq}<br />{t('seq', { n: line.seq })}{/if}
-                  </td>
-                  <td>
-                    {#if line.actor}{@render named(line.actor)}{/if}
-                  </td>
-                  <td>
-                    {label(line.action)}
-                    {#if line.times > 1}{t('times', { n: line.times })}{/if}
-                  </td>
-                  <td>
-                    {#if line.about}{@render named(line.about)}{/if}
-                    {#if line.subject !== line.about?.name}<div>{line.subject}</div>{/if}
-                  </td>
-                  <td>
-                    {#if line.address}
-                      <button onclick={() => only({ address: line.address })}>
-                        {line.address}
-                      </button>
-                    {:else if line.command}{t('command')}{/if}
-                  </td>
+                  <th>{shared('audit.at')}</th>
+                  <th>{shared('audit.who')}</th>
+                  <th>{shared('audit.action')}</th>
+                  <th>{shared('audit.subject')}</th>
+                  <th>{t('address')}</th>
                 </tr>
-              {/each}
-            </tbody>
-          </table>
-        </div>
-      </Card>
-    {:else}
-      <p class="second">{t('none')}</p>
-    {/if}
-    <div class="buttons">
-      {#if starts.length}
-        <Button small onclick={() => (starts = starts.slice(1))}>{t('newer')}</Button>
+              </thead>
+              <tbody>
+                {#each value.lines as line, i (i)}
+                  <tr>
+                    <td>
+                      {clockSeconds(line.at)}, {day(line.at)}
+                      {#if line.seq}<br />{t('seq', { n: line.seq })}{/if}
+                    </td>
+                    <td>
+                      {#if line.actor}{@render named(line.actor)}{/if}
+                    </td>
+                    <td>
+                      {label(line.action)}
+                      {#if line.times > 1}{t('times', { n: line.times })}{/if}
+                    </td>
+                    <td>
+                      {#if line.about}{@render named(line.about)}{/if}
+                      {#if line.subject !== line.about?.name}<div>{line.subject}</div>{/if}
+                    </td>
+                    <td>
+                      {#if line.address}
+                        <button onclick={() => only({ address: line.address })}>
+                          {line.address}
+                        </button>
+                      {:else if line.command}{t('command')}{/if}
+                    </td>
+                  </tr>
+                {/each}
+              </tbody>
+            </table>
+          </div>
+        </Card>
+      {:else}
+        <p class="second">{t('none')}</p>
       {/if}
-      {#if value.older}
-        <Button small onclick={() => (starts = [value.older, ...starts])}>{t('older')}</Button>
-      {/if}
-    </div>
-  {/snippet}
-</Loaded>
+      <div class="buttons">
+        {#if starts.length}
+          <Button small onclick={() => (starts = starts.slice(1))}>{t('newer')}</Button>
+        {/if}
+        {#if value.older}
+          <Button small onclick={() => (starts = [value.older, ...starts])}>{t('older')}</Button>
+        {/if}
+      </div>
+    {/snippet}
+  </Loaded>
+{/if}
 
 <style>
   form {
