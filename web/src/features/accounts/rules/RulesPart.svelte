@@ -165,6 +165,9 @@
     bind:paper
     onruled={(answer) => {
       rules.value = answer;
+      // A ruling changes the source, by which the rule may have been found.
+      const key = deciding?.key ?? '';
+      if (wanted && !shown.some((rule) => rule.key === key)) wanted = key;
       deciding = null;
     }}
     onclose={() => (deciding = null)}
