@@ -1,4 +1,7 @@
-"""The server's Vietnamese sentences, looked up by code in the features' `texts.toml` files.
+"""The server's sentences, looked up by code in the features' `texts.toml` files.
+
+A sentence's value is always Vietnamese, so nothing that is stored, signed or sent depends on a
+reader. Only `translate`, called where text leaves for one reader, gives its English.
 
 Sentences of a session's documents are versioned. `table.key` is the current text, and
 `table.wordingN.key` is the text up to and including version N.
@@ -6,12 +9,14 @@ Sentences of a session's documents are versioned. `table.key` is the current tex
 
 import re
 import tomllib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal, Self
+
+Language = Literal["vi", "en"]
 
 _STOPS = (".", "!", "?", "…")
 _SUPERSEDED = re.compile(r"(.+)\.wording(\d+)\.([^.]+)")
@@ -22,15 +27,76 @@ class UnknownText(KeyError):
     """No sentence has this code, or a parameter of it was not given."""
 
 
+class _Text(str):
+    """Vietnamese words with an `english` attribute, like the verifier's `Text`, but made lazily."""
+
+    __slots__ = ()
+
+    def __reduce__(self) -> tuple[type[str], tuple[str]]:
+        return str, (str(self),)  # another process gets the words without their parameters
+
+    def __copy__(self) -> Self:
+        return self
+
+    def __deepcopy__(self, _memo: object) -> Self:
+        return self
+
+
+class _Sentence(_Text):
+    __slots__ = ("_code", "_params")
+    _code: str
+    _params: Mapping[str, Any]
+
+    @property
+    def english(self) -> str:
+        params = {name: _english_of(value) for name, value in self._params.items()}
+        try:
+            return fill(english_catalogue()[self._code], params)
+        except KeyError:  # a sentence of the record, or of an earlier wording
+            return str(self)
+
+
+class _Joined(_Text):
+    __slots__ = ("_parts", "_separator")
+    _parts: list[str]
+    _separator: str
+
+    @property
+    def english(self) -> str:
+        return translate(self._separator, "en").join(map(_english_of, self._parts))
+
+
+def _english_of(value: Any) -> Any:
+    return translate(value, "en") if isinstance(value, str) else value
+
+
+def translate(text: str, language: Language) -> str:
+    """Returns a result of `say`, `join` or the verifier's `phrase` in a reader's language.
+
+    Any other string, such as what somebody typed, is returned as it is.
+    """
+    return getattr(text, "english", text) if language == "en" else text
+
+
+def join(parts: Iterable[str], separator: str = " ") -> str:
+    """Joins the parts that are not empty. Unlike `str.join`, it keeps them translatable."""
+    kept = [part for part in parts if part]
+    text = _Joined(separator.join(kept))
+    text._parts, text._separator = kept, separator
+    return text
+
+
 def say(code: str, /, **params: Any) -> str:
     """Formats the Vietnamese message for `code`, e.g. `say("refused.no_quorum", missing=2)`.
 
     No full stop is added after a parameter that already ends in one.
     """
     try:
-        return fill(template(code), params)
+        text = _Sentence(fill(template(code), params))
     except (KeyError, IndexError) as error:
         raise UnknownText(f"{code}: {error}") from None
+    text._code, text._params = code, params
+    return text
 
 
 def fill(text: str, params: Mapping[str, Any]) -> str:
@@ -97,11 +163,27 @@ def text_files() -> list[Path]:
     return sorted(file for pattern in patterns for file in Path(__file__).parents[1].glob(pattern))
 
 
+def english_file(file: Path) -> Path:
+    """Returns where the English of one of `text_files` is, unless it serves only the record."""
+    if file.parent.name == "texts":
+        return file.parent / "en" / file.name
+    return file.with_suffix(".en.toml")
+
+
 @cache
 def catalogue() -> dict[str, str]:
     """Loads all messages by `table.key`. Raises ValueError if two files disagree on one."""
+    return _load(text_files())
+
+
+@cache
+def english_catalogue() -> dict[str, str]:
+    return _load(file for file in map(english_file, text_files()) if file.exists())
+
+
+def _load(files: Iterable[Path]) -> dict[str, str]:
     texts: dict[str, str] = {}
-    for file in text_files():
+    for file in files:
         for code, text in _flat(tomllib.loads(file.read_text("utf-8"))):
             if texts.get(code, text) != text:
                 raise ValueError(f"{file}: {code} says something else in another file")

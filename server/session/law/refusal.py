@@ -4,7 +4,7 @@ It carries a code, which selects three sentences in texts/session.toml.
 """
 
 from server.base.errors import Param, Refused
-from server.base.texts import catalogue, say
+from server.base.texts import catalogue, join, say
 
 WRONG_PERSON = (
     "not_chair",
@@ -25,7 +25,7 @@ class Unlawful(Refused):
 
     @property
     def message(self) -> str:
-        return f"{self.reason} {self.remedy}".strip()
+        return join((self.reason, self.remedy))
 
     @property
     def details(self) -> dict[str, Param]:

@@ -73,7 +73,8 @@ def phrase(key: str, /, **params: object) -> Text:
     """Fills a row's words. A parameter that is a `Text` is translated along with them."""
     row = row_of(key)
     text = Text(_fill(row.vi, params))
-    text.english = _fill(row.en, {name: getattr(v, "english", v) for name, v in params.items()})
+    translated = {name: v.english for name, v in params.items() if isinstance(v, Text)}
+    text.english = _fill(row.en, params | translated)
     text.key = key
     text.params = {name: v if type(v) is int else str(v) for name, v in params.items()}
     return text
