@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
+import { englishTexts } from './scripts/english.js';
 import { guidePages } from './scripts/guide.js';
 import { plainIcons } from './scripts/icons.js';
 import { offlinePage } from './scripts/offline.js';
@@ -35,7 +36,7 @@ const firstNeeded = [
     'src/(app|fonts/first)\\.css',
     'vite/preload-helper',
     'src/features/session/protocol/open-sessions',
-    'src/lib/ui/(Banner|Button|Field|Header|Lazy|Reload)\\.svelte',
+    'src/lib/ui/(Banner|Button|Field|Header|Lazy|OtherLanguage|Reload)\\.svelte',
     'src/features/accounts/identity/(CodeInput|CodeStep|EntryPage|PasswordStep|SignIn)\\.svelte',
     'src/texts/vi/(errors|sign-in|ui)\\.ts',
     icons('chevron-left|clock|eye|eye-off|lock|user-round'),
@@ -71,15 +72,21 @@ const firstNeeded = [
   ),
 ];
 
-const pages = (configFile: string) => [
+const english = englishTexts();
+const pages = (configFile: string, inHead = '') => [
   plainIcons(),
   trimSvelte(),
-  themeScript(),
+  themeScript(inHead),
   svelte({ configFile }),
 ];
 
 export default defineConfig({
-  plugins: [guidePages(), pages(at('./svelte.config.js')), offlinePage(pages)],
+  plugins: [
+    guidePages(),
+    english.plugin,
+    pages(at('./svelte.config.js'), english.loader),
+    offlinePage(pages),
+  ],
   resolve: {
     alias: { $features: at('./src/features'), $lib: at('./src/lib'), $texts: at('./src/texts') },
     ...(process.env.VITEST ? { conditions: ['browser'] } : {}),

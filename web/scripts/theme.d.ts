@@ -1,3 +1,3 @@
 import type { Plugin } from 'vite';
 
-export function themeScript(): Plugin;
+export function themeScript(more: string): Plugin;

@@ -5,8 +5,9 @@ import { minifySync } from 'vite';
 
 const NAME = 'theme.js';
 
-export function themeScript() {
-  const source = readFileSync(new URL(`../src/${NAME}`, import.meta.url), 'utf8');
+/** `more` is other code that the built page must run as early. */
+export function themeScript(more) {
+  const source = readFileSync(new URL(`../src/${NAME}`, import.meta.url), 'utf8') + more;
   return {
     name: 'theme-script',
     renderStart() {

@@ -4,12 +4,14 @@ import './app.css';
 import App from './App.svelte';
 import { guardPageText } from '$lib/browser/text-guard';
 import { texts } from '$lib/i18n';
+import { inEnglish, rememberLanguage } from '$lib/i18n/language';
 import { loadWithRetry, onSlowLoad } from '$lib/browser/lazy-load';
 import { followLinks } from '$lib/browser/router.svelte';
 import { ui } from '$texts/vi/ui';
 
 const page = document.getElementById('app')!;
 addEventListener('click', followLinks);
+if (inEnglish) rememberLanguage('en'); // Safari keeps a script's cookie for only a week
 const t = texts(ui);
 onSlowLoad((why) => (page.previousElementSibling!.textContent = why && t(why)));
 const begin = () => mount(App, { target: page });

@@ -39,7 +39,7 @@
 
 <svelte:head><title>{t('alter.title')}</title></svelte:head>
 
-<main class="alter" lang={language.value}>
+<main class="alter" lang={language}>
   <div class="body">
     <header>
       <div>

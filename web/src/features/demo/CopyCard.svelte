@@ -14,7 +14,6 @@
   let { side, change, verdict }: Props = $props();
   const kind = $derived(side === 'copy' && change ? change.kind : 'original');
   const checking = $derived(!verdict.value && !verdict.error);
-  const lang = $derived(language.value);
 </script>
 
 <section class={[side, verdict.value?.tone, { checking }]} aria-label={t(`alter.${side}`)}>
@@ -43,8 +42,8 @@
           <ToneIcon {tone} size={36} />
           <div>
             <p class="meta">{t('alter.says')}</p>
-            <h3 class={tone}>{altered ? t(`altered.${altered}`) : headline[lang]}</h3>
-            <p>{sentence[lang]}</p>
+            <h3 class={tone}>{altered ? t(`altered.${altered}`) : headline[language]}</h3>
+            <p>{sentence[language]}</p>
           </div>
         {/snippet}
       </Loaded>
@@ -53,15 +52,15 @@
   {#if verdict.value}
     {#each verdict.value.parts as { label, value, tone }, index (index)}
       <p class="line">
-        {label[lang]}
-        <b class={tone}>{value[lang]}</b>
+        {label[language]}
+        <b class={tone}>{value[language]}</b>
       </p>
     {/each}
     <div class="line">
       <details>
         <summary>{t('alter.details')}</summary>
         {#each verdict.value.findings as { tone, words }, index (index)}
-          <p><ToneIcon {tone} size={16} /> {words[lang]}</p>
+          <p><ToneIcon {tone} size={16} /> {words[language]}</p>
         {/each}
       </details>
       <a href="/api/demo/copies/{kind}" download="{kind}.zip">{t('alter.download')}</a>

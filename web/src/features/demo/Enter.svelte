@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
   import { get, post } from '$lib/api/client';
+  import { rememberLanguage } from '$lib/i18n/language';
   import { saveJoinOptions } from '$lib/media/join-options';
   import { resource } from '$lib/state/resource.svelte';
   import { router } from '$lib/browser/router.svelte';
@@ -44,13 +45,13 @@
   });
 
   onMount(() => {
-    language.value = query.get('lang') === 'vi' ? 'vi' : 'en';
+    if (query.has('lang')) rememberLanguage(language);
     tour.forget();
     void enter();
   });
 </script>
 
-<main class="page" lang={language.value}>
+<main class="page" lang={language}>
   {#if problem}
     <ErrorText text={problem} />
     <Button kind="primary" busy={action.busy} onclick={enter}>{t('retry')}</Button>

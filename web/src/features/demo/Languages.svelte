@@ -1,5 +1,6 @@
-<!-- Switches the demo's own pages between English and Vietnamese. -->
+<!-- Switches the demo and its screens between English and Vietnamese. -->
 <script lang="ts">
+  import { switchLanguage } from '$lib/i18n/language';
   import { language, t } from './tour';
 
   const LANGUAGES = [
@@ -10,11 +11,7 @@
 
 <div class="languages" role="group" aria-label={t('language')}>
   {#each LANGUAGES as [code, name] (code)}
-    <button
-      lang={code}
-      aria-pressed={language.value === code}
-      onclick={() => (language.value = code)}
-    >
+    <button lang={code} aria-pressed={language === code} onclick={() => switchLanguage(code)}>
       {name}
     </button>
   {/each}

@@ -13,7 +13,7 @@
   const demo = resource(() => get('/api/demo/people')).poll(10_000);
 </script>
 
-<main lang={language.value}>
+<main lang={language}>
   <Header>
     {#snippet end()}
       <Languages />

@@ -100,7 +100,7 @@
 <aside
   bind:this={strip}
   aria-label="Demo"
-  lang={language.value}
+  lang={language}
   data-step={name}
   bind:offsetHeight={height}
 >

@@ -1,7 +1,7 @@
 /** The visitor's language, and the addresses between the demo's host names. */
 import type { DemoChange, DemoPerson, DemoTour } from '$lib/api/types';
 import { interpolate, type Value } from '$lib/i18n';
-import { Remembered } from '$lib/state/remembered.svelte';
+import type { Language } from '$lib/i18n/language';
 import { demo as en } from '$texts/en/demo';
 import { demo as vi } from '$texts/vi/demo';
 import { START_PAGE } from './current-tour';
@@ -10,13 +10,15 @@ export type Role = DemoTour['role'];
 export type TextKey = keyof typeof vi;
 export const ROLES: readonly Role[] = ['chair', 'member', 'officer'];
 
-export const language = new Remembered<'en' | 'vi'>(
-  'demo-language',
-  navigator.language.startsWith('vi') ? 'vi' : 'en',
-);
+const asked = /\/\d+\?lang=(\w+)/.exec(location.href)?.[1]; // by `entryLink`
+const chosen = /chibo_language=(\w+)/.exec(document.cookie)?.[1];
+/** The browser only proposes the start page's language. The screens follow once a role is taken. */
+export const language: Language = (asked ?? chosen ?? navigator.language).startsWith('vi')
+  ? 'vi'
+  : 'en';
 
 export const t = (key: TextKey, params?: Record<string, Value>) =>
-  interpolate((language.value === 'vi' ? vi : en)[key], params);
+  interpolate((language === 'vi' ? vi : en)[key], params);
 
 /** The parameters of an alteration's sentences. A ballot's choices are translated. */
 export const wordsOf = ({ kind, name, before, after }: DemoChange) =>
@@ -27,7 +29,7 @@ export const wordsOf = ({ kind, name, before, after }: DemoChange) =>
 /** Each person has a host name of their own, so the link carries the language along. */
 export const entryLink = (person: DemoPerson, role?: Role) =>
   new URL(
-    `${START_PAGE}/${person.phone}?lang=${language.value}${role ? `&tour=${role}` : ''}`,
+    `${START_PAGE}/${person.phone}?lang=${language}${role ? `&tour=${role}` : ''}`,
     person.url,
   ).href;
 

@@ -39,7 +39,7 @@
   </nav>
   <Loaded of={text}>
     {#snippet children({ html })}
-      <article class={name} {@attach showAnchor}>{@html html}</article>
+      <article lang="vi" class={name} {@attach showAnchor}>{@html html}</article>
     {/snippet}
   </Loaded>
   <!-- Whoever has only the paper must know where to go and whom to call. -->

@@ -24,6 +24,7 @@
   import Factors from '$features/accounts/identity/Factors.svelte';
   import SignInHistory from '$features/accounts/identity/SignInHistory.svelte';
   import SsoLink from '$features/accounts/identity/SsoLink.svelte';
+  import OtherLanguage from '$lib/ui/OtherLanguage.svelte';
   import ThemeChoice from './ThemeChoice.svelte';
 
   const t = texts(member);
@@ -85,6 +86,7 @@
   <OwnData />
   <ThisDevice />
   <ThemeChoice />
+  <OtherLanguage />
 
   <section>
     <h2>{t('signIns')}</h2>

@@ -5,7 +5,7 @@
   import { Action } from '$lib/state/action.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import { t } from '$texts/vi/slip';
+  import { forRecord, t } from '$texts/vi/slip';
   import type { Doubt, Voter } from './voter.svelte';
 
   let { voter }: { voter: Voter } = $props();
@@ -18,7 +18,7 @@
 
   const object = (why: Doubt) =>
     action.run(async () => {
-      await live.give('object', { motion: motion.id, text: t(`object.${why}`) });
+      await live.give('object', { motion: motion.id, text: forRecord(`object.${why}`) });
       voter.answer.value = 'objected';
     });
 

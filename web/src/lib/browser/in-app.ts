@@ -1,4 +1,5 @@
 /** Recognises browsers inside other apps, where cameras often fail, and the way out of them. */
+import { inEnglish } from '$lib/i18n/language';
 
 interface InApp {
   app: string;
@@ -23,7 +24,7 @@ export function inApp(agent: string): InApp | null {
   const system = systemOf(agent);
   for (const [sign, app] of APPS) if (sign.test(agent)) return { app, system };
   // Android's bare web view says so itself.
-  if (/; wv\)/.test(agent)) return { app: 'một ứng dụng khác', system };
+  if (/; wv\)/.test(agent)) return { app: inEnglish ? 'another app' : 'một ứng dụng khác', system };
   return null;
 }
 

@@ -3,6 +3,7 @@
  *
  * Times are those of Việt Nam, as in summons and minutes, wherever the device is.
  */
+import { inEnglish } from './language';
 
 const LOCALE = 'vi-VN';
 const timeZone = 'Asia/Ho_Chi_Minh';
@@ -34,8 +35,9 @@ export const clockSeconds = (when: When) =>
 export const day = (when: When) =>
   inVietnam({ day: '2-digit', month: '2-digit', year: 'numeric' }).format(date(when));
 
-/** `thứ Năm` */
-export function weekday(when: When): string {
+/** `thứ Năm`, or `Thursday`. The other formats are the same in both languages. */
+export function weekday(when: When, english = inEnglish): string {
+  if (english) return date(when).toLocaleDateString('en', { timeZone, weekday: 'long' });
   const name = inVietnam({ weekday: 'long' }).format(date(when));
   return name.replace(/^Thứ/, 'thứ').replace(/^Chủ nhật$/i, 'Chủ nhật');
 }

@@ -1,8 +1,9 @@
 /** Numbers, names, codes and local times as a Vietnamese reader writes them. No first visit needs them. */
 import { clock, day, OFFSET, weekday } from './format';
+import { inEnglish } from './language';
 
 export const number = (n: number, digits = 0) =>
-  new Intl.NumberFormat('vi-VN', { maximumFractionDigits: digits }).format(n);
+  new Intl.NumberFormat(inEnglish ? 'en-GB' : 'vi-VN', { maximumFractionDigits: digits }).format(n);
 
 /** `1,2 MB` */
 export function bytes(n: number): string {

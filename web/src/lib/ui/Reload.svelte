@@ -8,6 +8,6 @@
   const t = texts(ui);
 </script>
 
-{#if why.includes(t('reload').slice(1))}
+{#if /ải lại trang|reload/i.test(why)}
   <Button small onclick={() => location.reload()}>{t('reload')}</Button>
 {/if}

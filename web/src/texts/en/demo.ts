@@ -1,11 +1,11 @@
-/** The demo's start page and tour strip in English. The product's own screens stay Vietnamese. */
+/** The demo's start page and tour strip in English. */
 import type { demo as vietnamese } from '../vi/demo';
 
 export const demo: Record<keyof typeof vietnamese, string> = {
   invented: 'All people and events are invented.',
   title:
     'chibo lets a Vietnamese Party cell meet and vote online, and gives the committee above it a record it can check.',
-  lead: 'The screens are in Vietnamese; an English tour explains each step. No password needed.',
+  lead: 'A tour explains each step; the record stays in Vietnamese. No password needed.',
   language: 'Language',
   startPage: 'Start page',
   tours: 'Start a tour',
@@ -28,8 +28,8 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'officer.about': 'Check a finished session, hear its vote, and try to alter its record.',
   'officer.start': 'Start as officer',
   'officer.who': '{name}, officer · {minutes} minutes',
-  approve: 'Approve',
-  disapprove: 'Disapprove',
+  approve: 'For',
+  disapprove: 'Against',
   abstain: 'Abstain',
   lawful: 'Procedure followed?',
   intact: 'Record unchanged?',
@@ -67,7 +67,7 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.put_draft': 'Vote: This draft resolution would build the pipe. Put it to the vote.',
   'step.cast_ballot': 'Vote: {cast} members have voted. Open your own ballot.',
   'step.readBallot': 'Vote: The ballot names the version that you vote on. Go on to the choices.',
-  'step.choose': 'Vote: The choice is yours. From the top: approve, disapprove, abstain.',
+  'step.choose': 'Vote: The choice is yours.',
   'step.send': 'Vote: Send your ballot. Your device signs it.',
   'step.receipt': 'Vote: This receipt shows that your ballot is in the log. Go back to the room.',
   'step.voting': 'Vote: {cast} members have voted.',

@@ -1,4 +1,13 @@
 /** Who may see which dossier, who looked, and what reading was unusual. */
+import { texts } from '$lib/i18n';
+
+const purposes = {
+  'ask.review': 'Xét báo cáo của chi bộ',
+  'ask.compare': 'Đối chiếu biên bản, nghị quyết',
+  'ask.complaint': 'Giải quyết đơn thư, kiến nghị',
+  'ask.inspect': 'Kiểm tra, giám sát theo kế hoạch',
+} as const;
+
 export const access = {
   searches: 'Các lần tìm kiếm và tải số liệu trong tháng qua',
   'act.searched': 'tìm kiếm',
@@ -17,10 +26,7 @@ export const access = {
 
   'ask.why': 'Đồng chí mở bản ghi để làm gì?',
   'ask.why.help': 'Mục đích được ghi vào nhật ký truy cập; đảng viên dự họp đọc được.',
-  'ask.review': 'Xét báo cáo của chi bộ',
-  'ask.compare': 'Đối chiếu biên bản, nghị quyết',
-  'ask.complaint': 'Giải quyết đơn thư, kiến nghị',
-  'ask.inspect': 'Kiểm tra, giám sát theo kế hoạch',
+  ...purposes,
   'ask.other': 'Mục đích khác',
   'ask.open': 'Mở bản ghi',
   'ask.missing': 'Mời đồng chí ghi mục đích.',
@@ -76,3 +82,5 @@ export const access = {
   'unusual.night': '{n} hồ sơ ban đêm; ban đêm tính từ {from} giờ đến {to} giờ.',
   'unusual.when': '{from}, {day} đến {to}, {until}',
 } as const;
+
+export const forRecord = texts(purposes);

@@ -1,3 +1,4 @@
+import { texts } from '$lib/i18n';
 import { circumstances } from './circumstances';
 
 /** A cell's own page: members, eligibility, authorisations, preparing and convening a session. */
@@ -149,7 +150,6 @@ export const convene = {
 
   'draft.title.new': 'Soạn buổi họp mới',
   'draft.name': 'Tên buổi họp',
-  'draft.name.value': 'Sinh hoạt chi bộ thường kỳ tháng {month} năm {year}',
   'draft.starts': 'Bắt đầu lúc',
   'draft.place': 'Địa điểm',
   'draft.place.hint': 'Nơi họp, hoặc “Trực tuyến”',
@@ -315,3 +315,7 @@ export const convene = {
   'summons.absent': 'Xin vắng',
   'summons.absent.reason': 'Xin vắng: {reason}',
 } as const;
+
+export const forRecord = texts({
+  'draft.name.value': 'Sinh hoạt chi bộ thường kỳ tháng {month} năm {year}',
+});

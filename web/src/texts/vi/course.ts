@@ -7,7 +7,6 @@ export const course = {
   remove: 'Bỏ',
   'secret.title': 'Mục này thuộc bí mật nhà nước.',
   'secret.help': 'Không gõ nội dung vào máy. Thư ký ghi biên bản mật trên giấy.',
-  'secret.words': 'Nội dung ghi trong biên bản mật trên giấy',
   'room.open': 'Họp tập trung, không ghi âm, ghi hình. Từ lúc này mọi việc được ghi vào nhật ký.',
   'room.unrecorded': 'Họp tập trung, không ghi âm, ghi hình',
   'room.chip': 'Không ghi hình',
@@ -34,7 +33,6 @@ export const course = {
   'earlier.review': 'Kiểm điểm',
   'earlier.orphaned': 'Người thực hiện không còn trong danh sách.',
   'earlier.pass': 'Giao lại',
-  'earlier.passed': 'Giao lại cho đồng chí {name}',
   'earlier.outcome': 'Việc này đến đâu',
   'earlier.missing': 'Mời đồng chí chọn một trong ba kết quả.',
   'earlier.now': 'Việc kỳ trước cần xét',
@@ -106,3 +104,8 @@ export const course = {
   'reserve.done': 'Ý kiến bảo lưu của đồng chí đã vào biên bản.',
 } as const;
 export const t = texts(course);
+
+export const forRecord = texts({
+  'secret.words': 'Nội dung ghi trong biên bản mật trên giấy',
+  'earlier.passed': 'Giao lại cho đồng chí {name}',
+});

@@ -1,4 +1,6 @@
 /** What the upper committee sends down, and what the cell answers. */
+import { texts } from '$lib/i18n';
+
 export const dispatches = {
   'kind.finding': 'Nhận xét',
   'kind.conclusion': 'Kết luận',
@@ -61,7 +63,6 @@ export const dispatches = {
   text: 'Nội dung',
   remind: 'Nhắc',
   reminded: 'Đã gửi lời nhắc',
-  'remind.title': 'Chưa nhận được báo cáo buổi “{title}” ngày {day}',
   findings: 'Nhận xét và kết luận',
   find: 'Ghi nhận xét',
   'find.at': 'Nhận xét tại {time}',
@@ -73,3 +74,7 @@ export const dispatches = {
   'task.petition': 'Buổi {day}: {n} kiến nghị chờ trả lời',
   'task.open': 'Xem',
 } as const;
+
+export const forRecord = texts({
+  'remind.title': 'Chưa nhận được báo cáo buổi “{title}” ngày {day}',
+});

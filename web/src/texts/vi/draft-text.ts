@@ -11,7 +11,6 @@ const draftText = {
   taskPerson: 'Đồng chí {name}.',
   taskDue: 'Hạn {day}.',
   table: 'Bảng',
-  placeholder: '[chưa đọc được ',
   unread: 'Chỗ này còn thiếu so với bản gốc.',
   moved: 'Đã đổi vị trí.',
   struck: 'Đã bỏ',
@@ -25,3 +24,7 @@ const draftText = {
 } as const;
 
 export const t = texts(draftText);
+
+export const forRecord = texts({
+  placeholder: '[chưa đọc được ',
+});

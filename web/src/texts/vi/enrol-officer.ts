@@ -1,4 +1,6 @@
 /** An officer invites members to enrol a phone, and checks or revokes their devices. */
+import { texts } from '$lib/i18n';
+
 export const enrolOfficer = {
   count: '{n}/{of} đảng viên đã đăng ký máy với cấp ủy',
   'count.why': 'Chỉ câu trả lời từ máy đã đăng ký mới tính là xác nhận trực tiếp.',
@@ -57,7 +59,10 @@ export const enrolOfficer = {
   'cards.why': 'Ai cầm thẻ cũng có thể xác nhận thay người có tên trên thẻ.',
   'cards.once': 'Chỉ in được lúc này. Đóng rồi thì phải thu hồi và cấp thẻ mới.',
   'cards.print': 'In thẻ',
+} as const;
+
+export const forRecord = texts({
   'card.how': 'Mời đồng chí quét mã bằng điện thoại của mình, hoặc mở {address} rồi nhập:',
   'card.care':
     'Dùng một lần, trước {day}. Cán bộ cấp trên trao tận tay. Không đưa hay chụp thẻ cho ai, kể cả người quản trị của chi bộ.',
-} as const;
+});

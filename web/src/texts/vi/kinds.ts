@@ -1,8 +1,7 @@
 /** Preparing a session: its kind, who takes part, what items and papers are declared to hold. */
 import { texts } from '$lib/i18n';
 
-export const t = texts({
-  kind: 'Kỳ họp',
+const titles = {
   monthly: 'Sinh hoạt chi bộ thường kỳ',
   thematic: 'Sinh hoạt chuyên đề',
   monthly_thematic: 'Sinh hoạt thường kỳ và chuyên đề',
@@ -11,6 +10,11 @@ export const t = texts({
   committee: 'Họp chi ủy',
   group: 'Họp tổ đảng',
   review: 'Kiểm điểm cuối năm',
+} as const;
+
+export const t = texts({
+  kind: 'Kỳ họp',
+  ...titles,
   'review.help': 'Kiểm điểm rồi bỏ phiếu kín xếp loại; không thay cho sinh hoạt thường kỳ.',
   'thematic.help': 'Không thay cho sinh hoạt thường kỳ.',
   'monthly_thematic.help': 'Làm xong phần này mới sang phần kia.',
@@ -35,7 +39,11 @@ export const t = texts({
   'secret.paper':
     'Không gửi văn bản mật lên hệ thống. Mời đồng chí dùng bản giấy khi họp tập trung.',
   'apart.act': 'Chuyển mục {number} sang buổi họp tập trung',
-  'apart.title': 'Họp tập trung',
   'apart.done':
     'Đã chuyển mục này sang bản nháp “Họp tập trung”, tạm đặt vào hôm sau. Mời đồng chí lưu bản này, rồi mở bản nháp đó ở trang chi bộ.',
+});
+
+export const forRecord = texts({
+  ...titles,
+  'apart.title': 'Họp tập trung',
 });

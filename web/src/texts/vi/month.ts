@@ -1,4 +1,6 @@
 /** The secretary's month, the summons for Zalo, and absence requests. */
+import { texts } from '$lib/i18n';
+
 export const month = {
   place: 'Tháng này',
   title: 'Tháng {month}/{year}',
@@ -25,8 +27,6 @@ export const month = {
   reminded: 'Đã nhắc lúc {time}, {day}. Ai không nhận được tin thì cần gọi điện.',
 
   share: 'Chia sẻ qua Zalo',
-  'share.message':
-    'Mời các đồng chí dự họp lúc {time} {weekday}, {day}.\nXem và trả lời (cần đăng nhập): {link}',
   'share.copied': 'Đã chép lời mời. Mời đồng chí mở Zalo và dán vào nhóm.',
   'share.by_hand': 'Mời đồng chí chép lời mời này rồi dán vào nhóm Zalo.',
   'share.copy': 'Chép lời mời',
@@ -60,3 +60,8 @@ export const month = {
   'enter.act': 'Ghi lại',
   cancel: 'Thôi',
 } as const;
+
+export const forRecord = texts({
+  'share.message':
+    'Mời các đồng chí dự họp lúc {time} {weekday}, {day}.\nXem và trả lời (cần đăng nhập): {link}',
+});

@@ -1,6 +1,13 @@
 /** A vote on paper: for those in the room, those afar, the counting board and the chair. */
 import { texts } from '$lib/i18n';
 
+const ballotCounts = {
+  issued: 'Phát ra',
+  returned: 'Thu về',
+  valid: 'Hợp lệ',
+  invalid: 'Không hợp lệ',
+} as const;
+
 export const paper = {
   title: 'Bỏ phiếu kín',
   'state.proposed': 'Sắp bỏ phiếu kín',
@@ -35,11 +42,8 @@ export const paper = {
   'board.none': 'Chưa có ban kiểm phiếu.',
   list: 'Danh sách trên phiếu: {n} đồng chí',
   print: 'In {n} phiếu và biên bản kiểm phiếu',
-  issued: 'Phát ra',
+  ...ballotCounts,
   received: 'Đã nhận',
-  returned: 'Thu về',
-  valid: 'Hợp lệ',
-  invalid: 'Không hợp lệ',
   'done.entered': 'Đã nhập số phiếu',
   'due.entered': 'Chưa nhập số phiếu',
   'done.photo': 'Đã có ảnh biên bản',
@@ -84,3 +88,5 @@ export const paper = {
 } as const;
 
 export const t = texts(paper);
+
+export const forRecord = texts(ballotCounts);

@@ -16,8 +16,6 @@ export const t = texts({
   until: 'Tự kết thúc lúc {time}.',
   join: 'Vào họp thử',
   lead: 'Vào điều hành',
-  invitation:
-    '[HỌP THỬ, không phải sinh hoạt chi bộ] Mời đồng chí vào thử máy trước {time}: {link}',
   end: 'Kết thúc họp thử',
   'end.ask': 'Mọi người sẽ ra khỏi phòng họp thử.',
   cancel: 'Quay lại',
@@ -36,3 +34,8 @@ export const t = texts({
   'no.quorum': 'Họp thử không cần đủ số người.',
   'no.vote': 'Không có',
 } as const);
+
+export const forRecord = texts({
+  invitation:
+    '[HỌP THỬ, không phải sinh hoạt chi bộ] Mời đồng chí vào thử máy trước {time}: {link}',
+});

@@ -29,7 +29,6 @@ export const t = texts({
   session: '2. Buổi họp kiểm điểm',
   'session.help': 'Kiểm điểm tập thể, từng đảng viên, rồi bỏ phiếu kín xếp loại.',
   'session.prepare': 'Chuẩn bị buổi họp',
-  'session.title': 'Kiểm điểm, đánh giá, xếp loại năm {year}',
   'session.when': 'Thời gian',
   'session.mode': 'Hình thức',
   'session.mode.in_room': 'Họp tập trung, không ghi hình',
@@ -47,8 +46,6 @@ export const t = texts({
   'summary.restore': 'Lấy lại số liệu',
   'summary.word': 'Tải bản Word',
   'summary.attach': 'Dùng làm tài liệu họp',
-  'summary.name': 'Báo cáo tổng kết năm {year}',
-  'summary.updated': 'Cập nhật báo cáo tổng kết',
   'summary.late': 'Lý do gửi tài liệu sát ngày họp',
   'own.title': 'Tự kiểm điểm năm {year}',
   'own.untitled': 'Tự kiểm điểm',
@@ -79,3 +76,9 @@ export const t = texts({
   fulfilled: 'Hoàn thành nhiệm vụ',
   unfulfilled: 'Không hoàn thành nhiệm vụ',
 } as const);
+
+export const forRecord = texts({
+  'session.title': 'Kiểm điểm, đánh giá, xếp loại năm {year}',
+  'summary.name': 'Báo cáo tổng kết năm {year}',
+  'summary.updated': 'Cập nhật báo cáo tổng kết',
+});

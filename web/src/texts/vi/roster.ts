@@ -81,7 +81,6 @@ export const roster = {
   'group.add': 'Thêm tổ',
   'group.edit': 'Sửa',
   'group.name': 'Tên tổ',
-  'group.numbered': 'Tổ {n}',
   'group.head_id': 'Tổ trưởng',
   'group.member_ids': 'Đảng viên trong tổ',
   'group.summary': '{n} đảng viên, tổ trưởng {name}',
@@ -100,3 +99,7 @@ export const roster = {
 } as const;
 
 export const t = texts(roster);
+
+export const forRecord = texts({
+  'group.numbered': 'Tổ {n}',
+});

@@ -93,14 +93,17 @@ export const slip = {
   'own.tell': 'Mời đồng chí báo ngay với chi bộ.',
   'own.unless': 'Nếu đồng chí không gửi phiếu đó từ máy khác, mời đồng chí báo ngay với chi bộ.',
   'own.aloud': 'Mời đồng chí nói rõ với chủ trì, hoặc báo cấp ủy cấp trên.',
-  'object.missing': 'Máy của tôi báo phiếu kín tôi đã gửi không có trong số phiếu được kiểm.',
-  'object.other': 'Phiếu kín được kiểm dưới tên tôi không phải phiếu cuối cùng tôi gửi.',
-  'object.elsewhere': 'Có phiếu kín được kiểm dưới tên tôi, nhưng tôi không gửi phiếu đó.',
-  'object.untrusted':
-    'Máy của tôi báo danh sách phiếu được kiểm không khớp với diễn biến buổi họp.',
   object: 'Báo với chi bộ',
   objected: 'Ý kiến của đồng chí đã được ghi vào biên bản.',
   mine: 'Đúng là tôi gửi',
 } as const;
 
 export const t = texts(slip);
+
+export const forRecord = texts({
+  'object.missing': 'Máy của tôi báo phiếu kín tôi đã gửi không có trong số phiếu được kiểm.',
+  'object.other': 'Phiếu kín được kiểm dưới tên tôi không phải phiếu cuối cùng tôi gửi.',
+  'object.elsewhere': 'Có phiếu kín được kiểm dưới tên tôi, nhưng tôi không gửi phiếu đó.',
+  'object.untrusted':
+    'Máy của tôi báo danh sách phiếu được kiểm không khớp với diễn biến buổi họp.',
+});

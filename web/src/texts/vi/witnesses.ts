@@ -1,4 +1,6 @@
 /** The officer's list of who has confirmed a session, and of disputes. */
+import { texts } from '$lib/i18n';
+
 export const witnesses = {
   title: 'Đảng viên xác nhận với cấp trên',
   preparing: 'Đang chuẩn bị lời mời xác nhận.',
@@ -47,11 +49,6 @@ export const witnesses = {
   'release.sees':
     'Chi bộ chỉ thấy đoạn dưới đây, không thấy tên hay lời người báo. Ghi quá chi tiết có thể làm lộ người báo.',
   'release.text': 'Nội dung gửi chi bộ',
-  'release.draft': 'Đề nghị chi bộ kiểm tra lại và giải trình về {what} của buổi họp này.',
-  'release.attendance': 'việc triệu tập, điểm danh',
-  'release.ballot': 'việc ghi nhận biểu quyết',
-  'release.result': 'kết quả biểu quyết',
-  'release.other': 'diễn biến',
   'release.send': 'Gửi chi bộ',
   settle: 'Kết luận',
   'settle.title': 'Kết luận về ý kiến của đồng chí {name}',
@@ -70,3 +67,11 @@ export const witnesses = {
   cancel: 'Thôi',
   remind: 'Nhắc {n} đồng chí',
 } as const;
+
+export const forRecord = texts({
+  'release.draft': 'Đề nghị chi bộ kiểm tra lại và giải trình về {what} của buổi họp này.',
+  'release.attendance': 'việc triệu tập, điểm danh',
+  'release.ballot': 'việc ghi nhận biểu quyết',
+  'release.result': 'kết quả biểu quyết',
+  'release.other': 'diễn biến',
+});

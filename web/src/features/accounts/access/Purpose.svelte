@@ -8,7 +8,7 @@
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
-  import { access } from '$texts/vi/access';
+  import { access, forRecord } from '$texts/vi/access';
 
   interface Props {
     base: DossierUrl;
@@ -37,7 +37,7 @@
 <Dialog title={t('ask.why')} {onclose} onsubmit={stateOther}>
   <p class="second">{t('ask.why.help')}</p>
   {#each USUAL as one (one)}
-    <Button class="purpose" busy={action.busy} onclick={() => declare(t(`ask.${one}`))}
+    <Button class="purpose" busy={action.busy} onclick={() => declare(forRecord(`ask.${one}`))}
       >{t(`ask.${one}`)}</Button
     >
   {/each}

@@ -4,6 +4,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
+  import OtherLanguage from '$lib/ui/OtherLanguage.svelte';
   import { post } from '$lib/api/client';
   import type { FactorStep, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -68,6 +69,7 @@
 </form>
 <hr class="rule" />
 <Lazy of={() => import('./Helper.svelte')} given={{ forgot: true }} />
+<OtherLanguage />
 
 <style>
   .head {

@@ -1,6 +1,7 @@
 /** The labels of a command: button, headline and description, filled in from the view. */
 import { amendmentOf } from '$features/session/protocol/question';
 import { interpolate } from '$lib/i18n';
+import { inEnglish } from '$lib/i18n/language';
 import { givenName } from '$lib/i18n/written';
 import type { Act, Motion, Person } from '$lib/api/types';
 import { t as box } from '$texts/vi/box';
@@ -25,7 +26,9 @@ const MOST_NAMES = 6;
 /** The reader's own ballot, then whose are missing: by name while they are few. */
 function standing(late: readonly Person[], motion: Motion | null, me: string | null): string {
   const others = late.filter((one) => one.id !== me);
-  const names = others.map((one) => `đồng chí ${givenName(one.name)}`).join(', ');
+  const names = others
+    .map((one) => (inEnglish ? '' : 'đồng chí ') + givenName(one.name))
+    .join(', ');
   const say = motion?.box ? box : t;
   const missing =
     others.length > MOST_NAMES

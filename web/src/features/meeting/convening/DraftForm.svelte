@@ -26,7 +26,7 @@
     type Draft,
     type Missing,
   } from '$features/session/agenda';
-  import { t as k } from '$texts/vi/kinds';
+  import { forRecord, t as k } from '$texts/vi/kinds';
   import AgendaTable from './AgendaTable.svelte';
   import MonthSelect from './MonthSelect.svelte';
   import { monthsNear } from './months';
@@ -109,7 +109,7 @@
     const body = bodyOf(
       {
         ...draft,
-        title: k('apart.title'),
+        title: forRecord('apart.title'),
         starts: localTime(new Date(Date.parse(toIso(draft.starts)) + 86_400_000)),
         month: undefined,
         mode: 'in_room',

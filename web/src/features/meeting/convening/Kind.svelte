@@ -5,7 +5,7 @@
   import { resource } from '$lib/state/resource.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
-  import { t } from '$texts/vi/kinds';
+  import { forRecord, t } from '$texts/vi/kinds';
   import { t as years } from '$texts/vi/roster';
   import { named } from '$features/notebook/roster/roster';
   import { isUsual, KINDS, usualAgenda, type Draft } from '$features/session/agenda';
@@ -22,7 +22,7 @@
   /** Title and agenda follow the kind as long as nobody has written their own. */
   function choose(kind: Draft['kind'] | '') {
     if (!kind) return;
-    draft.title = draft.title.replace(t(draft.kind), t(kind));
+    draft.title = draft.title.replace(forRecord(draft.kind), forRecord(kind));
     if (isUsual(draft)) draft.lines = usualAgenda(kind);
     draft.kind = kind;
     draft.participants = [];

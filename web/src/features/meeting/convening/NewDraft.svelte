@@ -7,7 +7,7 @@
   import { resource } from '$lib/state/resource.svelte';
   import { go } from '$lib/browser/router.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
-  import { convene } from '$texts/vi/convene';
+  import { convene, forRecord } from '$texts/vi/convene';
   import ForLeaders from '$lib/ui/ForLeaders.svelte';
   import { localTime } from '$lib/ui/date-input';
   import { usualAgenda, type Draft } from '$features/session/agenda';
@@ -23,7 +23,10 @@
   function usualDraft(startsAt: string): Draft {
     const starts = localTime(new Date(startsAt));
     return {
-      title: t('draft.name.value', { month: Number(starts.slice(5, 7)), year: starts.slice(0, 4) }),
+      title: forRecord('draft.name.value', {
+        month: Number(starts.slice(5, 7)),
+        year: starts.slice(0, 4),
+      }),
       starts,
       month: starts.slice(0, 7),
       place: '',

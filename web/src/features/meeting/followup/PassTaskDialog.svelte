@@ -3,7 +3,7 @@
   import { Action } from '$lib/state/action.svelte';
   import DateField from '$lib/ui/DateField.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
-  import { t } from '$texts/vi/course';
+  import { forRecord, t } from '$texts/vi/course';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { dayInWords } from '$lib/ui/date-input';
   import PersonSelect from '$features/session/console/PersonSelect.svelte';
@@ -27,7 +27,7 @@
       action.error = t('task.missing');
       return;
     }
-    const result = t('earlier.passed', { name });
+    const result = forRecord('earlier.passed', { name });
     if (
       (await controller.send('give-task', { text: task.text, person, due })) &&
       (await controller.send('review-task', { task: task.id, outcome: 'dropped', result }))

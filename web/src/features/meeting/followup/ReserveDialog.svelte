@@ -7,7 +7,7 @@
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import { t } from '$texts/vi/course';
+  import { forRecord, t } from '$texts/vi/course';
   import { isSecret } from '$features/session/types';
 
   interface Props {
@@ -26,7 +26,7 @@
   );
 
   async function reserve() {
-    await live.give('reserve-opinion', { item, text: secret ? t('secret.words') : text });
+    await live.give('reserve-opinion', { item, text: secret ? forRecord('secret.words') : text });
     onclose(true);
   }
 

@@ -18,7 +18,7 @@
   import { roomSheets } from '$texts/vi/room-sheets';
   import { vote } from '$texts/vi/vote';
   import { isSecret } from '$features/session/types';
-  import { t as course } from '$texts/vi/course';
+  import { forRecord, t as course } from '$texts/vi/course';
   import { t as p } from '$texts/vi/paper';
   import { onPaper } from '$features/secret_ballots/paper/paper';
 
@@ -51,7 +51,7 @@
       return;
     }
     await action.run(async () => {
-      const words = { text: secret ? course('secret.words') : text.trim() };
+      const words = { text: secret ? forRecord('secret.words') : text.trim() };
       await live.give(
         writing,
         writing === 'object' ? { motion: motion.id, ...words } : { item: motion.item_id, ...words },

@@ -1,8 +1,7 @@
 <!-- Shares the time and link of a session. -->
 <script lang="ts">
-  import { texts } from '$lib/i18n';
   import { clock, day, weekday } from '$lib/i18n/format';
-  import { month } from '$texts/vi/month';
+  import { forRecord } from '$texts/vi/month';
   import ShareText from './ShareText.svelte';
 
   interface Props {
@@ -11,11 +10,10 @@
     kind?: 'primary' | 'second';
   }
   let { session, ...look }: Props = $props();
-  const t = texts(month);
   const text = $derived(
-    t('share.message', {
+    forRecord('share.message', {
       time: clock(session.starts_at),
-      weekday: weekday(session.starts_at),
+      weekday: weekday(session.starts_at, false),
       day: day(session.starts_at),
       link: `${location.origin}/phien/${session.id}`,
     }),

@@ -1,10 +1,12 @@
 <!-- Shares the invitation to a rehearsal. -->
 <script lang="ts">
   import { clock } from '$lib/i18n/format';
-  import { t } from '$texts/vi/rehearsal';
+  import { forRecord } from '$texts/vi/rehearsal';
   import ShareText from '../checklist/ShareText.svelte';
 
   let { until }: { until: string } = $props();
 </script>
 
-<ShareText text={t('invitation', { time: clock(until), link: `${location.origin}/hop-thu` })} />
+<ShareText
+  text={forRecord('invitation', { time: clock(until), link: `${location.origin}/hop-thu` })}
+/>

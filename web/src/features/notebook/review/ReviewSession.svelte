@@ -9,7 +9,7 @@
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import { t } from '$texts/vi/review';
+  import { forRecord, t } from '$texts/vi/review';
   import { thresholds } from '$features/accounts/rules/thresholds.svelte';
   import { localTime } from '$lib/ui/date-input';
   import { bodyOf, usualAgenda, type Draft } from '$features/session/agenda';
@@ -35,7 +35,7 @@
 
   async function create() {
     if (!form) return;
-    const title = t('session.title', { year: review.year });
+    const title = forRecord('session.title', { year: review.year });
     const lines = usualAgenda('review');
     const body = bodyOf({
       ...form,

@@ -10,7 +10,7 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
-  import { t } from '$texts/vi/review';
+  import { forRecord, t } from '$texts/vi/review';
   import type { ReviewUrl, YearReview } from './review';
   import SummaryDialog from './SummaryDialog.svelte';
 
@@ -28,7 +28,7 @@
       getFile(`${url}/files/pdf`),
       get(`/api/sessions/${id}`),
     ]);
-    const name = t('summary.name', { year: review.year });
+    const name = forRecord('summary.name', { year: review.year });
     const earlier = session.documents.find((one) => one.name === name);
     const form = new FormData();
     form.set('file', file, `${name}.pdf`);
@@ -38,7 +38,7 @@
       await del(`/api/sessions/${id}/documents/${earlier.id}`);
     } else if (earlier) {
       form.set('replaces', earlier.id);
-      form.set('reason', t('summary.updated'));
+      form.set('reason', forRecord('summary.updated'));
     }
     try {
       await upload(`/api/sessions/${id}/documents`, form);

@@ -8,7 +8,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Rows from '$lib/ui/Rows.svelte';
-  import { t } from '$texts/vi/roster';
+  import { forRecord, t } from '$texts/vi/roster';
   import CellPage from '$lib/ui/CellPage.svelte';
   import ForLeaders from '$lib/ui/ForLeaders.svelte';
   import GroupDialog from './GroupDialog.svelte';
@@ -76,7 +76,7 @@
   <GroupDialog
     cell={cell.id}
     group={editing === 'new' ? null : editing}
-    suggested={t('group.numbered', { n: groups.length + 1 })}
+    suggested={forRecord('group.numbered', { n: groups.length + 1 })}
     free={members.filter((one) => (groupOf(one.id) ?? editing) === editing)}
     onclose={() => (editing = null)}
     onsaved={() => {

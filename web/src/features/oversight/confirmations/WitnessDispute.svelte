@@ -10,7 +10,7 @@
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import { witnesses } from '$texts/vi/witnesses';
+  import { forRecord, witnesses } from '$texts/vi/witnesses';
 
   interface Props {
     id: string;
@@ -36,7 +36,7 @@
   let note = $state('');
 
   function begin(which: typeof dialog) {
-    text ||= t('release.draft', { what: t(`release.${about}`) });
+    text ||= forRecord('release.draft', { what: forRecord(`release.${about}`) });
     [dialog, action.error] = [which, ''];
   }
 

@@ -20,6 +20,7 @@ export const withoutFileCounts = (answer: Answer): Answer => ({
   ...answer,
   sentence: answer.tone === 'open' ? '' : answer.sentence,
   grounds: answer.grounds.filter(
-    ({ tone, sentence }) => !['open', 'good'].includes(tone) || !/\d\/\d+ tệp/.test(sentence),
+    ({ tone, sentence }) =>
+      !['open', 'good'].includes(tone) || !/\d\/\d+ (tệp|(\w+ )?files)/.test(sentence),
   ),
 });

@@ -6,7 +6,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import Printed from '$lib/ui/Printed.svelte';
-  import { enrolOfficer } from '$texts/vi/enrol-officer';
+  import { enrolOfficer, forRecord } from '$texts/vi/enrol-officer';
   import type { EnrolmentCards } from './enrolments';
 
   let { cards, onclose }: { cards: EnrolmentCards; onclose: () => void } = $props();
@@ -28,9 +28,9 @@
         <p>{cards.committee}</p>
         <h2>{card.member_name}</h2>
         <p>{cards.cell_name}</p>
-        <p>{t('card.how', { address: cards.address.replace(/^https:\/\//, '') })}</p>
+        <p>{forRecord('card.how', { address: cards.address.replace(/^https:\/\//, '') })}</p>
         <p class="code">{card.code}</p>
-        <p class="small">{t('card.care', { day: day(card.expires_at) })}</p>
+        <p class="small">{forRecord('card.care', { day: day(card.expires_at) })}</p>
       </div>
       <div class="qr">{@html card.qr_svg}</div>
     </section>

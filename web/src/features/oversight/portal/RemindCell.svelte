@@ -12,7 +12,7 @@
   import { Action } from '$lib/state/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
-  import { dispatches } from '$texts/vi/dispatches';
+  import { dispatches, forRecord } from '$texts/vi/dispatches';
 
   let { tile, primary = false }: { tile: CellTile; primary?: boolean } = $props();
   const t = texts(dispatches);
@@ -23,7 +23,7 @@
       await post('/api/officer/dispatches', {
         kind: 'reminder',
         cells: [{ peer_id, cell_id, name }],
-        title: t('remind.title', { title, day: day(starts_at ?? new Date()) }),
+        title: forRecord('remind.title', { title, day: day(starts_at ?? new Date()) }),
       });
       reminded.push(session_id);
     });

@@ -4,7 +4,7 @@
   import type { SessionView } from '$lib/api/types';
   import { day } from '$lib/i18n/format';
   import Printed from '$lib/ui/Printed.svelte';
-  import { t as p } from '$texts/vi/paper';
+  import { forRecord } from '$texts/vi/paper';
   import { t } from '$texts/vi/paper-forms';
   import { PAPERS, type OnPaper } from './paper';
 
@@ -74,7 +74,7 @@
     <table>
       <thead
         ><tr
-          >{#each PAPERS as kind (kind)}<th>{p(kind)}</th>{/each}</tr
+          >{#each PAPERS as kind (kind)}<th>{forRecord(kind)}</th>{/each}</tr
         ></thead
       >
       <tbody

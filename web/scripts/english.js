@@ -1,0 +1,80 @@
+// Builds the English catalogues into one classic script, which sets `globalThis.english` before any
+// module runs, and makes each Vietnamese catalogue end in `...globalThis.english?.[n]`.
+// No module imports English, so it changes no chunk, and only those who chose it download it.
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { minifySync, parseSync } from 'vite';
+
+const FOLDER = new URL('../src/texts/en/', import.meta.url);
+
+/** The values of a module's top-level constants, by name. */
+function constants(file, source) {
+  const { program, errors } = parseSync(file, source);
+  if (errors.length) throw new Error(`${file}: ${errors[0].message}`);
+  const declared = program.body.flatMap((node) => (node.declaration ?? node).declarations ?? []);
+  return new Map(declared.map(({ id, init }) => [id.name, init]));
+}
+
+/** The object literal behind `name`, `{…} as const` or `texts(…)`. */
+function literalOf(node, known) {
+  if (!node || node.type === 'ObjectExpression') return node;
+  return literalOf(node.expression ?? node.arguments?.[0] ?? known.get(node.name), known);
+}
+
+const readCatalogues = () =>
+  readdirSync(FOLDER)
+    .filter((file) => file.endsWith('.ts') && file !== 'demo.ts') // the demo imports both languages
+    .sort()
+    .flatMap((file) => {
+      const source = readFileSync(new URL(file, FOLDER), 'utf8');
+      return [...constants(file, source)].map(([name, { start, end }]) => ({
+        file,
+        name,
+        code: source.slice(start, end),
+      }));
+    });
+
+export function englishScript(catalogues = readCatalogues()) {
+  const source = `globalThis.english = [${catalogues.map(({ code }) => code)}];
+    document.documentElement.lang = 'en';
+    document.title = english[${catalogues.findIndex(({ name }) => name === 'ui')}]?.brand;`;
+  return minifySync('english.js', source).code;
+}
+
+/** The plugin, and the code that a blocking script in the page's head runs to load English. */
+export function englishTexts() {
+  const catalogues = readCatalogues();
+  const source = englishScript(catalogues);
+  const fileName = `assets/${createHash('sha256').update(source).digest('hex').slice(0, 8)}.js`;
+  // Only a written script holds the page's modules back until it has run.
+  const loader = `if (/(^| )chibo_language=en(;|$)/.test(document.cookie))
+    document.write('<script src=/${fileName}><\\/script>');`;
+  const plugin = {
+    name: 'english-texts',
+    enforce: 'pre',
+    transform: {
+      filter: { id: /\/src\/texts\/vi\// },
+      handler(code, id) {
+        for (const [index, { file, name }] of catalogues.entries()) {
+          if (!id.endsWith(`/${file}`)) continue;
+          const known = constants(file, code);
+          const end = literalOf(known.get(name), known)?.properties.at(-1).end;
+          if (!end) this.error(`texts/en/${file} has ${name}, which texts/vi/${file} lacks.`);
+          code = `${code.slice(0, end)}, ...globalThis.english?.[${index}]${code.slice(end)}`;
+        }
+        return { code, map: null };
+      },
+    },
+    renderStart() {
+      this.emitFile({ type: 'asset', fileName, source });
+    },
+    configureServer(server) {
+      server.middlewares.use(`/${fileName}`, (_request, response) =>
+        response.setHeader('Content-Type', 'text/javascript; charset=utf-8').end(englishScript()),
+      );
+    },
+    transformIndexHtml: (_page, { server }) =>
+      server ? [{ tag: 'script', children: loader, injectTo: 'head' }] : [],
+  };
+  return { plugin, loader };
+}
