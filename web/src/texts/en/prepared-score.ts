@@ -1,0 +1,16 @@
+export const t = {
+  title: 'Score in advance',
+  lead: 'This is a proposed score. The cell still reviews and adopts it in the session.',
+  judged: 'Assessed by the cell',
+  measured: 'Filled in automatically in the session',
+  most: 'at most {most}',
+  'if.papers': 'This score is used if the session has no documents.',
+  'if.tasks': 'This score is used if no tasks are due.',
+  sum: 'Self-assessed part: {total}/{most} points',
+  save: 'Save proposed score',
+  saved: 'Saved. In the session, the score sheet will open with these scores.',
+  home: 'Back to This month',
+  ended: 'The session has ended. Its score is in the minutes.',
+  unscored: 'This kind of session is not scored.',
+  filled: 'Filled in from the advance score.',
+};

@@ -1,0 +1,21 @@
+export const t = {
+  title: 'Preview: {name}',
+  private: 'Only you can see this copy.',
+  omitted: 'Removed: {list}.',
+  'omitted.comments': 'margin comments',
+  'omitted.deletions': 'text deleted while editing',
+  'omitted.hidden_text': 'hidden text',
+  'omitted.hidden_sheets': 'hidden sheets',
+  'omitted.hidden_cells': 'hidden rows and columns',
+  'omitted.unprinted_cells': 'cells outside the print area',
+  'omitted.hidden_slides': 'hidden slides',
+  'omitted.notes': 'speaker notes',
+  'omitted.links': 'externally linked videos and images',
+  'omitted.author': 'author details',
+  textOnly: 'The server could keep only the text.',
+  'textOnly.more':
+    'Images, comments, hidden text and deleted text are removed. To keep the layout, send a PDF.',
+  doubts: 'Places to compare: {count}',
+  'doubts.show': 'View place {n}',
+  discard: 'Do not send',
+};

@@ -1,0 +1,18 @@
+export const projector = {
+  title: 'Projector',
+  fullScreen: 'Full screen',
+  item: 'Item {number}. {title}',
+  speaking: 'Has the floor:',
+  present: '{present}/{base} official members present',
+  recess: 'In recess',
+  recessRecorded: 'Audio and video that are on are still recorded.',
+  vote: 'Vote',
+  voting: 'Voting',
+  counting: 'Vote closed, awaiting announcement',
+  page: 'Page {page}/{pages}, turns automatically',
+  cast: 'Voted: {cast}/{base}',
+  approve: 'Hands for:',
+  disapprove: 'Hands against:',
+  abstain: 'Hands abstaining:',
+  ended: 'The session has ended.',
+};

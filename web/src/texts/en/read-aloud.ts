@@ -1,0 +1,7 @@
+export const t = {
+  listen: 'Read aloud',
+  resume: 'Resume',
+  pause: 'Pause',
+  waiting: 'Preparing…',
+  unplayable: 'The device could not play the audio. Press again.',
+};

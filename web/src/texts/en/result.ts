@@ -1,0 +1,18 @@
+export const result = {
+  passed: 'Adopted',
+  rejected: 'Not adopted',
+  elected: 'Elected: {names}',
+  nobodyElected: 'Nobody has been elected',
+  classed: 'Classification result',
+  title: 'Result of the vote',
+  notVoted: 'Absent or did not vote',
+  needed: 'Needs {needed}/{base} in favour.',
+  approved: '{n}/{base} in favour, {needed} needed',
+  mine: 'You chose: {choice}.',
+  motionHash: 'Motion code: {hash}',
+  myLine: 'Your ballot is entry {seq} of the log.',
+  code: 'Ballot code: {code}',
+  onDevice: 'Kept on this device at {time}',
+  inLog: 'Written to the log, entry {seq}',
+  inLogWait: 'Waiting for the system to receive and log it',
+};

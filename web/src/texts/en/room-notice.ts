@@ -1,0 +1,17 @@
+export const roomNotice = {
+  details: 'Show full message',
+  slowTitle: 'The page is loading slowly.',
+  slowWhy: 'The rest will appear once loaded.',
+  lostTitle: 'Connection lost.',
+  troubleTitle: 'The system cannot write the log yet',
+  lostWhy: 'Reconnecting. What you have sent is still kept on this device.',
+  recordingStoppedTitle: 'Recording has stopped.',
+  recordingStoppedWhy: 'The cell can vote and announce results again only when recording resumes.',
+  quorumTitle: '{count} more needed for a quorum.',
+  quorumWhy: 'Official members who must be present: {needed}.',
+  dismiss: 'Understood',
+  recessTitle: 'In recess.',
+  recessWhy:
+    'Nothing is discussed or voted on in a recess. When the session resumes, turn your video back on.',
+  voided: 'Vote cancelled: {reason}',
+};

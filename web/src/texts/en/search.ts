@@ -1,0 +1,27 @@
+export const search = {
+  title: 'Search',
+  words: 'Words to find',
+  hint: 'Type with or without accents. For an exact phrase, put it in double quotes.',
+  where: 'Search in',
+  go: 'Search',
+  recorded: 'The server records who searched, when and for which words.',
+  none: '“{text}” was not found in the documents of the ended sessions that you may view.',
+  'none.papers':
+    '“{text}” was not found in the notices, attachments and ended sessions that you may view.',
+  withoutText:
+    'Attachments searchable only by name, because their text could not be extracted yet: {n}.',
+  found: 'Results: {n}, newest first',
+  some: 'Newest results: {n}',
+  more: 'Show older results',
+  all: 'All',
+  minutes: 'Minutes',
+  resolution: 'Resolution',
+  motion: 'Motion',
+  opinion: 'Opinion',
+  task: 'Assigned task',
+  conclusion: 'Conclusion',
+  document: 'Issued document',
+  paper: 'Attachment',
+  notice: 'Notice',
+  petition: 'Petition',
+};

@@ -1,0 +1,16 @@
+export const sessionPage = {
+  title: 'Session',
+  sections: 'Parts of the session',
+  summons: 'Summons',
+  'own.before': 'My part',
+  'own.running': 'Attend',
+  'own.over': 'Results',
+  after: 'Afterwards',
+  documents: 'Documents and signatures',
+  attendance: 'Attendance',
+  recording: 'Recording',
+  assessment: 'Upper committee’s view',
+  readers: 'Who has viewed',
+  round: 'Groups',
+  chair: 'Open console',
+};

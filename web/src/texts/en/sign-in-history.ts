@@ -1,0 +1,13 @@
+export const signInHistory = {
+  title: 'Recent sign-ins',
+  advice: 'If any of these was not you, change your password and tell the administrator.',
+  'outcome.signed_in': 'Signed in',
+  'outcome.called': 'Phoned into a session',
+  'outcome.unfinished': 'Sign-in not completed',
+  'outcome.wrong_password': 'Wrong password',
+  'outcome.wrong_factor': 'Verification failed',
+  'outcome.locked': 'Temporarily blocked after repeated failures',
+  times: '({n}×)',
+  address: 'Network address {address}',
+  more: 'Show more',
+};

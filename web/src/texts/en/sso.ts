@@ -1,0 +1,16 @@
+export const sso = {
+  enter: 'Sign in with {label}',
+  checking: 'Checking…',
+  notEntered: 'Could not sign in',
+  notLinked: 'Could not link',
+  declined: 'The {label} page has not confirmed who you are. Try again, or use your password.',
+  toSignIn: 'Back to sign-in',
+  toAccount: 'Back to Account',
+  linked: 'Linked',
+  linkedLead: 'Next time, press “Sign in with {label}”. Your old password still works.',
+  lead: 'Link once, and you no longer need to enter this site’s password.',
+  link: 'Link',
+  since: 'Linked since {day}.',
+  unlink: 'Unlink',
+  unlinked: 'Unlinked.',
+};

@@ -1,0 +1,17 @@
+export const stages = {
+  draft: 'Draft',
+  convened: 'Convened',
+  waiting: 'Waiting room',
+  open: 'Opened',
+  roll_call: 'Roll call',
+  agenda: 'Adopting the agenda',
+  items: 'In session',
+  concluding: 'Concluding',
+  minutes: 'Reading the minutes',
+  agreed: 'Minutes agreed',
+  recess: 'In recess',
+  adjourned: 'Adjourned to another day',
+  closed: 'Closed',
+  abandoned: 'Abandoned',
+  cancelled: 'Cancelled, not held',
+};

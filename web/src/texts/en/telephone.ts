@@ -1,0 +1,17 @@
+export const telephone = {
+  connected: 'Connected to the session by telephone: {names}.',
+  carrier: 'The carrier may be able to hear the call.',
+  onHold: 'Telephones on hold, not hearing the session: {names}.',
+  calling: 'Somebody has called in with the code of {names} and is waiting.',
+  muted: 'The caller with the code of {name} is muted',
+  unmute: 'Ask the caller to press 6 and say their name.',
+  hold: 'Put on hold',
+  resume: 'Take off hold',
+  cutOff: '{name} (interrupted)',
+  unknown: 'somebody whose voice is not yet identified',
+  waiting: 'Calling in, waiting',
+  identifying: 'Telephone, voice to be identified',
+  attending: 'By telephone',
+  interrupted: 'Telephone interrupted',
+  held: 'Telephone on hold',
+};

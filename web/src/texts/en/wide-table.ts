@@ -1,0 +1,3 @@
+export const t = {
+  swipe: 'Scroll sideways to see the whole table.',
+};
