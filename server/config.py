@@ -11,6 +11,7 @@ from typing import Self
 from urllib.parse import quote, unquote, urlsplit
 
 from server.base.confined.paths import keep_private
+from server.base.error_causes import error_text
 from server.base.settings.gateway import GatewaySettings
 from server.base.settings.messages import (
     BadGateway,
@@ -23,7 +24,7 @@ from server.base.settings.operations import OperationsSettings
 from server.base.settings.signatures import SigningSettings
 from server.base.settings.single_sign_on import SingleSignOnSettings
 from server.base.settings.transcription import TranscriptionSettings, VoiceSettings
-from server.base.texts import say
+from server.base.texts import join, say
 from signaling.client.localhost import reachable
 from signaling.shared.settings import PORTS, SettingsReader
 
@@ -257,7 +258,7 @@ class Config:
             ("CHIBO_RECORDING_URL", self.recording_url or "file:", ("file", "s3")),
         ):
             if urlsplit(value).scheme not in schemes:
-                begins = " hoặc ".join(f"{scheme}://" for scheme in schemes)
+                begins = join((f"{scheme}://" for scheme in schemes), say("command.or"))
                 problems.append(say("config.scheme", name=name, value=value, begins=begins))
         store = urlsplit(self.recording_url)
         if store.scheme == "file" and Path(unquote(store.path)).resolve().is_relative_to(
@@ -307,7 +308,7 @@ def _mail_server(read: SettingsReader) -> MailServer | None:
     try:
         return MailServer.parse(url, read.text("CHIBO_MAIL_FROM"))
     except BadMailServer as error:
-        read.problems.append(str(error))
+        read.problems.append(error_text(error))
         return None
 
 
@@ -319,7 +320,7 @@ def _gateway(read: SettingsReader) -> Gateway | None:
     try:
         return Gateway.parse(url, headers, body, accepted)
     except BadGateway as error:
-        read.problems.append(str(error))
+        read.problems.append(error_text(error))
         return None
 
 

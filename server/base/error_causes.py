@@ -11,3 +11,9 @@ def causes(error: BaseException | None) -> list[BaseException]:
         else:
             error = error.__cause__ or error.__context__
     return chain
+
+
+def error_text(error: BaseException) -> str:
+    """Returns the same words as `str(error)`, but keeps a catalogue's sentence translatable."""
+    words = str(error)
+    return next((arg for arg in error.args if isinstance(arg, str) and arg == words), words)

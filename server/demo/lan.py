@@ -44,9 +44,9 @@ class LanAddress:
         }
 
     def show(self, url: str) -> None:
-        print(f"  Điện thoại cùng mạng: quét mã, hoặc mở {url}")
-        print("  Lần đầu trình duyệt sẽ hỏi vì chứng thư do máy này tự cấp. Muốn khỏi hỏi thì cài")
-        print(f"  {self.folder / 'authority.pem'} vào điện thoại.", flush=True)
+        print(f"  Phones on this network: scan the code, or open {url}")
+        print("  The browser warns once, because this machine issued the certificate itself.")
+        print(f"  To avoid that, install {self.folder / 'authority.pem'} on the phone.", flush=True)
         segno.make(url, error="m").terminal(compact=True)
 
 

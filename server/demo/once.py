@@ -1,6 +1,7 @@
 """`chibo demo --once`: saves the sample session's results as files, and verifies its dossier."""
 
 import asyncio
+import shlex
 import shutil
 import zipfile
 from dataclasses import dataclass
@@ -50,14 +51,16 @@ async def verify(results: Results) -> bool:
     terminal.say(f"\nReport:    {results.report}")
     terminal.say(f"Recording: {results.recording}")
     terminal.say(f"Dossier:   {results.dossier}")
+    arguments = "verify", "--language=en", str(results.dossier)
     verifier = await asyncio.create_subprocess_exec(
-        *CHIBO, "verify", str(results.dossier), stdout=asyncio.subprocess.PIPE
+        *CHIBO, *arguments, stdout=asyncio.subprocess.PIPE
     )
     findings, _ = await verifier.communicate()
     if verifier.returncode != 0:
         terminal.say(f"{findings.decode()}chibo verify: the dossier FAILED.")
         return False
     terminal.say("chibo verify: the dossier passed.")
+    terminal.say(f"Repeat it: {shlex.join(['chibo', *arguments])}")
     if not results.lawful_and_intact:
         terminal.say("FAILED: the first two answers of the verdict above are not both yes.")
         return False

@@ -13,7 +13,7 @@ from typing import BinaryIO
 
 from server.base.logs import configure
 from server.base.settings.transcription import fetched_model_folder
-from server.base.texts import say
+from server.base.texts import join, say
 from server.demo import folder, once, seed, sip, terminal
 from server.demo.director import Director, directing
 from server.demo.follow_up import review_dossiers
@@ -222,7 +222,7 @@ def check_settings(env: Mapping[str, str], fresh: bool) -> None:
         raise CannotStart(say("demo.shared_setting", names=", ".join(shared)))
     for settings in OF_EACH.values():
         urls = [url for name in settings if (url := env.get(name))]
-        names = " và ".join(settings)
+        names = join(settings, say("command.and"))
         if len(urls) == 1 or len(set(urls)) < len(urls):
             raise CannotStart(say("demo.one_each", names=names))
         if fresh and urls:
@@ -280,7 +280,7 @@ def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -
 def show_addresses(plans: list[Plan], network: LanAddress | None) -> None:
     """Prints the start page's address. That page leads to every person."""
     config = plans[0].config
-    lines = ["", f"  Start page / Trang bắt đầu: {config.public_url}", ""]
+    lines = ["", f"  Start page: {config.public_url}", ""]
     if config.words.enabled and not config.words.recognises:
         lines.append(f"  For captions, run `{sys.argv[0]} model fetch` and start again.")
     terminal.say("\n".join([*lines, "  All people are invented. Ctrl-C stops the demo.", ""]))

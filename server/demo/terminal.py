@@ -27,7 +27,7 @@ def show_verdict(verdict: dict[str, Any]) -> None:
     step("Verdict:")
     for key, question in QUESTIONS.items():
         answer = verdict["answers"][key]
-        step(f"  {question}: {ANSWERS[answer['tone']]} ({answer['headline']})")
+        step(f"  {question}: {ANSWERS[answer['tone']]}")
         warnings = (
             ground for ground in answer["grounds"] if ground["tone"] not in ("good", "info")
         )

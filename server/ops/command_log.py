@@ -2,12 +2,12 @@
 
 import os
 import pwd
-import sys
 from argparse import Namespace
 from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
 
+from server.base.terminal import show_error
 from server.base.texts import say
 from server.base.user_text import one_line
 from server.config import Config
@@ -30,7 +30,7 @@ def log_command(options: Namespace, status: int) -> None:
             database.write_blocking(write_command, datetime.now(UTC), subject, if_older=status != 1)
     except Exception:
         if status != 1:  # a command that failed has said why
-            print(f"chibo: {say('command_log.not_written')}", file=sys.stderr)
+            show_error(say("command_log.not_written"))
 
 
 def describe_command(words: str, status: int = 0) -> str:

@@ -12,7 +12,7 @@ from server.base.keys import (
     fingerprint,
     rotate,
 )
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import to_text
 from server.config import Config
 from server.ops.queries import heartbeats
@@ -34,18 +34,14 @@ def rotate_key(config: Config, now: datetime) -> str:
     with closing(Database(config.database_url)) as database:
         database.write_blocking(_require_idle, now)
     change = rotate(config.keys_dir, to_text(now))
-    return (
-        f"Đã đổi khóa. Mã đối chiếu cũ: {fingerprint(from_base64url(change.former))}. "
-        f"Mã đối chiếu mới: {fingerprint(from_base64url(change.spki))}. "
-        "Khởi động lại chibo: các máy đã ghép sẽ được báo, có chữ ký của khóa cũ. "
-        "Đọc mã đối chiếu mới cho người quản trị các bên để đối chiếu."
-    )
+    old, new = (fingerprint(from_base64url(key)) for key in (change.former, change.spki))
+    return say("key_command.rotated", old=old, new=new)
 
 
 def require_stopped(conn: Connection, now: datetime) -> None:
     require_current(conn)
     if heartbeats.is_server_running(conn, now):
-        raise RotationRefused("Hãy dừng chibo trước khi đổi khóa.")
+        raise RotationRefused(say("key_command.running"))
 
 
 def _require_idle(conn: Connection, now: datetime) -> None:
@@ -53,10 +49,7 @@ def _require_idle(conn: Connection, now: datetime) -> None:
     unfinished = sessions.titles(conn, sessions.NOT_ENDED)
     if unfinished:
         names = ", ".join(f"“{title}”" for title in unfinished)
-        raise RotationRefused(
-            f"Nhật ký của {names} đã nêu khóa hiện nay. Đổi khóa khi không còn buổi nào đã triệu "
-            "tập mà chưa kết thúc."
-        )
+        raise RotationRefused(say("key_command.unfinished", names=names))
 
 
 def replace_lost_keys(config: Config, now: datetime) -> str:
@@ -78,17 +71,9 @@ def replace_lost_keys(config: Config, now: datetime) -> str:
     keys = Keyring.open(config.keys_dir)
     with closing(Database(config.database_url)) as database:
         database.write_blocking(chain.restart, keys, now)
-    print_ = fingerprint(keys.seal.public.spki)
-    again = (
-        f"Triệu tập lại: {', '.join(unfinished)}; nhật ký đã mở nêu khóa cũ. " if unfinished else ""
-    )
-    return (
-        f"Đã làm khóa mới. Mã đối chiếu: {print_}. Mật khẩu và mã đăng nhập cũ không dùng được "
-        "nữa: khởi động lại chibo, người quản trị mở đường dẫn được in ra rồi mời lại từng người. "
-        "Ghép lại với cấp trên: bên đó gõ mã đối chiếu nghe đọc. "
-        f"{say('vault.lost_keys')} "
-        f"{again}Máy đã từng vào họp sẽ báo chữ ký sai cho đến khi xóa dữ liệu của trang này."
-    )
+    done = say("key_command.replaced", fingerprint=fingerprint(keys.seal.public.spki))
+    again = say("key_command.convene_again", titles=", ".join(unfinished)) if unfinished else ""
+    return join([done, say("vault.lost_keys"), again, say("key_command.devices")])
 
 
 def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[str]]:
@@ -96,9 +81,9 @@ def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[
     require_stopped(conn, now)
     row = accounts.installation_row(conn)
     if row is None:
-        raise RotationRefused("Cơ sở dữ liệu còn trống: chỉ cần chạy chibo serve.")
+        raise RotationRefused(say("key_command.empty"))
     if _key_owner(config) == row.id:
-        raise RotationRefused("Khóa vẫn còn đủ. Muốn đổi khóa, hãy chạy: chibo rotate-key")
+        raise RotationRefused(say("key_command.not_lost"))
     accounts.forget_secrets(conn, now)
     people.write_audit(conn, now, None, "keys.replace", "", command=True)
     return str(row.id), sessions.titles(conn, sessions.NOT_ENDED)

@@ -27,7 +27,8 @@ from server.base import machine
 from server.base.child_processes import child_command
 from server.base.errors import Unavailable
 from server.base.keys import ensure_secret, write_secret
-from server.base.texts import say
+from server.base.terminal import show
+from server.base.texts import join, say
 from server.config import Config, is_here, names_own_engine, settings_reader
 from server.ops.backup.restored_copy import require_original
 from server.ops.forking import Forker
@@ -269,7 +270,7 @@ def _query_database(ask: Callable[[], T], database: Database) -> T:
 def check_ports(plans: list[Plan]) -> None:
     """Raises CannotStart naming every port that cannot be opened, and why."""
     if problems := port_problems(plans):
-        raise CannotStart(" ".join(problems.values()))
+        raise CannotStart(join(problems.values()))
 
 
 def port_problems(plans: list[Plan]) -> dict[int, str]:
@@ -455,7 +456,7 @@ def runs_engine(env: Mapping[str, str]) -> bool:
 
 def _print(line: str) -> None:
     with suppress(OSError):  # a full log disk must not stop the server
-        print(line, flush=True)
+        show(line, flush=True)
 
 
 def _kind(env: Mapping[str, str]) -> str:

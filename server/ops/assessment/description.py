@@ -6,7 +6,7 @@ from datetime import date, datetime
 from functools import partial
 
 from server.base.release import VERSION
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import vietnam_day
 from server.config import ConfigError
 from server.ops.assessment import network, retention
@@ -47,8 +47,9 @@ def describe_installation(environ: Mapping[str, str], now: datetime) -> str:
     if config.demo:
         lines.append(say("description.demo"))
     for name, items in sections.items():
-        lines += ["", say(f"description.section.{name}"), *(f"- {item}" for item in items)]
-    return "\n".join(lines)
+        lines += [join(["\n", say(f"description.section.{name}")], "")]
+        lines += [join(["- ", item], "") for item in items]
+    return join(lines, "\n")
 
 
 def _read(url: str, day: date) -> tuple[Sequence[PeerRow], list[tuple[str, RuleSet]]]:

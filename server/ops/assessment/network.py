@@ -6,7 +6,7 @@ from dataclasses import astuple
 from urllib.parse import unquote, urlsplit
 
 from server.base.settings.gateway import LOOPBACK
-from server.base.texts import say
+from server.base.texts import join, say
 from server.config import Config, ConfigError
 from server.store.tables.federation import PeerRow
 from signaling.config import MediaConfig
@@ -60,12 +60,12 @@ def flows(config: Config, media: MediaConfig | None, peers: Iterable[PeerRow]) -
     for service, addresses in _services(config, media).items():
         name = say(f"description.service.{service}.name")
         if to := ", ".join(dict.fromkeys(addresses)):
-            yield f"{name} ({to}): {say(f'description.service.{service}.data')}"
+            yield join([name, f"({to}):", say(f"description.service.{service}.data")])
         else:
             unused.append(name)
     yield say("description.flow.downloads")
     if unused:
-        yield say("description.flow.unused", names="; ".join(unused))
+        yield say("description.flow.unused", names=join(unused, "; "))
 
 
 def _services(config: Config, media: MediaConfig | None) -> dict[str, Iterable[str]]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from server.archive.metadata import KINDS
-from server.base.texts import say
+from server.base.texts import join, say
 from server.config import Config
 from server.notebook.opinions import exchange
 from server.notebook.review import assessments
@@ -41,7 +41,7 @@ def _periods(rules: RuleSet) -> Iterator[str]:
 
 def _period(label_code: str, words: str, source: str, uncertain: bool) -> str:
     basis = say("description.kept.default") if uncertain else source
-    return f"{say(label_code)}: {words} ({basis})."
+    return join([say(label_code), ": ", words, " (", basis, ")."], "")
 
 
 def by_program(config: Config) -> Iterator[str]:

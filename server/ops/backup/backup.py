@@ -25,10 +25,11 @@ import pyrage
 
 from recording import packs
 from server.base.command_errors import explain_error
+from server.base.error_causes import error_text
 from server.base.keys import FILES
 from server.base.machine import start_command
 from server.base.scratch import scratch_folder
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.user_text import shorten_list
 from server.config import Config
 from server.documents.signatures.trust_files import FILE_SUFFIXES
@@ -79,7 +80,7 @@ def make_backup(
     The archive gets its name only after `check` has passed, so a crash leaves no unchecked backup.
     """
     if target.exists():
-        raise BackupFailed(f"{target} đã có; đặt tên tệp khác.")
+        raise BackupFailed(say("backup_command.exists", file=target))
     part = target.with_name(f".{target.name}.part")
     listed: dict[str, str] = {}
     try:
@@ -102,11 +103,10 @@ def make_backup(
         part.replace(target)
     finally:
         part.unlink(missing_ok=True)
-    keys = "có khóa, đã mã hóa" if passphrase_file else "không có khóa, hãy sao riêng thư mục khóa"
-    elsewhere = "".join(f" {sentence}" for _, sentence in stores_left_out(config))
-    if not passphrase_file:
-        elsewhere += f" {say('vault.backup_keys')}"
-    return f"Đã sao lưu {len(listed)} tệp vào {target} ({keys}).{elsewhere}"
+    code = "with_keys" if passphrase_file else "without_keys"
+    done = say(f"backup_command.{code}", count=len(listed), file=target)
+    elsewhere = (sentence for _, sentence in stores_left_out(config))
+    return join([done, *elsewhere, "" if passphrase_file else say("vault.backup_keys")])
 
 
 def stores_left_out(config: Config) -> Iterator[tuple[str, str]]:
@@ -129,7 +129,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
     Raises BackupFailed, and cleans up, if the database or the keys cannot be restored.
     """
     if not is_empty(config.data_dir):
-        raise BackupFailed(f"{config.data_dir} không trống; khôi phục vào một thư mục mới.")
+        raise BackupFailed(say("backup_command.not_empty", folder=config.data_dir))
     # Never into a folder that the operator maintains: a root removed there must not come back.
     trust, work = (config.data_dir / TRUST).resolve(), config.data_dir / ".restoring"
     try:
@@ -151,18 +151,20 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
             lines = _report(config, len(listed), damaged)
         shutil.rmtree(work)
     except (OSError, tarfile.TarError, BackupFailed) as error:
-        reason = f"Chưa khôi phục được: {explain_error(error) or error}"
-        raise BackupFailed("\n".join([reason, *describe_neighbours(source)])) from error
+        reason = say(
+            "backup_command.not_restored", reason=explain_error(error) or error_text(error)
+        )
+        raise BackupFailed(join([reason, *describe_neighbours(source)], "\n")) from error
     lines += describe_neighbours(source, archive.made_at)
     if not local_folder(config.blob_url) and any(name.startswith("blobs/") for name in listed):
         lines.append(say("restore.to_bucket", url=(config.data_dir / "blobs").resolve().as_uri()))
     if not (passphrase_file and KEYS in listed):
-        lines.append(f"Chép khóa vào {config.keys_dir}.")
+        lines.append(say("backup_command.copy_keys", folder=config.keys_dir))
     if trust.exists() and trust != config.signing.trust_dir:
         lines.append(say("backup.trust", here=trust, used=config.signing.trust_dir))
     if not config.demo:
         lines.append(say("copy.next", command=start_command()))
-    return Restored("\n".join(lines), list(damaged))
+    return Restored(join(lines, "\n"), list(damaged))
 
 
 def _is_essential(name: str) -> bool:
@@ -390,7 +392,7 @@ def decrypt_keys(sealed: bytes, file: Path) -> bytes:
         with suppress(pyrage.DecryptError):
             keys: bytes = pyrage.passphrase.decrypt(sealed, spelling)
             return keys
-    raise BackupFailed("mật khẩu của khóa không đúng.")
+    raise BackupFailed(say("backup_command.wrong_passphrase"))
 
 
 def _spellings(file: Path) -> list[str]:
@@ -401,10 +403,10 @@ def _spellings(file: Path) -> list[str]:
     try:
         text = decode_text(file.read_bytes(), file)
     except BadSettings as error:
-        raise BackupFailed(str(error)) from None
+        raise BackupFailed(error_text(error)) from None
     typed = text.strip()
     if len(typed) < MIN_LENGTH:
-        raise BackupFailed(f"mật khẩu của khóa cần ít nhất {MIN_LENGTH} ký tự.")
+        raise BackupFailed(say("backup_command.short_passphrase", least=MIN_LENGTH))
     plain = [normalize("NFC", typed), typed, normalize("NFD", typed)]
     marked = [MARK + spelling for spelling in (text.rstrip(), *plain)]
     return list(dict.fromkeys(plain + marked))

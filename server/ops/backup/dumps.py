@@ -9,6 +9,7 @@ from contextlib import closing
 from pathlib import Path
 
 from server.base.command_errors import explain_error
+from server.base.error_causes import error_text
 from server.base.texts import say
 from server.config import Config, sqlite_url
 from server.ops.backup.queries import check_integrity
@@ -47,7 +48,7 @@ def copy_database(config: Config, work: Path) -> Path:
         _run("pg_dump", ["--format=custom", without, f"--file={target}"], database)
         return target
     except sqlite3.Error as error:  # the disk is full, or the file damaged
-        raise BackupFailed(explain_error(error) or str(error)) from error
+        raise BackupFailed(explain_error(error) or error_text(error)) from error
     finally:
         database.close()
 
@@ -118,7 +119,7 @@ def _restore_into_postgres(copy: Path, address: str) -> None:
                 tables.copy()
                 tables.compare()
         except transfer.TransferFailed as error:
-            raise BackupFailed(str(error)) from None
+            raise BackupFailed(error_text(error)) from None
 
 
 def _connection_args(database: Database) -> list[str]:
@@ -139,7 +140,7 @@ def _call(program: str, arguments: list[str], env: dict[str, str]) -> str:
     try:
         return subprocess.run(command, env=env, check=True, capture_output=True, text=True).stdout
     except FileNotFoundError:
-        raise BackupFailed(f"cần chương trình {program} của PostgreSQL.") from None
+        raise BackupFailed(say("backup_command.no_program", program=program)) from None
     except subprocess.CalledProcessError as error:
         raise ProgramFailed(f"{program}: {error.stderr.strip()[:300]}") from None
 

@@ -13,8 +13,9 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import IO, Any, Self
 
+from server.base.error_causes import error_text
 from server.base.settings.transcription import MODELS_FOLDER, VOICES_FOLDER
-from server.base.texts import say
+from server.base.texts import join, say
 from server.gateway.sip.proxy_config import PROXY_FOLDER
 from server.ops.backup.pool import CHUNK, BackupPool
 from server.store.schema import head
@@ -44,9 +45,7 @@ class BackupArchive:
         self._entries = _read_entries(tar)  # tarfile searches a list each time
         facts = _read_list(tar, self._entries)
         if facts.get("format") != FORMAT or not "0" <= str(facts.get("schema")) <= head():
-            raise BackupFailed(
-                "bản sao lưu là của phiên bản chương trình mới hơn; hãy nâng cấp trước."
-            )
+            raise BackupFailed(say("backup_command.newer"))
         self.listed: dict[str, str] = facts["files"]
         self.made_at = datetime.fromisoformat(facts["made_at"])
         # The database is copied first and the files after it, which can take hours.
@@ -54,9 +53,9 @@ class BackupArchive:
         self.begun_at = min(self.made_at, *(datetime.fromtimestamp(at, UTC) for at in copied))
         for name in (*self.listed, facts.get("pool", "")):
             if name.startswith("/") or ".." in Path(name).parts:
-                raise BackupFailed(f"tên tệp không hợp lệ: {name}")
+                raise BackupFailed(say("backup_command.bad_name", name=name))
         if wrong := [d for d in self.listed.values() if not re.fullmatch("[0-9a-f]{64}", d)]:
-            raise BackupFailed(f"mã đối chiếu không hợp lệ: {wrong[0]}")
+            raise BackupFailed(say("backup_command.bad_hash", hash=wrong[0]))
         self._pool = BackupPool(source.parent / facts["pool"]) if "pool" in facts else None
 
     def file(self, name: str) -> IO[bytes]:
@@ -131,7 +130,7 @@ def read_listing(source: Path) -> dict[str, str]:
         with tarfile.open(source) as tar:
             return dict(_read_list(tar, {entry.name: entry for entry in tar})["files"])
     except (tarfile.TarError, BackupFailed, EOFError, ValueError, KeyError, TypeError) as error:
-        raise BackupUnreadable(f"{source}: {error}") from error
+        raise BackupUnreadable(join([f"{source}: ", error_text(error)], "")) from error
 
 
 def require_digest(name: str, actual: str, digest: str) -> None:
@@ -145,7 +144,7 @@ def member(archive: tarfile.TarFile, name: str | tarfile.TarInfo) -> IO[bytes]:
     except KeyError:
         file = None
     if file is None:
-        raise BackupFailed(f"thiếu {getattr(name, 'name', name)}.")
+        raise BackupFailed(say("backup_command.missing", name=getattr(name, "name", name)))
     return file
 
 

@@ -10,7 +10,7 @@ from itertools import product
 
 from server.base.errors import Conflict
 from server.base.machine import start_command
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import VIETNAM, hour_vi
 from server.config import Config
 from server.documents.issuing.queries import register
@@ -67,7 +67,7 @@ def take_over(
                 lines.append(database.write_blocking(_allow_sign_in, now))
             else:
                 lines += [say("recovery.sign_in_waits"), say("recovery.sole_administrator")]
-        return "\n".join(lines)
+        return join(lines, "\n")
 
 
 def confirm_review(config: Config, now: datetime, without_peers: bool = False) -> str:
@@ -88,11 +88,11 @@ def _confirm_review(conn: Connection, config: Config, now: datetime, without_pee
     gate.record_review(conn)
     left = describe_gate(gate.reasons(conn, pruning=config.upkeep.backup_dir is not None))
     if not reviewed:
-        return "\n".join(left) or say("recovery.nothing_to_review")
+        return join(left, "\n") or say("recovery.nothing_to_review")
     if gate.RESTORE not in reviewed:
         people.write_audit(conn, now, None, "copy.reviewed", "", command=True)
     lines = [say("gate.clock_accepted", now=hour_vi(now))] if gate.CLOCK in reviewed else []
-    return "\n".join([*lines, say("gate.still_shut" if left else "recovery.reviewed"), *left])
+    return join([*lines, say("gate.still_shut" if left else "recovery.reviewed"), *left], "\n")
 
 
 def _allow_sign_in(conn: Connection, now: datetime) -> str:
@@ -126,7 +126,7 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
         if not restore_waits.review_pending(conn):
             return say("copy.original")
         listed = review.as_text(review.load(conn, kind, now))
-        return f"{listed}\n{say('alarm.restore_unreviewed.todo')}"
+        return join([listed, "\n", say("alarm.restore_unreviewed.todo")], "")
     require_keys(conn, config)
     key_values.forget(conn, "copy")
     people.write_audit(conn, now, None, "copy.take_over", "", command=True)
@@ -138,13 +138,13 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     # A copy that was restored before 0.3.0 has recorded only when its backup ended.
     backup_at = own[-1].backup_at if (own := restores.own(conn)) else copy[1]
     restores.append(conn, restores.TAKEOVERS, restores.Restore(backup_at, now))
-    lines = [say("copy.signed_out", made=hour_vi(backup_at))]
     notices.send_checklist(conn, now, backup_at, review.declared("review", kind))
-    lines.append(review.as_text(review.load(conn, kind, now)))
+    listed = review.as_text(review.load(conn, kind, now))
+    lines = [join([say("copy.signed_out", made=hour_vi(backup_at)), "\n", listed], "")]
     if titles := sessions.due(conn, now):
         lines.append(say("copy.held_meanwhile", titles="; ".join(titles)))
     if restores.numbers_wait(conn):
         notices.tell_waiting(conn, now, "asking")
         lines.append(say("recovery.asking"))
     lines.append(say("copy.taken_over", command=start_command()))
-    return "\n".join([*lines, say("alarm.restore_unreviewed.todo")])
+    return join([*lines, say("alarm.restore_unreviewed.todo")], "\n")

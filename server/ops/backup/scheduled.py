@@ -14,8 +14,9 @@ from pathlib import Path
 
 from server.archive.queries import count_damaged
 from server.base.command_errors import explain_error
+from server.base.error_causes import error_text
 from server.base.machine import format_size
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import VIETNAM
 from server.base.user_text import shorten_list
 from server.config import Config
@@ -58,7 +59,7 @@ def back_up(config: Config, now: datetime, interim: bool = False) -> str:
         try:
             message = series.add_interim(now) if interim else series.add(now)
         except (BackupFailed, OSError, tarfile.TarError) as error:
-            reason = explain_error(error) or str(error)
+            reason = explain_error(error) or error_text(error)
             database.write_blocking(record, reason, now)
             raise BackupFailed(reason) from error
         database.write_blocking(record, "", now)
@@ -110,10 +111,10 @@ class _Series:
                 self._drop_repeat(target, earlier[-1])
             raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
         paused = self._prune([*interim, *self._expired(now)], pool)
-        message += " " + say("backup.checked", left=len(self.made()))
+        message = join([message, say("backup.checked", left=len(self.made()))])
         if kept := ", ".join(path.name for path in self._of_original_server()):
-            message += " " + say("recovery.newer_backups_kept", files=kept)
-        return message + paused
+            message = join([message, say("recovery.newer_backups_kept", files=kept)])
+        return join([message, paused], "\n")
 
     def add_interim(self, now: datetime) -> str:
         """Makes a backup between the nightly ones, and deletes old backups of that kind.
@@ -127,7 +128,7 @@ class _Series:
         # Drop backups dated in the future: a restore would mistake them for the newest.
         recent = sorted(time for time in earlier if time <= now)[1 - INTERIM_KEPT :]
         old = {path for time, path in earlier.items() if time not in recent}
-        message += self._prune(old - {target, *lost})
+        message = join([message, self._prune(old - {target, *lost})], "\n")
         if lost:
             raise BackupFailed(say("backup.folder_away", folder=min(lost.values())))
         return message
@@ -296,16 +297,17 @@ class _Series:
                     used.update(listing.values())
         self.database.write_blocking(gate.record_unreadable_backups, unreadable)
         if reasons := self.database.write_blocking(gate.reasons, pruning=True):
-            return "\n" + say("gate.not_pruned", reasons="\n".join(describe_gate(reasons)))
+            return say("gate.not_pruned", reasons=join(describe_gate(reasons), "\n"))
         for path in old:
             path.unlink()
         if pool:
             pool.prune(used)
-        return "".join(
-            "\n" + say("backup.last_copy", file=path.name, names=shorten_list(names, 3))
+        kept = (
+            say("backup.last_copy", file=path.name, names=shorten_list(names, 3))
             for path, names in last_copies.items()
             if names
         )
+        return join(kept, "\n")
 
     def _last_copies(self, old: Collection[Path]) -> dict[Path, list[str]]:
         """Selects a backup for each file that the installation has lost, with the files' names."""

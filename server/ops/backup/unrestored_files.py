@@ -9,7 +9,7 @@ from datetime import datetime
 
 from recording.manifest import NAME as MANIFEST
 from server.archive import queries as archive
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import hour_vi
 from server.base.user_text import one_line, shorten_list
 from server.config import Config
@@ -50,11 +50,11 @@ def record_damage(
         else:
             _ask_committee(conn, owner, groups[owner], now)
         about = {"title": one_line(owner.title), "cell": one_line(owner.cell_name)}
-        files = "; ".join(_describe(groups[owner]))
+        files = join(_describe(groups[owner]), "; ")
         lines.append(say("restore.session", **about, at=hour_vi(owner.starts_at), files=files))
     if others := groups[None]:
         _record(conn, archive.WHOLE, others, now)
-        lines.append(say("restore.no_session", files="; ".join(_describe(others))))
+        lines.append(say("restore.no_session", files=join(_describe(others), "; ")))
     return lines
 
 

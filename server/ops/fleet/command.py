@@ -15,6 +15,7 @@ from server.base.errors import BadInput
 from server.base.keys import fingerprint, normalise_typed_code
 from server.base.machine import format_size
 from server.base.names import title_order
+from server.base.terminal import for_operator
 from server.base.texts import say
 from server.base.times import date_vi, hour_vi, to_text
 from server.base.tree import Tree
@@ -86,7 +87,8 @@ def _print(rows: Sequence[Row], as_json: bool) -> None:
         print(json.dumps(rows, ensure_ascii=False, indent=1))
         return
     for row in rows:
-        print("\t".join(one_line(str(value)) or "-" for value in row.values()))
+        cells = (for_operator(v) if isinstance(v, str) else str(v) for v in row.values())
+        print("\t".join(one_line(cell) or "-" for cell in cells))
 
 
 def _find_body(tree: Tree, query: str) -> str:
@@ -136,7 +138,7 @@ async def _join(services: CoreServices, actor: Actor, options: Namespace) -> lis
     if options.fingerprint is not None:
         await services.database.write(_confirm, actor, [options.fingerprint], options, peer_id)
     own_fingerprint = fingerprint(services.keys.seal.public.spki)
-    print(say("pair.joined", fingerprint=own_fingerprint), file=sys.stderr)
+    print(for_operator(say("pair.joined", fingerprint=own_fingerprint)), file=sys.stderr)
     return await services.database.read(_peer_rows, actor, [peer_id])
 
 

@@ -1,7 +1,6 @@
 """`chibo import-list` and `chibo invite`. Both do a dry run unless given `--apply`."""
 
 import asyncio
-import sys
 from argparse import Namespace
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
@@ -13,7 +12,8 @@ from server.accounts.people.lists.organisation import MAX_FILE
 from server.accounts.people.lists.places import body_key, normalise_code
 from server.base.errors import BadInput
 from server.base.names import sign_in_number
-from server.base.texts import say
+from server.base.terminal import for_operator, show, show_error
+from server.base.texts import join, say
 from server.base.user_text import one_line
 from server.config import Config
 from server.ops.onboarding import cards, inviting, sheets
@@ -44,28 +44,28 @@ def import_command(config: Config, options: Namespace) -> int:
     if options.findings:
         options.findings.write_bytes(sheets.findings_sheet(outcome.ordered()))
     if outcome.has_errors:
-        print(f"chibo: {say('list.command.errors', n=outcome.summary().errors)}", file=sys.stderr)
+        show_error(say("list.command.errors", n=outcome.summary().errors))
         return 1
-    print(say(f"list.command.{'imported' if written else 'checked'}"))
+    show(say(f"list.command.{'imported' if written else 'checked'}"))
     return 0
 
 
 def _print_outcome(outcome: Outcome) -> None:
     summary = outcome.summary()
-    for line in (*describe_counts(summary.counts), *summary.notes):
-        print(one_line(line))
+    for line in (*describe_counts(summary.counts), *outcome.notes):
+        print(one_line(for_operator(line)))
     for finding in outcome.ordered()[: len(summary.findings)]:
-        where = ", ".join(
-            filter(None, (str(finding.source) if finding.source.line else "", finding.source.name))
+        where = join(
+            [str(finding.source) if finding.source.line else "", finding.source.name], ", "
         )
         parts = say(f"list.severity.{finding.severity}"), where, finding.text
-        print(one_line(": ".join(filter(None, parts))))
+        print(one_line(for_operator(join(parts, ": "))))
     if more := summary.total_findings - len(summary.findings):
-        print(say("list.command.more", n=more))
+        show(say("list.command.more", n=more))
     if summary.asks_kind:
-        print(say("list.command.kind"))
+        show(say("list.command.kind"))
     if summary.unclear_offices:
-        print(say("list.command.offices"))
+        show(say("list.command.offices"))
 
 
 def invite_command(config: Config, options: Namespace) -> int:
@@ -93,7 +93,7 @@ async def _invite(services: CoreServices, actor: Actor, options: Namespace) -> N
             way=options.by, leaders_only=options.leaders, again=options.again, as_of=actor.now
         )
         n = await _invite_all(services, actor, body_id, request, options.cards)
-        print(say(f"invitations.command.{'printed' if options.by == 'card' else 'queued'}", n=n))
+        show(say(f"invitations.command.{'printed' if options.by == 'card' else 'queued'}", n=n))
     progress = await read(inviting.progress, services.config, actor, body_id)
     _print_progress(progress, options)
 
@@ -116,24 +116,24 @@ async def _invite_all(
 
 def _print_progress(progress: InvitationProgress, options: Namespace) -> None:
     for count in progress.stages:
-        print(f"{say(f'invitations.stage.{count.stage}')}: {count.n}")
+        show(join([say(f"invitations.stage.{count.stage}"), str(count.n)], ": "))
     for failure in progress.failures:
-        print(f"{failure.n}: {one_line(failure.cause)}")
+        print(f"{failure.n}: {one_line(for_operator(failure.cause))}")
     if progress.awaiting_approval:
-        print(say("invitations.command.awaiting", n=progress.awaiting_approval))
+        show(say("invitations.command.awaiting", n=progress.awaiting_approval))
     reached = {
         reach.way: reach.n
         for reach in progress.reach
         if reach.leaders_only == options.leaders and reach.again == options.again
     }
     if options.by in reached and (missed := reached["card"] - reached[options.by]):
-        print(say(f"invitations.command.not_by_{options.by}", n=missed))
+        show(say(f"invitations.command.not_by_{options.by}", n=missed))
     if options.apply:
         return
     for flag, n in reached.items():
         if options.by in (None, flag):
             way = say(f"invitations.way.{flag}")
-            print(say("invitations.command.would", n=n, way=way, flag=flag))
+            show(say("invitations.command.would", n=n, way=way, flag=flag))
     if options.by and options.by not in progress.ways:
         raise BadInput(f"invitations_no_{options.by}")
 

@@ -19,10 +19,11 @@ from cryptography import x509
 
 from server.base import machine
 from server.base.confined.runner import MachineFault, isolation_fault
+from server.base.error_causes import error_text
 from server.base.errors import Unavailable
 from server.base.machine import format_size
 from server.base.settings.signatures import SigningSettings
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import stamp_vi
 from server.config import Config, is_here
 from server.documents.papers.libreoffice import find_program
@@ -99,7 +100,7 @@ def check_overrides(file: Path, environ: Mapping[str, str]) -> list[CheckResult]
 def _name(config: Config) -> CheckResult:
     addresses = machine.resolve_host(config.hostname)
     if not addresses:
-        return CheckResult(FAULT, str(Unreachable("no_name", config.public_url)))
+        return CheckResult(FAULT, error_text(Unreachable("no_name", config.public_url)))
     params = {"host": config.hostname, "addresses": ", ".join(addresses)}
     if machine.has_local_address(addresses):
         return good("name", **params)
@@ -222,7 +223,7 @@ def _alarm(config: Config, code: str) -> str:
         return say("check.backup_awaited", folder=config.upkeep.backup_dir)
     if code == "backup_bad" and (problem := read_stored_status(config).backup_problem):
         words = describe_alarm(Alarm(code, params={"problem": problem}))
-        return f"{words.title}: {words.todo}"
+        return join([words.title, words.todo], ": ")
     return describe_code(code)
 
 
@@ -259,7 +260,7 @@ def check_media_room(config: Config, readiness: dict[str, Any]) -> CheckResult:
         )
         return CheckResult(FAULT if probe_result.unguarded else GOOD, message.replace("\n", "\n  "))
     except Unreachable as problem:
-        return CheckResult(FAULT, str(problem))
+        return CheckResult(FAULT, error_text(problem))
 
 
 def check_backups(config: Config) -> Iterator[CheckResult]:
@@ -275,8 +276,8 @@ def check_backups(config: Config) -> Iterator[CheckResult]:
         except TimeoutError:
             yield fault("disk_silent", path=path)
     for url, sentence in stores_left_out(config):
-        versioning = "" if local_folder(url) else f" {asyncio.run(_describe_versioning(url))}"
-        yield CheckResult(NOTE, sentence + versioning)
+        versioning = "" if local_folder(url) else asyncio.run(_describe_versioning(url))
+        yield CheckResult(NOTE, join([sentence, versioning]))
 
 
 async def _describe_versioning(url: str) -> str:
@@ -316,7 +317,7 @@ def _passphrase(file: Path, user: str) -> CheckResult:
     try:
         typed = decode_text(file.read_bytes(), file).strip()
     except BadSettings as error:
-        return CheckResult(FAULT, str(error))
+        return CheckResult(FAULT, error_text(error))
     return (
         fault("passphrase_short", **params)
         if len(typed) < MIN_LENGTH

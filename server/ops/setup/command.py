@@ -14,7 +14,8 @@ from pathlib import Path
 from server.base import machine
 from server.base.settings.gateway import GatewaySettings
 from server.base.settings.transcription import read_model_record, voice_in
-from server.base.texts import say
+from server.base.terminal import for_operator, require_known_language, show
+from server.base.texts import join, say
 from server.base.times import hour_vi
 from server.config import Config, is_here
 from server.documents.papers.voice import piper_program
@@ -40,12 +41,6 @@ ANSWERS = 10  # timeout in seconds
 YES = ("c", "có", "co", "y", "yes")
 
 
-def add_flags(command: argparse.ArgumentParser) -> None:
-    for question in QUESTIONS:
-        command.add_argument(f"--{question.flag}", help=say(f"ask.{question.flag}"), metavar="…")
-    command.add_argument("more", nargs="*", metavar="TÊN=GIÁ_TRỊ", help=say("setup.more"))
-
-
 def set_up(options: argparse.Namespace) -> int:
     """Runs `chibo setup`: asks, writes the settings file, and returns 1 if a check fails."""
     path = getattr(options, "settings", None) or os.environ.get("CHIBO_SETTINGS")
@@ -56,11 +51,14 @@ def set_up(options: argparse.Namespace) -> int:
     # The server starts in another folder than this command.
     extra |= {name: os.path.abspath(v) for name, v in extra.items() if v and is_path(name)}
     flags = {spec.flag: getattr(options, spec.flag.replace("-", "_")) for spec in QUESTIONS}
+    inherited = dict(os.environ)
+    require_known_language(before | extra)
+    if language := (before | extra).get("CHIBO_LANG"):
+        os.environ.setdefault("CHIBO_LANG", language)
     ask = _prompt if sys.stdin.isatty() else None
     if ask:
-        print(say("setup.intro", file=file))
+        show(say("setup.intro", file=file))
     after = {**collect_answers({**before, **extra}, flags, ask), **extra}
-    inherited = dict(os.environ)
     os.environ.update({n: v for n, v in after.items() if n.startswith("SSL_CERT_")})  # as in serve
     config = Config.load(after, at_work=False)
     user = machine.service_user(config.data_dir)
@@ -71,7 +69,7 @@ def set_up(options: argparse.Namespace) -> int:
     }
     save(file, apply_changes(text, changes, file), user)
     make_folder(config.data_dir, user)
-    print(say("setup.written", file=file), flush=True)
+    show(say("setup.written", file=file), flush=True)
     if ask and offer_speech_model(config, file, user, ask):
         config = Config.load(after, at_work=False)
     plan = plan_from_environment(after, at_work=False)
@@ -84,16 +82,16 @@ def set_up(options: argparse.Namespace) -> int:
         findings += checks.check_free_ports(plan)
     passed = print_findings(findings)
     if is_loopback_only(after) and is_here(plan.env.get("CHIBO_MEDIA_HOST") or "localhost"):
-        print(say("setup.loopback_only"))
+        show(say("setup.loopback_only"))
     else:
-        print(say("setup.open_ports", ports=firewall_ports(plan)))
+        show(say("setup.open_ports", ports=firewall_ports(plan)))
     if config.gateway.enabled:
         make_folder(config.data_dir / PROXY_FOLDER, user)
         written = write_proxy_config(config.gateway, config.data_dir / PROXY_FOLDER)
-        print(say("setup.gateway", file=written, ports=_gateway_ports(config.gateway)))
+        show(say("setup.gateway", file=written, ports=_gateway_ports(config.gateway)))
     start = start_command(file, runs)
     copy = _restored_copy_hint(config, file, start)
-    print(copy or say("setup.start" if passed else "setup.mend", command=start))
+    show(copy or say("setup.start" if passed else "setup.mend", command=start))
     return 0 if passed else 1
 
 
@@ -113,7 +111,7 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
 
 def _prompt(question: str, usual: str) -> str:
     try:
-        return input(f"{question}{f' [{usual}]' if usual else ''}: ")
+        return input(f"{for_operator(question)}{f' [{for_operator(usual)}]' if usual else ''}: ")
     except EOFError:  # Ctrl-D
         raise KeyboardInterrupt from None
 
@@ -157,7 +155,7 @@ def print_findings(findings: Iterable[CheckResult]) -> bool:
     """Prints the results as they arrive. True if none is a fault."""
     passed = True
     for finding in findings:
-        print(finding, flush=True)
+        show(join([finding.mark, finding.text]), flush=True)
         passed = passed and finding.mark != FAULT
     return passed
 
@@ -286,7 +284,7 @@ def offer_speech_model(
     """Offers to download a speech model if there is none. Returns True if it was downloaded."""
     if not config.words.enabled or config.words.captions:
         return False
-    if (ask(say("model.offer"), "có").strip().lower() or "có") not in YES:
+    if (ask(say("model.offer"), say("command.yes")).strip().lower() or "yes") not in YES:
         return False
     # As the server's user, who must read the files: `chibo setup` runs as root.
     account = pwd.getpwnam(user)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from urllib.parse import unquote
 
 from server.base.confined.servers import confinement_fault
-from server.base.texts import say
+from server.base.texts import join, say
 from server.config import Config
 from server.ops.setup.finding import CheckResult, note
 
@@ -37,4 +37,4 @@ def _has_engine(config: Config) -> bool:
 
 def _confined_names(config: Config) -> str:
     names = [say("description.process.engine")] if _has_engine(config) else []
-    return ", ".join(names + ([say("description.process.sip")] if config.gateway.enabled else []))
+    return join(names + ([say("description.process.sip")] if config.gateway.enabled else []), ", ")

@@ -10,7 +10,9 @@ from dataclasses import dataclass
 
 import httpx
 
-from server.base.texts import say
+from server.base.error_causes import error_text
+from server.base.terminal import show
+from server.base.texts import join, say
 from server.config import Config
 from server.meeting.live.media import member_token
 from server.meeting.live.media_admission import REFUSED_ROOM
@@ -52,20 +54,20 @@ async def retry_until_success(config: Config) -> None:
             probe_result = await probe_installation(config)
             answer = await asyncio.to_thread(fetch_readiness, config.app_url, TIMEOUT_SECONDS) or {}
             if not (why := answer.get("why")):
-                print(ready_message(config, probe_result), flush=True)
+                show(ready_message(config, probe_result), flush=True)
                 return
-            reason = " ".join(map(describe_code, why))
+            reason = join(map(describe_code, why))
         except Unreachable as problem:
-            reason = str(problem)
+            reason = error_text(problem)
         if reason != last_reason:
-            print(say("serve.not_ready", reason=reason), flush=True)
+            show(say("serve.not_ready", reason=reason), flush=True)
             last_reason = reason
         await asyncio.sleep(RETRY_SECONDS)
 
 
 def ready_message(config: Config, heard: EchoTestResult) -> str:
     """Returns the start-up message with the public URL and how it was tested."""
-    return f"{say('serve.ready', url=config.public_url)}\n{describe_test(config, heard)}"
+    return join([say("serve.ready", url=config.public_url), describe_test(config, heard)], "\n")
 
 
 def describe_test(config: Config, heard: EchoTestResult) -> str:
@@ -90,7 +92,7 @@ async def probe_installation(config: Config) -> EchoTestResult:
     except Unreachable as problem:
         if not problem.only_here:
             raise
-        instead = str(problem)
+        instead = error_text(problem)
         await _pages(here)
     if config.installation_kind != "cell":
         return EchoTestResult(here if instead else config.public_url, instead)
@@ -101,7 +103,7 @@ async def probe_installation(config: Config) -> EchoTestResult:
     except Unreachable as problem:
         if not problem.only_here:
             raise
-        instead = str(problem)
+        instead = error_text(problem)
     await run_echo_test(config, config.livekit_internal_url)
     return EchoTestResult(config.livekit_internal_url, instead)
 

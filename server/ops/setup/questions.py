@@ -13,6 +13,8 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from server.base import machine
+from server.base.error_causes import error_text
+from server.base.terminal import show
 from server.base.texts import say
 from server.config import KINDS, Config, ConfigError, is_here
 from server.ops.tls import certificates
@@ -76,7 +78,7 @@ def _ask_until_valid(question: Question, settings: Settings, default: str, ask: 
                 return value
             raise BadAnswer("wanted")
         except BadAnswer as problem:
-            print(problem)
+            show(error_text(problem))
 
 
 def _read(question: Question, text: str, settings: Settings) -> str:

@@ -14,6 +14,7 @@ import httpx
 from server.accounts.messages import mail, sms
 from server.accounts.messages.failures import NotSent
 from server.base.connection_failures import certificate_error
+from server.base.error_causes import error_text
 from server.base.names import normalise_phone
 from server.base.settings.messages import MailServer, mail_address
 from server.base.texts import say
@@ -102,7 +103,7 @@ def _alarm(receiver: AlertReceiver, to: str) -> CheckResult:
     except TimeoutError:
         reason = say("trial.slow", seconds=round(SENDS))
     except WebhookRefused as error:
-        reason = say("trial.webhook_refused", said=str(error))
+        reason = say("trial.webhook_refused", said=error_text(error))
     except (httpx.HTTPError, httpx.InvalidURL, OSError, UnicodeError) as error:
         distrusted = certificate_error(error)
         reason = say("trial.webhook_certificate" if distrusted else "trial.webhook_away")

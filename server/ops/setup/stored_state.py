@@ -8,6 +8,7 @@ from datetime import datetime
 from functools import partial
 from urllib.parse import unquote
 
+from server.base.error_causes import error_text
 from server.base.texts import say
 from server.config import Config
 from server.ops.alarm_texts import describe_gate
@@ -87,7 +88,7 @@ def _wrong_database(config: Config) -> str:
                 try:
                     run_with_timeout(ANSWERS, partial(require_live_database, config, database))
                 except WrongDatabase as refusal:
-                    return str(refusal)
+                    return error_text(refusal)
     return ""
 
 

@@ -23,6 +23,7 @@ from server.base.settings.transcription import (
     fetched_model_folder,
     has_sherpa,
 )
+from server.base.terminal import show
 from server.base.texts import say
 from server.config import Config
 from server.ops.speech_model.hub import FetchFailed, Hub, HubFile
@@ -44,13 +45,13 @@ def fetch_command(name: str | None, environ: Mapping[str, str]) -> None:
     fetch_model(Hub(name or DEFAULT_MODEL, environ), link)
     after = Config.load(environ, at_work=False).words
     if not after.recognises:
-        print(say("model.switched_off"))
+        show(say("model.switched_off"))
     elif after.folder != link:
-        print(say("model.overridden", folder=after.folder))
+        show(say("model.overridden", folder=after.folder))
     elif before.words.folder == link:
-        print(say("model.replaced"))
+        show(say("model.replaced"))
     else:
-        print(say("model.restart_service" if machine.has_service() else "model.restart"))
+        show(say("model.restart_service" if machine.has_service() else "model.restart"))
 
 
 def fetch_model(hub: Hub, link: Path, trial: Callable[[Path], str] = trial_error) -> None:
@@ -81,7 +82,7 @@ def install(
 ) -> None:
     """Downloads the files into `folder`, and points `link` at it unless `trial` raises."""
     total = sum(file.size for file in files)
-    print(say("model.about", **asdict(record), page=page, size=_megabytes(total)), flush=True)
+    show(say("model.about", **asdict(record), page=page, size=_megabytes(total)), flush=True)
     folder.mkdir(parents=True, exist_ok=True)
     with link.with_name("lock").open("w") as lock:
         try:
@@ -96,7 +97,7 @@ def install(
                 shutil.rmtree(folder)
             raise
         _activate(link, folder, record)
-    print(say("model.fetched", folder=link))
+    show(say("model.fetched", folder=link))
 
 
 def _download(hub: Hub, revision: str, files: list[HubFile], folder: Path) -> None:
@@ -138,7 +139,7 @@ class _Progress:
             line = (
                 f"  {100 * done // self._total} %  {_megabytes(done)}/{_megabytes(self._total)} MB"
             )
-            print(line, end="\r" if self._terminal else "\n", flush=True)
+            show(line, end="\r" if self._terminal else "\n", flush=True)
 
     def close(self) -> None:
         if self._terminal and self._last >= 0:

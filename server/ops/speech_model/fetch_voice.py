@@ -8,6 +8,7 @@ from pathlib import Path
 
 from server.base.scratch import scratch_folder
 from server.base.settings.transcription import ModelRecord, fetched_voice_folder, voice_in
+from server.base.terminal import show
 from server.base.texts import say
 from server.config import Config
 from server.documents.papers.voice import VoiceFailed, piper_program, synthesise
@@ -43,7 +44,7 @@ def fetch_voice_command(name: str | None, environ: Mapping[str, str]) -> None:
     trial = partial(_try_voice, program, config.data_dir)
     install(hub, record, files, link.with_name(f"{name}-{model.sha}"), link, trial, page)
     overridden = config.voice.folder != link
-    print(say("voice.overridden" if overridden else "voice.in_use", folder=config.voice.folder))
+    show(say("voice.overridden" if overridden else "voice.in_use", folder=config.voice.folder))
 
 
 def _try_voice(program: str, data_dir: Path, folder: Path) -> None:

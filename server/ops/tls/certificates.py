@@ -17,6 +17,7 @@ from cryptography.hazmat.primitives.serialization import (
 
 from server.base.command_errors import explain_error
 from server.base.connection_failures import UNKNOWN_ISSUER
+from server.base.error_causes import error_text
 from server.base.texts import say
 from server.base.times import date_vi
 from server.config import Config, is_here
@@ -78,7 +79,7 @@ def inspect_certificate(served: ServedCertificate) -> CertificateReport:
         chain = tuple(read_chain(served.cert.read_bytes()))
         key = served.key.read_bytes() if served.key else None
     except OSError as error:
-        return CertificateReport(served, unusable=explain_error(error) or str(error))
+        return CertificateReport(served, unusable=explain_error(error) or error_text(error))
     except ValueError:
         return CertificateReport(served, unusable=say("answer.no_certificate", file=served.cert))
     if served.key is None or key is None:

@@ -16,7 +16,7 @@ from pyrage import DecryptError, x25519
 
 from recording.encryption import decrypt, encryptor
 from server.base.errors import Conflict, Unavailable
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import vietnam_day
 from server.recordings.keys import age_key
 from server.store import key_values
@@ -231,5 +231,5 @@ async def rotate(services: CoreServices) -> str:
                 done += 1
             elif data:
                 failed.append(session_id)
-    left = f" {say('vault.not_rotated', sessions=', '.join(failed))}" if failed else ""
-    return say("vault.rotated", count=done, file=folder / age_key.FILE) + left
+    left = say("vault.not_rotated", sessions=", ".join(failed)) if failed else ""
+    return join([say("vault.rotated", count=done, file=folder / age_key.FILE), left])

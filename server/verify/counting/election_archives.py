@@ -6,7 +6,7 @@ from pathlib import Path
 
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
-from server.verify.counting.recount import intact_log, print_sanitised
+from server.verify.counting.recount import failure_reason, in_language, intact_log, print_sanitised
 from server.verify.files.box_proofs import BoxEvidence, proof_findings
 from server.verify.files.dossier import export_in
 from server.verify.log.box_reader import BALLOTS, LoggedBox, ballot_file, ballots_in, logged_boxes
@@ -17,7 +17,7 @@ from voting.errors import VotingError
 _MALFORMED = phrase("counting.malformed")
 
 
-def main(path: Path, folder: Path) -> int:
+def main(path: Path, folder: Path, language: str = "vi") -> int:
     """Exports each counted secret vote. Returns 0 if there are some and all were written."""
     try:
         if folder.resolve().is_relative_to(path.resolve()):
@@ -27,18 +27,20 @@ def main(path: Path, folder: Path) -> int:
         with open_source(path) as source:
             export = export_in(source)
             log = intact_log(read_lines(export, LOG))
-            written = [_export(log, box, ballots_in(export), folder) for box in _counted(log)]
+            written = [
+                _export(log, box, ballots_in(export), folder, language) for box in _counted(log)
+            ]
     except (Unreadable, OSError, *DAMAGE) as error:
-        return _fail(str(error))
+        return _fail(failure_reason(error), language)
     except (AttributeError, LookupError, TypeError, ValueError, VotingError):
-        return _fail(_MALFORMED)
+        return _fail(_MALFORMED, language)
     if any(written):
-        print(phrase("counting.export_scope"))
+        print_sanitised(phrase("counting.export_scope"), language)
     return int(not all(written))
 
 
-def _fail(why: str) -> int:
-    print(phrase("counting.export_failed", why=why), file=sys.stderr)
+def _fail(why: str, language: str) -> int:
+    print(in_language(phrase("counting.export_failed", why=why), language), file=sys.stderr)
     return 1
 
 
@@ -56,14 +58,18 @@ def _counted(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
 
 
 def _export(
-    log: Sequence[VerifiedEntry], box: LoggedBox, ballots: Mapping[str, str], folder: Path
+    log: Sequence[VerifiedEntry],
+    box: LoggedBox,
+    ballots: Mapping[str, str],
+    folder: Path,
+    language: str,
 ) -> bool:
     """Exports an encrypted vote for the Belenios verifier, if it passes our stricter checks."""
-    print_sanitised(phrase("counting.heading", seq=box.seq, title=box.title))
+    print_sanitised(phrase("counting.heading", seq=box.seq, title=box.title), language)
     findings = proof_findings(log, box, BoxEvidence(ballots))
     if faults := [check.sentence for check in findings if check.level != "ok"]:
         for fault in faults:
-            print_sanitised(phrase("counting.not_exported", why=fault))
+            print_sanitised(phrase("counting.not_exported", why=fault), language)
         return False
     election, texts = box.read(), [ballots[digest] for _, digest in box.counted]
     began = int(next(entry.time for entry in log if entry.data is box.keyed).timestamp())
@@ -77,5 +83,7 @@ def _export(
     for file, content in files.items():
         (target / file).write_bytes(content)
     void = phrase("counting.voided") if box.voided else ""
-    print_sanitised(phrase("counting.exported", count=len(texts), voided=void, path=target / name))
+    print_sanitised(
+        phrase("counting.exported", count=len(texts), voided=void, path=target / name), language
+    )
     return True

@@ -10,10 +10,11 @@ import sys
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
-from server.verify.catalogue import phrase
+from server.verify.catalogue import english, join, phrase
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.counting import independent_count
 from server.verify.files.box_proofs import BoxEvidence, proof_findings
@@ -201,22 +202,33 @@ def recount_lines(
         raise Unreadable(phrase("counting.malformed")) from None
 
 
-def print_sanitised(words: str) -> None:
+def in_language(words: str, language: str) -> str:
+    return english(words) if language == "en" else words
+
+
+def failure_reason(error: BaseException) -> str:
+    return error.sentence if isinstance(error, Unreadable) else str(error)
+
+
+def print_sanitised(words: str, language: str) -> None:
     """Prints untrusted text with control characters replaced by spaces."""
-    print("".join(letter if letter.isprintable() else " " for letter in words))
+    print(
+        "".join(letter if letter.isprintable() else " " for letter in in_language(words, language))
+    )
 
 
-def main(path: Path, sheets: Path | None = None) -> int:
+def main(path: Path, sheets: Path | None = None, language: str = "vi") -> int:
     """Runs `chibo recount`. Returns 0 if all results agree, 1 if not, 2 if it is incomplete."""
+    tell = partial(print_sanitised, language=language)
     try:
         with open_source(path) as source:
             export = export_in(source)
             results = recount_lines(read_lines(export, LOG), ballots_in(export))
         for vote in results:
-            print_sanitised(phrase("counting.heading", seq=vote.seq, title=vote.text))
+            tell(phrase("counting.heading", seq=vote.seq, title=vote.text))
             for result_line in vote.told:
-                print_sanitised(f"  {result_line}")
-            print_sanitised(
+                tell(join(["  ", result_line], ""))
+            tell(
                 phrase(
                     "counting.agrees" if vote.agrees else "counting.differs",
                     announced=vote.announced,
@@ -226,15 +238,16 @@ def main(path: Path, sheets: Path | None = None) -> int:
                 sheets.mkdir(parents=True, exist_ok=True)
                 file = sheets / f"kiem-phieu-dong-{vote.seq}.jpg"
                 file.write_bytes(vote.photo)
-                print_sanitised(phrase("counting.photo", file=file))
+                tell(phrase("counting.photo", file=file))
     except (Unreadable, OSError, *DAMAGE) as error:
-        print(phrase("counting.recount_failed", why=error), file=sys.stderr)
+        failure = phrase("counting.recount_failed", why=failure_reason(error))
+        print(in_language(failure, language), file=sys.stderr)
         return 2
     agreeing = sum(vote.agrees for vote in results)
-    print(phrase("counting.conclusion", agreeing=agreeing, count=len(results)))
-    print(phrase("counting.recount_scope"))
+    tell(phrase("counting.conclusion", agreeing=agreeing, count=len(results)))
+    tell(phrase("counting.recount_scope"))
     if agreeing < len(results):
         return 1
     if partly := sum(not vote.whole for vote in results):
-        print(phrase("counting.without_ballots", count=partly))
+        tell(phrase("counting.without_ballots", count=partly))
     return 2 if partly else 0

@@ -1,0 +1,1 @@
+"""The arguments, help and subcommands of `chibo`. `server.cli` runs them."""

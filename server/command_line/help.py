@@ -1,0 +1,71 @@
+"""Gives the parser its help, from the table `cli` of this package's catalogue.
+
+A command's table has `about`, and a key for each argument's `dest`. A `metavar` is a key of
+`cli.placeholder`. Only this one file is read, because all catalogues would delay every start.
+"""
+
+import sys
+import textwrap
+import tomllib
+from argparse import ArgumentParser, RawDescriptionHelpFormatter, _SubParsersAction
+from pathlib import Path
+from shutil import get_terminal_size
+from typing import Any
+
+from server.base.texts import Language, english_file
+
+GROUPS = {
+    "start": ("demo", "setup", "serve", "check"),
+    "people": ("import-list", "invite", "pair"),
+    "evidence": ("verify", "recount", "export-election"),
+    "backups": ("backup", "restore", "take-over"),
+    "upgrades": ("migrate", "move-database", "copy-blobs"),
+    "keys": ("rotate-key", "rotate-recording-key", "recording-key", "replace-lost-keys"),
+    "speech": ("model", "voice"),
+    "processes": ("app", "media", "recorder", "scribe", "gateway", "worker"),
+    "development": ("openapi",),
+}
+_NAME_COLUMNS = 24
+Table = dict[str, Any]
+
+
+def add_help(top: ArgumentParser, language: Language, **params: object) -> None:
+    file = Path(__file__).with_name("texts.toml")
+    texts = tomllib.loads((english_file(file) if language == "en" else file).read_text("utf-8"))
+    words = texts["cli"]
+    manual = words["manual"].format(folder=_manual_folder(language))
+
+    def describe(command: ArgumentParser, table: Table) -> None:
+        command.description, command.epilog = table["about"], manual
+        for action in command._actions:
+            if action.metavar in words["placeholder"]:
+                action.metavar = words["placeholder"][action.metavar]
+            if isinstance(action, _SubParsersAction):
+                for name, child in action.choices.items():
+                    describe(child, table[name])
+                for listed in action._choices_actions:
+                    listed.help = table[listed.dest]["about"]
+            if text := table.get(action.dest) or words["common"].get(action.dest):
+                action.help = text.format_map(params)
+
+    describe(top, words)
+    top.formatter_class = RawDescriptionHelpFormatter
+    groups = (_list_group(name, words) for name in GROUPS)
+    top.epilog = "\n\n".join([*groups, f"{words['languages']}\n{manual}"])
+
+
+def _list_group(group: str, words: Table) -> str:
+    width = max(20, get_terminal_size().columns - _NAME_COLUMNS - 2)
+    lines = [f"{words['group'][group]}:"]
+    for name in GROUPS[group]:
+        about = f"\n{' ' * _NAME_COLUMNS}".join(textwrap.wrap(words[name]["about"], width))
+        lines.append(f"  {name}".ljust(_NAME_COLUMNS) + about)
+    return "\n".join(lines)
+
+
+def _manual_folder(language: Language) -> Path:
+    """Returns the folder of the operating manual, in a checkout or an installed wheel."""
+    checkout = Path(__file__).resolve().parents[2]
+    manual = "docs/operating/vi" if language == "vi" else "docs/operating"
+    root = checkout if (checkout / manual).is_dir() else Path(sys.prefix, "share/doc/chibo")
+    return root / manual
