@@ -4,6 +4,8 @@ from typing import Self
 
 from pydantic import BaseModel, ConfigDict
 
+from server.base.interface_text import InterfaceText
+
 
 class Model(BaseModel):
     """The base of API models: immutable, and rejects unknown fields."""
@@ -29,5 +31,5 @@ class Problem(Model):
     """Every refusal and error: a stable code, and a sentence for the reader."""
 
     code: str
-    message: str
-    params: dict[str, str | int | None] = {}
+    message: InterfaceText
+    params: dict[str, InterfaceText | int | None] = {}

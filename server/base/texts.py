@@ -9,7 +9,7 @@ Sentences of a session's documents are versioned. `table.key` is the current tex
 
 import re
 import tomllib
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import cache
@@ -56,14 +56,19 @@ class _Sentence(_Text):
             return str(self)
 
 
-class _Joined(_Text):
-    __slots__ = ("_parts", "_separator")
-    _parts: list[str]
-    _separator: str
+class _Derived(_Text):
+    __slots__ = ("_english",)
+    _english: Callable[[], str]
 
     @property
     def english(self) -> str:
-        return translate(self._separator, "en").join(map(_english_of, self._parts))
+        return self._english()
+
+
+def _derive(vietnamese: str, english: Callable[[], str]) -> str:
+    text = _Derived(vietnamese)
+    text._english = english
+    return text
 
 
 def _english_of(value: Any) -> Any:
@@ -81,9 +86,19 @@ def translate(text: str, language: Language) -> str:
 def join(parts: Iterable[str], separator: str = " ") -> str:
     """Joins the parts that are not empty. Unlike `str.join`, it keeps them translatable."""
     kept = [part for part in parts if part]
-    text = _Joined(separator.join(kept))
-    text._parts, text._separator = kept, separator
-    return text
+    return _derive(
+        separator.join(kept), lambda: translate(separator, "en").join(map(_english_of, kept))
+    )
+
+
+def transform(text: str, change: Callable[[str], str]) -> str:
+    """Applies a function such as `str.capitalize` to a text, and keeps it translatable."""
+    return _derive(change(text), lambda: change(translate(text, "en")))
+
+
+def with_english(vietnamese: str, english: str) -> str:
+    """Makes a translatable text of words that are known in both languages."""
+    return _derive(vietnamese, lambda: english)
 
 
 def say(code: str, /, **params: Any) -> str:

@@ -39,7 +39,7 @@ class AddressRateLimit:
             scope["path"] = "/api/too-long"  # matches no route
         if scope["type"] == "http" and (refusal := await self._refusal(HTTPConnection(scope))):
             await asyncio.sleep(HELD)
-            await problem_response(refusal)(scope, receive, send)
+            await problem_response(refusal, HTTPConnection(scope))(scope, receive, send)
             return
         await self.app(scope, receive, send)
 

@@ -20,13 +20,15 @@ from starlette.types import Message, Receive, Scope, Send
 from starlette.websockets import WebSocket
 
 from server.base.errors import BadInput, Refused, TooLarge, TooSlow
+from server.base.interface_text import translate_model
 from server.base.model import Model
-from server.base.texts import UnknownText, say
+from server.base.texts import UnknownText, join, say
 from server.base.threads import in_thread_pool
 from server.http.authenticate import SAFE, authenticate, check_origin
 from server.http.authorise import authorise
 from server.http.call import Call
 from server.http.client_addresses import client_address
+from server.http.language import language_of
 from server.http.peer_signatures import authenticate_peer, require_signed_body
 from server.http.problems import problem_response
 from server.http.rate_limits import ANONYMOUS_RATE, require_capacity
@@ -83,7 +85,7 @@ class HttpEndpoint:
             return
         except Exception as error:
             await log_refusal(self.services, self.route, request, error)
-            response = problem_response(error)
+            response = problem_response(error, request)
         await response(scope, receive, send)
 
     async def answer(self, request: Request) -> Response:
@@ -150,7 +152,7 @@ class SocketEndpoint:
         except Exception as error:
             await log_refusal(services, route, socket, error)
             await socket.receive()  # websocket.connect comes before any answer
-            await socket.send_denial_response(problem_response(error))
+            await socket.send_denial_response(problem_response(error, socket))
             return
         async with reporting_failure(socket, route.path):
             await route.handler(Call(services, route, principal, path, None, now, socket), socket)
@@ -200,7 +202,7 @@ def validate_body(model: type[Model], data: bytes) -> Model:
         problems = error.errors(include_url=False, include_input=False)
         if any(problem["type"] == "json_invalid" for problem in problems):
             raise BadInput("bad_json") from None
-        raise BadInput("bad_fields", fields="; ".join(map(_field_problem, problems[:5]))) from None
+        raise BadInput("bad_fields", fields=join(map(_field_problem, problems[:5]), "; ")) from None
 
 
 def _field_problem(problem: Any) -> str:
@@ -221,7 +223,7 @@ def _field_problem(problem: Any) -> str:
 
 
 async def model_response(model: Model, request: Request) -> Response:
-    data = model.model_dump_json(by_alias=True).encode()
+    data = translate_model(model, language_of(request)).model_dump_json(by_alias=True).encode()
     headers = {"Cache-Control": "no-store"}
     if len(data) > COMPRESS_FROM and "gzip" in request.headers.get("accept-encoding", ""):
         # For a small response, a thread costs more than the compression.
@@ -242,16 +244,16 @@ def size_text(size: int) -> str:
     return f"{size // 1024} KB" if size < 1024 * 1024 else f"{size // 1024 // 1024} MB"
 
 
-async def http_problem(_request: Request, error: Exception) -> Response:
+async def http_problem(request: Request, error: Exception) -> Response:
     """Converts the router's own errors, such as 404 and 405, to problem responses."""
     assert isinstance(error, HTTPException)
     code = {404: "not_found", 405: "method_not_allowed"}.get(error.status_code, "bad_json")
     refusal = Refused(code)
     refusal.status = error.status_code
-    response = problem_response(refusal)
+    response = problem_response(refusal, request)
     response.headers.update(error.headers or {})
     return response
 
 
-async def unexpected_error_response(_request: Request, error: Exception) -> Response:
-    return problem_response(error)
+async def unexpected_error_response(request: Request, error: Exception) -> Response:
+    return problem_response(error, request)

@@ -1,11 +1,14 @@
 """Converts refusals and unexpected exceptions into error responses, in one place."""
 
 import structlog
+from starlette.requests import HTTPConnection
 from starlette.responses import JSONResponse
 
 from server.base.errors import Refused, TooMany
+from server.base.interface_text import translate_model
 from server.base.model import Problem
 from server.base.texts import UnknownText, say
+from server.http.language import language_of
 
 log = structlog.get_logger()
 
@@ -23,9 +26,9 @@ def problem_of(error: Exception) -> tuple[int, Problem]:
     return 500, Problem(code="internal", message=say("refused.internal"))
 
 
-def problem_response(error: Exception) -> JSONResponse:
+def problem_response(error: Exception, reader: HTTPConnection) -> JSONResponse:
     status, problem = problem_of(error)
     headers = {"Cache-Control": "no-store"}
     if isinstance(error, TooMany):
         headers["Retry-After"] = str(error.retry_after)
-    return JSONResponse(problem.model_dump(), status, headers)
+    return JSONResponse(translate_model(problem, language_of(reader)).model_dump(), status, headers)

@@ -88,11 +88,11 @@ class Bundle:
     async def respond(self, request: Request) -> Response:
         """Serves a static file, or index.html for any client-side route."""
         if request.method not in ("GET", "HEAD"):
-            return problem_response(NotFound())
+            return problem_response(NotFound(), request)
         name = request.url.path.lstrip("/")
         asset = self.assets.get(name)
         if asset is None and (name.startswith("api/") or "." in name.rsplit("/", 1)[-1]):
-            return problem_response(NotFound())
+            return problem_response(NotFound(), request)
         asset = asset or self.assets.get("index.html")
         if asset is None:
             return PlainTextResponse(say("refused.not_built"), 503)

@@ -2,14 +2,15 @@
 
 from datetime import datetime
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 
 
 class AlarmShown(Model):
     code: str
     urgent: bool  # no session can be held now
-    title: str
-    todo: str
+    title: InterfaceText
+    todo: InterfaceText
 
 
 class Alarms(Model):

@@ -10,6 +10,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.texts import say
 from server.recordings.timeline import section_title, sections
@@ -30,10 +31,10 @@ class Chapter(Model):
     kind: Literal["roll", "item", "vote", "incident"]
     at: datetime
     until: datetime  # of a vote: its announcement
-    title: str
+    title: InterfaceText
     outcome: Literal["", "passed", "rejected"] = ""  # of a vote on a question
-    figures: str = ""
-    note: str = ""  # who was elected
+    figures: InterfaceText = ""
+    note: InterfaceText = ""  # who was elected
     motion: str = ""
     # An incident that is no key point: a harmless correction, or a reserved opinion.
     routine: bool | None = Field(default=None, exclude_if=not_)

@@ -4,6 +4,7 @@ from datetime import datetime
 from typing import Any
 
 from server.accounts.access.audit_models import ReadingRecord
+from server.base.interface_text import Interface, InterfaceText
 from server.base.model import Model
 from server.session.law.checkpoint import RecordingGap
 from server.session.view.agenda_models import ShownPlace
@@ -55,8 +56,8 @@ class TimelineMark(Model):
     at_ms: int
     end_ms: int | None
     kind: str  # item, paper, vote, floor, speech, late, lost, reserved, incident, presence
-    label: str
-    detail: str
+    label: InterfaceText
+    detail: InterfaceText
     person: str | None
     outcome: str = ""  # of a vote: passed, failed, void; empty while open
 
@@ -132,8 +133,8 @@ class Verdict(Model):
     unchecked: int = 0  # checks with missing or late evidence, which never count as passed
     unsigned: bool = False  # required signed documents missed their deadline
     notes: int
-    checks: list[dict[str, Any]]  # {ok, level: ok|note|unchecked|erased|broken, sentence}
+    checks: Interface[list[dict[str, Any]]]  # {ok, level, sentence}; see `Finding`
     checked_at: datetime
-    answers: Answers | None = None
+    answers: Interface[Answers] | None = None
     progress: CheckProgress | None = None  # null unless files are being checked
     expires_at: datetime | None = None  # when a deadline passes that may change the result

@@ -5,6 +5,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 
 RECIPIENT = r"^age1[02-9ac-hj-np-z]{58}$"
@@ -65,18 +66,18 @@ class Keeping(Model):
     ended_at: datetime | None
     kept_until: date | None
     state: Literal["kept", "held", "due", "asked", "approved", "destroyed"]
-    sentences: list[str]
+    sentences: list[InterfaceText]
     acts: list[Act]
 
 
 class Keepings(Model):
     """Those that are held or on their way to destruction, then the oldest that are due."""
 
-    rule: str
+    rule: InterfaceText
     recordings: list[Keeping]
 
 
 class RecordingSpace(Model):
     """`warning` is empty while the disk has room for the session."""
 
-    warning: str
+    warning: InterfaceText

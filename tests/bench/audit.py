@@ -14,6 +14,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
+from server.oversight.verdict.stored import StoredVerdict
 from server.recordings.models import Verdict
 from server.store.database import Connection, Database
 from server.store.federation import peers, verdicts
@@ -96,7 +97,7 @@ async def _time_verdict(servers: Servers) -> Samples:
 def _stored_verdict(conn: Connection) -> Verdict | None:
     report = peers.received(conn, SESSION)
     stored = report and verdicts.get(conn, report)
-    return Verdict.model_validate_json(stored.verdict) if stored and stored.verdict else None
+    return StoredVerdict.model_validate_json(stored.verdict) if stored and stored.verdict else None
 
 
 def _download_dossier(cell: Installation, path: Path) -> None:

@@ -8,6 +8,7 @@ from pydantic import Field
 
 from server.accounts.identity.models import Role
 from server.base.account_control import Control
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.store.tables.people import DatedField, LeftReason, Temporary
@@ -140,15 +141,15 @@ class CsvLine(Model):
     name: str
     phone: str
     kind: str
-    errors: list[str]
-    notes: list[str]  # warnings about how this line will be imported
+    errors: list[InterfaceText]
+    notes: list[InterfaceText]  # warnings about how this line will be imported
 
 
 class CsvPreview(Model):
     lines: list[CsvLine]
     errors: int
     written: int
-    notes: list[str]  # how the file was interpreted, and what was ignored
+    notes: list[InterfaceText]  # how the file was interpreted, and what was ignored
     guesses: list[str]  # what must be reviewed first, such as names in another font
     asks_kind: bool  # the list does not say who is official: `kind` does
     cells: list[str]  # the cells named in the list, unless it names only this one
@@ -274,8 +275,8 @@ class RuleQuestion(Model):
     """A legal rule as a plain question, with the answers on offer."""
 
     key: str
-    topic: str
-    text: str
+    topic: InterfaceText
+    text: InterfaceText
     choices: list[RuleChoice]
 
 

@@ -5,6 +5,7 @@ from contextlib import suppress
 from datetime import datetime
 
 from server.base.errors import Conflict, Refused
+from server.base.texts import join
 from server.base.threads import in_thread_pool
 from server.documents.issuing import signing, writing
 from server.documents.issuing.drafting import draft_document
@@ -72,7 +73,7 @@ async def sign_in_turn(
         except Refused as refusal:
             if not signed:
                 raise
-            return signed, f"{title_of(shown.name)}: {refusal.message}"
+            return signed, join((title_of(shown.name), refusal.message), ": ")
         signed.append(shown.name)
     return signed, ""
 

@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.verify.findings import Level
 
@@ -40,14 +41,14 @@ class ImpededSigner(Model):
     """Somebody whose signature the reader may pass on."""
 
     person: str
-    sentence: str  # who, why, and whether they can still sign
-    outcome: str  # what reassigning the signature would do
+    sentence: InterfaceText  # who, why, and whether they can still sign
+    outcome: InterfaceText  # what reassigning the signature would do
 
 
 class OpenSignatures(Model):
     session_id: str
     title: str  # of the session
-    documents: list[str]  # titles
+    documents: list[InterfaceText]  # titles
 
 
 class IssuedVersion(Model):
@@ -69,7 +70,7 @@ class IssuedVersion(Model):
 
 class WritingPlace(Model):
     key: str
-    label: str
+    label: InterfaceText
     text: str
     most: int  # characters
     proposed: str = ""  # of a passage: the words that were decided
@@ -78,7 +79,7 @@ class WritingPlace(Model):
 
 class IssuedDocument(Model):
     name: str
-    title: str
+    title: InterfaceText
     about: str = ""  # for a decision, its motion
     number: str
     owed: bool  # the upper committee waits for it
@@ -136,5 +137,5 @@ class SignAllBody(Model):
 
 class SignedAll(Model):
     signed: list[str]  # names of the signed documents
-    failure: str  # why signing stopped early; empty if all were signed
+    failure: InterfaceText  # why signing stopped early; empty if all were signed
     listing: IssuedDocuments

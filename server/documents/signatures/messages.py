@@ -5,7 +5,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import NamedTuple
 
-from server.base.texts import say
+from server.base.texts import join, say
 
 MAX_SIGNED_BYTES = 16 << 20  # of a signed file, with the revocation lists in it
 HELD_CACHE = Path("held by the server")  # the `revocation_cache` of the confined process
@@ -34,7 +34,7 @@ class SignatureFault(Exception):
     def sentence(self) -> str:
         hints = (f"signatures.hint.{hint}" for hint in HINTS if self.params.get(hint))
         keys = (f"signatures.fault.{self.code}", *hints)
-        return " ".join(say(key, **self.params) for key in keys)
+        return join(say(key, **self.params) for key in keys)
 
 
 @dataclass(frozen=True, slots=True)

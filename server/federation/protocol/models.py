@@ -7,6 +7,7 @@ from pydantic import Field
 
 from server.accounts.access.audit_models import ReadingRecord
 from server.accounts.identity.models import KeyRotation
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.session.log.resolution import OMITTED_IF_NONE
@@ -117,7 +118,7 @@ class WaitingMessage(Model):
 
     id: str
     kind: str
-    name: str  # of its kind, as people read it
+    name: InterfaceText  # of its kind, as people read it
     session: str  # the title; empty if it is about none
     why: str
     fault: bool  # the cause is on this side, and the administrator has to fix it
@@ -309,7 +310,7 @@ class DossierListed(Model):
 
 class AnswerHeadline(Model):
     tone: Tone
-    headline: str
+    headline: InterfaceText
     pending: bool = False  # something is under way that may settle it
 
 
@@ -389,7 +390,7 @@ class DossierDocument(Model):
     url: str
     pages: int
     sha256: str
-    signed_by: list[str]
+    signed_by: list[InterfaceText]
     number: str  # as the document bears it: Số 05-BB/CB; empty if it bears none
 
 

@@ -114,7 +114,8 @@ def item_bars(decision: str, contents: Sequence[str], mode: str, rules: RuleSet)
     except (ValueError, RuleMissing):
         return [say("convening.decision_unknown", decision=decision[:40])]
     return [
-        say("convening.barred", why=bar.text_vi, source=_source(bar, kind, rules)) for bar in bars
+        say("convening.barred", why=say(f"online_bar.{bar}"), source=_source(bar, kind, rules))
+        for bar in bars
     ]
 
 

@@ -12,7 +12,7 @@ from server.accounts.messages.queue import enqueue_notifications
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
 from server.base.months import fitting_month, month_vi
-from server.base.texts import say
+from server.base.texts import join, say
 from server.federation.protocol.models import ScheduleBody
 from server.http.authorise import leads
 from server.http.call import Call
@@ -286,7 +286,7 @@ def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
     if obstacles := convening_obstacles(
         conn, prepared, call.now, call.services.config.sessions_at_once
     ):
-        raise Conflict("cannot_convene", why=" ".join(obstacles))
+        raise Conflict("cannot_convene", why=join(obstacles))
     names = prepared.pseudonyms
     rows = [
         {"member_id": row.id, "person": names[row.id], "sent_at": call.now}

@@ -13,7 +13,7 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done, Model
 from server.base.months import fitting_month, month_of, month_vi
 from server.base.revisions import require_revision
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import clock_vi, date_vi, to_text
 from server.base.user_text import one_line
 from server.http.call import Call
@@ -75,7 +75,7 @@ async def move_session(call: Call, body: RescheduleBody) -> SessionDetail:
     at_once = 0 if keeps_hour else call.services.config.sessions_at_once
     crowded = await call.services.database.read(capacity_obstacles, prepared, call.now, at_once)
     if ahead and (obstacles := [*crowded, *reschedule_obstacles(prepared, before)]):
-        raise Conflict("cannot_reschedule", why=" ".join(obstacles))
+        raise Conflict("cannot_reschedule", why=join(obstacles))
 
     def event_of(state: State) -> Rescheduled:
         if body.revision is not None:  # nor may another move have come since the check above

@@ -10,6 +10,7 @@ from server.accounts.identity.models import Role
 from server.accounts.people.members import LEADERS
 from server.accounts.people.models import MemberBody
 from server.base.errors import NotFound
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.names import normalise_name
 from server.base.user_text import one_line
@@ -44,7 +45,7 @@ class AffectedSession(Model):
     title: str
     starts_at: datetime
     changes: list[str]  # all that an amendment would hold, earlier unamended changes too
-    obstacle: str  # why the summons could not be amended so; empty if it can
+    obstacle: InterfaceText  # why the summons could not be amended so; empty if it can
 
 
 class MemberEffects(Model):

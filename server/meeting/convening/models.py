@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.session.log.events import AnswerLine, Declared, SessionMode, TaskLine
@@ -206,11 +207,12 @@ class SessionDetail(Model):
     answers: list[AnswerLine] = Field(default_factory=list)  # to their petitions
     documents: list[Document]
     summons: list[Summons]  # leaders see all, a member their own
-    not_summoned: list[str]  # for leaders: who is not summoned and why, as sentences
+    not_summoned: list[InterfaceText]  # for leaders: who is not summoned and why, as sentences
     eligible: bool
     authorised: bool
-    obstacles: list[str]  # why it cannot be convened yet, as sentences
-    warnings: list[str] = Field(default_factory=list)  # of a draft; they do not prevent convening
+    obstacles: list[InterfaceText]  # why it cannot be convened yet, as sentences
+    # Of a draft; they do not prevent convening.
+    warnings: list[InterfaceText] = Field(default_factory=list)
     month_changes: list[MonthChange] = Field(default_factory=list)  # of a draft
     to_summon: int | None = None  # of a draft: how many members would get the summons
     i_lead: bool
@@ -220,5 +222,5 @@ class SessionDetail(Model):
     withdrawn: list[WithdrawnDocument]
     roster_changed: list[str]  # for leaders: members whose standing changed since the convening
     to_amend: list[str] = Field(default_factory=list)  # leaders: what an amendment would change
-    amend_obstacle: str = ""  # why the summons cannot be amended
+    amend_obstacle: InterfaceText = ""  # why the summons cannot be amended
     amended: list[str] = Field(default_factory=list)  # leaders: each amendment, as a sentence

@@ -17,7 +17,7 @@ from server.accounts.people.roster import (
 )
 from server.base.errors import Conflict
 from server.base.keys import Keyring
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import VIETNAM, hour_vi, to_text
 from server.base.user_text import shorten
 from server.meeting.convening.admission import (
@@ -339,7 +339,7 @@ def reserve_capacity(
     """
     store.lock_schedule(conn)
     if obstacles := capacity_obstacles(conn, prepared, now, at_once):
-        raise Conflict(refusal, why=" ".join(obstacles))
+        raise Conflict(refusal, why=join(obstacles))
 
 
 def rule_violations(prepared: Preparation) -> list[str]:
@@ -355,12 +355,13 @@ def rule_violations(prepared: Preparation) -> list[str]:
         for why in item_bars(item.decision, item.contents, mode, rules)
     ]
     violations += [
-        say("course.paper_barred", name=attachment.name, why=bar.text_vi)
+        say("course.paper_barred", name=attachment.name, why=say(f"online_bar.{bar}"))
         for attachment in prepared.documents
         for bar in content_bars(mode, attachment.contents, rules)
     ]
     violations += [
-        say("course.kind_barred", why=bar.text_vi) for bar in kind_bars(kind, mode, rules)
+        say("course.kind_barred", why=say(f"online_bar.{bar}"))
+        for bar in kind_bars(kind, mode, rules)
     ]
     if kind == "group":
         violations += group_rule_violations(prepared.cell_members, prepared.group_months, rules)

@@ -7,7 +7,7 @@ from datetime import datetime
 from itertools import takewhile
 
 from server.base.errors import Conflict
-from server.base.texts import say
+from server.base.texts import join, say
 from server.http.call import Call
 from server.meeting.convening import attachments
 from server.meeting.convening.preparation import (
@@ -132,7 +132,7 @@ async def copied_files(
 def _require_no_obstacle(conn: Connection, call: Call, prepared: Preparation) -> None:
     at_once = call.services.config.sessions_at_once
     if obstacles := convening_obstacles(conn, prepared, call.now, at_once):
-        raise Conflict("cannot_convene", why=" ".join(obstacles))
+        raise Conflict("cannot_convene", why=join(obstacles))
 
 
 def _values(group: Preparation) -> dict[str, object]:

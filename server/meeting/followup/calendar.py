@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from server.base.months import month_number
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import VIETNAM, stamp_vi
 from server.meeting.followup.days_off import day_off
 from server.meeting.followup.models import Duty, Topic, Urgency
@@ -114,7 +114,7 @@ def _monthly(
         if session is not None:
             done = session.stage == "closed"
             what = say(f"course.duty.{'held' if done else 'convened'}", day=f"{session.day:%d/%m}")
-            what += say("course.duty.by_groups") if session.kind == "group" else ""
+            what = join((what, say("course.duty.by_groups") if session.kind == "group" else ""), "")
             if session.day > due + timedelta(days=last - usual):
                 yield _duty("month", "missed", "late_day", session, **params, what=what)
             elif not over:

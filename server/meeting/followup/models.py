@@ -2,6 +2,7 @@
 
 from typing import Literal
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.session.log.events import TaskLine
 
@@ -12,7 +13,7 @@ Urgency = Literal["missed", "due", "met"]
 class Duty(Model):
     topic: Topic
     urgency: Urgency
-    sentence: str
+    sentence: InterfaceText
     session_id: str | None = None  # the session that it speaks of
 
 

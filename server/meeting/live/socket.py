@@ -13,6 +13,7 @@ from starlette.websockets import WebSocket
 
 from server.base.model import Model
 from server.http.call import Call
+from server.http.language import language_of
 from server.http.rate_limits import SOCKET_MESSAGE_RATE, take_token
 from server.http.sockets import wait_for_revocation
 from server.meeting.live.hub import DeviceHeartbeat
@@ -47,7 +48,7 @@ async def serve_websocket(call: Call, socket: WebSocket, service: SessionService
     """Serves one device's WebSocket, from accepting it to closing it."""
     viewer = await service.viewer(call.path["session_id"], call.principal)
     await socket.accept()
-    live = LiveConnection(call, socket, service, viewer)
+    live = LiveConnection(call, socket, service, replace(viewer, language=language_of(socket)))
     await live.run()
 
 

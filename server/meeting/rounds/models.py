@@ -3,6 +3,7 @@
 from datetime import datetime
 from typing import Literal
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 
 GroupProgress = Literal["awaited", "convened", "running", "broken_off", "closed", "reported"]
@@ -51,6 +52,6 @@ class RoundSummary(Model):
     met: bool
     groups: list[RoundGroup]
     attendance: RoundAttendance  # of the groups that have closed, each member once
-    warnings: list[str]
+    warnings: list[InterfaceText]
     votes: list[RoundVote]
     opinions: list[RoundOpinion]

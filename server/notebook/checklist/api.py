@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 from typing import Any
 
 from server.base.months import month_number, month_of, month_vi
-from server.base.texts import say
+from server.base.texts import join, say, transform
 from server.base.times import VIETNAM, hour_vi
 from server.base.user_text import shorten
 from server.http.call import Call
@@ -124,7 +124,7 @@ async def _session_card(call: Call, session: SessionRow) -> MonthSession:
 
 def _note(code: str, link: str, *, urgent: bool = False, **words: object) -> Attention:
     title, detail = (say(f"month.note.{code}.{part}", **words) for part in ("title", "detail"))
-    return Attention(title, shorten(detail, MAX_DETAIL), link, urgent)
+    return Attention(title, transform(detail, lambda text: shorten(text, MAX_DETAIL)), link, urgent)
 
 
 def _with_group(text: str, session: SessionRow) -> str:
@@ -169,7 +169,7 @@ def held_sessions(
         if (signatures := owed.get(session.id)) and signatures.impeded:
             yield _note("impeded", f"{page}/van-ban", urgent=True, day=day, name=signatures.impeded)
         elif signatures and signatures.titles:
-            titles = ", ".join(signatures.titles).capitalize()
+            titles = transform(join(signatures.titles, ", "), str.capitalize)
             yield _note("unsigned", f"{page}/ky", urgent=True, day=day, titles=titles)
 
 

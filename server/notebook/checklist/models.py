@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.meeting.convening.models import AbsenceAnswer, ReplyBody
 from server.session.log.events import SessionMode
@@ -21,20 +22,20 @@ TaskState = Literal["done", "open", "optional", "waiting", "locked"]
 class MonthTask(Model):
     key: TaskKey
     state: TaskState
-    title: str
-    detail: str
-    status: str  # the state in a word or two
+    title: InterfaceText
+    detail: InterfaceText
+    status: InterfaceText  # the state in a word or two
     link: str = ""
     act: Literal["prepare", "copy"] | None = None  # in place of a link
-    button: str = ""  # the button's label when this task is the next step
+    button: InterfaceText = ""  # the button's label when this task is the next step
 
 
 class MonthStep(Model):
     """What the bar offers."""
 
     task: TaskKey
-    title: str
-    detail: str
+    title: InterfaceText
+    detail: InterfaceText
 
 
 class Forecast(Model):
@@ -67,8 +68,8 @@ class MonthSession(Model):
 
 
 class MonthNote(Model):
-    title: str
-    detail: str
+    title: InterfaceText
+    detail: InterfaceText
     link: str
     urgent: bool
 
@@ -107,7 +108,7 @@ class Absences(Model):
     requests: list[AbsenceRequest]
     others: list[Summoned]
     forecast: Forecast
-    effect: str  # of the requests on the quorum, as a sentence
+    effect: InterfaceText  # of the requests on the quorum, as a sentence
 
 
 class SeenRequest(Model):

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from server.base.months import month_number, month_of, month_vi
-from server.base.texts import say
+from server.base.texts import join, say, transform
 from server.base.times import VIETNAM, hour_vi
 from server.meeting.convening.replies import BEFORE_ROLL
 from server.meeting.rounds.groups import group_name
@@ -186,7 +186,7 @@ def _papers(progress: Progress) -> MonthTask:
 
 def _abbreviate(names: Sequence[str]) -> str:
     if len(names) <= 3:
-        return ", ".join(names)
+        return join(names, ", ")
     return say("month.papers.more", names=", ".join(names[:2]), n=len(names) - 2)
 
 
@@ -261,7 +261,7 @@ def _sign(progress: Progress, now: datetime) -> MonthTask:
     if not was_held(progress.session):
         return _task("sign", "locked", "unheld")
     page, owed = f"/phien/{progress.session.id}", progress.signatures
-    titles = ", ".join(owed.titles).capitalize()
+    titles = transform(join(owed.titles, ", "), str.capitalize)
     if progress.returned:
         return _task("sign", "open", "returned", page)
     if owed.sealing:

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from pydantic import AwareDatetime, Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.user_text import OneLine, Paragraphs
 from server.store.federation.dispatch_models import (
@@ -24,7 +25,7 @@ class Notice(Model):
     """A row of one's own list: the title of a sender's notice, or a sentence of the system."""
 
     id: str
-    text: str
+    text: InterfaceText
     at: datetime
     link: str = ""  # the page where it is read or can be dealt with
     sender: str = ""  # empty: the system

@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.user_text import Paragraphs
 from server.oversight.confirmations.statement import MemberStatement
@@ -107,11 +108,11 @@ class Witness(Model):
 
 class Witnesses(Model):
     asked_at: datetime | None
-    obstacles: list[str]  # why some could not be asked
+    obstacles: list[InterfaceText]  # why some could not be asked
     members: list[Witness]
     open_disputes: int
     to_remind: int
-    no_reminder: str  # why no reminder can be sent now
+    no_reminder: InterfaceText  # why no reminder can be sent now
     read_only: bool  # the reader has a grant, or is of the cell's former body
 
 

@@ -2,7 +2,9 @@
 
 from datetime import datetime
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
+from server.base.texts import with_english
 from server.federation.protocol.models import VerdictSummary
 from server.store.federation.verdicts import StoredMarks
 from server.store.tables.oversight import ReviewState
@@ -12,7 +14,7 @@ class Anomaly(Model):
     """A reason to listen, and no judgement."""
 
     kind: str
-    sentence: str  # includes the calculation
+    sentence: InterfaceText  # includes the calculation
     at: datetime | None  # the moment in the recording
 
 
@@ -53,14 +55,18 @@ class SessionSummary(Model):
 class History(Model):
     """Of one cell, or of all in a month or year; the oldest first."""
 
-    name: str
+    name: InterfaceText
     sessions: list[SessionSummary]
     attendance_percent: int | None = None  # of one cell: attendance below this is an anomaly
 
 
 def verdict_summary(stored: StoredMarks) -> VerdictSummary:
     words = [
-        {"tone": mark["tone"], "headline": mark["headline"], "pending": mark.get("pending", False)}
+        {
+            "tone": mark["tone"],
+            "headline": with_english(mark["headline"], mark.get("english", mark["headline"])),
+            "pending": mark.get("pending", False),
+        }
         for mark in stored.marks
     ]
     return VerdictSummary.model_validate({"answers": words, "checked_at": stored.checked_at})

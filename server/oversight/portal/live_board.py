@@ -10,12 +10,14 @@ from typing import NoReturn
 from starlette.websockets import WebSocket
 
 from server.base.access_scope import AccessScope, Cell
+from server.base.interface_text import translate_model
 from server.base.months import month_of
 from server.base.names import name_order, title_order
 from server.base.times import VIETNAM
 from server.base.tree import Tree
 from server.federation.protocol.models import CellBoard, CellTile, DisputeTask
 from server.http.call import Call
+from server.http.language import language_of
 from server.http.services import Services
 from server.http.sockets import wait_for_revocation
 from server.oversight.confirmations import queries as confirmations_queries
@@ -115,7 +117,7 @@ async def _send(call: Call, socket: WebSocket) -> NoReturn:
         began = time.monotonic()
         newest = await current_board(call.services, call.principal.account_id or "")
         if sent is None or newest.model_copy(update={"updated_at": sent.updated_at}) != sent:
-            await socket.send_text(newest.model_dump_json())
+            await socket.send_text(translate_model(newest, language_of(socket)).model_dump_json())
             sent = newest
         await asyncio.sleep(max(POLL_INTERVAL, PAUSE_FACTOR * (time.monotonic() - began)))
 

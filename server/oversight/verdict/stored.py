@@ -5,6 +5,9 @@ import time
 from contextlib import suppress
 from datetime import datetime, timedelta
 
+from pydantic import Field
+
+from server.base.interface_text import attach_english, extract_english
 from server.base.release import VERSION
 from server.base.threads import in_thread_pool
 from server.documents.reports import queries as reports
@@ -30,6 +33,12 @@ AGE_FACTOR = 4  # recheck at growing intervals, as deadlines pass and copies can
 PAUSE_FACTOR = 2  # times a check's processor time, while a session runs on this installation
 
 
+class StoredVerdict(Verdict):
+    """A verdict as JSON. Only the release that stored it reads it; see `_mac`."""
+
+    english: dict[int, str] = Field(default_factory=dict)
+
+
 async def current_verdict(services: CoreServices, row: ReceivedReport, pages: str) -> Verdict:
     """Returns the stored verdict, or a new one if it is invalid. `pages` is our web bundle's hash.
 
@@ -40,7 +49,8 @@ async def current_verdict(services: CoreServices, row: ReceivedReport, pages: st
     stored, data = await database.read(store.get, row), await _package(services, row)
     if stored is None or stored.mac != _mac(services, row, data, pages, stored.verdict):
         return await check_and_store(services, row, pages, "opened")
-    verdict = Verdict.model_validate_json(stored.verdict)
+    parsed = StoredVerdict.model_validate_json(stored.verdict)
+    verdict = attach_english(Verdict.from_row(parsed), parsed.english)
     on_board = {"marks": stored.marks, "for_cell": stored.for_cell}
     edited = verdict.answers and store.summary_of(verdict.answers) != on_board
     if edited or (verdict.expires_at and verdict.expires_at < now):
@@ -62,7 +72,7 @@ async def check_and_store(
     revision = await services.database.write(store.schedule, row, retry)
     verdict = await verify_received_report(services, row, data, log, recording, now, pages)
     due = now if more else _next_check(row.received_at, now)
-    text = verdict.model_dump_json()
+    text = StoredVerdict.from_row(verdict, english=extract_english(verdict)).model_dump_json()
     mac = _mac(services, row, data, pages, text)
 
     def write(conn: Connection) -> None:

@@ -7,7 +7,7 @@ code here.
 
 from collections.abc import Iterator
 
-from server.base.texts import say
+from server.base.texts import join, say
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import base_now, needed_now, quorum_now
@@ -31,7 +31,7 @@ def require_no_warning(case: CommandContext, events: Events) -> None:
     if unanswered:
         sentences.insert(0, say("session.warning.unanswered", count=len(unanswered)))
     if sentences:
-        raise Unlawful("warning", text=" ".join(sentences), unanswered=" ".join(unanswered))
+        raise Unlawful("warning", text=join(sentences), unanswered=" ".join(unanswered))
 
 
 def _excused_without_answer(case: CommandContext, after: State) -> list[str]:

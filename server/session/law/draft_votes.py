@@ -6,7 +6,7 @@ The motion's text is generated here, and its hash covers the hash of the version
 import hashlib
 from dataclasses import replace
 
-from server.base.texts import say
+from server.base.texts import join, say
 from server.session.law import votes
 from server.session.law.agenda import proposal
 from server.session.law.case import CommandContext, Events, require_no_pending_vote
@@ -130,7 +130,7 @@ def require_no_draft_warning(case: CommandContext, events: Events) -> None:
                 sentences += _unread_passages(case.state.drafts[event.item])
                 sentences += unanswered_comments(case, event.item)
             if sentences:
-                raise Unlawful("warning", text=" ".join(sentences))
+                raise Unlawful("warning", text=join(sentences))
 
 
 def _unread_passages(draft: Draft) -> list[str]:

@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from math import ceil
 
-from server.base.texts import say
-from server.base.times import clock_vi, date_vi, to_text
+from server.base.texts import join, say
+from server.base.times import clock_vi, date_vi, hour_vi, to_text
 from server.session.law.agenda import end_turn
 from server.session.law.case import CommandContext, Events, require_here
 from server.session.law.chair import answer_due, chair_away_since
@@ -140,10 +140,10 @@ def leaderless_notice(state: State, reachable_since: datetime | None, now: datet
     if state.secretary is None:
         return ends
     begin = _moment(lapse.secretary_at, lapse)
-    return f"{say('session.leaderless.secretary', begin=begin)} {ends}"
+    return join((say("session.leaderless.secretary", begin=begin), ends))
 
 
 def _moment(time: datetime, lapse: LeaderlessDeadlines) -> str:
     """Formats a time, with the date if it is not the day the session became leaderless."""
     day = date_vi(time)
-    return clock_vi(time) if day == date_vi(lapse.since) else f"{clock_vi(time)} ngày {day}"
+    return clock_vi(time) if day == date_vi(lapse.since) else hour_vi(time)

@@ -2,6 +2,7 @@
 
 from typing import Literal
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 
 
@@ -21,6 +22,8 @@ class BoxVote(Model):
     marking: list[str]  # who have the slip open, with camera and microphone paused
     without_device: list[str]  # in the base and present, with no device to vote on
     opens_when_ready: bool  # the chair has already ordered the opening
-    exposure_warning: str  # for chair and secretary: a repeat could reveal somebody's choice
+    exposure_warning: (
+        InterfaceText  # for chair and secretary: a repeat could reveal somebody's choice
+    )
     my_ballot: str | None = None  # hash of the viewer's encrypted ballot that counts
     my_slip_shown: bool = False

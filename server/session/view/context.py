@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal
 
+from server.base.texts import Language
 from server.session.law.case import ExternalFacts, RecorderFacts
 
 ConnectionQuality = Literal["good", "fair", "poor", "none"]
@@ -86,3 +87,4 @@ class Viewer:
     person: str | None
     sign_in_id: str | None = None
     factor_at: datetime | None = None
+    language: Language = "vi"  # of the messages on their socket

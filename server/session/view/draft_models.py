@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.session.log.drafts import CommentFate, Fate
 from server.session.log.events import AmendmentAction, RevisionCause
@@ -88,7 +89,7 @@ class AmendmentShown(Model):
     label: str = ""  # that a new part would get
     rows: Rows | None = None  # of the changed table
     old_rows: Rows | None = None
-    warnings: list[str] = Field(default_factory=list)  # on references that it would break
+    warnings: list[InterfaceText] = Field(default_factory=list)  # on references that it would break
 
 
 class DraftShown(DraftTextShown):
@@ -100,5 +101,7 @@ class DraftShown(DraftTextShown):
     versions: list[DraftVersionShown]  # oldest first
     amendments: list[AmendmentShown]
     comments: dict[str, CommentFate] = Field(default_factory=dict)  # by id
-    warnings: dict[str, list[str]] = Field(default_factory=dict)  # on references, by citing row
-    vote_warnings: list[str] = Field(default_factory=list)  # those that concern the open vote
+    # On references, by citing row.
+    warnings: dict[str, list[InterfaceText]] = Field(default_factory=dict)
+    # Those that concern the open vote.
+    vote_warnings: list[InterfaceText] = Field(default_factory=list)

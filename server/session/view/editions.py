@@ -13,6 +13,8 @@ from typing import Any
 
 from pydantic_core import to_json
 
+from server.base.interface_text import translate_model
+from server.base.texts import Language
 from server.session.log.chain import Entry
 from server.session.view.context import Viewer
 from server.session.view.patch import UNCHANGED, diff
@@ -36,10 +38,10 @@ class ViewVersion:
         self._parts = parts
         self._fields = set(parts.shared_fields)  # those that are the same for all
         self._lines = lines
-        self._alike: dict[str, Any] | None = None
+        self._alike: dict[Language, dict[str, Any]] = {}
         self._views: dict[Viewer, dict[str, Any]] = {}
         self._headers: dict[int, list[dict[str, Any]]] = {}  # of the entries after that one
-        self._alike_changed: dict[int, dict[str, Any]] = {}  # by the number of the older edition
+        self._alike_changed: dict[tuple[int, Language], dict[str, Any]] = {}  # by older version
         self._messages: dict[tuple[int, Viewer], str | None] = {}
 
     @contextmanager
@@ -54,12 +56,12 @@ class ViewVersion:
     def view(self, viewer: Viewer) -> dict[str, Any]:
         """Returns the viewer's whole view as JSON values; cached, so callers must not modify it."""
         if viewer not in self._views:
-            shown = view_of(self._parts, viewer)
-            fields = self._fields
-            if self._alike is None:
-                self._alike = shown.model_dump(mode="json", by_alias=True, include=fields)
+            fields, language = self._fields, viewer.language
+            shown = translate_model(view_of(self._parts, viewer), language)
+            if language not in self._alike:
+                self._alike[language] = shown.model_dump(mode="json", by_alias=True, include=fields)
             own = shown.model_dump(mode="json", by_alias=True, exclude=fields)
-            self._views[viewer] = self._alike | own
+            self._views[viewer] = self._alike[language] | own
         return self._views[viewer]
 
     def snapshot(self, viewer: Viewer, after: int, now: datetime) -> str:
@@ -75,7 +77,7 @@ class ViewVersion:
         return self._messages[key]
 
     def _update(self, since: "ViewVersion", viewer: Viewer, then: Viewer) -> str | None:
-        patch = self._patch(since, since.view(then), self.view(viewer))
+        patch = self._patch(since, since.view(then), self.view(viewer), viewer.language)
         if not patch and self.state.seq == since.state.seq:
             return None
         patch[_CLOCK] = self.view(viewer)[_CLOCK]
@@ -83,12 +85,13 @@ class ViewVersion:
         return _text({"kind": "update", "patch": patch, "headers": headers})
 
     def _patch(
-        self, since: "ViewVersion", old: dict[str, Any], new: dict[str, Any]
+        self, since: "ViewVersion", old: dict[str, Any], new: dict[str, Any], language: Language
     ) -> dict[str, Any]:
-        if since.number not in self._alike_changed:
-            self._alike_changed[since.number] = _changes(old, new, self._fields - {_CLOCK})
+        key = since.number, language
+        if key not in self._alike_changed:
+            self._alike_changed[key] = _changes(old, new, self._fields - {_CLOCK})
         own = _changes(old, new, new.keys() - self._fields)
-        return self._alike_changed[since.number] | own
+        return self._alike_changed[key] | own
 
     def _headers_after(self, seq: int) -> list[dict[str, Any]]:
         if seq not in self._headers:

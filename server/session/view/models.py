@@ -5,6 +5,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.session.log.events import Choice, DraftQuestion, Medium, NoteKind, SessionMode
 from server.session.view.agenda_models import Document, LabelledItem, ShownPlace, Stage
@@ -58,7 +59,7 @@ class Person(Model):
 
     id: str
     name: str
-    title: str  # "Bí thư", "Thư ký", ""
+    title: InterfaceText  # "Bí thư", "Thư ký", ""
     honour: str
     official: bool
     votes: bool  # in the voting base
@@ -118,7 +119,7 @@ class Motion(Model):
     text: str
     hash: str  # hex SHA-256 of the text (then "\n" and `draft.hash`), signed in each ballot
     decision: str
-    rule: str  # "Quá nửa tổng số đảng viên chính thức"
+    rule: InterfaceText  # "Quá nửa tổng số đảng viên chính thức"
     rule_version: str
     base: int
     needed: int
@@ -133,7 +134,7 @@ class Motion(Model):
     not_voted: int
     cast: int
     passed: bool | None
-    arithmetic: str  # "12/20, cần 11: thông qua"
+    arithmetic: InterfaceText  # "12/20, cần 11: thông qua"
     ballots: list[BallotShown]  # by name: to all once closed; to chair and secretary while open
     disconnected: list[str]  # persons in the base who have not voted and are not connected
     objections: list[str]
@@ -166,13 +167,13 @@ class Contribution(Model):
 class Gap(Model):
     from_: datetime = Field(alias="from")
     to: datetime | None
-    reason: str
+    reason: InterfaceText
 
 
 class RecorderState(Model):
     state: Literal["off", "waiting", "recording", "stopped"]
     since: datetime | None
-    reason: str
+    reason: InterfaceText
     gaps: list[Gap]
     tracks: int
     disk_free: int  # bytes
@@ -204,7 +205,7 @@ class Act(Model):
     code: str  # e.g. "open", "start_roll_call", "open_vote", "close_vote"
     command: str  # name of the command's route, e.g. "open-vote"
     body: dict[str, Any]
-    params: dict[str, str | int | None]
+    params: dict[str, InterfaceText | int | None]
     then: list["Act"] = Field(default_factory=list)  # the same press gives these next, in order
 
 
@@ -212,9 +213,9 @@ class Refusal(Model):
     """Why not: reason, the sum, and what unblocks it. All in the reader's language."""
 
     code: str
-    reason: str
-    arithmetic: str
-    remedy: str
+    reason: InterfaceText
+    arithmetic: InterfaceText
+    remedy: InterfaceText
 
 
 class NextStep(Model):
@@ -257,7 +258,7 @@ class GuestShown(Model):
     committee: str
     admitted: bool
     in_room: bool = False
-    bar: str = ""  # why the present part is closed to them
+    bar: InterfaceText = ""  # why the present part is closed to them
 
 
 class SessionView(Model):
@@ -283,7 +284,8 @@ class SessionView(Model):
     planned_secretary: str | None = None
     chair_away_since: datetime | None
     chair_asked_until: datetime | None = None  # asked whether still here, and has not answered
-    leaderless: str = ""  # nobody entitled to the chair is here: how and when the session ends
+    # Nobody entitled to the chair is here: how and when the session ends.
+    leaderless: InterfaceText = ""
     people: list[Person]
     quorum: Quorum
     items: list[ItemState]
@@ -328,7 +330,7 @@ class SessionView(Model):
     witnessed: Witnessed | None = None  # that countersignature, for the device to check
     upper_committee_connected: bool
     media_down: bool = False  # the media engine does not answer; the session itself goes on
-    trouble: str = ""  # why nothing can be written into the log just now, as a sentence
+    trouble: InterfaceText = ""  # why nothing can be written into the log just now, as a sentence
     factor_fresh_until: datetime | None
     device_certified: bool
     my_keys: list[DeviceKeyShown]

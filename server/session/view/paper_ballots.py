@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import asdict
 
-from server.base.texts import say
+from server.base.texts import join, say
 from server.session.law import matters, secret_ballots
 from server.session.law.motions import devices_allowed
 from server.session.law.paper_ballots import CountSheet, counters
@@ -19,7 +19,7 @@ from voting.paper import CONFIRMATIONS
 
 
 def rule_text(rule: DecisionRule) -> str:
-    return f"{say(f'session.threshold.{rule.threshold}')} {say(f'session.base.{rule.base}')}"
+    return join((say(f"session.threshold.{rule.threshold}"), say(f"session.base.{rule.base}")))
 
 
 def may_see_count(motion: Motion, me: str | None) -> bool:
@@ -93,14 +93,14 @@ def _offer(state: State, matter: Matter) -> MatterOffer:
     try:
         matters.require_in_order(state, matter)
     except Unlawful as why:
-        refused = f"{why.reason} {why.remedy}"
+        refused = why.message
     else:
         decision = decision_rule(KINDS[purpose], state.rules)
         rule = say(f"ballots.method.{_method(state, decision)}", rule=rule_text(decision))
     fewest, most = matters.name_count_limits(purpose)
     who = matters.who_may_be_named(state, matter)
     if purpose in ABOUT_ONE and (before := matters.question_waiting(state)):
-        who += " " + say("ballots.replaces", text=before.text)
+        who = join((who, say("ballots.replaces", text=before.text)))
     return MatterOffer(
         purpose=purpose,
         of=matter.of,

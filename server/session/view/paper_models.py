@@ -4,6 +4,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.session.law.paper_ballots import CountSheet
 from voting.matter import Purpose
@@ -12,7 +13,7 @@ from voting.paper import Form
 
 class PaperRow(Model):
     verdict: str  # voting.paper.Verdict
-    words: str
+    words: InterfaceText
 
 
 class PaperVote(Model):
@@ -44,10 +45,10 @@ class MatterOffer(Model):
     purpose: Purpose
     of: str | None
     decision: str
-    title: str
-    rule: str
-    who: str
-    refused: str
+    title: InterfaceText
+    rule: InterfaceText
+    who: InterfaceText
+    refused: InterfaceText
     people: list[str]  # who may be named
     fewest: int
     most: int

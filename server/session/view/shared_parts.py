@@ -5,7 +5,7 @@ from enum import StrEnum
 from functools import cached_property
 from typing import Any
 
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import from_text
 from server.session.law import recording
 from server.session.law.chair import answer_due, chair_away_since
@@ -128,7 +128,7 @@ def enum_value(value: StrEnum) -> Any:
 def _leaderless(state: State, context: ViewContext, now: datetime) -> str:
     notice = leaderless_notice(state, context.serving_since, now)
     closes = notice and closes_without_chair(state)
-    return f"{notice} {say('session.leaderless.closes')}" if closes else notice
+    return join((notice, say("session.leaderless.closes"))) if closes else notice
 
 
 def _title(state: State, member: Member) -> str:

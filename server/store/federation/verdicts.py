@@ -9,6 +9,7 @@ from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, Connection, Text, and_, cast, or_, select, tuple_, update
 
 from server.base.access_scope import AccessScope, Cell
+from server.base.texts import translate
 from server.store import changes
 from server.store.accounts.scopes import among_cells, cell_filter
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
@@ -210,7 +211,11 @@ def summary_of(answers: Answers) -> dict[str, Any]:
     three = (answers.lawful, answers.intact, answers.witnesses)
     fields = {"tone", "headline", "sentence", "pending"}
     return {
-        "marks": [_ANSWER.dump_python(answer, mode="json", include=fields) for answer in three],
+        "marks": [
+            _ANSWER.dump_python(answer, mode="json", include=fields)
+            | {"english": translate(answer.headline, "en")}
+            for answer in three
+        ],
         "for_cell": [_ANSWER.dump_python(answer, mode="json") for answer in three[:2]],
     }
 

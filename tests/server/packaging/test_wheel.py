@@ -14,6 +14,7 @@ import av
 import pytest
 
 from server.base.release import VERSION
+from server.base.texts import english_file, text_files
 from server.demo import once
 from server.packaging.wheel import make_pages
 from signaling.native import build
@@ -84,6 +85,8 @@ def test_installed_wheel_includes_data_files_and_manual(python: Path, tmp_path: 
     assert output.split("\n")[-2] == ("Python" if build.missing() else "native code")
     (metadata,) = python.parents[1].glob("lib/*/site-packages/chibo-*.dist-info/METADATA")
     assert "Requires-Dist: httpcore>=" in metadata.read_text("utf-8")  # an indirect dependency
+    for file in filter(Path.exists, map(english_file, text_files())):
+        assert (metadata.parents[1] / file.relative_to(ROOT)).exists()
     installed = python.parents[1] / "share/doc/chibo"
     manual = [page.relative_to(ROOT) for page in ROOT.glob("docs/operating/**/*.md")]
     assert Path("docs/operating/vi/install.md") in manual

@@ -3,6 +3,7 @@
 import json
 from typing import Any
 
+from server.base.texts import Language
 from server.session.view.context import Viewer
 from server.session.view.editions import ViewVersion
 from server.session.view.patch import apply_patch
@@ -12,8 +13,8 @@ from tests.support.meeting import Meeting
 class Reader:
     """A simulated client that builds its view from snapshot and patch messages."""
 
-    def __init__(self, person: str) -> None:
-        self.viewer = Viewer(person, "in1", None)
+    def __init__(self, person: str, language: Language = "vi") -> None:
+        self.viewer = Viewer(person, "in1", None, language)
         self.edition: ViewVersion | None = None
         self.view: dict[str, Any] = {}
         self.headers: list[dict[str, Any]] = []

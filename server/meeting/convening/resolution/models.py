@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.base.user_text import ScreenText
@@ -43,7 +44,7 @@ class ImportedDraft(Model):
     letterhead: list[str]  # left out
     closing: list[str]  # left out: recipients and signatures
     task_headings: list[str]  # left out: the heading rows of tables that became tasks
-    notes: list[str]  # what to check, as sentences
+    notes: list[InterfaceText]  # what to check, as sentences
     questions: list[ColumnQuestion]
     doubts: dict[str, list[Doubt]]  # by the id of a part or a task, or "~all"
 
@@ -55,7 +56,7 @@ class DraftSource(Model):
     kind: Literal["unfinished", "adopted", "template"]
     held_at: datetime | None  # the time of its session
     text: ResolutionText
-    notes: list[str]
+    notes: list[InterfaceText]
 
 
 class DraftSources(Model):

@@ -82,3 +82,22 @@ async def test_cached_verdict_is_refreshed_on_new_evidence_or_age(
     assert not [
         row for row in stored.intact.grounds if "niêm phong" in row.sentence and row.tone == "good"
     ]
+
+
+async def test_one_stored_verdict_serves_both_languages(pair: Pair, reported: Meeting) -> None:
+    await VerdictChecker(pair[1].services).run()
+    async with await pair[1].officer() as officer:
+        vietnamese = ok(await officer.get(f"{DOSSIER}/verdict"))
+        officer.cookies.set("chibo_language", "en")
+        english = ok(await officer.get(f"{DOSSIER}/verdict"))
+        (task,) = ok(await officer.get("/api/officer/board"))["waiting"]
+        officer.cookies.set("chibo_language", "vi")
+        assert ok(await officer.get(f"{DOSSIER}/verdict")) == vietnamese
+    assert english["checked_at"] == vietnamese["checked_at"]
+    questions = "lawful", "intact", "witnesses"
+    for question, mark in zip(questions, task["verdict"]["answers"], strict=True):
+        answer, original = english["answers"][question], vietnamese["answers"][question]
+        assert answer["headline"].isascii()
+        assert mark["headline"] == answer["headline"] != original["headline"]
+        shown = [ground["sentence"] for ground in answer["grounds"]]
+        assert shown == [ground["english"] for ground in original["grounds"]]

@@ -1,0 +1,12 @@
+"""The language that a request's reader chose."""
+
+from starlette.requests import HTTPConnection
+
+from server.base.texts import Language
+
+COOKIE = "chibo_language"
+
+
+def language_of(connection: HTTPConnection) -> Language:
+    """Ignores Accept-Language, because many members' phones are set to English."""
+    return "en" if connection.cookies.get(COOKIE) == "en" else "vi"
