@@ -1,0 +1,5 @@
+export const bodyPicker = {
+  find: 'Search bodies',
+  choose: 'Choose a body',
+  none: 'No such body.',
+};

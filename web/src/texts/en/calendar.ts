@@ -1,0 +1,18 @@
+export const t = {
+  title: 'Session calendar',
+  only: 'Only sessions recorded in this system are counted.',
+  month: 'Regular session',
+  congress: 'Cell congress',
+  theme: 'Thematic session',
+  absence: 'Members often absent',
+  report: 'Deadlines after a session',
+  missed: 'Needs review',
+  due: 'Note',
+  met: 'Done',
+  none: 'None.',
+  orphaned: 'The assignee has left the cell. Reassign this task at the next session.',
+  made: 'Raised on {day}',
+  unanswered: 'Awaiting an answer',
+  answer: 'Answer: {text}',
+  'cells.none': 'You do not follow any cell yet.',
+};

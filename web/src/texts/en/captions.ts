@@ -1,0 +1,17 @@
+export const captions = {
+  captions: 'Captions',
+  on: 'on',
+  off: 'off',
+  turnOn: 'Turn on captions',
+  turnOff: 'Turn off captions',
+  machine: 'Machine text, may be wrong',
+  machineShort: 'Machine text',
+  back: 'Read back',
+  stopped: 'Captions are interrupted.',
+  ended: 'This session no longer has captions.',
+  quiet: 'Text appears here when somebody speaks.',
+  away: 'Reconnecting captions…',
+  missed: 'Read what you missed',
+  missedTitle: 'While you were disconnected',
+  close: 'Close',
+};

@@ -1,0 +1,22 @@
+export const t = {
+  deleted: '(deleted:',
+  deletedEnd: ', end of deletion)',
+  inserted: '(added:',
+  insertedEnd: ', end of addition)',
+  tasks: 'Assigned tasks',
+  taskPlace: 'Task {number}',
+  taskPerson: '{name}.',
+  taskDue: 'Due {day}.',
+  table: 'Table',
+  unread: 'This passage is incomplete compared with the original.',
+  moved: 'Moved.',
+  struck: 'Deleted',
+  version: 'Version {version}',
+  unchanged: 'No changes from version {since}.',
+  first: 'The draft has never been edited.',
+  pointStruck: 'Without enough votes in favour, this point is deleted.',
+  readAll: 'Read version {version} in full',
+  checked:
+    'This device has checked: the ballot signs exactly the version with hash (SHA-256) {hash}',
+  toBallot: 'Back to ballot',
+};

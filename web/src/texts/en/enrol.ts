@@ -1,0 +1,20 @@
+export const enrol = {
+  to: 'Dear {name}',
+  inApp:
+    'There the upper committee cannot recognise your device. Tap the three dots in the corner and choose “{browser}”.',
+  title: 'Enrol your phone with the upper committee',
+  lead: 'After each session of {cell}, you use this device to confirm to the upper committee.',
+  once: 'You do this only once, with no password.',
+  only: 'Press only if you are {name} and this is the device you normally use.',
+  lock: 'The device will ask for your fingerprint, face or screen lock code.',
+  enrol: 'Enrol this device',
+  notUnlocked: 'The device was not unlocked. Please press again, or choose the way below.',
+  withoutLock: 'Enrol without unlocking',
+  done: 'Enrolment complete',
+  doneLead: 'After a session, open the upper committee’s message on this same device to confirm.',
+  lost: 'If you lose or replace this device, please tell an officer.',
+  code: 'Code printed on the card',
+  codeLead: 'Please enter the code on the card that the officer gave you.',
+  next: 'Continue',
+  waiting: 'See sessions to confirm',
+};

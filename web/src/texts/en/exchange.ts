@@ -1,0 +1,21 @@
+export const exchange = {
+  petitions: 'Petitions referred from below',
+  step: '{body} ({by}), {day}:',
+  answer: 'Answer',
+  'answer.title': 'Answer the petition of {cell}',
+  answered: '{body} ({by}) answered on {day}:',
+  pass: 'Refer to {body}',
+  'pass.about':
+    'The body above sees only the cell’s name, this petition and the accompanying comment: “{text}”',
+  'pass.note': 'Accompanying comment',
+  waits: 'Waiting for {body} to answer',
+  done: 'Earlier ({n})',
+  received: 'From the body above',
+  from: '{by}, {issuer}, {day}. The signature of the upper body’s server matches.',
+  forward: 'Forward to recipients below ({n})',
+  forwarded: 'Forwarded to recipients below ({n})',
+  undelivered: 'Not yet received by lower bodies',
+  'undelivered.n': '{name}, documents: {n}',
+  'task.petition': 'Petition referred by {body}',
+  'task.forward': 'From above, not forwarded yet',
+};

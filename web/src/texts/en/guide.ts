@@ -1,0 +1,15 @@
+export const guide = {
+  pages: 'Guide pages',
+  'dang-vien': 'Member',
+  'bi-thu': 'Secretary',
+  'chu-tri': 'Chair',
+  'thu-ky': 'Session secretary',
+  'can-bo': 'Officer',
+  'phieu-kin': 'Secret ballots',
+  'goi-dien': 'Phoning in',
+  'su-co': 'Troubleshooting',
+  address: 'Site address: {address}',
+  helper: 'Helper: {name}, {phone}',
+  home: 'Back to home',
+  print: 'Print this page',
+};

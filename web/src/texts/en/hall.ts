@@ -1,0 +1,18 @@
+export const hall = {
+  title: 'Hall device',
+  lead: 'This device only carries the meeting room’s video and audio; it does not count as a participant and does not vote.',
+  code: 'Pairing code',
+  codeHint: 'Eight digits, read out by the chair or session secretary.',
+  pair: 'Pair this device',
+  codeMissing: 'Please type all eight digits.',
+  waiting: 'This device is paired. The room code appears here when the chair starts the roll call.',
+  scan: 'Members in the room: scan this code to check in',
+  orType: 'or type the code',
+  changes: 'The code changes in {n} s',
+  devices: 'The meeting room’s video and audio',
+  lost: 'Connection lost. This device reconnects automatically.',
+  ended: 'The session has ended.',
+  speaking: 'Speaking:',
+  nobody: 'Nobody online has turned on video yet.',
+  joining: 'Connecting video and audio…',
+};

@@ -1,0 +1,23 @@
+export const home = {
+  title: 'This month',
+  now: 'To do',
+  nothing: 'No upcoming sessions yet',
+  nothingWhy: 'A summons will appear here.',
+  former: 'You are not currently in any cell on this server.',
+  sign: 'Please sign: {documents}',
+  signAct: 'Read and sign',
+  confirm: 'Please confirm the session of {day} to the upper committee',
+  confirmWhy:
+    'Confirm at {host}. If your device is not enrolled, use the link that the upper committee sends.',
+  confirmAct: 'Open upper committee’s page',
+  confirmHide: 'Stop reminding me',
+  confirmPage: 'Confirm to the upper committee',
+  resolution: 'The resolution of {day} is signed',
+  resolutionAct: 'Read resolution',
+  latestResolution: 'Latest resolution',
+  resolutionOf: 'Resolution of {day}',
+  more: 'Other pages',
+  notices: 'Notices',
+  opinions: 'Ask or comment',
+  record: 'My record',
+};
