@@ -15,7 +15,7 @@ export const admin = {
   'tab.rooms': 'Conference devices',
   'tab.keeping': 'Recording retention',
   'tab.restore': 'Restore review',
-  'tab.resets': 'Password resets',
+  'tab.resets': 'Reset password',
   'tab.rules': 'Applicable rules',
   'tab.audit': 'Security log',
   'tab.health': 'Server status',

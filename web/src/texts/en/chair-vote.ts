@@ -1,5 +1,5 @@
 export const chairVote = {
-  'vote.open': 'Open ballot',
+  'vote.open': 'Open vote',
   'vote.attempt': 'Attempt {n}',
   'vote.left': 'Time left',
   'vote.over': '{time} over the planned time',

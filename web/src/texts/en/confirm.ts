@@ -67,7 +67,7 @@ export const confirm = {
   'result.fulfilled': 'duties fulfilled',
   'result.unfulfilled': 'duties not fulfilled',
   'result.unclassed': 'no class has enough votes yet',
-  bare: 'The motions and choices of open ballots are shown only on a device enrolled with the upper committee.',
+  bare: 'The motions and choices of open votes are shown only on a device enrolled with the upper committee.',
   unlock: 'Unlock to see everything',
   direct: 'Your answer goes straight to the upper committee, not through the cell.',
   yes: 'That is correct',
