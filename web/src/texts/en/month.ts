@@ -11,7 +11,7 @@ export const month = {
   'attention.all': 'Show {n} more',
   more: 'More',
   notices: 'Notices',
-  opinions: 'Questions, opinions',
+  opinions: 'Ask or comment',
   rehearsal: 'Rehearsal',
   'mode.online': 'online',
   'mode.hybrid': 'hybrid',

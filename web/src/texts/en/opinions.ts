@@ -1,5 +1,5 @@
 export const opinions = {
-  title: 'Questions, opinions',
+  title: 'Ask or comment',
   write: 'Question or opinion for the secretary',
   who: 'Only the secretary and deputy can read it, with your name. Deleted one year after the answer.',
   send: 'Send to secretary',

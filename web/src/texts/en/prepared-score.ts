@@ -4,7 +4,7 @@ export const t = {
   judged: 'Assessed by the cell',
   measured: 'Filled in automatically in the session',
   most: 'at most {most}',
-  'if.papers': 'This score is used if the session has no documents.',
+  'if.papers': 'This score is used if the session has no attachments.',
   'if.tasks': 'This score is used if no tasks are due.',
   sum: 'Self-assessed part: {total}/{most} points',
   save: 'Save proposed score',

@@ -1,5 +1,5 @@
 export const reader = {
-  loading: 'Opening document…',
+  loading: 'Opening attachment…',
   retry: 'Try again',
   download: 'Download (PDF)',
   picture: 'Page image',
@@ -15,7 +15,7 @@ export const reader = {
   ocr: 'A machine read this text from images; accents and numbers may be wrong. Compare it with the page image.',
   pending:
     'The machine has not read the text in the images yet; when it has, the text will appear here.',
-  noText: 'This document has only page images.',
+  noText: 'This attachment has only page images.',
   unread: 'View image of page {page} (no text)',
   'doubt.lost': 'Text may be missing or wrong.',
   'doubt.joined': 'Words and numbers may be run together or misplaced.',
@@ -24,9 +24,9 @@ export const reader = {
   'doubt.original': 'Original: “{words}”',
   passage: 'Image of this part on page {page}',
   footnotes: 'Footnotes',
-  cut: 'The document is too long: the rest has only page images.',
+  cut: 'The attachment is too long: the rest has only page images.',
   search: 'Search',
-  searchLabel: 'Search the document',
+  searchLabel: 'Search the attachment',
   found: '{n}/{count}',
   notFound: 'Not found',
   nextFound: 'Next',
@@ -37,9 +37,9 @@ export const reader = {
   place: 'The whole cell is viewing {name}, page {page}.',
   show: 'Show to the whole cell',
   putAway: 'Stop showing',
-  papers: 'Documents',
-  none: 'The session has no documents.',
+  papers: 'Attachments',
+  none: 'The session has no attachments.',
   shownThen: 'Showing: {name}, page {page}',
   notHere:
-    'This document is not here: the cell withheld it, it has not been sent yet, or it was destroyed.',
+    'This attachment is not here: the cell withheld it, it has not been sent yet, or it was destroyed.',
 };

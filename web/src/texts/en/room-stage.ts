@@ -81,7 +81,7 @@ export const roomStage = {
   share: 'Share screen',
   on: 'on',
   off: 'off',
-  documents: 'Documents',
+  documents: 'Attachments',
   people: 'People',
   chat: 'Chat',
 };
