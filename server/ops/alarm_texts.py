@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from server.base.machine import format_size
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import date_vi, hour_vi
 from server.ops.condition import Alarm, gate_alarms
 from server.ops.models import AlarmShown
@@ -23,12 +23,14 @@ def describe_alarm(alarm: Alarm) -> AlarmShown:
 
 def describe_code(code: str) -> str:
     """Describes an alarm from its code alone, with what to do."""
-    return f"{say(f'alarm.{code}.name')}. {say(f'alarm.{code}.todo', problem='')}".strip()
+    todo = say(f"alarm.{code}.todo", problem="")
+    return join([join([say(f"alarm.{code}.name"), "."], ""), todo])
 
 
 def describe_gate(reasons: Mapping[str, str]) -> list[str]:
     """Describes each reason why destruction or pruning is paused, with what to do."""
-    return [f"{alarm.title}. {alarm.todo}" for alarm in map(describe_alarm, gate_alarms(reasons))]
+    alarms = map(describe_alarm, gate_alarms(reasons))
+    return [join([alarm.title, ". ", alarm.todo], "") for alarm in alarms]
 
 
 def _text(name: str, value: Any) -> str:
@@ -37,5 +39,7 @@ def _text(name: str, value: Any) -> str:
             return date_vi(value) if name == "ends" else hour_vi(value)
         case int() if name in ("free", "needed"):
             return format_size(value)
+        case str():
+            return value
         case _:
             return str(value)

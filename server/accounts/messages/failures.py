@@ -3,7 +3,8 @@
 from datetime import datetime, timedelta
 
 from server.accounts.messages.queue import CHANNELS
-from server.base.texts import catalogue, say
+from server.base.error_causes import error_text
+from server.base.texts import catalogue, join, say
 from server.store import key_values
 from server.store.accounts.app_devices import PUSH
 from server.store.database import Connection
@@ -34,7 +35,7 @@ class NotSent(Exception):
     def with_remedy(self) -> str:
         """Returns the error text followed by what an administrator can do about it."""
         code = f"remedy.{self.code}"
-        return f"{self} {say(code if code in catalogue() else 'remedy.other')}"
+        return join([error_text(self), say(code if code in catalogue() else "remedy.other")])
 
 
 class Unconfirmed(NotSent):

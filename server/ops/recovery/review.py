@@ -9,8 +9,9 @@ from datetime import datetime
 from server.archive.jobs import ballots_past_their_term
 from server.archive.queries import damaged, get_session
 from server.base.errors import Conflict
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import date_vi
 from server.base.user_text import shorten
 from server.http.call import Call
@@ -28,8 +29,8 @@ NEEDS_ACTION = ("assign_again", "locked", "manager_lost")  # effects of returned
 
 
 class RestoreSection(Model):
-    title: str
-    lines: list[str]
+    title: InterfaceText
+    lines: list[InterfaceText]
 
 
 class RestoreReview(Model):
@@ -103,9 +104,11 @@ def load(conn: Connection, kind: str, now: datetime) -> RestoreReview:
 
 
 def as_text(review: RestoreReview) -> str:
-    return "".join(
-        "\n- ".join([f"\n{section.title}:", *section.lines]) + "\n" for section in review.sections
-    )
+    parts: list[str] = []
+    for section in review.sections:
+        parts += ["\n", section.title, ":\n"]
+        parts += (join(["- ", line, "\n"], "") for line in section.lines)
+    return join(parts, "")
 
 
 def declared(effect: Effect, kind: str) -> list[str]:

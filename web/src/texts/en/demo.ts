@@ -106,7 +106,7 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.documents': 'Documents: These came with the cell’s sealed report.',
   'step.alter': 'Evidence: Alter a copy, and see whether the verifier notices.',
   'step.found': 'Evidence: The verifier found your change. Try another, or finish.',
-  'step.audited': 'Done: You can download a copy and run chibo verify on it yourself.',
+  'step.audited': 'Done: You can download a copy and run chibo verify --language en on it yourself.',
   'answer.good': 'Yes.',
   'answer.info': 'See the note.',
   'answer.open': 'Not fully checked.',

@@ -1,0 +1,82 @@
+"""The English catalogues, and what keeps a sentence translatable."""
+
+import copy
+import json
+import pickle
+import re
+from string import Formatter
+from typing import Any
+
+from sqlalchemy import literal, select
+
+from server.base.interface_text import InterfaceText, translate_model
+from server.base.model import Model
+from server.base.texts import catalogue, english_catalogue, join, say, transform, translate
+from server.store.database import Database
+from voting.decision import OnlineBar
+from voting.electorate import Exclusion
+from voting.signing import canonical_bytes
+
+# Tables that serve only the log, documents, signed statements and messages that are sent.
+RECORD_ONLY = """
+access alarm_mail confirmation download draft_item draft_template film own_data
+paper_text rehearsal reports room_screen ruling telephone_prompt tree
+"""
+ABSENT = "không có mặt"
+
+
+def parameters(text: str) -> set[tuple[str | None, ...]]:
+    return {part[1:] for part in Formatter().parse(text) if part[1] is not None}
+
+
+def test_every_table_is_translated_whole_or_declared_as_record_only() -> None:
+    current = {code for code in catalogue() if not re.search(r"\.wording\d+\.", code)}
+    record = set(RECORD_ONLY.split())
+    assert record <= {code.split(".")[0] for code in current}
+    assert set(english_catalogue()) == {
+        code for code in current if code.split(".")[0] not in record
+    }
+
+
+def test_both_languages_have_the_same_parameters() -> None:
+    english = english_catalogue().items()
+    assert not [code for code, text in english if parameters(text) != parameters(catalogue()[code])]
+
+
+def test_catalogue_repeats_the_words_of_the_voting_library() -> None:
+    for table, values in (("online_bar", OnlineBar), ("exclusion", Exclusion)):
+        assert [say(f"{table}.{value}") for value in values] == [value.text_vi for value in values]
+
+
+def test_nested_sentences_are_translated_and_the_same_words_typed_are_not() -> None:
+    both = transform(join([say("exclusion.absent"), "", ABSENT], ", "), str.capitalize)
+    text = say("tally.passed", approve=both, base="{x}", needed=2)
+    assert text == translate(text, "vi") == f"Không có mặt, {ABSENT}/{{x}}, cần 2: thông qua"
+    assert translate(text, "en") == f"Not present, {ABSENT}/{{x}}, 2 needed: passed"
+    assert translate(copy.deepcopy(text), "en") == translate(text, "en")
+
+
+async def test_a_sentence_is_stored_and_signed_as_plain_vietnamese(database_url: str) -> None:
+    text = join([say("exclusion.absent")])
+    assert json.dumps(text) == json.dumps(ABSENT)
+    assert canonical_bytes({text: [text]}) == f'{{"{ABSENT}":["{ABSENT}"]}}'.encode()
+    assert translate(pickle.loads(pickle.dumps(text)), "en") == ABSENT
+    database = Database(database_url)
+    try:
+        assert await database.read(lambda conn: conn.scalar(select(literal(text)))) == ABSENT
+    finally:
+        database.close()
+
+
+class Button(Model):
+    labels: list[InterfaceText]
+    body: dict[str, Any]
+
+
+def test_only_marked_fields_are_translated() -> None:
+    text = say("exclusion.absent")
+    button = Button(labels=[text, ABSENT], body={"reason": text})
+    shown = translate_model(button, "en")
+    assert (shown.labels, shown.body) == (["not present", ABSENT], {"reason": ABSENT})
+    assert button.labels == [ABSENT, ABSENT]
+    assert type(button.model_dump(mode="json")["labels"][0]) is str  # as patches of lists require
