@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 from typing import Literal, TypedDict
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.recordings.chapters import result_summary
 from server.recordings.timeline import gap_reason, section_title, sections
@@ -51,7 +52,7 @@ class ChartVote(ChartSpan):
     name: str  # its item, as the minutes cite it
     text: str
     outcome: Outcome  # none for an election
-    figures: str
+    figures: InterfaceText
 
 
 class ChartAbsence(ChartSpan):

@@ -1,0 +1,85 @@
+"""Each reader gets the interface in their language, and the record depends on none."""
+
+import re
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+from server.base.texts import Language
+from server.config import Config
+from server.documents.reports.bundle import report_contents
+from tests.server.session.reader import Reader, Showing, still
+from tests.support.installations import ok
+from tests.support.live_session import heard, inhabited
+from tests.support.meeting import AGENDA, Meeting, meeting
+from tests.support.settings import settings
+
+VIETNAMESE = re.compile("[À-ÖØ-öø-ưẠ-ỹ]")
+
+
+def is_english(text: str) -> bool:
+    return bool(text) and not VIETNAMESE.search(text.replace("Đảng viên 01", ""))  # a name
+
+
+def play(m: Meeting, languages: Sequence[Language], ballots: dict[str, Any]) -> list[Reader]:
+    """Closes a session with the commands that the chair's screens offer, using each in turn.
+
+    `ballots` keeps signed ballots by the log's head, because signatures are random.
+    """
+    showing, readers = Showing(m), [Reader("p01", language) for language in languages]
+    for turn in range(30):
+        edition = showing.edition()
+        for reader in readers:
+            reader.follow(edition, m)
+            assert still(reader.view) == still(showing.edition().view(reader.viewer))
+        if m.state.stage == "closed":
+            return readers
+        first = readers[turn % len(readers)].view["next"]["act"]
+        for act in (first, *first["then"]):
+            typed = {"text": "Nhất trí."} if act["command"] == "conclude" else {}
+            m.give("p01", act["command"], **act["body"] | typed)
+        for person in ("p01", "p02", "p03", "p04") if first["code"] == "open_vote" else ():
+            ballot = ballots.setdefault(m.state.head, m.ballot(person, "approve"))
+            m.give(person, "cast-ballot", **ballot)
+    raise AssertionError("the session did not close")
+
+
+def test_one_story_gives_the_same_log_and_documents_in_either_language_and_in_both() -> None:
+    start = meeting(items=AGENDA[:2], kind="thematic").gather().open().roll_call()
+    ballots: dict[str, Any] = {}
+    results = {"vi": "4/5, cần 3: thông qua", "en": "4/5, 3 needed: passed"}
+    audiences: list[list[Language]] = [["vi"], ["en"], ["en", "vi"]]
+    reports = []
+    for languages in audiences:
+        m = start.copy()
+        for reader in play(m, languages, ballots):
+            (motion,) = reader.view["motions"]
+            assert motion["arithmetic"] == results[reader.viewer.language]
+            assert motion["text"] == "Thông qua Nghị quyết tháng 12"
+        reports.append(report_contents(m.session_id, m.entries)[1])
+    assert {"log.jsonl", "minutes.pdf", "report.html"} <= set(reports[0])
+    assert reports[0] == reports[1] == reports[2]
+
+
+async def test_only_the_cookie_chooses_the_language_of_refusals_and_screens(tmp_path: Path):
+    async with inhabited(Config.load(settings(tmp_path))) as (people, _):
+        member, secretary = people["p04"], people["p01"]
+        member.http.headers["Accept-Language"] = "en"
+        tokens, api = (member.token, secretary.token), f"http://{member.address}/api"
+        for cookie in ("", "; chibo_language=en", "; chibo_language=fr"):
+            member.token, secretary.token = (token + cookie for token in tokens)
+            refusals = [
+                await member.post("commands/open", {"command_id": "open-0001"}),
+                await member.post("commands/open", {}),
+                await member.http.get(f"{api}/nothing", headers=member.headers),
+            ]
+            async with member.live() as socket:
+                views = [(await heard(socket, "snapshot"))["view"], await member.view()]
+            month = ok(await member.http.get(f"{api}/cells/cell1/month", headers=secretary.headers))
+            texts = [
+                *(refusal.json()["message"] for refusal in refusals),
+                refusals[0].json()["params"]["remedy"],
+                *(view["next"]["blocked"]["reason"] for view in views),
+                *(f"{task['title']} {task['detail']} {task['status']}" for task in month["tasks"]),
+            ]
+            assert not [text for text in texts if is_english(text) != cookie.endswith("en")]
