@@ -45,6 +45,7 @@ settings.load_profile("steady")
 
 os.environ["CHIBO_SETTINGS"] = ""  # an installation of this machine is none of ours
 os.environ["CHIBO_SCRIBE"] = "off"  # where it is not the subject, it only takes the processor
+os.environ.pop("CHIBO_LANG", None)  # the tests expect the default output
 
 # Only a power failure tells these from the real ones. Processes that tests start keep those.
 SQLITE_PRAGMAS["synchronous"] = "OFF"

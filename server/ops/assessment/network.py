@@ -59,8 +59,8 @@ def flows(config: Config, media: MediaConfig | None, peers: Iterable[PeerRow]) -
     unused = []
     for service, addresses in _services(config, media).items():
         name = say(f"description.service.{service}.name")
-        if to := ", ".join(dict.fromkeys(addresses)):
-            yield join([name, f"({to}):", say(f"description.service.{service}.data")])
+        if to := join(dict.fromkeys(addresses), ", "):
+            yield join([name, " (", to, "): ", say(f"description.service.{service}.data")], "")
         else:
             unused.append(name)
     yield say("description.flow.downloads")
@@ -97,7 +97,7 @@ def stores(config: Config, environ: Mapping[str, str]) -> Iterator[str]:
         if url.startswith(("file:", "sqlite:")):
             return unquote(urlsplit(url.replace("sqlite:///", "file:")).path)
         if url.startswith("s3:") and (endpoint := environ.get("AWS_ENDPOINT_URL")):
-            return f"{_origin(url)} ({_origin(endpoint)})"
+            return join([_origin(url), " (", _origin(endpoint), ")"], "")
         return _origin(url)
 
     yield say("description.store.database", place=place(config.database_url))

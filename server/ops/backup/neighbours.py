@@ -5,9 +5,8 @@ import tarfile
 from datetime import datetime
 from pathlib import Path
 
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import hour_vi
-from server.base.user_text import shorten_list
 from server.ops.backup.reader import BackupFailed, open_archive
 
 MAX_NAMED = 5
@@ -27,10 +26,12 @@ def describe_neighbours(source: Path, newer_than: datetime | None = None) -> lis
                     made.append((archive.made_at, path.name))
         except (OSError, tarfile.TarError, BackupFailed):
             unreadable.append(path.name)
-    dated = [f"{name} ({hour_vi(time)})" for time, name in sorted(made, reverse=True)]
+    dated = [
+        join([name, " (", hour_vi(time), ")"], "") for time, name in sorted(made, reverse=True)
+    ]
     lists = {"restore.newer" if newer_than else "restore.others": dated}
     return [
-        say(text, files=shorten_list(names, MAX_NAMED))
+        say(text, files=join([*names[:MAX_NAMED], "…" if names[MAX_NAMED:] else ""], ", "))
         for text, names in (lists | {"restore.unreadable": unreadable}).items()
         if names
     ]

@@ -17,7 +17,7 @@ from server.accounts.people.members import may_lead
 from server.accounts.people.models import MemberBody
 from server.base.account_control import Account, Giver, may
 from server.base.names import is_generated_number, same_name
-from server.base.texts import say
+from server.base.texts import join, say
 from server.ops.onboarding.matching import Directory, Line, differences, match_people
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.proposing import Proposals
@@ -431,4 +431,4 @@ def _office(line: Line) -> Office:
 
 
 def _labels(fields: Any) -> str:
-    return ", ".join(say(f"member_field.{name}") for name in fields)
+    return join((say(f"member_field.{name}") for name in fields), ", ")

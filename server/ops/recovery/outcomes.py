@@ -6,7 +6,7 @@ from datetime import datetime
 from hashlib import sha256
 
 from server.archive.queries import get_session
-from server.base.texts import say
+from server.base.texts import join, say
 from server.base.times import date_vi
 from server.store import key_values
 from server.store.database import Connection
@@ -59,7 +59,7 @@ def names_by_effect(conn: Connection, outcomes: Sequence[Outcome]) -> dict[str, 
     for row in outcomes:
         name = of_session(conn, row.name, row.session_id) if row.session_id else row.name
         names.setdefault(row.what, set()).add(name)
-    return {what: ", ".join(sorted(names[what])) for what in sorted(names)}
+    return {what: join(sorted(names[what]), ", ") for what in sorted(names)}
 
 
 def of_session(conn: Connection, what: str, session_id: str) -> str:
