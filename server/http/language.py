@@ -8,5 +8,10 @@ COOKIE = "chibo_language"
 
 
 def language_of(connection: HTTPConnection) -> Language:
-    """Ignores Accept-Language, because many members' phones are set to English."""
+    """Ignores Accept-Language, because many members' phones are set to English.
+
+    With `?language=vi`, an English page gets the sentences that it quotes in a message.
+    """
+    if connection.query_params.get("language") == "vi":
+        return "vi"
     return "en" if connection.cookies.get(COOKIE) == "en" else "vi"

@@ -112,9 +112,10 @@ async def test_officer_tour_plays_the_vote_and_catches_three_alterations(visitor
         await page.screenshot(path=PICTURES / f"{named}.png")
     await visitor.follow_to("audited")
     assert await barriers(page) == []
+    await page.get_by_role("button", name="Restore the copy").click()
+    await expect(copy).to_have_text("Unchanged")
     await page.get_by_role("button", name="Tiếng Việt").click()
-    await page.get_by_role("button", name="Khôi phục bản sao").click()
-    await expect(copy).to_have_text("Nguyên vẹn")
+    await expect(copy).to_have_text("Nguyên vẹn", timeout=PATIENCE)
 
     async def month_is_filled() -> bool:
         await asyncio.sleep(1)
@@ -130,7 +131,7 @@ async def test_member_tour_votes_within_six_presses_on_phone(visitor: Visitor) -
     await visitor.page.set_viewport_size(PHONE)
     await visitor.start("member")
     await visitor.follow_to("receipt")
-    await expect(visitor.page.get_by_role("dialog")).to_contain_text("Đã ghi nhận")
+    await expect(visitor.page.get_by_role("dialog")).to_contain_text("Recorded")
     assert len(visitor.presses) <= 6
 
     # The button's name in the strip can be pressed too, even behind the modal receipt.
@@ -156,7 +157,7 @@ async def test_chair_tour_reaches_vote_result_in_twelve_clicks_and_signs(visitor
     assert len(visitor.presses) <= 12, visitor.presses
     await expect(visitor.strip).to_contain_text("13 for and 1 against; 11 needed")
     await visitor.follow_to("signed")
-    await expect(page.get_by_text("Đã ký").first).to_contain_text("Nghị quyết")
+    await expect(page.get_by_text("Signed:").first).to_contain_text("Nghị quyết")
 
     session_id = page.url.split("/")[-2]
     await page.locator("[data-tour-target]").click()

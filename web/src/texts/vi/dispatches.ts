@@ -1,16 +1,20 @@
 /** What the upper committee sends down, and what the cell answers. */
 import { texts } from '$lib/i18n';
 
+const permits = {
+  'kind.permit': 'Đồng ý cho sinh hoạt trực tuyến',
+  'kind.revocation': 'Thu hồi',
+} as const;
+
 export const dispatches = {
   'kind.finding': 'Nhận xét',
   'kind.conclusion': 'Kết luận',
   'kind.petition_answer': 'Trả lời kiến nghị',
   'kind.petition': 'Kiến nghị',
   'kind.reminder': 'Nhắc việc',
-  'kind.permit': 'Đồng ý cho sinh hoạt trực tuyến',
+  ...permits,
   'kind.notice_reminder': 'Nhắc đọc thông báo',
   'kind.notice_withdrawal': 'Thu hồi thông báo',
-  'kind.revocation': 'Thu hồi',
   'kind.paper': 'Văn bản',
   'kind.notice': 'Thông báo',
   'kind.visit': 'Đề nghị dự họp',
@@ -76,5 +80,6 @@ export const dispatches = {
 } as const;
 
 export const forRecord = texts({
+  ...permits,
   'remind.title': 'Chưa nhận được báo cáo buổi “{title}” ngày {day}',
 });

@@ -14,7 +14,7 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
-  import { dispatches } from '$texts/vi/dispatches';
+  import { dispatches, forRecord } from '$texts/vi/dispatches';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
   import { ACCEPTED, needsPreview, uploadForm } from '$features/documents/papers/attachment-files';
@@ -65,7 +65,7 @@
     }
     if (picked.length) await enclose(uploadForm(picked));
     const own = {
-      title: onPermit ? t(`kind.${kind}`) : said.title,
+      title: kind === 'permit' || kind === 'revocation' ? forRecord(`kind.${kind}`) : said.title,
       until: kind === 'permit' ? said.until : null,
     };
     await post('/api/officer/dispatches', { ...said, ...own, ...whither, kind, file });

@@ -188,10 +188,10 @@
     viewing.playFrom(Date.parse(at) - LEAD_MS.incident);
   }
 
-  async function remarkOn({ at, sentence }: Ground) {
+  async function remarkOn(point: Ground) {
     show('nhan-xet');
     await tick();
-    findings?.remarkOn({ at: unrecorded ? null : at, sentence });
+    findings?.remarkOn({ ...point, at: unrecorded ? null : point.at });
   }
 
   async function take(act: Step['act']) {

@@ -5,6 +5,7 @@
   import type { Ground, RemarkBody } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clockSeconds } from '$lib/i18n/format';
+  import { inEnglish } from '$lib/i18n/language';
   import { getCredential } from '$lib/browser/passkey';
   import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -60,18 +61,29 @@
   export const asked = () => threads.some((one) => one.dispatch.kind === 'finding');
   export const explained = () => threads.some((one) => one.dispatch.kind === 'explanation');
   export const find = () => ask(finding, { kind: 'finding', moment }, moment ? '' : t('find.how'));
-  export const remarkOn = ({ at, sentence }: Pick<Ground, 'at' | 'sentence'>) =>
+  export const remarkOn = (point: Ground) =>
     write.open({
-      draft: sentence,
+      draft: point.sentence,
       title: t('find'),
-      about: sentence,
-      send: (text) =>
+      about: point.sentence,
+      send: async (text) =>
         post(`${base}/dispatches`, {
           kind: 'finding',
-          moment: at,
-          text: text.trim() && `${sentence}\n\n${text}`,
+          moment: point.at,
+          text: text.trim() && (await quotation(point)) + text,
         }).finally(sent.reload),
     });
+
+  /** The cell reads the point in Vietnamese. One that the verdict no longer has is not quoted. */
+  async function quotation(point: Ground): Promise<string> {
+    const quoted = inEnglish
+      ? (await get(`${base}/verdict?language=vi`)).answers?.points.find(
+          ({ key, seq, english }) =>
+            key === point.key && seq === point.seq && english === point.english,
+        )
+      : point;
+    return quoted ? `${quoted.sentence}\n\n` : '';
+  }
 
   async function sign(body: RemarkBody) {
     const { options } = await post(`${base}/signing-question`, body);

@@ -1,0 +1,85 @@
+import { runInThisContext } from 'node:vm';
+import { afterEach, expect, test, vi } from 'vitest';
+import { englishScript } from '../scripts/english.js';
+
+// Shows the sentences behind an exported `t`.
+vi.mock('$lib/i18n', () => ({ texts: (catalogue: object) => catalogue }));
+
+type Module = Record<string, unknown>;
+const modules = import.meta.glob<Module>('../src/texts/*/*.ts');
+const namesIn = (language: string) =>
+  Object.keys(modules).flatMap((path) => path.split(`/${language}/`)[1]?.slice(0, -3) ?? []);
+const load = (language: string, name: string) => modules[`../src/texts/${language}/${name}.ts`]!();
+
+/** Printed for members, compared with speech, or for a page that is built separately. */
+const ONLY_VIETNAMESE = ['card', 'paper-forms', 'spoken', 'offline', 'verifier'];
+const MERGED = ['chair'];
+
+function flatten(value: unknown, path = ''): [string, string][] {
+  if (typeof value === 'string') return [[path, value]];
+  return Object.entries(value as Module).flatMap(([key, part]) => flatten(part, `${path}/${key}`));
+}
+
+const parameters = (module: Module) =>
+  Object.fromEntries(
+    flatten(module).map(([key, text]) => [key, [...new Set(text.match(/\{\w+\}/g))].sort()]),
+  );
+
+function chooseEnglish() {
+  vi.resetModules();
+  vi.stubGlobal('english', undefined);
+  vi.stubGlobal('document', { documentElement: {} });
+  runInThisContext(englishScript());
+}
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.resetModules();
+});
+
+test('every catalogue of the interface has English, and no other', () => {
+  expect([...namesIn('en'), ...ONLY_VIETNAMESE, ...MERGED].sort()).toEqual(namesIn('vi').sort());
+});
+
+test.each(namesIn('en'))('%s has the same keys and parameters in both languages', async (name) => {
+  const vietnamese = { ...(await load('vi', name)) };
+  const english = { ...(await load('en', name)) };
+  delete vietnamese.forRecord;
+  if (Object.values(vietnamese).filter((one) => one === vietnamese.t).length > 1)
+    delete vietnamese.t; // it only wraps another export
+  if (name === 'convene') {
+    const { circumstances } = await load('en', 'circumstances');
+    english.convene = Object.assign({}, circumstances, english.convene);
+  }
+  expect(parameters(english)).toEqual(parameters(vietnamese));
+});
+
+test('English reaches every catalogue and leaves the texts for the record alone', async () => {
+  const recordTexts = async () => {
+    const all = [];
+    for (const name of namesIn('vi')) all.push((await load('vi', name)).forRecord);
+    return all.filter(Boolean);
+  };
+  const before = await recordTexts();
+  chooseEnglish();
+
+  expect(document.documentElement.lang).toBe('en');
+  expect(before.length).toBeGreaterThan(10);
+  expect(await recordTexts()).toEqual(before);
+  for (const name of namesIn('en').filter((name) => name !== 'demo'))
+    expect({ ...(await load('vi', name)) }).toMatchObject({ ...(await load('en', name)) });
+  expect((await load('vi', 'chair')).t).toMatchObject({ 'vote.approve': 'For' });
+});
+
+test('weekdays, numbers and durations follow the language', async () => {
+  chooseEnglish();
+  const { day, weekday } = await import('$lib/i18n/format');
+  const { number } = await import('$lib/i18n/written');
+  const { until } = await import('$features/meeting/room/until');
+  const night = '2026-12-02T18:00:00Z';
+
+  expect([weekday(night), day(night)]).toEqual(['Thursday', '03/12/2026']);
+  expect(weekday(night, false)).toBe('thứ Năm');
+  expect(number(1234.5, 1)).toBe('1,234.5');
+  expect(until(night, Date.parse('2026-12-02T16:30:00Z'))).toBe('1 h 30 min');
+});
