@@ -155,7 +155,7 @@ export const acts = {
     line: 'Use this when a member of the counting board changes device.',
   },
   open_box: {
-    button: 'Start voting',
+    button: 'Start vote',
     head: 'Secret ballot on item {number}',
     line: 'Read the slip out to the cell. Once voting starts it cannot be edited.',
   },
@@ -185,12 +185,12 @@ export const acts = {
     line: 'Ask whether any device reports a missing ballot. Announce if nobody objects.',
   },
   open_vote: {
-    button: 'Open vote',
+    button: 'Start vote',
     head: 'Vote on item {number}',
     line: '{rule}',
   },
   put_draft: {
-    button: 'Open vote',
+    button: 'Start vote',
     head: 'Vote on version {version}',
     line: 'The version that the cell adopts is exactly the one signed. Needs {needed}/{base} in favour.',
   },
@@ -235,7 +235,7 @@ export const acts = {
     line: 'The vote is only on {place}.',
   },
   timed_vote: {
-    button: 'Open vote, set time',
+    button: 'Start vote, set time',
     head: 'Vote on item {number}',
     line: 'Use this when the cell needs more time than usual.',
   },
@@ -441,7 +441,7 @@ export const acts = {
   },
   ask_chair: {
     button: 'Ask the chair',
-    head: 'Ask whether the chair still presides',
+    head: 'Ask if the chair still presides',
     line: 'Use this when the chair has left their device. If there is no answer, the secretary or deputy may take the chair.',
   },
   take_chair: {

@@ -21,7 +21,7 @@ export const chairVote = {
   'vote.mine.none': 'You have not voted yet.',
   'vote.cast': 'Vote',
   'vote.change': 'Change vote',
-  'vote.by_telephone': 'by phone call',
+  'vote.by_telephone': 'by telephone',
   'vote.by_hand': 'hand, entered by the session secretary',
   'vote.disconnected': 'Disconnected, not voted yet: {names}.',
   'vote.objections': 'Objections to the result',

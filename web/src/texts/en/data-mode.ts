@@ -1,7 +1,7 @@
 export const dataMode = {
   title: 'Data saver',
   full: 'See everybody',
-  speakerOnly: 'See the speaker',
+  speakerOnly: 'Speaker view',
   listenOnly: 'Listen only',
   asBefore: '{mode}, as last time',
   hourly: 'About {mb} MB/hour',

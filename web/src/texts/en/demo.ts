@@ -83,7 +83,8 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.close': 'Minutes: Close the session. Its report then goes to the committee.',
   'step.confirm': 'This cannot be undone, so chibo asks once more.',
   'step.toSigning': 'Signatures: Open the minutes, the report and the resolution.',
-  'step.sealing': 'Signatures: The documents are being made, and the minute-taker signs first…',
+  'step.sealing':
+    'Signatures: The documents are being made, and the session secretary signs first…',
   'step.read': 'Signatures: You sign only what you have seen. Open the next document.',
   'step.password': 'Signatures: Signing needs your password. The demo can fill it in.',
   'step.sign': 'Signatures: Sign the documents.',
@@ -106,7 +107,8 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.documents': 'Documents: These came with the cell’s sealed report.',
   'step.alter': 'Evidence: Alter a copy, and see whether the verifier notices.',
   'step.found': 'Evidence: The verifier found your change. Try another, or finish.',
-  'step.audited': 'Done: You can download a copy and run chibo verify --language en on it yourself.',
+  'step.audited':
+    'Done: You can download a copy and run chibo verify --language en on it yourself.',
   'answer.good': 'Yes.',
   'answer.info': 'See the note.',
   'answer.open': 'Not fully checked.',

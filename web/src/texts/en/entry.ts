@@ -1,7 +1,7 @@
 export const entry = {
   unlockTitle: 'Unlock to sign in',
   unlockLead: 'Press the button below, then unlock your device as you do every day.',
-  unlock: 'Unlock with fingerprint, face or device code',
+  unlock: 'Unlock with fingerprint, face or device passcode',
   unlockAlone: 'Sign in with fingerprint, face or device code',
   orPassword: 'First time on this device?',
   notUnlocked: 'The device was not unlocked. Please press again, or use another way below.',

@@ -16,7 +16,7 @@ export const frame = {
   'role.deputy': 'Deputy',
   'role.officer': 'Officer',
   'role.administrator': 'Administrator',
-  'role.body_administrator': 'Body’s administrator',
+  'role.body_administrator': 'Body administrator',
   'place.month': 'This month',
   'place.sessions': 'Sessions',
   'place.members': 'Members',

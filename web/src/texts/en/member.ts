@@ -127,7 +127,7 @@ export const member = {
   newFactorDone: 'The authenticator app is set up.',
   signOut: 'Sign out',
   'role.secretary': 'Secretary',
-  'role.deputy': 'Deputy secretary',
+  'role.deputy': 'Deputy',
   'role.officer': 'Officer',
   'role.body_administrator': 'Body administrator',
   'role.administrator': 'Server administrator',

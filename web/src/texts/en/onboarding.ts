@@ -57,7 +57,7 @@ export const onboarding = {
   'stage.sent': 'sent',
   'stage.handed': 'card or link created',
   failure: 'Invitations ({n}):',
-  awaiting: 'Invitations that work only after a second person agrees: {n}.',
+  awaiting: 'Invitations that work only after a second person approves: {n}.',
   absent: 'Download list of those yet to join',
   options: 'Whom to invite',
   'options.leaders': 'Only secretaries, deputies and officers',

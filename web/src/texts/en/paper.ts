@@ -5,7 +5,7 @@ export const paper = {
   'state.closed': 'Counting',
   'state.counted': 'Counted',
   'state.announced': 'Result announced',
-  'state.void': 'Cancelled',
+  'state.void': 'Voided',
   'mine.voter': 'You vote on a paper slip in the room, not on a device.',
   'mine.afar':
     'Paper slips are handed out only in the room. You get no slip, but still count in the voting base of {base}.',
@@ -63,7 +63,7 @@ export const paper = {
   confirm: 'Confirm counts are correct',
   'confirm.why': 'Compare each number with the signed tally sheet, then confirm.',
   'confirm.done': 'You have confirmed.',
-  'matter.title': 'Elections, member matters',
+  'matter.title': 'Election or member matter',
   'matter.purpose': 'Matter put to the vote',
   'matter.pick': 'Choose a matter',
   'matter.seats': 'Seats to fill',

@@ -41,5 +41,5 @@ export const reader = {
   none: 'The session has no attachments.',
   shownThen: 'Showing: {name}, page {page}',
   notHere:
-    'This attachment is not here: the cell withheld it, it has not been sent yet, or it was destroyed.',
+    'This attachment is not here: it stays with the cell, it has not been sent yet, or it was destroyed.',
 };

@@ -32,7 +32,7 @@ export const register = {
   permits: 'Authorisations to meet online',
   'permits.none': 'The committee has not sent any authorisation through the system yet.',
   permit: 'No. {number}, dated\u00a0{day}',
-  'permit.until': 'Valid to the end of {day}',
+  'permit.until': 'Valid until the end of {day}',
   'permit.expired': 'Expired on {day}',
   'permit.revoked': 'Revoked by {by} at {when}. Reason: {reason}',
   'permit.told': 'The cell received word at {when}',

@@ -1,5 +1,5 @@
 export const retention = {
-  title: 'Retention of recordings',
+  title: 'Recording retention',
   'state.kept': 'Stored',
   'state.held': 'On hold, may not be destroyed',
   'state.due': 'Retention period over',
@@ -7,12 +7,12 @@ export const retention = {
   'state.approved': 'Approved, awaiting destruction',
   'state.destroyed': 'Destroyed under the rules',
   'act.hold': 'Hold, prevent destruction',
-  'act.release': 'Release hold',
+  'act.release': 'Lift hold',
   'act.ask': 'Request recording’s destruction',
   'act.approve': 'Approve recording’s destruction',
   'act.withdraw': 'Stop destruction',
   'about.hold':
-    'Use this for an inspection, complaint or case. Even after the retention period, nobody can destroy it until the hold is released. If the upper committee holds it, the cell cannot destroy it either.',
+    'Use this for an inspection, complaint or case. Even after the retention period, nobody can destroy it until the hold is lifted. If the upper committee puts it on hold, the cell cannot destroy it either.',
   'about.release': 'The recording returns to its normal retention period.',
   'about.ask':
     'Nothing is deleted until a second person approves: somebody who shares the responsibility, or the administrator.',

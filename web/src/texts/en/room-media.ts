@@ -30,7 +30,7 @@ export const roomMedia = {
   unblurredWhy: 'Press Video to try again.',
   unheardTitle: 'Nobody can hear you.',
   unheardWhy: 'The microphone is busy with another call or was unplugged.',
-  microphoneAct: 'Turn audio back on',
+  microphoneAct: 'Unmute again',
   cameraAct: 'Turn video back on',
   stillUnheardTitle: 'The microphone is still not working.',
   stillUnheardWhy: 'End the other call, reload the page, then unmute.',

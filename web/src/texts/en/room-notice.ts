@@ -3,7 +3,7 @@ export const roomNotice = {
   slowTitle: 'The page is loading slowly.',
   slowWhy: 'The rest will appear once loaded.',
   lostTitle: 'Connection lost.',
-  troubleTitle: 'The system cannot write the log yet',
+  troubleTitle: 'The system cannot write the log',
   lostWhy: 'Reconnecting. What you have sent is still kept on this device.',
   recordingStoppedTitle: 'Recording has stopped.',
   recordingStoppedWhy: 'The cell can vote and announce results again only when recording resumes.',
@@ -13,5 +13,5 @@ export const roomNotice = {
   recessTitle: 'In recess.',
   recessWhy:
     'Nothing is discussed or voted on in a recess. When the session resumes, turn your video back on.',
-  voided: 'Vote cancelled: {reason}',
+  voided: 'Vote voided: {reason}',
 };

@@ -73,7 +73,7 @@ export const roomSheets = {
   minutesRead: 'Minutes as read in the session',
   adjournedTitle: 'The session is adjourned',
   adjournedWhy: 'You will receive a new date.',
-  adjournedUntil: 'Expected to resume at {time}, {day}.',
+  adjournedUntil: 'Planned to meet again at {time}, {day}.',
   endReason: 'Reason: {reason}',
   abandonedTitle: 'The session was abandoned',
   abandonedWhy:

@@ -28,7 +28,7 @@ export const roomSystems = {
   cutOff: '{name} cannot hear the session.',
   cutOffEffect: 'Those in the room still count as present. Reconnect before voting.',
   reconnect: 'Reconnect',
-  title: 'Conference devices',
+  title: 'Room systems',
   done: 'Done',
   'status.idle': 'Not connected.',
   'status.waiting': 'Has dialled in, waiting to join.',

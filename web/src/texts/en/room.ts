@@ -34,7 +34,7 @@ export const room = {
   recessTitle: 'In recess.',
   readMinutes: 'View minutes',
   voteOpen: 'Voting',
-  goVote: 'Open ballot',
+  goVote: 'Open my ballot',
   seeReceipt: 'View my ballot',
   seeResult: 'View votes by name',
   voteClosed: 'Vote closed, awaiting announcement.',

@@ -82,7 +82,7 @@ export const roster = {
   'group.delete': 'Delete group',
   'group.delete.sure': 'Delete {name}?',
   'group.delete.line': 'The group’s members stay on the cell’s roster.',
-  offices: 'Secretary and deputy',
+  offices: 'Secretary and deputies',
   'offices.told': 'Reported by the cell on {day}',
   'offices.none': 'Vacant',
   'offices.secretary': 'Secretary: {name}',

@@ -5,7 +5,7 @@ export const secretRuling = {
   lifted: 'Matters that the document allows online',
   'lifted.election': 'Elections',
   'lifted.personnel': 'Personnel: striking off, recognising progress; typing self-assessments',
-  'lifted.classify_member': 'Classifying members',
+  'lifted.classify_member': 'Classification of members',
   'lifted.discipline': 'Discipline',
   'lifted.congress': 'Cell congress',
   'lifted.help': 'Matters that are not ticked still may not be handled online.',

@@ -14,11 +14,11 @@ export const t = {
   'outside.only': 'Here, each document is signed separately with a USB token.',
   unread: 'The document could not be opened. Reload the page to view and then sign it.',
   later: '{title}: waiting for {name} to sign first.',
-  'later.why': 'The minute-taker signs first; the chair signs afterwards to confirm.',
+  'later.why': 'The session secretary signs first; the chair signs afterwards to confirm.',
   'later.choice': 'If you wait, you need to sign only once.',
   'later.wait': 'When it is your turn, the document will appear here.',
   signed: 'Signed: {titles}.',
   none: 'No documents are left for you to sign.',
   all: 'View all documents',
-  home: 'Go to home page',
+  home: 'Back to home',
 };

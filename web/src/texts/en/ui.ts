@@ -20,7 +20,7 @@ export const ui = {
   reload: 'Reload page',
   notFound: 'No such page',
   notFoundWhy: 'The address is wrong, or the page is not meant for you. Go to the home page.',
-  home: 'Go to home page',
+  home: 'Back to home',
   broken: 'This page has an error',
   brokenWhy: 'What you have sent is still kept. Try again.',
 };

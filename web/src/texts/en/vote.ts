@@ -31,8 +31,8 @@ export const vote = {
   later: 'You can see this ballot again at any time under “Sessions”.',
   sendingWhy: 'You need not press again. The device sends it when there is a connection.',
   back: 'Back to the room',
-  change: 'Change choice',
-  notYet: 'The course of the session is loading. Wait a few seconds, then press again.',
+  change: 'Change vote',
+  notYet: 'The session’s events are loading. Please wait a few seconds and press again.',
   textComing: 'Loading the draft…',
   otherText:
     'The text on this device differs from the one put to the vote, so the device does not send the ballot. Tell the chair.',

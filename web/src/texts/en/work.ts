@@ -18,7 +18,7 @@ export const work = {
   'reported.ongoing': 'Reported in progress on {day}',
   'reported.done': 'Reported done on {day}',
   'reported.blocked': 'Reported blocked on {day}',
-  state: 'How far along it is',
+  state: 'Progress of this task',
   'state.ongoing': 'In progress',
   'state.done': 'Done',
   'state.blocked': 'Blocked, need help',
