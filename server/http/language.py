@@ -12,6 +12,5 @@ def language_of(connection: HTTPConnection) -> Language:
 
     With `?language=vi`, an English page gets the sentences that it quotes in a message.
     """
-    if connection.query_params.get("language") == "vi":
-        return "vi"
-    return "en" if connection.cookies.get(COOKIE) == "en" else "vi"
+    chosen = connection.cookies.get(COOKIE) == "en"
+    return "en" if chosen and connection.query_params.get("language") != "vi" else "vi"

@@ -16,7 +16,7 @@ export const names = {
   'hands.waiting': 'Not voted yet',
   left: '{time} left',
   over: 'Time is up',
-  in_room: 'Present in the room',
+  in_room: 'In the room',
   excused: 'Excused',
   unseen: 'Not seen',
   'roll.all': 'All present',

@@ -4,7 +4,7 @@ export const vote = {
   abstain: 'Abstain',
   secret: 'Secret ballot',
   open: 'Open vote',
-  timeLeft: '{time} left',
+  timeLeft: 'Time left {time}',
   timeOver: 'Time is up, waiting for the chair to close',
   need: 'Needs {needed}/{base} in favour.',
   openWhy:

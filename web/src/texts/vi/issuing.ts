@@ -1,4 +1,16 @@
 /** Documents that a cell writes, signs and sends up; and a report that is returned part by part. */
+import { texts } from '$lib/i18n';
+
+const sectionNames = {
+  'section.attendance': 'Điểm danh',
+  'section.votes': 'Biểu quyết',
+  'section.tasks': 'Kết luận, giao việc',
+  'section.minutes': 'Biên bản',
+  'section.resolution': 'Nghị quyết',
+  'section.recording': 'Bản ghi',
+  'section.signatures': 'Chữ ký',
+} as const;
+
 export const issuing = {
   title: 'Văn bản và chữ ký',
   owed: 'Phải ký và gửi cấp trên',
@@ -103,11 +115,7 @@ export const issuing = {
   'section.reason': '{section}: lý do',
   'section.answer': '{section}: trả lời',
   'section.unanswered': 'Mời đồng chí trả lời phần “{section}”.',
-  'section.attendance': 'Điểm danh',
-  'section.votes': 'Biểu quyết',
-  'section.tasks': 'Kết luận, giao việc',
-  'section.minutes': 'Biên bản',
-  'section.resolution': 'Nghị quyết',
-  'section.recording': 'Bản ghi',
-  'section.signatures': 'Chữ ký',
+  ...sectionNames,
 } as const;
+
+export const forRecord = texts(sectionNames);

@@ -3,6 +3,7 @@
 <script lang="ts">
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
+  import { forRecord } from '$texts/vi/issuing';
   import { t } from './issued';
   import type { Section } from './sections';
 
@@ -17,9 +18,10 @@
     'signatures',
   ] as const;
   const options = $derived(
-    PARTS.map((part) => t(`section.${part}`))
-      .filter((name) => !sections.some((one) => one.name === name))
-      .map((name) => ({ value: name, label: name })),
+    PARTS.map((part) => ({
+      value: forRecord(`section.${part}`),
+      label: t(`section.${part}`),
+    })).filter(({ value }) => !sections.some((one) => one.name === value)),
   );
 </script>
 

@@ -79,6 +79,10 @@
       flex-wrap: wrap;
       width: 100%;
     }
+    header :global([role='tab']:lang(en)) {
+      flex-basis: auto;
+      padding-inline: 4px;
+    }
     header :global([role='tab']) {
       flex: 1 1 4.75rem;
       justify-content: center;

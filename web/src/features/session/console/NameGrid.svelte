@@ -221,6 +221,9 @@
     .row {
       grid-template-columns: minmax(0, 1fr) repeat(var(--columns), 3.25rem);
     }
+    .labels:lang(en) {
+      font-size: 0.75rem;
+    }
   }
   @container (max-width: 19rem) {
     .row {
