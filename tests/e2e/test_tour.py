@@ -157,7 +157,7 @@ async def test_chair_tour_reaches_vote_result_in_twelve_clicks_and_signs(visitor
     assert len(visitor.presses) <= 12, visitor.presses
     await expect(visitor.strip).to_contain_text("13 for and 1 against; 11 needed")
     await visitor.follow_to("signed")
-    await expect(page.get_by_text("Signed:").first).to_contain_text("Nghị quyết")
+    await expect(page.get_by_text("Signed:").first).to_contain_text("Resolution")
 
     session_id = page.url.split("/")[-2]
     await page.locator("[data-tour-target]").click()

@@ -90,6 +90,7 @@ async def test_one_stored_verdict_serves_both_languages(pair: Pair, reported: Me
         vietnamese = ok(await officer.get(f"{DOSSIER}/verdict"))
         officer.cookies.set("chibo_language", "en")
         english = ok(await officer.get(f"{DOSSIER}/verdict"))
+        assert ok(await officer.get(f"{DOSSIER}/verdict?language=vi")) == vietnamese
         (task,) = ok(await officer.get("/api/officer/board"))["waiting"]
         officer.cookies.set("chibo_language", "vi")
         assert ok(await officer.get(f"{DOSSIER}/verdict")) == vietnamese
