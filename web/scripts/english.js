@@ -37,7 +37,7 @@ const readCatalogues = () =>
 export function englishScript(catalogues = readCatalogues()) {
   const source = `globalThis.english = [${catalogues.map(({ code }) => code)}];
     document.documentElement.lang = 'en';
-    document.title = english[${catalogues.findIndex(({ name }) => name === 'ui')}]?.brand;`;
+    document.currentScript.remove(); // frame/upgrade.svelte.ts would take it for another build`;
   return minifySync('english.js', source).code;
 }
 

@@ -28,7 +28,7 @@ const parameters = (module: Module) =>
 function chooseEnglish() {
   vi.resetModules();
   vi.stubGlobal('english', undefined);
-  vi.stubGlobal('document', { documentElement: {} });
+  vi.stubGlobal('document', { documentElement: {}, currentScript: { remove: vi.fn() } });
   runInThisContext(englishScript());
 }
 
@@ -64,6 +64,7 @@ test('English reaches every catalogue and leaves the texts for the record alone'
   chooseEnglish();
 
   expect(document.documentElement.lang).toBe('en');
+  expect(document.currentScript?.remove).toHaveBeenCalled();
   expect(before.length).toBeGreaterThan(10);
   expect(await recordTexts()).toEqual(before);
   for (const name of namesIn('en').filter((name) => name !== 'demo'))
