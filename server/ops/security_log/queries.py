@@ -104,7 +104,7 @@ def accounts(conn: Connection, ids: Collection[str]) -> list[AccountRow]:
     return fetch_all(conn, AccountRow, select(account).where(one_of(account.c.id, ids)))
 
 
-def latest(conn: Connection, **equal: object) -> AuditRow | None:
+def latest(conn: Connection, /, **equal: object) -> AuditRow | None:
     query = select(audit).filter_by(**equal).order_by(*_NEWEST_FIRST)
     return fetch_first(conn, AuditRow, query.limit(1))
 
