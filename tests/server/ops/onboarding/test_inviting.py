@@ -166,7 +166,7 @@ async def test_import_and_invite_commands_are_dry_runs_without_apply(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    monkeypatch.setattr(cli, "settings", lambda **_: province.config)
+    monkeypatch.setattr("server.command_line.commands.settings", lambda **_: province.config)
 
     async def run(*words: object) -> int:
         options = cli.parser().parse_args([str(word) for word in words])
