@@ -280,7 +280,8 @@ def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -
 def show_addresses(plans: list[Plan], network: LanAddress | None) -> None:
     """Prints the start page's address. That page leads to every person."""
     config = plans[0].config
-    lines = ["", f"  Start page: {config.public_url}", ""]
+    # Scripts wait for the Vietnamese words of this line.
+    lines = ["", f"  Start page / Trang bắt đầu: {config.public_url}", ""]
     if config.words.enabled and not config.words.recognises:
         lines.append(f"  For captions, run `{sys.argv[0]} model fetch` and start again.")
     terminal.say("\n".join([*lines, "  All people are invented. Ctrl-C stops the demo.", ""]))

@@ -22,7 +22,7 @@ OFFICER = "Điêu Chính Quyết"
 CODE_SECONDS = 30  # RFC 6238
 START_SECONDS = 180  # the first start seeds the demo
 GONE = (FileNotFoundError, ProcessLookupError)  # what ends while it is looked at
-READY = b"Start page"
+READY = "Trang bắt đầu".encode()
 
 
 def free_ports(count: int) -> list[int]:
