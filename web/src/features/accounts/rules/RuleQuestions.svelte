@@ -2,6 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { RulesInForce } from '$lib/api/types';
+  import { inEnglish } from '$lib/i18n/language';
   import { Action } from '$lib/state/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -89,7 +90,8 @@
     : t('questions.summary', { kept: questions.length - changed, changed })}
   detail={t('questions.scope')}
 >
-  {#snippet others()}<Button onclick={() => print()}>{t('questions.print')}</Button>{/snippet}
+  {#snippet others()}{#if !inEnglish}<Button onclick={() => print()}>{t('questions.print')}</Button
+      >{/if}{/snippet}
   {#snippet step()}
     <Button kind="primary" busy={action.busy} onclick={confirm}>
       {t('questions.confirm', { n: questions.length })}
@@ -97,17 +99,20 @@
   {/snippet}
 </NextStepBar>
 {#if action.awaitingStepUp}<StepUp {action} />{/if}
-<Printed>
-  <p>{paper.issuer}</p>
-  <h2>{t('questions.draft')}</h2>
-  {#each questions as question, index (question.key)}
-    <p>{index + 1}. {question.text} <b>{answerInWords(question, answerTo(question))}</b></p>
-  {/each}
-  {#if binding && rules.can_bind}<p>{t('binding')}</p>{/if}
-  {#if questions.some((row) => row.key === METHOD_RULE && answerTo(row) === 'true')}
-    <SecretLimits />
-  {/if}
-</Printed>
+<!-- A draft decision is always Vietnamese, and this one is made of the screen's texts. -->
+{#if !inEnglish}
+  <Printed>
+    <p>{paper.issuer}</p>
+    <h2>{t('questions.draft')}</h2>
+    {#each questions as question, index (question.key)}
+      <p>{index + 1}. {question.text} <b>{answerInWords(question, answerTo(question))}</b></p>
+    {/each}
+    {#if binding && rules.can_bind}<p>{t('binding')}</p>{/if}
+    {#if questions.some((row) => row.key === METHOD_RULE && answerTo(row) === 'true')}
+      <SecretLimits />
+    {/if}
+  </Printed>
+{/if}
 
 <style>
   .topics {
