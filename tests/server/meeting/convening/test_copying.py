@@ -114,7 +114,7 @@ async def test_failed_session_copy_leaves_no_session_or_files(
     before = await cell.desk("GET", "/api/sessions")
     blobs = sorted(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
 
-    def fails(*_: Any) -> None:
+    def fails(*_: Any, **_named) -> None:
         raise RuntimeError("the power went")
 
     with monkeypatch.context() as patch:
