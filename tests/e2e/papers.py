@@ -11,7 +11,7 @@ from tests.server.documents.papers.report import report_pdf
 from tests.support.drive import PATIENCE
 
 NAME = "Báo cáo tháng 11"
-RETURN = "Về chỗ cả chi bộ đang xem"
+RETURN = "Về chỗ mọi người đang xem"
 
 
 def paper(screen: Screen) -> Locator:

@@ -77,7 +77,7 @@ async def roll_call_mistakes(chair: Screen, sen: Screen, members: list[HeadlessM
         await other_act(chair, "Bổ sung mục")
         await chair.page.get_by_label("Tên mục").fill("Sửa cầu treo")
         await chair.picture("clumsy-item")
-        await in_dialog(chair, "Chi bộ nhất trí bổ sung")
+        await in_dialog(chair, "Hội nghị nhất trí bổ sung")
     await watcher.until(lambda view: len(view["items"]) == 8, PATIENCE)
     async with three_presses(chair):
         await act_on(chair, PAO, "Vắng có lý do")
@@ -148,7 +148,7 @@ async def later_mistakes(chair: Screen, members: list[HeadlessMember]) -> None:
         await chair.press("Quay lại mục trước")
         await expect(chair.page.get_by_role("heading", level=1)).to_contain_text("Mục 6")
         await conclude(chair, "Làm cầu trước Tết.")
-    await red(chair, "Chi bộ thông qua biên bản")
+    await red(chair, "Hội nghị thông qua biên bản")
     await expect(chair.step_bar()).to_contain_text("không rút lại được")
     await red(chair, "Bế mạc", "Bế mạc")
 

@@ -89,7 +89,7 @@ async def test_chair_runs_session_in_32_clicks_while_others_read_and_take_notes(
         await expect(chair.page.get_by_role("article")).to_contain_text("Hội nghị tự chấm")
         await expect(chair.page.get_by_role("heading", level=1)).to_contain_text("Đọc biên bản")
         await chair.picture("console-minutes")
-        await red(chair, "Chi bộ thông qua biên bản")
+        await red(chair, "Hội nghị thông qua biên bản")
         await red(chair, "Bế mạc", "Bế mạc")
         await watcher.until(lambda view: view["stage"] == "closed", PATIENCE)
 

@@ -59,7 +59,7 @@ async def prepare(chair: Screen, path: str) -> None:
     await page.get_by_role("button", name="Lưu", exact=True).click()
     await chair.sees("Đã lưu.")
     await page.goto(urljoin(page.url, f"{path}/cham-diem"))
-    await chair.sees("Chi bộ tự đánh giá")
+    await chair.sees("Hội nghị tự đánh giá")
     for field in await page.get_by_role("spinbutton").all():
         await field.fill(await field.get_attribute("max") or "")
     await chair.press("Lưu điểm dự kiến")
@@ -122,7 +122,7 @@ async def test_session_reviews_last_months_task_and_is_scored(stack: Stack) -> N
         await chair.press("Ghi vào biên bản")
         await expect(page.locator(".button.primary")).to_have_text(["Chấm điểm"])
         await chair.press("Chấm điểm")
-        await expect(dialog).to_contain_text("Chi bộ tự kiểm điểm: xong 1/1 việc")
+        await expect(dialog).to_contain_text("Hội nghị tự kiểm điểm: xong 1/1 việc")
         await expect(dialog).to_contain_text("Đã điền theo điểm chấm trước")
         await chair.press("Ghi vào biên bản")
         await sen.sees("Điểm của buổi họp: 90/100")

@@ -247,7 +247,7 @@ async def test_ballot_says_who_sees_vote_and_buttons_do_not_shift(scene: str) ->
             assert len(before) == 4
             for choice in await page.get_by_role("radio").all():
                 await choice.click()
-                await expect(page.get_by_text("thì cả chi bộ thấy")).to_be_in_viewport(ratio=1)
+                await expect(page.get_by_text("thì mọi người thấy")).to_be_in_viewport(ratio=1)
                 assert await page.evaluate(PLACES) == before
 
 

@@ -30,7 +30,7 @@ from tests.support.waiting import until
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(1000), pytest.mark.slow(slice=4)]
 
 MICROPHONE = re.compile("^Tiếng")
-KEEPING, CUT_OFF = "Máy lưu tạm lời nói", "chi bộ không nghe thấy đồng chí"
+KEEPING, CUT_OFF = "Máy lưu tạm lời nói", "hội nghị không nghe thấy đồng chí"
 SEND, SENT = "Gửi vào bản ghi", "Đã gửi vào bản ghi."
 DOUBLE_TAP = 0.8  # seconds after which a press at the same place counts again
 SMALL_PHONE = {"width": 360, "height": 740}
@@ -321,6 +321,6 @@ async def test_recording_has_speech_without_gaps_or_duplicates_after_outages(
         await console.page.goto(f"{home}/phien/{turn.chair.session_id}/ban-ghi")
         last = turn.zero + max(turn.late) - began(recording)
         await seek(console, round(1000 * (last - 5)))
-        await console.sees(f"Lời gửi sau của đồng chí {SEN}. Lúc đó chi bộ không nghe được.")
+        await console.sees(f"Lời gửi sau của đồng chí {SEN}. Lúc đó hội nghị không nghe được.")
         await console.sees("có thể còn được gửi bù đến")
         await console.picture("187-player")

@@ -233,9 +233,9 @@ test.each<[string | undefined, string, boolean]>([
   await sees('Đã bỏ phiếu kín');
   change({ state: 'closed' }, ['object']);
   await sees(words);
-  expect(text().includes('Báo với chi bộ')).toBe(objects);
+  expect(text().includes('Báo với hội nghị')).toBe(objects);
   if (!objects) return;
-  await press('Báo với chi bộ');
+  await press('Báo với hội nghị');
   await sees('đã được ghi');
   expect(posts.at(-1)).toMatchObject({ name: 'object', body: { motion: 'bq1' } });
 });
@@ -270,7 +270,7 @@ test('a ballot from another tab is this device’s own, and raises no alarm', as
   await saveReceipt({ ...first, command_id: 'other', encrypted: { box: 'b', hash: 'h7' } });
   change({ state: 'closed', box: { ...live.view!.motion!.box!, my_ballot: 'h7' } }, ['object']);
   await sees('Phiếu của đồng chí có trong số phiếu được kiểm');
-  expect(text()).not.toMatch(/máy khác|Báo với chi bộ/);
+  expect(text()).not.toMatch(/máy khác|Báo với hội nghị/);
 });
 
 test.each(['a console', 'a shared screen'])('on %s no slip opens by itself', async (where) => {

@@ -38,7 +38,7 @@ from tests.support.retention import LEADER, checked_export, holding, sentences_a
 from tests.support.waiting import until
 from voting.signing import canonical_bytes
 
-UNHEARD = "Lúc đó chi bộ không nghe được."
+UNHEARD = "Lúc đó hội nghị không nghe được."
 OVERLAP, NEWER_KEY = "trùng lúc máy ghi đã thu", "đăng ký sau lúc nói"
 
 

@@ -115,7 +115,7 @@ def test_invitation_and_rights(script, expected):
 def test_chair_is_told_to_send_out_a_guest_in_the_room():
     m = after("motion, invite g1 speaker in_room, answer-guest g1, open-vote m1")
     (shown,) = m.view("p01").guests
-    assert (shown.admitted, shown.bar) == (True, "Chi bộ đang biểu quyết.")
+    assert (shown.admitted, shown.bar) == (True, "Hội nghị đang biểu quyết.")
     assert media_identity(m.state, "g1") is None
     assert "Khách g1 (Trạm y tế), dự tại phòng họp từ 19 giờ 30, ở mục 2." in sealed_texts(m)[0]
 

@@ -23,7 +23,7 @@ export const box = {
   'step.not_voted.many': 'Present but not voted yet: {n}.',
   'close.despite': 'Close vote anyway',
   cast: 'Cast secret ballot',
-  ask: 'Please ask the cell: “Does any device report a missing ballot?”',
+  ask: 'Please ask the meeting: “Does any device report a missing ballot?”',
   'ask.help': 'If so, please void this vote and repeat it.',
   'void.counted':
     'The ballot box has been opened, so the counts still go in the minutes. Voting again with different participants may reveal choices.',

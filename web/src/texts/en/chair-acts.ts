@@ -42,7 +42,7 @@ export const acts = {
   approve_agenda: {
     button: 'Approve agenda',
     head: 'Approve the {items}-item agenda',
-    line: 'Ask the cell; press if nobody disagrees.',
+    line: 'Ask the meeting; press if nobody disagrees.',
   },
   start_item: {
     button: 'Start item {number}',
@@ -102,17 +102,17 @@ export const acts = {
   propose_nominate: {
     button: 'Stand or nominate more',
     head: 'Stand or nominate more',
-    line: 'The cell votes on each person.',
+    line: 'The meeting votes on each person.',
   },
   propose_withdraw: {
     button: 'Withdraw a name',
     head: 'Withdraw a name',
-    line: 'The cell votes on each person.',
+    line: 'The meeting votes on each person.',
   },
   propose_second_round: {
     button: 'Ask about another round',
     head: 'Part of the result is still open',
-    line: 'The cell decides whether to hold another round.',
+    line: 'The meeting decides whether to hold another round.',
   },
   propose_secretary: {
     button: 'Elect secretary',
@@ -157,7 +157,7 @@ export const acts = {
   open_box: {
     button: 'Start vote',
     head: 'Secret ballot on item {number}',
-    line: 'Read the slip out to the cell. Once voting starts it cannot be edited.',
+    line: 'Read the slip out to the meeting. Once voting starts it cannot be edited.',
   },
   repeat_box: {
     button: 'Repeat vote',
@@ -192,7 +192,7 @@ export const acts = {
   put_draft: {
     button: 'Start vote',
     head: 'Vote on version {version}',
-    line: 'The version that the cell adopts is exactly the one signed. Needs {needed}/{base} in favour.',
+    line: 'The version that the meeting adopts is exactly the one signed. Needs {needed}/{base} in favour.',
   },
   board_for_paper: {
     button: 'Elect paper counting board',
@@ -212,7 +212,7 @@ export const acts = {
   secret_draft: {
     button: 'Propose secret ballot',
     head: 'Propose a secret ballot on version {version}',
-    line: 'The cell first votes openly on whether to use a secret ballot.',
+    line: 'The meeting first votes openly on whether to use a secret ballot.',
   },
   edit_draft: {
     button: 'Keep editing',
@@ -237,7 +237,7 @@ export const acts = {
   timed_vote: {
     button: 'Start vote, set time',
     head: 'Vote on item {number}',
-    line: 'Use this when the cell needs more time than usual.',
+    line: 'Use this when the meeting needs more time than usual.',
   },
   mute_camera: {
     button: 'Turn off {name}’s video',
@@ -322,7 +322,7 @@ export const acts = {
   claim_score: {
     button: 'Score',
     head: 'Score the session',
-    line: 'Once tasks are assigned, the cell scores itself.',
+    line: 'Once tasks are assigned, the meeting scores itself.',
   },
   claim_score_again: {
     button: 'Score again',
@@ -331,22 +331,22 @@ export const acts = {
   },
   agree_score: {
     button: 'Approve score of {total}',
-    head: 'The cell approves the score',
-    line: 'Ask the cell; press if nobody disagrees.',
+    head: 'The meeting approves the score',
+    line: 'Ask the meeting; press if nobody disagrees.',
   },
   read_minutes: {
     button: 'Read minutes',
     head: 'The session secretary reads the minutes',
-    line: 'The whole cell sees the same version on their devices.',
+    line: 'Everybody sees the same version on their devices.',
   },
   read_again: {
     button: 'Read minutes',
     head: 'The minutes must be read again',
-    line: 'The minutes were just edited, or too few were present at the reading. The cell still sees the version that was read.',
+    line: 'The minutes were just edited, or too few were present at the reading. The meeting still sees the version that was read.',
   },
   agree_minutes: {
-    button: 'Cell agrees to minutes',
-    head: 'The cell agrees to the minutes',
+    button: 'Meeting agrees to minutes',
+    head: 'The meeting agrees to the minutes',
     line: 'The version just read is stored word for word.',
   },
   close: {
@@ -427,7 +427,7 @@ export const acts = {
   add_item: {
     button: 'Add item',
     head: 'Add an item to the agenda',
-    line: 'Ask the cell first.',
+    line: 'Ask the meeting first.',
   },
   note_standing: {
     button: 'Record a suspension',

@@ -140,7 +140,7 @@ export const chairConsole = {
   'ended.until': 'Planned to meet again at {time}, {day}.',
   'ended.home': 'Back to sessions',
   'chat.none': 'No messages yet.',
-  'chat.write': 'Write to the whole cell',
+  'chat.write': 'Write to everybody',
   'chat.send': 'Send',
   'more.title': 'More',
   'more.projector': 'Open projector page',

@@ -91,7 +91,7 @@ export const chairVote = {
   'add.place': 'When to discuss it',
   'add.before': 'Before item {number}. {title}',
   'add.last': 'Last',
-  'add.agreed': 'The cell agrees to add it',
+  'add.agreed': 'The meeting agrees to add it',
   'ask.close_vote.away':
     'Disconnected and not voted yet: {names}. If you close now, the log records “did not vote”.',
   'ask.close_vote.despite': 'Close vote anyway',

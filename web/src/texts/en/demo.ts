@@ -79,7 +79,7 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.speaking': 'Discussion: {speaker} has the floor.',
   'step.conclude': 'Minutes: Conclude the session. chibo writes the minutes from the log.',
   'step.conclusion': 'Minutes: You may type a conclusion, or leave it empty.',
-  'step.agree_minutes': 'Minutes: Everybody reads the same text. Record that the cell agrees.',
+  'step.agree_minutes': 'Minutes: Everybody reads the same text. Record that the meeting agrees.',
   'step.close': 'Minutes: Close the session. Its report then goes to the committee.',
   'step.confirm': 'This cannot be undone, so chibo asks once more.',
   'step.toSigning': 'Signatures: Open the minutes, the report and the resolution.',

@@ -6,7 +6,7 @@ export const t = {
   withdrawn: 'The draft has been withdrawn.',
   cancel: 'Cancel',
   'card.why':
-    'Members read it beforehand and comment. The version that the cell adopts is exactly the one signed.',
+    'Members read it beforehand and comment. The version that the meeting adopts is exactly the one signed.',
   'card.month': 'The month in the title was changed; last time it was “{was}”.',
   'card.write': 'Write draft',
   'card.writeFor': 'Write draft for item {number}',

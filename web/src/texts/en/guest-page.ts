@@ -1,5 +1,5 @@
 export const guestPage = {
-  title: 'Attend the cell’s session',
+  title: 'Attend as a guest',
   'stage.unknown':
     'This link is not valid yet, or no longer valid. If you have just asked to attend, please wait a few minutes; if it takes long, call the cell’s secretary.',
   'stage.expired':
@@ -7,11 +7,11 @@ export const guestPage = {
   'stage.elsewhere':
     'This link is in use in another browser. Please press “Leave session” there, or call the cell’s secretary.',
   'stage.early': 'The session has not opened yet. It is set for {time}, {day}.',
-  'stage.asking': 'Waiting for the chair to admit you. The cell cannot hear or see you.',
+  'stage.asking': 'Waiting for the chair to admit you. The meeting cannot hear or see you.',
   'stage.out': 'You are outside the session.',
   'stage.ended': 'The session has ended.',
   'closed.private':
-    'The cell is working in private or in recess, and cannot hear or see you. Please wait for your part.',
+    'The meeting is working in private or in recess, and cannot hear or see you. Please wait for your part.',
   'closed.over': 'The part that you were invited to is over. Thank you; you may close this page.',
   askedEarly:
     'You are ready. Please keep this page open: when the session opens, this device asks to join automatically.',
@@ -19,7 +19,7 @@ export const guestPage = {
   ownSilenceWhy: 'Please unmute, speak closer to the device, or reload the page and rejoin.',
   recorded: 'Your name, audio and video are stored in the dossier sent to the upper committee.',
   listens:
-    'The whole cell sees your name. You listen and watch; this device sends no audio or video.',
+    'Everybody sees your name. You listen and watch; this device sends no audio or video.',
   enter: 'Ask to join',
   enterUnseen: 'Ask to join, video off',
   recording: 'The session’s audio and video are recorded.',

@@ -12,7 +12,7 @@ export const names = {
   'hands.read': 'Read this back to the whole room, then record it.',
   'hands.record': 'Record hands ({n})',
   'hands.strike': 'Record hands again',
-  'hands.sum': 'Whole cell, provisional. Needs {needed}/{base} in favour.',
+  'hands.sum': 'Everybody, provisional. Needs {needed}/{base} in favour.',
   'hands.waiting': 'Not voted yet',
   left: '{time} left',
   over: 'Time is up',

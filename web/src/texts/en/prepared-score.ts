@@ -1,6 +1,6 @@
 export const t = {
   title: 'Score in advance',
-  lead: 'This is a proposed score. The cell still reviews and adopts it in the session.',
+  lead: 'This is a proposed score. The meeting still reviews and adopts it in the session.',
   judged: 'Assessed by the cell',
   measured: 'Filled in automatically in the session',
   most: 'at most {most}',

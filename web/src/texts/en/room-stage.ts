@@ -41,7 +41,7 @@ export const roomStage = {
   floatingRefused: 'The browser did not allow a floating window. Press again.',
   callVote: 'Please vote',
   callRoll: 'Please check in',
-  callChair: 'The cell is waiting for the chair',
+  callChair: 'The meeting is waiting for the chair',
   callFloor: 'You have the floor',
   callLost: 'Connection to the session lost',
   callBack: 'Please return to the session',

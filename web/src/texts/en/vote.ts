@@ -8,7 +8,7 @@ export const vote = {
   timeOver: 'Time is up, waiting for the chair to close',
   need: 'Needs {needed}/{base} in favour.',
   openWhy:
-    'The chair and session secretary see your choice at once; the whole cell sees it when the vote closes.',
+    'The chair and session secretary see your choice at once; everybody sees it when the vote closes.',
   document: 'Reread {name} (pages: {pages})',
   more: '… continues below',
   toChoices: 'Make your choice',

@@ -26,7 +26,7 @@ export const box = {
   'step.not_voted.many': '{n} đồng chí có mặt chưa bỏ phiếu.',
   'close.despite': 'Vẫn kết thúc bỏ phiếu',
   cast: 'Bỏ phiếu kín',
-  ask: 'Mời đồng chí hỏi chi bộ: “Có máy nào báo thiếu phiếu không?”',
+  ask: 'Mời đồng chí hỏi hội nghị: “Có máy nào báo thiếu phiếu không?”',
   'ask.help': 'Nếu có, mời đồng chí hủy lần này và cho bỏ phiếu lại.',
   'void.counted':
     'Hòm phiếu đã mở nên số phiếu vẫn được ghi vào biên bản. Bỏ phiếu lại mà khác người dự thì có thể lộ lựa chọn.',

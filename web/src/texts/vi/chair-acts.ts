@@ -35,7 +35,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   approve_agenda: {
     button: 'Thông qua chương trình',
     head: 'Thông qua chương trình {items} mục',
-    line: 'Hỏi ý kiến chi bộ; không ai có ý kiến khác thì bấm.',
+    line: 'Hỏi ý kiến hội nghị; không ai có ý kiến khác thì bấm.',
   },
   start_item: {
     button: 'Vào mục {number}',
@@ -91,17 +91,17 @@ export const acts: Record<string, { button: string; head: string; line: string }
   propose_nominate: {
     button: 'Ứng cử, đề cử thêm',
     head: 'Ứng cử, đề cử thêm',
-    line: 'Chi bộ biểu quyết về từng đồng chí.',
+    line: 'Hội nghị biểu quyết về từng đồng chí.',
   },
   propose_withdraw: {
     button: 'Rút tên',
     head: 'Rút tên',
-    line: 'Chi bộ biểu quyết về từng đồng chí.',
+    line: 'Hội nghị biểu quyết về từng đồng chí.',
   },
   propose_second_round: {
     button: 'Xin ý kiến về vòng tiếp theo',
     head: 'Còn phần chưa có kết quả',
-    line: 'Chi bộ quyết định có tiến hành thêm một vòng hay không.',
+    line: 'Hội nghị quyết định có tiến hành thêm một vòng hay không.',
   },
   propose_secretary: {
     button: 'Bầu bí thư',
@@ -146,7 +146,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   open_box: {
     button: 'Bắt đầu bỏ phiếu',
     head: 'Bỏ phiếu kín mục {number}',
-    line: 'Đọc nội dung phiếu cho chi bộ nghe. Bắt đầu rồi thì không sửa được.',
+    line: 'Đọc nội dung phiếu cho hội nghị nghe. Bắt đầu rồi thì không sửa được.',
   },
   repeat_box: {
     button: 'Bỏ phiếu lại',
@@ -181,7 +181,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   put_draft: {
     button: 'Bắt đầu biểu quyết',
     head: 'Biểu quyết bản số {version}',
-    line: 'Chi bộ thông qua bản nào thì ký đúng bản ấy. Cần {needed}/{base} tán thành.',
+    line: 'Hội nghị thông qua bản nào thì ký đúng bản ấy. Cần {needed}/{base} tán thành.',
   },
   board_for_paper: {
     button: 'Bầu ban kiểm phiếu giấy',
@@ -201,7 +201,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   secret_draft: {
     button: 'Đề nghị bỏ phiếu kín',
     head: 'Đề nghị bỏ phiếu kín về bản số {version}',
-    line: 'Chi bộ biểu quyết công khai trước về việc có dùng phiếu kín không.',
+    line: 'Hội nghị biểu quyết công khai trước về việc có dùng phiếu kín không.',
   },
   edit_draft: { button: 'Sửa tiếp', head: 'Sửa dự thảo', line: 'Mỗi lần lưu là một bản mới.' },
   take_amendment: {
@@ -222,7 +222,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   timed_vote: {
     button: 'Biểu quyết, chọn thời gian',
     head: 'Biểu quyết mục {number}',
-    line: 'Dùng khi chi bộ cần nhiều thời gian hơn thường lệ.',
+    line: 'Dùng khi hội nghị cần nhiều thời gian hơn thường lệ.',
   },
   mute_camera: {
     button: 'Tắt hình của {name}',
@@ -283,7 +283,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   claim_score: {
     button: 'Chấm điểm',
     head: 'Chấm điểm buổi họp',
-    line: 'Giao việc xong thì chi bộ tự chấm điểm.',
+    line: 'Giao việc xong thì hội nghị tự chấm điểm.',
   },
   claim_score_again: {
     button: 'Chấm lại',
@@ -292,22 +292,22 @@ export const acts: Record<string, { button: string; head: string; line: string }
   },
   agree_score: {
     button: 'Thông qua {total} điểm',
-    head: 'Chi bộ thông qua điểm',
-    line: 'Hỏi ý kiến chi bộ; không ai có ý kiến khác thì bấm.',
+    head: 'Hội nghị thông qua điểm',
+    line: 'Hỏi ý kiến hội nghị; không ai có ý kiến khác thì bấm.',
   },
   read_minutes: {
     button: 'Đọc biên bản',
     head: 'Thư ký đọc biên bản',
-    line: 'Cả chi bộ thấy cùng một bản trên máy mình.',
+    line: 'Mọi người thấy cùng một bản trên máy mình.',
   },
   read_again: {
     button: 'Đọc biên bản',
     head: 'Cần đọc lại biên bản',
-    line: 'Biên bản vừa được sửa, hoặc lúc đọc chưa đủ người. Chi bộ còn thấy bản đã đọc.',
+    line: 'Biên bản vừa được sửa, hoặc lúc đọc chưa đủ người. Hội nghị còn thấy bản đã đọc.',
   },
   agree_minutes: {
-    button: 'Chi bộ thông qua biên bản',
-    head: 'Chi bộ thông qua biên bản',
+    button: 'Hội nghị thông qua biên bản',
+    head: 'Hội nghị thông qua biên bản',
     line: 'Bản vừa đọc được lưu nguyên văn.',
   },
   close: {
@@ -388,7 +388,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   add_item: {
     button: 'Bổ sung mục',
     head: 'Bổ sung mục vào chương trình',
-    line: 'Hỏi ý kiến chi bộ trước.',
+    line: 'Hỏi ý kiến hội nghị trước.',
   },
   note_standing: {
     button: 'Ghi đồng chí bị đình chỉ',

@@ -149,7 +149,7 @@ export const chairConsole = {
   'ended.home': 'Về danh sách buổi họp',
 
   'chat.none': 'Chưa có tin nhắn nào.',
-  'chat.write': 'Viết cho cả chi bộ',
+  'chat.write': 'Viết cho mọi người',
   'chat.send': 'Gửi',
 
   'more.title': 'Việc khác',

@@ -94,7 +94,7 @@ export const chairVote = {
   'add.place': 'Bàn lúc nào',
   'add.before': 'Trước mục {number}. {title}',
   'add.last': 'Sau cùng',
-  'add.agreed': 'Chi bộ nhất trí bổ sung',
+  'add.agreed': 'Hội nghị nhất trí bổ sung',
   'ask.close_vote.away':
     '{names} đang mất kết nối và chưa biểu quyết. Kết thúc bây giờ thì nhật ký ghi “không biểu quyết”.',
   'ask.close_vote.despite': 'Vẫn kết thúc biểu quyết',

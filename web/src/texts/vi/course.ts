@@ -26,7 +26,7 @@ export const course = {
   'step.self_criticism': 'Tự phê bình và phê bình',
   'step.discussion.help': 'Chuyển sang bước khác của mục này khi cần.',
   'step.questions.help': 'Mời các đồng chí nêu câu hỏi; người được hỏi trả lời.',
-  'step.self_criticism.help': 'Từng đồng chí tự nêu ưu điểm, khuyết điểm; chi bộ góp ý.',
+  'step.self_criticism.help': 'Từng đồng chí tự nêu ưu điểm, khuyết điểm; hội nghị góp ý.',
   'step.now': 'Bước đang làm: {step}',
 
   'earlier.title': 'Việc kỳ trước',
@@ -68,7 +68,7 @@ export const course = {
   'score.title': 'Điểm của buổi họp',
   'score.claim': 'Chấm điểm',
   'score.again': 'Chấm lại',
-  'score.help': 'Điều gì nhật ký biết thì đã điền sẵn; phần còn lại chi bộ tự đánh giá.',
+  'score.help': 'Điều gì nhật ký biết thì đã điền sẵn; phần còn lại hội nghị tự đánh giá.',
   'score.agreed': 'Đã thông qua.',
   'score.claimed': 'Chờ thông qua.',
   'score.sum': '{terms} = {total}/100 điểm',
@@ -83,7 +83,7 @@ export const course = {
   'measured.unexcused': 'Nhật ký: {part}/{whole} đồng chí, có vắng không lý do',
   'measured.papers': 'Nhật ký: {part}/{whole} tài liệu',
   'measured.speakers': 'Nhật ký: {part}/{whole} đồng chí',
-  'measured.tasks': 'Chi bộ tự kiểm điểm: xong {part}/{whole} việc',
+  'measured.tasks': 'Hội nghị tự kiểm điểm: xong {part}/{whole} việc',
 
   'note.correct': 'Sửa',
   'note.correct.title': 'Sửa ghi chép',

@@ -9,7 +9,7 @@ export const t = texts({
   withdrawn: 'Dự thảo đã được rút lại.',
   cancel: 'Thôi',
 
-  'card.why': 'Đảng viên đọc trước và góp ý. Chi bộ thông qua bản nào thì ký đúng bản ấy.',
+  'card.why': 'Đảng viên đọc trước và góp ý. Hội nghị thông qua bản nào thì ký đúng bản ấy.',
   'card.month': 'Đã đổi tháng trong tên; kỳ trước là “{was}”.',
   'card.write': 'Soạn dự thảo',
   'card.writeFor': 'Soạn dự thảo cho mục {number}',

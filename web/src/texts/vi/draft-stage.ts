@@ -49,7 +49,7 @@ export const t = texts({
   outdated: 'Điểm này đã đổi sau đề nghị.',
   setAside: 'Đề nghị của đồng chí {name}: không tiếp thu',
   rejected: 'Đề nghị của đồng chí {name}: không thông qua',
-  settled: 'Chi bộ đã biểu quyết riêng điểm này.',
+  settled: 'Hội nghị đã biểu quyết riêng điểm này.',
   'act.take': 'Tiếp thu',
   'act.reword': 'Chỉnh lời',
   'act.set-aside': 'Không tiếp thu',
@@ -63,11 +63,11 @@ export const t = texts({
   'comment.amendment': 'Đã chuyển thành đề nghị sửa',
   'comment.propose': 'Chuyển thành đề nghị sửa',
   'comment.said': 'Góp ý: “{text}”',
-  'comment.public': 'Cả chi bộ sẽ thấy đề nghị này, mang tên đồng chí {name}.',
+  'comment.public': 'Mọi người sẽ thấy đề nghị này, mang tên đồng chí {name}.',
 
   askedBy: 'Sửa theo đề nghị của',
   askedByNobody: 'Không ghi tên',
-  onlyHere: 'Lưu xong, cả chi bộ mới thấy.',
+  onlyHere: 'Lưu xong, mọi người mới thấy.',
   saving: 'Đang gửi, đã giữ trên máy này.',
   save: 'Lưu bản mới',
   'unsaved.voting': 'Đang biểu quyết bản số {version}. Phần chưa lưu ở đây không có trong bản ấy.',
@@ -75,7 +75,7 @@ export const t = texts({
   overtaken:
     'Bản số {version} vừa sửa cùng chỗ với đồng chí. Khi lưu, đồng chí chọn lời nào được giữ.',
   dropTitle: 'Bỏ phần chưa lưu?',
-  dropWhy: 'Dự thảo giữ nguyên như cả chi bộ đang thấy.',
+  dropWhy: 'Dự thảo giữ nguyên như mọi người đang thấy.',
   drop: 'Bỏ, không lưu',
   keepTyping: 'Sửa tiếp',
 

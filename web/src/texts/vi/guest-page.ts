@@ -1,6 +1,6 @@
 /** A guest's own page. */
 export const guestPage = {
-  title: 'Dự họp với chi bộ',
+  title: 'Khách dự họp',
   'stage.unknown':
     'Đường dẫn này chưa hoặc không còn dùng được. Nếu vừa xin dự, mời đồng chí chờ ít phút; nếu chờ lâu, xin gọi bí thư chi bộ.',
   'stage.expired':
@@ -8,17 +8,17 @@ export const guestPage = {
   'stage.elsewhere':
     'Đường dẫn này đang dùng ở trình duyệt khác. Mời đồng chí bấm “Thôi dự họp” ở đó, hoặc gọi bí thư chi bộ.',
   'stage.early': 'Buổi họp chưa khai mạc. Giờ họp: {time}, {day}.',
-  'stage.asking': 'Đang chờ chủ trì mời vào. Chi bộ không nghe, không thấy đồng chí.',
+  'stage.asking': 'Đang chờ chủ trì mời vào. Hội nghị không nghe, không thấy đồng chí.',
   'stage.out': 'Đồng chí đang ở ngoài buổi họp.',
   'stage.ended': 'Buổi họp đã kết thúc.',
   'closed.private':
-    'Chi bộ đang làm việc riêng hoặc giải lao, không nghe, không thấy đồng chí. Xin chờ đến phần của đồng chí.',
+    'Hội nghị đang làm việc riêng hoặc giải lao, không nghe, không thấy đồng chí. Xin chờ đến phần của đồng chí.',
   'closed.over': 'Phần họp có mời đồng chí đã xong. Xin cảm ơn; đồng chí có thể đóng trang này.',
   askedEarly: 'Đồng chí đã sẵn sàng. Xin để trang này mở: khi khai mạc, máy tự xin vào họp.',
   disconnected: 'Máy này đã ngắt kết nối. Mời đồng chí bấm “Xin vào họp” để vào lại.',
   ownSilenceWhy: 'Mời bật tiếng, nói gần máy hơn, hoặc tải lại trang rồi vào lại.',
   recorded: 'Tên, tiếng và hình của đồng chí được lưu vào hồ sơ gửi cấp ủy cấp trên.',
-  listens: 'Cả chi bộ thấy tên đồng chí. Đồng chí nghe và xem; máy này không gửi tiếng, hình.',
+  listens: 'Mọi người thấy tên đồng chí. Đồng chí nghe và xem; máy này không gửi tiếng, hình.',
   enter: 'Xin vào họp',
   enterUnseen: 'Xin vào, tắt hình',
   recording: 'Buổi họp có ghi âm, ghi hình.',

@@ -15,7 +15,7 @@ export const names = {
   'hands.read': 'Mời đồng chí đọc lại cho cả phòng nghe rồi ghi.',
   'hands.record': 'Ghi {n} ý kiến giơ tay',
   'hands.strike': 'Ghi lại ý kiến giơ tay',
-  'hands.sum': 'Cả chi bộ, tạm tính. Cần {needed}/{base} tán thành.',
+  'hands.sum': 'Cả hội nghị, tạm tính. Cần {needed}/{base} tán thành.',
   'hands.waiting': 'Chưa biểu quyết',
   left: 'Còn {time}',
   over: 'Hết giờ',

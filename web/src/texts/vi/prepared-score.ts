@@ -3,8 +3,8 @@ import { texts } from '$lib/i18n';
 
 export const t = texts({
   title: 'Chấm điểm trước',
-  lead: 'Đây là điểm dự kiến. Chi bộ vẫn xem và thông qua trong buổi họp.',
-  judged: 'Chi bộ tự đánh giá',
+  lead: 'Đây là điểm dự kiến. Hội nghị vẫn xem và thông qua trong buổi họp.',
+  judged: 'Hội nghị tự đánh giá',
   measured: 'Máy tự điền trong buổi họp',
   most: 'tối đa {most}',
   'if.papers': 'Nếu buổi họp không có tài liệu thì lấy điểm này.',

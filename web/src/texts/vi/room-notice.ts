@@ -8,7 +8,7 @@ export const roomNotice = {
   lostWhy: 'Đang kết nối lại. Những gì đồng chí đã gửi vẫn được giữ trên máy này.',
   recordingStoppedTitle: 'Việc ghi âm, ghi hình đang dừng.',
   recordingStoppedWhy:
-    'Khi ghi âm, ghi hình trở lại, chi bộ mới biểu quyết và công bố kết quả tiếp được.',
+    'Khi ghi âm, ghi hình trở lại, hội nghị mới biểu quyết và công bố kết quả tiếp được.',
   quorumTitle: 'Thiếu {count} đồng chí để đủ tỷ lệ.',
   quorumWhy: 'Cần {needed} đảng viên chính thức có mặt.',
   dismiss: 'Đã rõ',

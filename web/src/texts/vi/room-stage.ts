@@ -42,7 +42,7 @@ export const roomStage = {
   floatingRefused: 'Trình duyệt chưa cho mở cửa sổ nổi. Mời đồng chí bấm lại.',
   callVote: 'Mời đồng chí biểu quyết',
   callRoll: 'Mời đồng chí điểm danh',
-  callChair: 'Chi bộ đang chờ chủ trì',
+  callChair: 'Hội nghị đang chờ chủ trì',
   callFloor: 'Mời đồng chí phát biểu',
   callLost: 'Mất kết nối với buổi họp',
   callBack: 'Xin trở lại trang họp',

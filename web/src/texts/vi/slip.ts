@@ -90,10 +90,10 @@ export const slip = {
   'own.other': 'Phiếu được kiểm không phải phiếu gửi từ máy này.',
   'own.elsewhere': 'Có một phiếu mang tên đồng chí mà máy này không giữ.',
   'own.untrusted': 'Danh sách phiếu được kiểm không khớp với diễn biến buổi họp.',
-  'own.tell': 'Mời đồng chí báo ngay với chi bộ.',
-  'own.unless': 'Nếu đồng chí không gửi phiếu đó từ máy khác, mời đồng chí báo ngay với chi bộ.',
+  'own.tell': 'Mời đồng chí báo ngay với hội nghị.',
+  'own.unless': 'Nếu đồng chí không gửi phiếu đó từ máy khác, mời đồng chí báo ngay với hội nghị.',
   'own.aloud': 'Mời đồng chí nói rõ với chủ trì, hoặc báo cấp ủy cấp trên.',
-  object: 'Báo với chi bộ',
+  object: 'Báo với hội nghị',
   objected: 'Ý kiến của đồng chí đã được ghi vào biên bản.',
   mine: 'Đúng là tôi gửi',
 } as const;

@@ -8,7 +8,7 @@ export const vote = {
   timeLeft: 'Còn {time}',
   timeOver: 'Hết giờ, chờ chủ trì kết thúc',
   need: 'Cần {needed}/{base} tán thành.',
-  openWhy: 'Chủ trì, thư ký thấy ngay ý kiến của đồng chí; kết thúc thì cả chi bộ thấy.',
+  openWhy: 'Chủ trì, thư ký thấy ngay ý kiến của đồng chí; kết thúc thì mọi người thấy.',
   document: 'Đọc lại {name} ({pages} trang)',
   more: '… còn tiếp bên dưới',
   toChoices: 'Chọn ý kiến',
