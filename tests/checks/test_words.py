@@ -155,3 +155,15 @@ def test_texts_do_not_hard_code_adjustable_numbers() -> None:
     keyed = ((re.sub(r"^\S+\.toml", "catalogue", where), text) for where, text in texts())
     counted = {where for where, text in keyed if where.startswith(ours) and NUMBER.search(text)}
     assert counted == FIXED
+
+
+def test_texts_for_every_kind_of_session_do_not_say_that_the_cell_acts() -> None:
+    """Party groups and the cell's committee use the same room, console and minutes."""
+    files = re.compile(
+        r"/vi/(box|chair|course|draft|guest-page|late|names|reader|room(?!-systems)|slip|vote)"
+        r"|/session/texts/(drafts|guests|record|reports)\."
+    )
+    other_use = re.compile(r"(bí thư|của|T/M|Lưu) chi bộ|chi bộ giữ lại", re.I)
+    shared = [(where, other_use.sub("", text)) for where, text in texts() if files.search(where)]
+    assert len(shared) > 500
+    assert not [where for where, text in shared if "chi bộ" in text.lower()]
