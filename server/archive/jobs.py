@@ -27,8 +27,8 @@ from server.meeting.convening.queries import drafts
 from server.recordings.keys.session_keys import is_cell
 from server.recordings.retention.status import cancel_request
 from server.secret_ballots.queries import ballots, secrets
-from server.store.accounts import people
 from server.store.accounts.rulings import rules_of_session
+from server.store.accounts.security_log import write_audit
 from server.store.archive import disposals, gate, retention
 from server.store.attachment_blobs import attachment_folder
 from server.store.blobs import BlobMissing
@@ -74,7 +74,7 @@ def ballots_past_their_term(conn: Connection, now: datetime) -> list[str]:
 def _destroy(conn: Connection, session_id: str, now: datetime) -> None:
     gate.require_open(conn)
     if not disposals.is_held(conn, session_id) and ballots.drop_session(conn, session_id):
-        people.write_audit(conn, now, None, "disposal.ballots", session_id)
+        write_audit(conn, now, None, "disposal.ballots", session_id)
 
 
 async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | None:
@@ -142,7 +142,7 @@ def _mark_destroyed(
     rule = say("archive.disposal.rule", source=state.kept.source, words=state.kept.words, **names)
     decision = {"time": to_text(at), "rule": rule, "until": str(state.kept.until)}
     done = mark_disposed(conn, row.peer_id, session_id, kind, decision)
-    people.write_audit(conn, at, None, "disposal.destroy", subject_of(state, row))
+    write_audit(conn, at, None, "disposal.destroy", subject_of(state, row))
     return done
 
 

@@ -18,7 +18,8 @@ from server.config import Config
 from server.ops.queries import heartbeats
 from server.ops.security_log import chain
 from server.recordings.keys import age_key
-from server.store.accounts import accounts, people
+from server.store.accounts import accounts
+from server.store.accounts.security_log import write_audit
 from server.store.database import Connection, Database
 from server.store.meeting import sessions
 from server.store.schema import require_current
@@ -85,7 +86,7 @@ def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[
     if _key_owner(config) == row.id:
         raise RotationRefused(say("key_command.not_lost"))
     accounts.forget_secrets(conn, now)
-    people.write_audit(conn, now, None, "keys.replace", "", command=True)
+    write_audit(conn, now, None, "keys.replace", "", command=True)
     return str(row.id), sessions.titles(conn, sessions.NOT_ENDED)
 
 

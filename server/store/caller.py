@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from server.base.times import VIETNAM
-from server.store.accounts import people as store
+from server.store.accounts.security_log import write_audit
 from server.store.database import Connection
 
 
@@ -54,4 +54,4 @@ class Actor:
     ) -> None:
         """Writes to the security log. `about` is the account concerned, if it is another one."""
         entry = self.now, self.account_id, action, subject
-        store.write_audit(conn, *entry, about=about, address=self.address, command=self.command)
+        write_audit(conn, *entry, about=about, address=self.address, command=self.command)

@@ -18,7 +18,8 @@ from server.federation.outbox import Kind, Message, Peer, address
 from server.federation.protocol import statements
 from server.federation.protocol.client import PeerClient
 from server.federation.protocol.models import KeyRotations
-from server.store.accounts import accounts, people
+from server.store.accounts import accounts
+from server.store.accounts.security_log import write_audit
 from server.store.caller import Actor
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -85,7 +86,7 @@ def propose_peer_key(
     _require_unknown(conn, services.keys, key)
     peer_keys.propose(conn, row.id, key.key_id, to_base64url(key.spki), now)
     _notify_administrators(conn, services, row, "peer_key_proposed", key, now)
-    people.write_audit(conn, now, None, "peer.key.propose", _change(row, key))
+    write_audit(conn, now, None, "peer.key.propose", _change(row, key))
 
 
 def _require_unknown(conn: Connection, keys: Keyring, key: PublicKey) -> None:

@@ -21,8 +21,8 @@ from server.ops.backup import queries
 from server.ops.recovery import notices, outcomes, review
 from server.session.minutes.numbers import SYMBOLS, register_years
 from server.store import key_values, revocations
-from server.store.accounts import people
 from server.store.accounts.rulings import RuleBook
+from server.store.accounts.security_log import write_audit
 from server.store.archive import gate
 from server.store.database import Connection, Database
 from server.store.federation import peers, restore_waits, restores
@@ -90,14 +90,14 @@ def _confirm_review(conn: Connection, config: Config, now: datetime, without_pee
     if not reviewed:
         return join(left, "\n") or say("recovery.nothing_to_review")
     if gate.RESTORE not in reviewed:
-        people.write_audit(conn, now, None, "copy.reviewed", "", command=True)
+        write_audit(conn, now, None, "copy.reviewed", "", command=True)
     lines = [say("gate.clock_accepted", now=hour_vi(now))] if gate.CLOCK in reviewed else []
     return join([*lines, say("gate.still_shut" if left else "recovery.reviewed"), *left], "\n")
 
 
 def _allow_sign_in(conn: Connection, now: datetime) -> str:
     restore_waits.allow_sign_in(conn)
-    people.write_audit(conn, now, None, "copy.allow_sign_in", "", command=True)
+    write_audit(conn, now, None, "copy.allow_sign_in", "", command=True)
     return say("recovery.sign_in_allowed")
 
 
@@ -114,7 +114,7 @@ def _skip_numbers(conn: Connection, count: int, now: datetime) -> str:
     for cell_id, kind, _ in product(waiting, SYMBOLS, range(count)):
         years = register_years(book.of_cell(("", cell_id), today), now)
         register.take(conn, "", cell_id, years, kind)
-    people.write_audit(conn, now, None, "copy.skip_numbers", str(count), command=True)
+    write_audit(conn, now, None, "copy.skip_numbers", str(count), command=True)
     notices.tell(conn, now, [say("recovery.skipped", count=count)], waiting)
     return say("recovery.skipped", count=count)
 
@@ -129,7 +129,7 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
         return join([listed, "\n", say("alarm.restore_unreviewed.todo")], "")
     require_keys(conn, config)
     key_values.forget(conn, "copy")
-    people.write_audit(conn, now, None, "copy.take_over", "", command=True)
+    write_audit(conn, now, None, "copy.take_over", "", command=True)
     queries.end_outstanding(conn, now)
     holders = [p.id for p in peers.peers(conn) if has_announced(conn, p.id, ACCESS_REVOCATIONS)]
     restore_waits.begin(conn, holders, now)

@@ -13,7 +13,7 @@ _IN_EVERY_SCHEMA = table("audit", column("at", UtcDateTime()), column("action"),
 
 
 def write_command(conn: Connection, now: datetime, subject: str, *, if_older: bool = False) -> None:
-    """Leaves a database alone that is newer than this release or has no installation yet."""
+    """Logs a command, unless the database is newer than this release or has no installation."""
     version = current(conn)
     if version is None or version > head() or registered_id(conn) is None:
         return

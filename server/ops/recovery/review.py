@@ -19,7 +19,8 @@ from server.ops.recovery import outcomes
 from server.ops.recovery.declarations import Effect, topics
 from server.ops.recovery.queries import leader_names, sessions_returned_since
 from server.store import revocations
-from server.store.accounts import assignments, people
+from server.store.accounts import assignments
+from server.store.accounts.security_log import write_audit
 from server.store.archive import disposals, gate, retention
 from server.store.database import Connection
 from server.store.federation import peers, restore_waits, restores
@@ -70,7 +71,7 @@ def confirm(
         raise Conflict("review_waits", names=silent)
     restore_waits.set_review_pending(conn, False, now)
     subject = say("restore_review.without", names=silent) if silent else ""
-    people.write_audit(conn, now, by, "copy.reviewed", subject, address=address, command=by is None)
+    write_audit(conn, now, by, "copy.reviewed", subject, address=address, command=by is None)
 
 
 def load(conn: Connection, kind: str, now: datetime) -> RestoreReview:

@@ -33,6 +33,7 @@ from server.ops.recovery.queries import REAPPLY
 from server.store import comparisons, key_values
 from server.store import revocations as store
 from server.store.accounts import people
+from server.store.accounts.security_log import write_audit
 from server.store.database import Connection
 from server.store.federation import peers, restore_waits, restores, routing
 from server.store.federation.subjects import Subjects
@@ -70,7 +71,7 @@ def reapply(conn: Connection, lost: Iterable[RevocationRow], now: datetime) -> N
         if row.kind in get_args(StateKind) and not store.settle_state(conn, row):
             continue
         if outcome := REAPPLY[row.kind](conn, row, now):
-            people.write_audit(conn, now, None, "copy.revoke", notices.describe(conn, [outcome]))
+            write_audit(conn, now, None, "copy.revoke", notices.describe(conn, [outcome]))
             outcomes.keep(conn, row, outcome, now)
             effects.append(outcome)
     notices.tell_reapplied(conn, now, effects)

@@ -165,7 +165,7 @@ async def show_status(call: Call) -> SecurityLogStatus:
 
 
 def status(conn: Connection, keys: Keyring, days: int) -> SecurityLogStatus:
-    """Words what the last check and the last comparison with a peer covered. It checks nothing."""
+    """Describes the stored results of the last check and the last comparison with a peer."""
     state, fault = chain.load(conn, keys), queries.latest(conn, action=chain.FAULT)
     sentences = [say("security_log.unchecked")]
     if state and state.checked > state.base:

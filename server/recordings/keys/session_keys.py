@@ -20,7 +20,7 @@ from server.base.texts import join, say
 from server.base.times import vietnam_day
 from server.recordings.keys import age_key
 from server.store import key_values
-from server.store.accounts import people
+from server.store.accounts.security_log import write_audit
 from server.store.archive import retention
 from server.store.blobs import BlobMissing, LocalBlobs, translate_os_errors
 from server.store.core import Blobs, CoreServices
@@ -219,9 +219,7 @@ async def rotate(services: CoreServices) -> str:
     """
     database, folder = services.database, services.config.keys_dir
     await asyncio.to_thread(age_key.rotate_archive_key, folder)
-    await database.write(
-        people.write_audit, services.clock(), None, "recording.rotate", "", command=True
-    )
+    await database.write(write_audit, services.clock(), None, "recording.rotate", "", command=True)
     done, failed = 0, list[str]()
     for session_id in await database.read(retention.all_sessions):
         for which in (OWN_KEY_FILE, ESCROWED_KEY_FILE):

@@ -32,7 +32,7 @@ from server.recordings.retention import status as retention_status
 from server.recordings.retention_models import DestructionCertificate
 from server.recordings.storage import committee_copies, derived, segments
 from server.recordings.storage.disk import recording_directory
-from server.store.accounts import people
+from server.store.accounts.security_log import write_audit
 from server.store.archive import gate, retention
 from server.store.blobs import remove_tree, translate_os_errors
 from server.store.core import CoreServices
@@ -141,7 +141,7 @@ class RecordingDestroyer:
             if self._decided(conn, session_id) != decided:
                 raise Conflict("keeping_changed")
             mark_destroyed(conn, certificate)
-            people.write_audit(conn, services.clock(), None, "recording.destroy", session_id)
+            write_audit(conn, services.clock(), None, "recording.destroy", session_id)
 
         await services.database.write(write)
 

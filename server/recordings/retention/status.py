@@ -20,6 +20,7 @@ from server.recordings.retention.rules import (
 from server.recordings.retention_models import Keeping, KeepingBody, Keepings
 from server.store.accounts import accounts, assignments, people, permissions
 from server.store.accounts.rulings import rules_of_session, rules_on
+from server.store.accounts.security_log import write_audit
 from server.store.archive import disposals, holds, retention
 from server.store.archive.retention import RetainedSession, RetentionSubject
 from server.store.caller import Actor
@@ -77,7 +78,7 @@ def cancel_request(conn: Connection, session_id: str, what: holds.Holdable, now:
     if row := retention.subject(conn, session_id):
         holds.record(conn, row, what, (files or recording).asked, changes, now)
         action = "recording.withdraw" if what == "recording" else "disposal.withdraw"
-        people.write_audit(conn, now, None, action, f"{row.cell_name}, {row.title}")
+        write_audit(conn, now, None, action, f"{row.cell_name}, {row.title}")
 
 
 def build_action_record(conn: Connection, actor: Actor, body: KeepingBody) -> ActionRecord:

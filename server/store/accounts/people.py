@@ -12,7 +12,6 @@ from server.base.names import stored_phone_forms
 from server.store import key_values, revocations
 from server.store.accounts import member_periods
 from server.store.accounts.security_log import FAILED, SIGN_IN
-from server.store.accounts.security_log import write_audit as write_audit
 from server.store.columns import tables_tagged
 from server.store.rows import Values, fetch_all, fetch_first, is_referenced
 from server.store.tables.accounts import (

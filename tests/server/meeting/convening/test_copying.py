@@ -118,7 +118,7 @@ async def test_failed_session_copy_leaves_no_session_or_files(
         raise RuntimeError("the power went")
 
     with monkeypatch.context() as patch:
-        patch.setattr(people, "write_audit", fails)
+        patch.setattr("server.store.caller.write_audit", fails)
         with pytest.raises(RuntimeError):
             await copy(cell, old.id)
     assert await cell.desk("GET", "/api/sessions") == before
