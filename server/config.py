@@ -24,9 +24,10 @@ from server.base.settings.operations import OperationsSettings
 from server.base.settings.signatures import SigningSettings
 from server.base.settings.single_sign_on import SingleSignOnSettings
 from server.base.settings.transcription import TranscriptionSettings, VoiceSettings
-from server.base.texts import join, say
+from server.base.texts import say
 from signaling.client.localhost import reachable
 from signaling.shared.settings import PORTS, SettingsReader
+from voting.translatable import join
 
 MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than the hash
 KINDS = ("cell", "committee")

@@ -17,6 +17,7 @@ from voting.decision import DecisionKind
 from voting.electorate import Base
 from voting.errors import MalformedStatement
 from voting.signing import PublicKey, statement_hash
+from voting.texts import text_of
 from voting.threshold import Threshold
 
 PURPOSE = "ballot"
@@ -32,14 +33,7 @@ class Choice(StrEnum):
 
     @property
     def text_vi(self) -> str:
-        return _CHOICE_VI[self]
-
-
-_CHOICE_VI = {
-    Choice.APPROVE: "tán thành",
-    Choice.DISAPPROVE: "không tán thành",
-    Choice.ABSTAIN: "không có ý kiến",
-}
+        return text_of(f"choice.{self}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -164,33 +158,7 @@ class Refusal(StrEnum):
 
     @property
     def text_vi(self) -> str:
-        return _REFUSAL_VI[self]
-
-
-_REFUSAL_VI = {
-    Refusal.WRONG_PURPOSE: "Nội dung gửi lên không phải là phiếu biểu quyết.",
-    Refusal.WRONG_INSTALLATION: "Phiếu này được lập cho một hệ thống khác.",
-    Refusal.WRONG_SESSION: "Phiếu này thuộc một buổi họp khác.",
-    Refusal.WRONG_MOTION: "Phiếu này thuộc một nội dung biểu quyết khác.",
-    Refusal.WRONG_MOTION_TEXT: (
-        "Nội dung biểu quyết trên máy đồng chí khác với nội dung đang biểu quyết."
-    ),
-    Refusal.WRONG_RULE_VERSION: (
-        "Phiếu được lập theo bộ quy định khác với nội dung đang biểu quyết."
-    ),
-    Refusal.CHOICE_INVALID: "Lựa chọn trên phiếu không hợp lệ.",
-    Refusal.KEY_UNKNOWN: "Thiết bị này chưa được xác nhận cho đồng chí trong buổi họp.",
-    Refusal.KEY_REVOKED: "Máy này đã ngừng dùng để biểu quyết.",
-    Refusal.SIGNATURE_INVALID: "Chữ ký trên phiếu không đúng.",
-    Refusal.NOT_IN_BASE: "Đồng chí không thuộc diện biểu quyết nội dung này.",
-    Refusal.MOTION_CLOSED: "Phiếu đến sau khi biểu quyết đã kết thúc nên không được tính.",
-    Refusal.SUPERSEDED: "Phiếu này đã được thay bằng phiếu sau của đồng chí.",
-    Refusal.COUNTER_NOT_HIGHER: "Phiếu này cũ hơn phiếu đã nhận của đồng chí.",
-    Refusal.PREVIOUS_STALE: "Đồng chí đã gửi phiếu khác sau phiếu mà thiết bị này biết.",
-    Refusal.PREVIOUS_UNKNOWN: "Hệ thống không có phiếu trước của đồng chí.",
-    Refusal.HISTORY_DIFFERS: "Nhật ký buổi họp không khớp với bản lưu trên máy.",
-    Refusal.MOTION_NOT_SEEN: "Phiếu được lập trước khi nội dung này được đưa ra biểu quyết.",
-}
+        return text_of(f"ballot.{self}")
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from voting.ruleset import RuleSet
+from voting.texts import text_of
 from voting.threshold import Threshold
 
 
@@ -59,17 +60,7 @@ class OnlineBar(StrEnum):
 
     @property
     def text_vi(self) -> str:
-        return _BAR_VI[self]
-
-
-_BAR_VI = {
-    OnlineBar.STATE_SECRET: "Nội dung thuộc bí mật nhà nước không được đưa ra họp trực tuyến.",
-    OnlineBar.CONGRESS: "Đại hội chi bộ không tổ chức trực tuyến.",
-    OnlineBar.ELECTION: "Bầu cử không tiến hành trực tuyến.",
-    OnlineBar.DISCIPLINE: "Xem xét kỷ luật đảng viên không tiến hành trực tuyến.",
-    OnlineBar.PERSONNEL: "Công tác nhân sự không tiến hành trực tuyến.",
-    OnlineBar.SECRET_BALLOT: "Nội dung này phải bỏ phiếu kín, không biểu quyết trực tuyến.",
-}
+        return text_of(f"online_bar.{self}")
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,6 +11,7 @@ from fractions import Fraction
 from voting.decision import BaseKind
 from voting.errors import RuleMissing
 from voting.ruleset import RuleSet
+from voting.texts import text_of
 from voting.threshold import Threshold
 
 
@@ -51,20 +52,7 @@ class Exclusion(StrEnum):
 
     @property
     def text_vi(self) -> str:
-        return _EXCLUSION_VI[self]
-
-
-_EXCLUSION_VI = {
-    Exclusion.PROBATIONARY: "đảng viên dự bị, không biểu quyết",
-    Exclusion.TEMPORARY_HERE: "đảng viên sinh hoạt tạm thời từ nơi khác đến",
-    Exclusion.TEMPORARY_ELSEWHERE: "đang sinh hoạt tạm thời ở nơi khác",
-    Exclusion.SUSPENDED: "đang bị đình chỉ sinh hoạt",
-    Exclusion.PROSECUTED: "đang bị khởi tố, truy tố hoặc tạm giam",
-    Exclusion.EXEMPT: "được miễn công tác và sinh hoạt",
-    Exclusion.EXEMPT_ABSENT: "được miễn công tác và sinh hoạt, không dự họp",
-    Exclusion.EXCUSED_THROUGHOUT: "vắng suốt thời gian họp, có lý do được chấp nhận",
-    Exclusion.ABSENT: "không có mặt",
-}
+        return text_of(f"exclusion.{self}")
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,6 +7,7 @@ from enum import StrEnum
 
 from voting.electorate import MemberStanding
 from voting.ruleset import RuleSet
+from voting.texts import text_of
 from voting.threshold import Comparison, parse_share
 
 
@@ -28,23 +29,7 @@ class Circumstance(StrEnum):
 
     @property
     def text_vi(self) -> str:
-        return _CIRCUMSTANCE_VI[self]
-
-
-_CIRCUMSTANCE_VI = {
-    Circumstance.NONE: "dự họp tập trung được",
-    Circumstance.ABROAD: "ở nước ngoài",
-    Circumstance.OFFICES_IN_SEVERAL_PROVINCES: "đơn vị có bộ phận ở nhiều tỉnh, thành phố",
-    Circumstance.WORK_FAR_FROM_HOME: "làm việc xa nơi cư trú",
-    Circumstance.STUDENT_SUMMER_BREAK: "sinh viên đang nghỉ hè",
-    Circumstance.ARMED_FORCES_DUTY: "lực lượng vũ trang đang làm nhiệm vụ, không rời được vị trí",
-    Circumstance.HEALTH_DUTY: "ngành y tế đang làm nhiệm vụ, không rời được vị trí",
-    Circumstance.FOREST_RANGER_DUTY: "kiểm lâm đang làm nhiệm vụ, không rời được vị trí",
-    Circumstance.SHIP_SEA_OR_ISLAND: "trên tàu quốc tế, công trình biển hoặc đảo",
-    Circumstance.EPIDEMIC: "dịch bệnh",
-    Circumstance.DISASTER: "thiên tai, thảm họa",
-    Circumstance.EMERGENCY: "tình huống khẩn cấp",
-}
+        return text_of(f"circumstance.{self}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,10 +70,13 @@ class Eligibility:
 
     @property
     def sentence_vi(self) -> str:
-        verdict = "đủ điều kiện họp trực tuyến" if self.eligible else "chưa đủ điều kiện"
-        return (
-            f"{self.total} đảng viên, trừ {len(self.excluded)} không tính, còn {self.denominator}; "
-            f"{self.cannot_meet} không thể họp tập trung, cần {self.arithmetic.needed}: {verdict}"
+        return text_of(
+            "eligibility.met" if self.eligible else "eligibility.unmet",
+            total=self.total,
+            excluded=len(self.excluded),
+            base=self.denominator,
+            count=self.cannot_meet,
+            needed=self.arithmetic.needed,
         )
 
 

@@ -4,8 +4,11 @@ from dataclasses import replace
 from datetime import date
 
 from voting.rules_data import ENTRIES
+from voting.rules_english import rule_words
 from voting.ruleset import Confidence, Rule, RuleSet, RuleValue
+from voting.texts import text_of
 from voting.threshold import parse_share
+from voting.translatable import join, transform
 
 SHARE = "eligibility.threshold"
 _ONLINE = (SHARE, "eligibility.special_nature", "eligibility.special_circumstances")
@@ -31,8 +34,10 @@ def is_replacement(key: str, value: RuleValue) -> bool:
 
 def neutral_note(rule: Rule) -> str:
     """Returns a rule's note without the remark that holds only for the built-in guidance."""
-    subject, remark, _ = rule.note_vi.partition(";")
-    return f"{subject}." if remark and rule.key in REPLACEABLE else rule.note_vi
+    note = rule_words(rule.note_vi)
+    if ";" in note and rule.key in REPLACEABLE:
+        return transform(note, lambda words: words.partition(";")[0] + ".")
+    return note
 
 
 def with_replacement(
@@ -50,7 +55,7 @@ def with_replacement(
             return replace(rule, source=source, confidence=Confidence.DECIDED)
         decided = rule.confidence is Confidence.DECIDED
         if key == SHARE and not decided and rule.source.startswith("03-HD/TW"):
-            kept = f"giữ mức cũ, chưa đối chiếu với {source}"
+            kept = text_of("source.kept", source=source)
             return replace(rule, source=kept, confidence=Confidence.INFERENCE)
         return rule
 
@@ -70,4 +75,5 @@ def online_test_changed(rules: RuleSet) -> bool:
 def online_test_source(rules: RuleSet) -> str:
     """Cites the document that sets the share, and any other that changed the circumstances."""
     cited = replaced_keys(rules) | {SHARE}
-    return "; ".join(dict.fromkeys(rules.rule(key).source for key in _ONLINE if key in cited))
+    sources = dict.fromkeys(rules.rule(key).source for key in _ONLINE if key in cited)
+    return join(map(rule_words, sources), "; ")

@@ -6,6 +6,7 @@ from enum import StrEnum
 
 from voting.ballot import Choice, Ledger, Motion
 from voting.tally import Origin, Vote
+from voting.texts import text_of
 
 
 class HandRefusal(StrEnum):
@@ -17,16 +18,7 @@ class HandRefusal(StrEnum):
 
     @property
     def text_vi(self) -> str:
-        return _REFUSAL_VI[self]
-
-
-_REFUSAL_VI = {
-    HandRefusal.MOTION_CLOSED: "Biểu quyết đã kết thúc.",
-    HandRefusal.CHOICE_INVALID: "Lựa chọn không hợp lệ.",
-    HandRefusal.NOT_IN_BASE: "Người này không thuộc diện biểu quyết nội dung này.",
-    HandRefusal.NOT_IN_ROOM: "Chỉ ghi giơ tay cho người có mặt tại phòng họp.",
-    HandRefusal.VOTED_ALREADY: "Người này đã tự biểu quyết trên thiết bị của mình.",
-}
+        return text_of(f"hand.{self}")
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,6 +12,7 @@ from typing import Literal
 
 from voting.errors import SheetImpossible
 from voting.ruleset import RuleSet
+from voting.texts import text_of
 from voting.threshold import Threshold
 
 CONFIRMATIONS = 2  # members of the board, each on a device of their own
@@ -129,19 +130,17 @@ class PaperResult:
 
     @property
     def sentence_vi(self) -> str:
-        needs = f"cần {self.needed}/{self.base} phiếu"
-        decided = len(self.those(*_DECIDING))
+        figures = {"base": self.base, "needed": self.needed, "decided": len(self.those(*_DECIDING))}
         match self.slip.form:
             case "question":
-                verdict = "thông qua" if self.passed else "không thông qua"
-                return f"{self.sheet.marks[0][0]}/{self.base}, cần {self.needed}: {verdict}"
+                code = "result.passed" if self.passed else "result.rejected"
+                return text_of(code, approve=self.sheet.marks[0][0], **figures)
             case "classes":
-                return f"{decided}/{self.slip.rows} đồng chí được xếp loại, {needs}"
+                return text_of("result.classes", rows=self.slip.rows, **figures)
             case "election":
                 tied = len(self.those(Verdict.TIED))
-                tie = f"; {tied} đồng chí bằng phiếu" if tied else ""
-                seats = f"số cần bầu: {self.slip.seats}"
-                return f"{decided} đồng chí trúng cử ({seats}), {needs}{tie}"
+                code = "result.tie" if tied else "result.election"
+                return text_of(code, seats=self.slip.seats, tied=tied, **figures)
 
     @property
     def next_round(self) -> Slip | None:

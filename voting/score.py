@@ -5,7 +5,9 @@ from dataclasses import dataclass
 from typing import Literal
 
 from voting.points import entries, scale
+from voting.rules_english import rule_words
 from voting.ruleset import RuleSet
+from voting.texts import text_of
 
 Grade = Literal["good", "fair", "average", "poor"]
 
@@ -20,13 +22,6 @@ FRAME = {
     "closing": "",
 }
 JUDGED = ("attendance", "preparation", "conduct", "principles", "closing")  # have criteria
-_MEASURES_VI = {
-    "length": "Thời lượng so với quy định",
-    "present": "Tỷ lệ đảng viên dự họp",
-    "papers": "Tài liệu gửi trước đúng hạn",
-    "speakers": "Tỷ lệ đảng viên phát biểu",
-    "tasks": "Hoàn thành việc đã giao",
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,12 +55,12 @@ def score_lines(
         criteria = entries(rules.text(f"score.criteria.{group}")) if group in JUDGED else ()
         for number, (label, most) in enumerate(criteria, 1):
             key = f"{group}.{number}"
-            yield ScoreLine(key, group, label, most, claimed.get(key, 0))
+            yield ScoreLine(key, group, rule_words(label), most, claimed.get(key, 0))
 
 
 def _measured(rules: RuleSet, group: str, name: str, measure: Measure, claimed: int) -> ScoreLine:
     steps = scale(rules.text(f"score.scale.{name}"))
-    label, most = _MEASURES_VI[name], steps[0][1]
+    label, most = text_of(f"measure.{name}"), steps[0][1]
     if not measure.whole:
         return ScoreLine(name, group, label, most, claimed)
     reached = [points for least, points in steps if measure.part * 100 >= least * measure.whole]

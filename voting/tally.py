@@ -8,6 +8,7 @@ from enum import StrEnum
 from voting.ballot import Ballot, Choice
 from voting.electorate import Base
 from voting.errors import AmbiguousBallots
+from voting.texts import text_of
 from voting.threshold import Comparison, Threshold
 
 
@@ -80,8 +81,8 @@ class Tally:
     @property
     def sentence_vi(self) -> str:
         """The outcome as it is read out: "12/20, cần 11: thông qua"."""
-        verdict = "thông qua" if self.passed else "không thông qua"
-        return f"{self.approve}/{self.base}, cần {self.needed}: {verdict}"
+        code = "result.passed" if self.passed else "result.rejected"
+        return text_of(code, approve=self.approve, base=self.base, needed=self.needed)
 
 
 def tally(base: Base, votes: Iterable[Vote], threshold: Threshold) -> Tally:

@@ -18,6 +18,7 @@ from server.archive.tables import FilingRow
 from server.archive.transfer_package import build_filing_package
 from server.archive.verifier_page import verifier_page
 from server.base.errors import BadInput, Conflict
+from server.base.interface_text import FixityFault
 from server.base.model import Model
 from server.base.names import title_order
 from server.base.texts import say
@@ -58,7 +59,7 @@ class Archived(Model):
     disposals: list[disposal.Disposal]
     filings: list[Filing]
     checked_at: datetime | None
-    faults: list[str]
+    faults: list[FixityFault]
     transfer_list: str  # URL of the transfer list
 
 
@@ -67,7 +68,7 @@ class Damaged(Model):
     cell_name: str
     starts_at: datetime
     meets_at: datetime
-    faults: list[str]
+    faults: list[FixityFault]
 
 
 class StoreChecked(Model):
@@ -79,7 +80,7 @@ class StoreChecked(Model):
     damaged: list[Damaged]
     disposals: list[disposal.Disposal]  # requested disposals
     stored: int  # files that the ledger lists
-    faults: list[str]  # faults of stored files that belong to no session
+    faults: list[FixityFault]  # faults of stored files that belong to no session
 
 
 async def show_verifier(call: Call) -> Response:

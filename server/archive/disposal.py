@@ -11,6 +11,7 @@ from typing import get_args
 from server.archive import queries
 from server.archive.metadata import Retention, retention_schedule
 from server.base.errors import Conflict
+from server.base.interface_text import InterfaceText
 from server.base.texts import say
 from server.base.times import date_vi, from_text
 from server.recordings.retention import status as retention_status
@@ -31,7 +32,7 @@ class DisposalBody(KeepingBody):
 
 class Disposal(Keeping):
     kind: DisposalKind
-    label: str
+    label: InterfaceText
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

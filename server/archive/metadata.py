@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
 
+from server.base.interface_text import InterfaceText, RuleWords
 from server.base.model import Model
 from server.base.texts import say
 from server.base.times import VIETNAM
@@ -19,10 +20,10 @@ KINDS = ("record", "documents", "papers")
 
 class Retention(Model):
     kind: str
-    label: str
-    words: str
+    label: InterfaceText
+    words: InterfaceText
     until: date | None  # None: for ever; a recording has a day of its own
-    source: str
+    source: RuleWords
     uncertain: bool
 
 

@@ -3,16 +3,19 @@
 Every other field stays Vietnamese. Never mark one that a page signs, hashes or sends back.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import fields, is_dataclass, replace
 from functools import cache
 from itertools import count
 from typing import Annotated, Any, TypeVar, cast, get_args
 
-from pydantic import BaseModel, GetCoreSchemaHandler
+from pydantic import AfterValidator, BaseModel, GetCoreSchemaHandler
 from pydantic_core import CoreSchema, core_schema
 
-from server.base.texts import Language, translate, with_english
+from server.base.texts import stored_text
+from voting.rules_english import rule_words
+from voting.texts import logged_text
+from voting.translatable import Language, translate, with_english
 
 M = TypeVar("M", bound=BaseModel)
 T = TypeVar("T")
@@ -35,6 +38,36 @@ InterfaceText = Annotated[str, _Mark]
 Interface = Annotated[
     T, _Mark
 ]  # a dataclass or collection, all of whose sentences are interface text
+
+
+def stored(*prefixes: str, nested: Collection[str] = ()) -> AfterValidator:
+    """Annotates an `InterfaceText` that is read from storage; see `stored_text`."""
+    return AfterValidator(lambda text: stored_text(text, *prefixes, nested=nested))
+
+
+ApprovalSubject = Annotated[
+    InterfaceText,
+    stored("approval.", "roster.approval.", "list.proposal.", "role.", nested=["role"]),
+]
+DeviceName = Annotated[InterfaceText, stored("device.")]
+FixityFault = Annotated[InterfaceText, stored("archive.fault.", "archive.part.", nested=["name"])]
+MessageError = Annotated[InterfaceText, stored("outgoing.error.")]
+OutboxError = Annotated[
+    InterfaceText,
+    stored(
+        "outbox.error.",
+        "submission.error.",
+        "submission.handover.",
+        "issuing.sending.",
+        "signers.committee_older",
+        "monthly.receipt_invalid",
+        "vault.waits.",
+        "recovery.",
+        "refused.",
+    ),
+]
+RuleWords = Annotated[InterfaceText, AfterValidator(rule_words)]
+VoteResult = Annotated[InterfaceText, AfterValidator(lambda text: logged_text("result", text))]
 
 
 def translate_model(model: M, language: Language) -> M:

@@ -11,6 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from signaling.client.localhost import is_local
+from voting.translatable import with_english
 
 SERVICE = "chibo"  # the name of the packaged systemd service and of its user
 UNITS = Path("/etc/systemd/system"), Path("/usr/lib/systemd/system"), Path("/lib/systemd/system")
@@ -113,5 +114,6 @@ def free_bytes(folder: Path) -> int:
 
 
 def format_size(count: int) -> str:
-    """Formats a byte count as gigabytes with a decimal comma."""
-    return f"{count / 1024**3:.1f} GB".replace(".", ",")
+    """Formats a byte count as gigabytes with a decimal comma, in English a point."""
+    size = f"{count / 1024**3:.1f} GB"
+    return with_english(size.replace(".", ","), size)

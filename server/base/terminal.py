@@ -4,7 +4,8 @@ import os
 import sys
 from collections.abc import Mapping
 
-from server.base.texts import Language, say, translate
+from server.base.texts import say
+from voting.translatable import Language, translate
 
 SETTING = "CHIBO_LANG"
 _LANGUAGES: Mapping[str, Language] = {"vi": "vi", "en": "en"}

@@ -1,7 +1,6 @@
 """The server's sentences, looked up by code in the features' `texts.toml` files.
 
-A sentence's value is always Vietnamese, so nothing that is stored, signed or sent depends on a
-reader. Only `translate`, called where text leaves for one reader, gives its English.
+A sentence's value is always Vietnamese; `voting.translatable` gives its English.
 
 Sentences of a session's documents are versioned. `table.key` is the current text, and
 `table.wordingN.key` is the text up to and including version N.
@@ -9,14 +8,15 @@ Sentences of a session's documents are versioned. `table.key` is the current tex
 
 import re
 import tomllib
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import cache
 from pathlib import Path
-from typing import Any, Literal, Self
+from typing import Any
 
-Language = Literal["vi", "en"]
+from voting.recognition import Template, recognise
+from voting.translatable import Translatable, english_params
 
 _STOPS = (".", "!", "?", "…")
 _SUPERSEDED = re.compile(r"(.+)\.wording(\d+)\.([^.]+)")
@@ -27,91 +27,34 @@ class UnknownText(KeyError):
     """No sentence has this code, or a parameter of it was not given."""
 
 
-class _Text(str):
-    """Vietnamese words with an `english` attribute, like the verifier's `Text`, but made lazily."""
-
-    __slots__ = ()
-
-    def __reduce__(self) -> tuple[type[str], tuple[str]]:
-        return str, (str(self),)  # another process gets the words without their parameters
-
-    def __copy__(self) -> Self:
-        return self
-
-    def __deepcopy__(self, _memo: object) -> Self:
-        return self
-
-
-class _Sentence(_Text):
-    __slots__ = ("_code", "_params")
-    _code: str
-    _params: Mapping[str, Any]
-
-    @property
-    def english(self) -> str:
-        params = {name: _english_of(value) for name, value in self._params.items()}
-        try:
-            return fill(english_catalogue()[self._code], params)
-        except KeyError:  # a sentence of the record, or of an earlier wording
-            return str(self)
-
-
-class _Derived(_Text):
-    __slots__ = ("_english",)
-    _english: Callable[[], str]
-
-    @property
-    def english(self) -> str:
-        return self._english()
-
-
-def _derive(vietnamese: str, english: Callable[[], str]) -> str:
-    text = _Derived(vietnamese)
-    text._english = english
-    return text
-
-
-def _english_of(value: Any) -> Any:
-    return translate(value, "en") if isinstance(value, str) else value
-
-
-def translate(text: str, language: Language) -> str:
-    """Returns a result of `say`, `join` or the verifier's `phrase` in a reader's language.
-
-    Any other string, such as what somebody typed, is returned as it is.
-    """
-    return getattr(text, "english", text) if language == "en" else text
-
-
-def join(parts: Iterable[str], separator: str = " ") -> str:
-    """Joins the parts that are not empty. Unlike `str.join`, it keeps them translatable."""
-    kept = [part for part in parts if part]
-    return _derive(
-        separator.join(kept), lambda: translate(separator, "en").join(map(_english_of, kept))
-    )
-
-
-def transform(text: str, change: Callable[[str], str]) -> str:
-    """Applies a function such as `str.capitalize` to a text, and keeps it translatable."""
-    return _derive(change(text), lambda: change(translate(text, "en")))
-
-
-def with_english(vietnamese: str, english: str) -> str:
-    """Makes a translatable text of words that are known in both languages."""
-    return _derive(vietnamese, lambda: english)
-
-
 def say(code: str, /, **params: Any) -> str:
     """Formats the Vietnamese message for `code`, e.g. `say("refused.no_quorum", missing=2)`.
 
     No full stop is added after a parameter that already ends in one.
     """
     try:
-        text = _Sentence(fill(template(code), params))
+        text = fill(template(code), params)
     except (KeyError, IndexError) as error:
         raise UnknownText(f"{code}: {error}") from None
-    text._code, text._params = code, params
-    return text
+
+    def english() -> str:
+        try:
+            return fill(english_catalogue()[code], english_params(params))
+        except KeyError:  # a sentence of the record, or of an earlier wording
+            return text
+
+    return Translatable.of(text, english)
+
+
+def stored_text(text: str, *prefixes: str, nested: Collection[str] = ()) -> str:
+    """Makes a stored result of `say` translatable again, given how its code may begin."""
+    return recognise(text, lambda: templates(*prefixes), nested)
+
+
+@cache
+def templates(*prefixes: str) -> list[Template]:
+    english = english_catalogue().items()
+    return [(catalogue()[code], text) for code, text in english if code.startswith(prefixes)]
 
 
 def fill(text: str, params: Mapping[str, Any]) -> str:

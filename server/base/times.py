@@ -3,7 +3,7 @@
 import re
 from datetime import UTC, date, datetime, timedelta, timezone
 
-from server.base.texts import with_english
+from server.base.texts import say
 
 VIETNAM = timezone(timedelta(hours=7), "ICT")  # one zone without daylight saving since 1975
 _CANONICAL = re.compile(r"\d{4}-\d\d-\d\dT(?!24)\d\d:\d\d:\d\d\.\d{3}Z", re.ASCII)
@@ -41,8 +41,7 @@ def stamp_vi(time: datetime) -> str:
 
 def hour_vi(time: datetime) -> str:
     """Formats time and date in Vietnam for a sentence: 19:30 ngày 03/12/2026."""
-    clock, day = clock_vi(time), date_vi(time)
-    return with_english(f"{clock} ngày {day}", f"{clock} on {day}")
+    return say("time.with_day", clock=clock_vi(time), day=date_vi(time))
 
 
 def vietnam_day(time: datetime) -> date:

@@ -6,9 +6,10 @@ from pathlib import Path
 
 from server.base.release import VERSION
 from server.base.terminal import for_operator, help_language
-from server.base.texts import say, translate
+from server.base.texts import say
 from server.command_line import commands
 from server.command_line.help import add_help
+from voting.translatable import translate
 
 MAX_CODE_HOURS = 7 * 24
 DEFAULT_CODE_MINUTES = 10

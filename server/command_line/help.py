@@ -12,7 +12,8 @@ from pathlib import Path
 from shutil import get_terminal_size
 from typing import Any
 
-from server.base.texts import Language, english_file
+from server.base.texts import english_file
+from voting.translatable import Language
 
 GROUPS = {
     "start": ("demo", "setup", "serve", "check"),

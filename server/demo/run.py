@@ -13,7 +13,7 @@ from typing import BinaryIO
 
 from server.base.logs import configure
 from server.base.settings.transcription import fetched_model_folder
-from server.base.texts import join, say
+from server.base.texts import say
 from server.demo import folder, once, seed, sip, terminal
 from server.demo.director import Director, directing
 from server.demo.follow_up import review_dossiers
@@ -31,6 +31,7 @@ from server.ops.launch import (
     with_secrets,
 )
 from signaling.config import default_workers
+from voting.translatable import join
 
 USUAL_MEMBERS = 13  # with the chair, two thirds of the cell
 HELPER = {"CHIBO_HELPER_NAME": "đồng chí Vân", "CHIBO_HELPER_PHONE": "0900 000 131"}

@@ -7,9 +7,10 @@ from server.demo.models import DemoFinding, DemoPart, DemoVerdict, DemoWords
 from server.documents.issuing.log_check import verify_dossier_document
 from server.session.law.replay import replay_findings
 from server.verify.answers import Fact, Tone
-from server.verify.catalogue import english, phrase
+from server.verify.catalogue import phrase
 from server.verify.files.dossier import Means, check_dossier
 from server.verify.files.enclosed import unzipped
+from voting.translatable import translate
 
 
 def verdict_on(dossier: bytes) -> DemoVerdict:
@@ -35,4 +36,4 @@ def _part(fact: Fact) -> DemoPart:
 
 
 def _words(text: str) -> DemoWords:
-    return DemoWords(vi=str(text), en=english(text))
+    return DemoWords(vi=str(text), en=translate(text, "en"))

@@ -22,7 +22,7 @@ from starlette.websockets import WebSocket
 from server.base.errors import BadInput, Refused, TooLarge, TooSlow
 from server.base.interface_text import translate_model
 from server.base.model import Model
-from server.base.texts import UnknownText, join, say
+from server.base.texts import UnknownText, say
 from server.base.threads import in_thread_pool
 from server.http.authenticate import SAFE, authenticate, check_origin
 from server.http.authorise import authorise
@@ -39,6 +39,7 @@ from server.http.services import Services
 from server.store.caller import Principal
 from signaling.shared.metrics_auth import may_scrape
 from signaling.shared.sockets import close, reporting_failure
+from voting.translatable import join
 
 LARGE = 1024 * 1024  # bytes; a sender may have only a few larger requests in flight
 BODY_GRACE_SECONDS = 30.0  # for any request body; a large one gets more by its size

@@ -2,7 +2,7 @@
 
 from starlette.requests import HTTPConnection
 
-from server.base.texts import Language
+from voting.translatable import Language
 
 COOKIE = "chibo_language"
 

@@ -5,10 +5,11 @@ from datetime import datetime
 from typing import Any
 
 from server.base.machine import format_size
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import date_vi, hour_vi
 from server.ops.condition import Alarm, gate_alarms
 from server.ops.models import AlarmShown
+from voting.translatable import join
 
 
 def describe_alarm(alarm: Alarm) -> AlarmShown:

@@ -157,9 +157,10 @@ def _age(since: datetime | None, now: datetime) -> float:
 
 
 def describe_job(status: JobStatus) -> BackgroundJob:
+    code = f"jobs.{status.name}"
     return BackgroundJob(
         name=status.name,
-        title=catalogue().get(f"jobs.{status.name}", status.name),  # a job of another release
+        title=say(code) if code in catalogue() else status.name,  # a job of another release
         due_at=status.due_at,
         last_success_at=status.last_success_at,
         last_error_at=status.last_error_at,

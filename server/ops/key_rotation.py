@@ -12,7 +12,7 @@ from server.base.keys import (
     fingerprint,
     rotate,
 )
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import to_text
 from server.config import Config
 from server.ops.queries import heartbeats
@@ -24,6 +24,7 @@ from server.store.database import Connection, Database
 from server.store.meeting import sessions
 from server.store.schema import require_current
 from voting.signing import from_base64url
+from voting.translatable import join
 
 
 class RotationRefused(Exception):

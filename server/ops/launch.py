@@ -28,7 +28,7 @@ from server.base.child_processes import child_command
 from server.base.errors import Unavailable
 from server.base.keys import ensure_secret, write_secret
 from server.base.terminal import show
-from server.base.texts import join, say
+from server.base.texts import say
 from server.config import Config, is_here, names_own_engine, settings_reader
 from server.ops.backup.restored_copy import require_original
 from server.ops.forking import Forker
@@ -52,6 +52,7 @@ from signaling.config import MIN_SECRET, MediaConfig
 from signaling.errors import LocalError
 from signaling.shared.tasks import spawn
 from voting.signing import PrivateKey, to_base64url
+from voting.translatable import join
 
 T = TypeVar("T")
 log = structlog.get_logger()

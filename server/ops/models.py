@@ -19,7 +19,7 @@ class Alarms(Model):
 
 class BackgroundJob(Model):
     name: str
-    title: str
+    title: InterfaceText
     due_at: datetime
     last_success_at: datetime | None
     last_error_at: datetime | None

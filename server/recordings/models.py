@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Any
 
 from server.accounts.access.audit_models import ReadingRecord
-from server.base.interface_text import Interface, InterfaceText
+from server.base.interface_text import Interface, InterfaceText, OutboxError
 from server.base.model import Model
 from server.session.law.checkpoint import RecordingGap
 from server.session.view.agenda_models import ShownPlace
@@ -106,7 +106,7 @@ class Handover(Model):
     files_left: int
     bytes_left: int
     at: datetime
-    why: str  # why the transfer is stalled; empty if it is not
+    why: OutboxError  # why the transfer is stalled; empty if it is not
 
 
 class SessionAccess(Model):

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 
 from server.verify.answers import Answer, Answers
-from server.verify.catalogue import english, join, phrase
+from server.verify.catalogue import phrase
 from server.verify.files.bag import DECLARATION, find_bags
 from server.verify.files.dossier import DossierVerdict, Means, check_dossier, unknown_verdict
 from server.verify.files.enclosed import SignatureVerifier
@@ -18,6 +18,7 @@ from server.verify.files.export import Judge, answers_of, check_export
 from server.verify.findings import MARK, Findings, finding
 from server.verify.source import DAMAGE, LOG, Unreadable, ZipSource, open_source
 from server.verify.verdict.answering import QUESTIONS, vote_sentences
+from voting.translatable import join, translate
 
 UNSIGNED = phrase("command.consistent")
 UNOPENED = phrase("command.unopened")
@@ -92,7 +93,7 @@ def main(
         statuses.add(status)
         lines += conclusion
         print(f"{path}:")
-        _print_sanitised(*(map(english, lines) if options.language == "en" else lines))
+        _print_sanitised(*(translate(line, options.language) for line in lines))
     return 1 if 1 in statuses else max(statuses)
 
 

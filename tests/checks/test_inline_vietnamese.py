@@ -21,7 +21,11 @@ ALLOWED = {
         "server/session/minutes/earlier": "law0 minutes report",
         "server/store/accounts": "rulings",
         "server/store/migrations/versions": "v0067_member_periods",
-        "voting": "guidance paper tally",
+        # A session's log stores every rule with its note and source.
+        "voting": (
+            "rules_archive rules_ballots rules_boxes rules_course rules_data rules_open "
+            "rules_product rules_renewed rules_roster rules_telephone"
+        ),
     },
     "parser of Vietnamese text": {
         "server/accounts/messages": "wording",
@@ -50,18 +54,7 @@ ALLOWED = {
             "sip year"
         ),
     },
-    # These may hold words of the record too. Add nothing here.
-    "interface, not yet moved": {
-        "server/accounts/identity": "me",
-        "server/base": "times",
-        "server/session/law": "leaderless recording",
-        "voting": (
-            "ballot decision electorate eligibility hand rules_archive rules_ballots rules_boxes "
-            "rules_course rules_data rules_open rules_product rules_renewed rules_roster "
-            "rules_telephone score"
-        ),
-        "web/src/verifier": "answering",
-    },
+    "catalogue of a library that reads no file": {"voting": "rules_english texts"},
 }
 
 

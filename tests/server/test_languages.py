@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from server.base.texts import Language
 from server.config import Config
 from server.documents.reports.bundle import report_contents
 from tests.server.session.reader import Reader, Showing, still
@@ -13,6 +12,7 @@ from tests.support.installations import ok
 from tests.support.live_session import heard, inhabited
 from tests.support.meeting import AGENDA, Meeting, meeting
 from tests.support.settings import settings
+from voting.translatable import Language
 
 VIETNAMESE = re.compile("[À-ÖØ-öø-ưẠ-ỹ]")
 

@@ -15,6 +15,7 @@ from server.accounts.identity.installation import (
 from server.accounts.identity.sign_in import PASSKEY_ALONE, factor_choices
 from server.base.errors import NotSignedIn
 from server.base.model import Model
+from server.base.texts import say
 from server.base.times import vietnam_day
 from server.http import idle_lock
 from server.http.authenticate import cookie_name, csrf_token, factor_lifetime, step_up_lifetime
@@ -145,11 +146,11 @@ def describe_device(request: HTTPConnection) -> str:
     }
     browsers = {
         "Edg": "Edge",
-        "coc_coc": "Cốc Cốc",
+        "coc_coc": say("device.coc_coc"),
         "Firefox": "Firefox",
         "Chrom": "Chrome",
         "Safari": "Safari",
     }
     browser = next((name for mark, name in browsers.items() if mark in agent), "")
     system = next((name for mark, name in systems.items() if mark in agent), "")
-    return ", ".join(part for part in (browser, system) if part) or "máy khác"
+    return ", ".join(part for part in (browser, system) if part) or say("device.other")

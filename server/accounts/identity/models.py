@@ -5,6 +5,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+from server.base.interface_text import DeviceName
 from server.base.model import Model
 from server.store.tables.accounts import FactorKind
 
@@ -173,7 +174,7 @@ class SignInListed(Model):
     id: str
     created_at: datetime
     last_seen_at: datetime
-    device: str
+    device: DeviceName
     current: bool
 
 

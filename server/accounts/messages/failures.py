@@ -4,10 +4,11 @@ from datetime import datetime, timedelta
 
 from server.accounts.messages.queue import CHANNELS
 from server.base.error_causes import error_text
-from server.base.texts import catalogue, join, say
+from server.base.texts import catalogue, say
 from server.store import key_values
 from server.store.accounts.app_devices import PUSH
 from server.store.database import Connection
+from voting.translatable import join
 
 # Failures that no change of the mail server, the gateway or their settings would cure, and
 # channels that the administrator has chosen not to use.

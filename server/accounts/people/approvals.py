@@ -17,6 +17,7 @@ from server.accounts.people.members import apply_role
 from server.accounts.people.models import MemberBody
 from server.accounts.people.offices import OfficeChange, apply_change
 from server.base.errors import Conflict, Forbidden, NotFound
+from server.base.interface_text import ApprovalSubject
 from server.base.model import Model
 from server.base.texts import say
 from server.base.times import vietnam_day
@@ -34,7 +35,7 @@ T = TypeVar("T")
 
 class Approval(Model):
     id: str
-    subject: str
+    subject: ApprovalSubject
     asked_by: str
     asked_at: datetime
     for_self: bool  # the requester is also the beneficiary

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from server.accounts.identity.models import Role
 from server.base.account_control import Control
-from server.base.interface_text import InterfaceText
+from server.base.interface_text import InterfaceText, RuleWords
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.store.tables.people import DatedField, LeftReason, Temporary
@@ -109,7 +109,7 @@ REQUEST_FIELDS = ("revision", "effective_on")
 
 class StandingChange(Model):
     field: DatedField
-    title: str
+    title: InterfaceText
     day: Day | None  # null: unknown
     previous: Day | None  # the day of this field's change before
 
@@ -140,7 +140,7 @@ class CsvLine(Model):
     line: int
     name: str
     phone: str
-    kind: str
+    kind: InterfaceText
     errors: list[InterfaceText]
     notes: list[InterfaceText]  # warnings about how this line will be imported
 
@@ -150,7 +150,7 @@ class CsvPreview(Model):
     errors: int
     written: int
     notes: list[InterfaceText]  # how the file was interpreted, and what was ignored
-    guesses: list[str]  # what must be reviewed first, such as names in another font
+    guesses: list[InterfaceText]  # what must be reviewed first, such as names in another font
     asks_kind: bool  # the list does not say who is official: `kind` does
     cells: list[str]  # the cells named in the list, unless it names only this one
 
@@ -197,11 +197,11 @@ class EligibilityView(Model):
     denominator: int
     cannot_meet: int
     needed: int
-    sentence: str
+    sentence: InterfaceText
     rows: list[EligibilityRow]
     rule_version: str
-    share: str  # that gives `needed`, as display text
-    source: str  # the documents that set the test
+    share: InterfaceText  # that gives `needed`, as display text
+    source: InterfaceText  # the documents that set the test
 
 
 class AuditLine(Model):
@@ -217,14 +217,14 @@ class Audit(Model):
 
 class RuleChoice(Model):
     value: str
-    words: str
+    words: InterfaceText
 
 
 class RulingListed(Model):
     """A body's decision on a rule that stands, perhaps from a day to come."""
 
     id: str
-    words: str
+    words: InterfaceText
     source: str  # the document it rests on
     effective_from: Day
     body_name: str = ""  # empty where there is only one body
@@ -238,7 +238,7 @@ class RuleLimit(Model):
     """What a body above has fixed."""
 
     body_name: str
-    words: str
+    words: InterfaceText
     stricter: bool  # whether the rule has stricter values, which stay open
 
 
@@ -246,21 +246,21 @@ class RuleReplacement(Model):
     """What a binding ruling that cites a later guidance may set; the fields are RuleListed's."""
 
     open_to: Literal["number", "one", "several"]
-    unit: str
+    unit: InterfaceText
     choices: list[RuleChoice]
 
 
 class RuleListed(Model):
     key: str
     value: str  # as in the rule set: more_than_half, 3, true; several joined by commas
-    words: str  # the value as display text
-    source: str
+    words: InterfaceText  # the value as display text
+    source: RuleWords
     confidence: str
     effective_from: Day
-    note: str
+    note: RuleWords
     # Whether a body may set a value of this kind, only confirm the rule, or do neither.
     open_to: Literal["number", "share", "points", "days", "one", "several", "confirmation"] | None
-    unit: str  # of a number: "phút"
+    unit: InterfaceText  # of a number: "phút"
     choices: list[RuleChoice]  # options of a single- or multiple-choice rule
     rulings: list[RulingListed]  # the highest body's first
     body_name: str = ""  # whose ruling gives the value

@@ -27,8 +27,10 @@ from voting.guidance import REPLACEABLE, SHARE, is_replacement, replaced_keys
 from voting.points import entries, scale
 from voting.precedence import Placed, Resolution
 from voting.rules import Rule, RuleValue, Ruling, rules_at
+from voting.rules_english import rule_words
 from voting.rules_strictness import OF_INSTALLATION, STRICTER
 from voting.ruleset import DAY_LISTS
+from voting.translatable import join, transform
 
 
 def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> RulesInForce:
@@ -162,7 +164,7 @@ def _open_to(rule: Rule) -> dict[str, Any]:
         case tuple():
             kind, choices = "several", [(name,) for name in rule.value]
         case int():
-            kind, unit = "number", say(f"rule_number.{rule.key}", n="").strip()
+            kind, unit = "number", transform(say(f"rule_number.{rule.key}", n=""), str.strip)
         case str() if rule.key in DAY_LISTS:
             kind = "days"
         case str() if entries(rule.value):
@@ -209,11 +211,12 @@ def format_value(key: str, value: RuleValue) -> str:
         case int():
             return _number_text(key, value)
         case tuple():
-            return "; ".join(_value_text(key, name) for name in value) or say("rule_value.nothing")
+            names = [_value_text(key, name) for name in value]
+            return join(names, "; ") or say("rule_value.nothing")
         case str() if key in DAY_LISTS:
             return value
         case str() if steps := scale(value):
-            return "; ".join(say("course.step", least=least, points=n) for least, n in steps)
+            return join((say("course.step", least=least, points=n) for least, n in steps), "; ")
         case str():
             return _value_text(key, value)
 
@@ -238,4 +241,4 @@ def _value_text(key: str, name: str) -> str:
     try:
         return say(f"rule_value.{name}")
     except UnknownText:
-        return name  # a share that an administrator gave: 2/3
+        return rule_words(name)  # score criteria, or a share such as 2/3

@@ -27,6 +27,7 @@ from server.store.tables.bodies import RulingRow
 from voting.errors import RuleMissing, RuleNotAdjustable
 from voting.guidance import REPLACEABLE, is_replacement, neutral_note
 from voting.rules import Rule, RuleSet, RuleValue, rules_at
+from voting.rules_english import rule_words
 from voting.rules_strictness import OF_INSTALLATION, STRICTER, is_within
 from voting.ruleset import DAY_LISTS
 
@@ -72,7 +73,7 @@ def _require_open(
         if is_replacement(rule.key, value) and not may_replace_guidance(conn, tree):
             raise Conflict("guidance_from_above")
         if rule.key in OF_INSTALLATION and body_id != tree.root:
-            raise Conflict("rule_of_installation", rule=rule.note_vi)
+            raise Conflict("rule_of_installation", rule=rule_words(rule.note_vi))
         if (limit := limits.get(rule.key)) and not is_within(rule.key, value, limit.ruling.value):
             raise Conflict(
                 "ruling_looser" if rule.key in STRICTER else "ruling_other",
@@ -140,7 +141,7 @@ def _parse_ruling(setting: RuleSetting, rules: RuleSet, binding: bool) -> tuple[
         raise fixed.with_message("guidance_from_above") if rule.key in REPLACEABLE else fixed
     if not rule.adjustable and setting.value != serialise_value(rule.value):
         words = format_value(rule.key, rule.value)
-        raise Conflict("rule_value_changed", rule=rule.note_vi, value=words)
+        raise Conflict("rule_value_changed", rule=rule_words(rule.note_vi), value=words)
     try:
         value = parse_value(rule, setting.value.strip())
         rules.adjusted({rule.key: value}, rule.source)

@@ -5,7 +5,6 @@ from contextlib import suppress
 from datetime import datetime
 
 from server.base.errors import Conflict, Refused
-from server.base.texts import join
 from server.base.threads import in_thread_pool
 from server.documents.issuing import signing, writing
 from server.documents.issuing.drafting import draft_document
@@ -17,6 +16,7 @@ from server.documents.render.html import render_html
 from server.documents.signatures.messages import Pkcs11Token, Signer, SoftwareKey
 from server.store.caller import Actor
 from server.store.core import CoreServices
+from voting.translatable import join
 
 
 def _revision(folder: SessionDocuments, name: str) -> int:

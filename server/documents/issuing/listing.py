@@ -28,6 +28,7 @@ from server.documents.issuing.models import (
 )
 from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import DocumentVersion, due_at
+from server.documents.issuing.stored_findings import stored_finding
 from server.session.log.resolution_difference import word_runs
 from server.session.minutes.numbers import SYMBOLS, format_document_number
 from server.verify.catalogue import row_of
@@ -78,7 +79,7 @@ def _version(
 
 def _finding(stored: Mapping[str, Any]) -> IssuedFinding:
     """Converts a stored verification result for the API, inferring if it is about a certificate."""
-    level, words = stored["level"], stored["sentence"]
+    level, words = stored["level"], stored_finding(stored["sentence"])
     begins, _, rest = row_of("issuing.valid").vi.partition("{name}")
     valid = level in ("ok", "note") and words.startswith(begins) and rest.split("{")[0] in words
     return IssuedFinding(level=level, sentence=words, about="certificate" if valid else "other")

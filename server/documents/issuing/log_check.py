@@ -46,9 +46,10 @@ from server.session.log import events
 from server.session.log.chain import Entry
 from server.session.log.events import Convened
 from server.session.minutes.document import Document
-from server.verify.catalogue import join, phrase
+from server.verify.catalogue import phrase
 from server.verify.files.documents import quoted
 from server.verify.findings import Finding, finding
+from voting.translatable import join
 
 MAX_QUOTED = 200  # characters of each passage that was added
 MAX_RECIPIENTS = 600  # maximum characters in a document's list of recipients

@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from server.base.interface_text import InterfaceText
+from server.base.interface_text import InterfaceText, OutboxError
 from server.base.model import Model
 from server.verify.findings import Level
 
@@ -15,7 +15,7 @@ Way = Literal["server", "token", "outside"]
 
 class IssuedFinding(Model):
     level: Level
-    sentence: str
+    sentence: InterfaceText
     about: Literal["certificate", "other"] = "other"  # certificate: on a valid signature
 
 
@@ -62,7 +62,7 @@ class IssuedVersion(Model):
     mine_later: bool = False  # the reader signs after `waits_for`
     findings: list[IssuedFinding]
     received_at: datetime | None  # by the upper committee
-    error: str  # why the committee has not received it yet
+    error: OutboxError  # why the committee has not received it yet
     corrections: list[IssuedCorrection] = Field(default_factory=list)
     later: list[LaterText] = Field(default_factory=list)  # written after the session
     set_apart: bool = True  # false: an earlier release printed `later` among the decided text

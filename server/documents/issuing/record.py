@@ -23,9 +23,10 @@ from server.documents.signatures.messages import (
     Signer,
     ValidSignature,
 )
-from server.verify.catalogue import join, phrase
+from server.verify.catalogue import phrase
 from server.verify.findings import Finding, finding
 from voting.signing import PrivateKey, from_base64url
+from voting.translatable import join
 
 MAX_VERSIONS = 50
 Digest = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]

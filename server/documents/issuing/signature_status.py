@@ -14,6 +14,7 @@ from server.documents.issuing.kinds import (
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record, of_document, passing_findings
 from server.documents.issuing.session_documents import due_at
+from server.documents.issuing.stored_findings import stored_finding
 from server.store.database import Connection
 from server.store.federation import verdicts
 from server.store.tables.documents import IssuedDocumentRow
@@ -65,7 +66,7 @@ def awaited_notes(owed: RequiredDocuments | None, rows: Rows) -> Iterator[Findin
 
 
 def _from_stored(row: IssuedDocumentRow, stored: Mapping[str, str]) -> Finding:
-    check = finding(f"issuing.{stored['level']}", sentence=stored["sentence"])
+    check = finding(f"issuing.{stored['level']}", sentence=stored_finding(stored["sentence"]))
     return of_document(title_of(row.name), row.version, check)
 
 

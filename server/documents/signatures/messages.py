@@ -5,7 +5,8 @@ from datetime import datetime
 from pathlib import Path
 from typing import NamedTuple
 
-from server.base.texts import join, say
+from server.base.texts import say
+from voting.translatable import join
 
 MAX_SIGNED_BYTES = 16 << 20  # of a signed file, with the revocation lists in it
 HELD_CACHE = Path("held by the server")  # the `revocation_cache` of the confined process

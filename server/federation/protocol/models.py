@@ -7,7 +7,7 @@ from pydantic import Field
 
 from server.accounts.access.audit_models import ReadingRecord
 from server.accounts.identity.models import KeyRotation
-from server.base.interface_text import InterfaceText
+from server.base.interface_text import InterfaceText, OutboxError, VoteResult
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.session.log.resolution import OMITTED_IF_NONE
@@ -110,7 +110,7 @@ class RecordingsWaiting(Model):
     """Finished recordings that have not gone to that committee yet; why, if it is known."""
 
     sessions: int
-    why: str
+    why: OutboxError
 
 
 class WaitingMessage(Model):
@@ -120,7 +120,7 @@ class WaitingMessage(Model):
     kind: str
     name: InterfaceText  # of its kind, as people read it
     session: str  # the title; empty if it is about none
-    why: str
+    why: OutboxError
     fault: bool  # the cause is on this side, and the administrator has to fix it
     attempts: int
     next_try_at: datetime
@@ -349,11 +349,13 @@ class CellTile(Model):
     item: str
     stage: LoggedStage | None
     recorder: str
-    arithmetic: str
+    arithmetic: VoteResult
     hours_late: int
     received_at: datetime | None
     number: str = ""  # of the report that was received, as it bears it: Số 05-BC/CB
-    results: tuple[tuple[str, str], ...] = ()  # announced while it runs: motion and arithmetic
+    results: tuple[
+        tuple[str, VoteResult], ...
+    ] = ()  # announced while it runs: motion and arithmetic
     secret_vote: Literal["", "ready", "running"] = ""  # on devices; running from its first ballot
     to_review: bool = False  # a dossier is here that no officer has accepted or returned
     corrected: bool = False  # the pending dossier corrects a returned report
@@ -414,7 +416,7 @@ class FormerReport(Model):
     returned_at: datetime | None
     review_note: str
     documents: list[DossierDocument]
-    differences: list[str]
+    differences: list[InterfaceText]
 
 
 class Dossier(Model):

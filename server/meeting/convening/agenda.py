@@ -14,6 +14,8 @@ from voting.decision import Content, DecisionKind, OnlineBar, bars_in
 from voting.errors import RuleMissing
 from voting.kinds import may_decide
 from voting.rules import RuleSet
+from voting.rules_english import rule_words
+from voting.translatable import join
 
 MAX_ITEMS = 40
 YEARS = range(2023, 2101)  # online sessions begin with 03-HD/TW; a later year is a typo
@@ -114,14 +116,15 @@ def item_bars(decision: str, contents: Sequence[str], mode: str, rules: RuleSet)
     except (ValueError, RuleMissing):
         return [say("convening.decision_unknown", decision=decision[:40])]
     return [
-        say("convening.barred", why=say(f"online_bar.{bar}"), source=_source(bar, kind, rules))
-        for bar in bars
+        say("convening.barred", why=bar.text_vi, source=_source(bar, kind, rules)) for bar in bars
     ]
 
 
 def _source(bar: OnlineBar, kind: DecisionKind, rules: RuleSet) -> str:
     if bar is OnlineBar.SECRET_BALLOT:
         ballot = rules.rule(f"decision.{kind.value}.ballot").source
-        return f"{ballot}; {rules.rule('online.secret_ballot_allowed').source}"
+        allowed = rules.rule("online.secret_ballot_allowed").source
+        return join(map(rule_words, (ballot, allowed)), "; ")
     by_law = bar.value in rules.names("online.barred_by_law")
-    return rules.rule("online.barred_by_law" if by_law else "online.barred_contents").source
+    key = "online.barred_by_law" if by_law else "online.barred_contents"
+    return rule_words(rules.rule(key).source)

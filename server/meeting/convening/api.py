@@ -12,7 +12,7 @@ from server.accounts.messages.queue import enqueue_notifications
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
 from server.base.months import fitting_month, month_vi
-from server.base.texts import join, say
+from server.base.texts import say
 from server.federation.protocol.models import ScheduleBody
 from server.http.authorise import leads
 from server.http.call import Call
@@ -56,6 +56,7 @@ from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import sessions
 from server.store.tables.meeting import DocumentRow
+from voting.translatable import join
 
 
 async def list_sessions(call: Call) -> models.Sessions:

@@ -17,7 +17,6 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from server.base.errors import BadInput, Conflict, NotFound
-from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.user_text import distinct_name, one_line
 from server.documents.papers.limits import MAX_PHOTOS
@@ -360,7 +359,7 @@ def _check_upload(conn: Connection, session_id: str, upload: Upload, call: Call)
         raise BadInput("item_unknown", number=0)
     rules = rules_of_cell(conn, session.cell_id, vietnamese_day(session.starts_at))
     if bars := content_bars(session.mode, upload.contents, rules):
-        raise Conflict("paper_barred", why=say(f"online_bar.{bars[0]}"))
+        raise Conflict("paper_barred", why=bars[0].text_vi)
     if needs_late_reason(rules, session.starts_at, call.now) and not upload.late_reason:
         raise Conflict("late_reason_needed", days=rules.number("materials.lead_days"))
     return session

@@ -13,7 +13,7 @@ from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done, Model
 from server.base.months import fitting_month, month_of, month_vi
 from server.base.revisions import require_revision
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import clock_vi, date_vi, to_text
 from server.base.user_text import one_line
 from server.http.call import Call
@@ -48,6 +48,7 @@ from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import sessions
 from voting.electorate import barred_from_attending
+from voting.translatable import join
 
 
 async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:

@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from server.base.interface_text import InterfaceText
+from server.base.interface_text import InterfaceText, MessageError
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.session.log.events import AnswerLine, Declared, SessionMode, TaskLine
@@ -71,7 +71,7 @@ class Summons(Model):
     entered_by: str = ""  # the leader who entered the reply, if the member did not
     phone: str
     reached_at: datetime | None  # when an e-mail or SMS with the current start time was sent
-    not_reached: str  # why neither went out, as sentences; empty also while under way
+    not_reached: MessageError  # why neither went out, as sentences; empty also while under way
     unconfirmed: str  # why it is unknown whether one went out, as sentences; it can be resent
 
 

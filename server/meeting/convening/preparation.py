@@ -17,7 +17,7 @@ from server.accounts.people.roster import (
 )
 from server.base.errors import Conflict
 from server.base.keys import Keyring
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi, to_text
 from server.base.user_text import shorten
 from server.meeting.convening.admission import (
@@ -63,9 +63,10 @@ from voting.eligibility import Eligibility
 from voting.kinds import ONE_ROOM, PARTIAL, held_under
 from voting.rules import RuleSet
 from voting.signing import to_base64url
+from voting.translatable import join
 
 _STANDING = ("title", *COUNTED_FIELDS)  # who counts and votes, and who presides
-TITLES = {"secretary": "Bí thư", "deputy": "Phó Bí thư"}
+TITLES = {"secretary": "Bí thư", "deputy": "Phó Bí thư"}  # translated by `office_title`
 
 
 @dataclass(frozen=True, slots=True)
@@ -355,13 +356,12 @@ def rule_violations(prepared: Preparation) -> list[str]:
         for why in item_bars(item.decision, item.contents, mode, rules)
     ]
     violations += [
-        say("course.paper_barred", name=attachment.name, why=say(f"online_bar.{bar}"))
+        say("course.paper_barred", name=attachment.name, why=bar.text_vi)
         for attachment in prepared.documents
         for bar in content_bars(mode, attachment.contents, rules)
     ]
     violations += [
-        say("course.kind_barred", why=say(f"online_bar.{bar}"))
-        for bar in kind_bars(kind, mode, rules)
+        say("course.kind_barred", why=bar.text_vi) for bar in kind_bars(kind, mode, rules)
     ]
     if kind == "group":
         violations += group_rule_violations(prepared.cell_members, prepared.group_months, rules)

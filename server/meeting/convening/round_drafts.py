@@ -7,7 +7,7 @@ from datetime import datetime
 from itertools import takewhile
 
 from server.base.errors import Conflict
-from server.base.texts import join, say
+from server.base.texts import say
 from server.http.call import Call
 from server.meeting.convening import attachments
 from server.meeting.convening.preparation import (
@@ -29,6 +29,7 @@ from server.store.database import Connection
 from server.store.meeting import convening as store
 from server.store.meeting import events
 from server.store.tables.meeting import CellSession, DocumentRow
+from voting.translatable import join
 
 _COPIED = (
     *("cell_id", "title", "starts_at", "place", "mode", "kind"),

@@ -133,11 +133,7 @@ def _not_summoned(prepared: Preparation | None, state: State | None) -> list[str
     elif state is not None:
         people = state.members.values()
         barred = [(m.line.name, barred_from_attending(m.standing, state.rules)) for m in people]
-    return [
-        say("convening.not_summoned", name=n, why=say(f"exclusion.{why}"))
-        for n, why in barred
-        if why
-    ]
+    return [say("convening.not_summoned", name=n, why=why.text_vi) for n, why in barred if why]
 
 
 def _move(state: State, move: ScheduleChange) -> models.Rescheduling:

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from server.base.months import month_number
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import VIETNAM, stamp_vi
 from server.meeting.followup.days_off import day_off
 from server.meeting.followup.models import Duty, Topic, Urgency
@@ -20,6 +20,7 @@ from server.meeting.rounds.month import RoundPart, sessions_meeting_month
 from server.session.log.stages import BROKEN_OFF, ENDED
 from voting.kinds import MONTHLY, REGULAR, THEMATIC
 from voting.ruleset import RuleSet
+from voting.translatable import join
 
 MONTHS_BACK = 12
 

@@ -25,9 +25,9 @@ class RoundGroup(Model):
 
 
 class RoundOpinion(Model):
-    group: str
+    group: InterfaceText
     item: str  # its title
-    source: str  # who said it and what it is, in words
+    source: InterfaceText  # who said it and what it is, in words
     text: str
 
 
@@ -44,7 +44,7 @@ class RoundVote(Model):
     groups: list[GroupVote]
     approve: int | None = None  # the sums, if the votes are added up
     base: int | None = None
-    sentence: str  # the sum, or why there is none
+    sentence: InterfaceText  # the sum, or why there is none
 
 
 class RoundSummary(Model):

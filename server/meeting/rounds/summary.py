@@ -23,6 +23,7 @@ from server.session.minutes.phrases import place_at
 from server.session.minutes.vote_facts import vote_facts
 from server.session.record.people import Person
 from server.session.record.record import SessionRecord
+from voting.translatable import join
 
 VOTES_ADDED = "kind.group.votes_added"
 _OPINIONS = ("opinion", "reserved", "question", "reply")  # criticism stays in the group's minutes
@@ -192,7 +193,7 @@ def _opinions(session: GroupSession) -> Iterator[RoundOpinion]:
 
     def opinion(item: str | None, person: str | None, what: str, text: str) -> RoundOpinion:
         title = state.items[item].line.title if item and item in state.items else say("round.other")
-        source = ", ".join(filter(None, (state.name(person), what)))
+        source = join((state.name(person), what), ", ")
         return RoundOpinion(group=group, item=title, source=source, text=text)
 
     for note in state.notes:

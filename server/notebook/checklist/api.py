@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 from typing import Any
 
 from server.base.months import month_number, month_of, month_vi
-from server.base.texts import join, say, transform
+from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.base.user_text import shorten
 from server.http.call import Call
@@ -37,6 +37,7 @@ from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import build_threads
 from server.store.meeting import convening
 from server.store.tables.meeting import SessionRow
+from voting.translatable import join, transform
 
 SESSIONS_BACK = 12  # the latest sessions, whose documents and reports are checked
 MAX_UNSIGNED = 3  # unsigned sessions whose logs are read, which is slow

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from server.base.months import month_number, month_of, month_vi
-from server.base.texts import join, say, transform
+from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.meeting.convening.replies import BEFORE_ROLL
 from server.meeting.rounds.groups import group_name
@@ -17,6 +17,7 @@ from server.session.law.opening import abbreviate_names, day_has_passed
 from server.session.log.stages import GATHERING, RUNNING
 from server.store.tables.meeting import SessionRow
 from voting.kinds import MONTHLY, ONE_ROOM
+from voting.translatable import join, transform
 
 JOINING = timedelta(minutes=30)  # before the start, as on a member's page
 MISSED_AFTER = timedelta(hours=12)  # then the session is moved or cancelled, rather than joined

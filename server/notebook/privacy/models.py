@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 
 Value = bool | int | str | dt.datetime | dt.date | None
@@ -12,12 +13,12 @@ Entry = dict[str, Value]
 
 
 class NoticePoint(Model):
-    title: str
-    text: str
+    title: InterfaceText
+    text: InterfaceText
 
 
 class PrivacyNotice(Model):
-    version: str  # a hash of the points
+    version: str  # a hash of the points in Vietnamese
     points: list[NoticePoint]  # the first says what is recorded
     shown_at: dt.datetime | None  # null: the reader's last version was another, or there is none
 

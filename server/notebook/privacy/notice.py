@@ -9,6 +9,7 @@ from server.notebook.privacy.models import NoticePoint
 from server.recordings.retention.rules import RetentionPeriod
 from server.recordings.transcription import consent
 from voting.ruleset import RuleSet
+from voting.translatable import join
 
 
 def notice_points(rules: RuleSet, config: Config, *, guest: bool) -> list[NoticePoint]:
@@ -25,7 +26,7 @@ def notice_points(rules: RuleSet, config: Config, *, guest: bool) -> list[Notice
         sentences["recorded"].append(say("privacy.summarised" if summarised else "privacy.typed"))
         sentences["players"].insert(1, say("privacy.replayed"))
     return [
-        NoticePoint(title=say(f"privacy.title.{key}"), text=" ".join(texts))
+        NoticePoint(title=say(f"privacy.title.{key}"), text=join(texts))
         for key, texts in sentences.items()
     ]
 

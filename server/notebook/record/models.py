@@ -6,6 +6,7 @@ from typing import Literal
 from pydantic import Field
 
 from server.accounts.people.models import StandingChange
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.user_text import OneLine, Paragraphs
 from server.notebook.record.queries import EntryKind
@@ -66,9 +67,9 @@ class RecordDecision(Model):
     """A commendation, a sanction or a yearly class."""
 
     kind: Literal["commendation", "discipline", "classification"]
-    title: str
+    title: InterfaceText
     date: dt.date
-    source: str  # the session or the document, as a sentence
+    source: InterfaceText  # the session or the document, as a sentence
     entry_id: str | None = None  # None: a session decided it, and its log is not changed
 
 

@@ -6,6 +6,7 @@ from datetime import datetime
 from pydantic import Field
 
 from server.accounts.people.tables import ChangeKind
+from server.base.interface_text import ApprovalSubject
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.base.user_text import OneLine
@@ -17,7 +18,7 @@ class WaitingOffice(Model):
     """A change of office that a second person has not approved yet."""
 
     id: str
-    subject: str
+    subject: ApprovalSubject
     deciders: list[str]
 
 
@@ -28,7 +29,7 @@ class RosterProposal(Model):
     kind: ChangeKind
     session_id: str
     voted_on: Day
-    text: str  # of the motion
+    text: ApprovalSubject  # of the motion
     # A motion on official membership is free text: this is then the one member whom it names.
     member_id: str | None
     name: str

@@ -7,6 +7,7 @@ from typing import Literal
 from pydantic import Field
 
 from server.base.errors import BadInput, Conflict, NotFound
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.revisions import Edit, require_revision, revision_of
 from server.base.times import VIETNAM
@@ -29,7 +30,7 @@ _MEASURED_IF_ANY = ("papers", "tasks")  # judged in a session without papers, or
 
 class PreparedLine(Model):
     key: str
-    label: str
+    label: InterfaceText
     most: int
     how: Literal["judged", "measured", "measured_if_any"]
     points: int | None

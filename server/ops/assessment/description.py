@@ -6,7 +6,7 @@ from datetime import date, datetime
 from functools import partial
 
 from server.base.release import VERSION
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import vietnam_day
 from server.config import ConfigError
 from server.ops.assessment import network, retention
@@ -21,6 +21,7 @@ from server.store.federation.peers import peers
 from server.store.schema import require_current
 from server.store.tables.federation import PeerRow
 from voting.ruleset import RuleSet
+from voting.translatable import join
 
 TIMEOUT = 60.0  # seconds
 

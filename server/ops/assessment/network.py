@@ -6,11 +6,12 @@ from dataclasses import astuple
 from urllib.parse import unquote, urlsplit
 
 from server.base.settings.gateway import LOOPBACK
-from server.base.texts import join, say
+from server.base.texts import say
 from server.config import Config, ConfigError
 from server.store.tables.federation import PeerRow
 from signaling.config import MediaConfig
 from signaling.sfu.addresses import plan as plan_addresses
+from voting.translatable import join
 
 
 def ports(config: Config, media: MediaConfig | None) -> Iterator[str]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from server.archive.metadata import KINDS
-from server.base.texts import join, say
+from server.base.texts import say
 from server.config import Config
 from server.notebook.opinions import exchange
 from server.notebook.review import assessments
@@ -11,6 +11,7 @@ from server.ops.backup.schedule import MONTHS, WEEKS
 from server.recordings.retention.rules import RetentionPeriod
 from server.store.accounts.sign_ins import IDLE, LONGEST
 from voting.ruleset import RuleSet
+from voting.translatable import join
 
 
 def by_rules(bodies: Sequence[tuple[str, RuleSet]]) -> Iterator[str]:

@@ -29,7 +29,7 @@ from server.base.error_causes import error_text
 from server.base.keys import FILES
 from server.base.machine import start_command
 from server.base.scratch import scratch_folder
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.user_text import shorten_list
 from server.config import Config
 from server.documents.signatures.trust_files import FILE_SUFFIXES
@@ -61,6 +61,7 @@ from server.store.blobs import local_folder
 from server.store.database import Database
 from server.store.federation import restores
 from server.store.schema import head
+from voting.translatable import join
 
 TRUST = "trust"
 MIN_LENGTH = 12  # characters

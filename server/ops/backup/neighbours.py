@@ -5,9 +5,10 @@ import tarfile
 from datetime import datetime
 from pathlib import Path
 
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import hour_vi
 from server.ops.backup.reader import BackupFailed, open_archive
+from voting.translatable import join
 
 MAX_NAMED = 5
 _SERIES = re.compile(r"chibo-(.{6})-(interim-)?\d{8}-\d+\.tar")  # with the installation's id

@@ -15,10 +15,11 @@ from typing import IO, Any, Self
 
 from server.base.error_causes import error_text
 from server.base.settings.transcription import MODELS_FOLDER, VOICES_FOLDER
-from server.base.texts import join, say
+from server.base.texts import say
 from server.gateway.sip.proxy_config import PROXY_FOLDER
 from server.ops.backup.pool import CHUNK, BackupPool
 from server.store.schema import head
+from voting.translatable import join
 
 FORMAT = 1
 LIST = "backup.json"

@@ -10,7 +10,7 @@ from itertools import product
 
 from server.base.errors import Conflict
 from server.base.machine import start_command
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi
 from server.config import Config
 from server.documents.issuing.queries import register
@@ -29,6 +29,7 @@ from server.store.federation import peers, restore_waits, restores
 from server.store.installation_keys import require_keys
 from server.store.meeting import sessions
 from server.store.schema import require_current
+from voting.translatable import join
 
 
 class StillACopy(Exception):

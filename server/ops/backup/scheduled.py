@@ -16,7 +16,7 @@ from server.archive.queries import count_damaged
 from server.base.command_errors import explain_error
 from server.base.error_causes import error_text
 from server.base.machine import format_size
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import VIETNAM
 from server.base.user_text import shorten_list
 from server.config import Config
@@ -32,6 +32,7 @@ from server.store.archive import gate, stored_files
 from server.store.database import Connection, Database
 from server.store.federation import restores
 from server.store.schema import current, head
+from voting.translatable import join
 
 STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
 INTERIM_KEPT = 3

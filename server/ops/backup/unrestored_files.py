@@ -9,7 +9,7 @@ from datetime import datetime
 
 from recording.manifest import NAME as MANIFEST
 from server.archive import queries as archive
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import hour_vi
 from server.base.user_text import one_line, shorten_list
 from server.config import Config
@@ -22,6 +22,7 @@ from server.store.archive.file_owners import Owner
 from server.store.blobs import local_folder
 from server.store.database import Connection
 from server.store.federation import verdicts
+from voting.translatable import join
 
 LIST_FILE = "not-restored.txt"  # in the data folder
 MAX_NAMED = 3  # files in one line

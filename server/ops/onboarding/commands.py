@@ -13,7 +13,7 @@ from server.accounts.people.lists.places import body_key, normalise_code
 from server.base.errors import BadInput
 from server.base.names import sign_in_number
 from server.base.terminal import for_operator, show, show_error
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.user_text import one_line
 from server.config import Config
 from server.ops.onboarding import cards, inviting, sheets
@@ -28,6 +28,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection, Database
 from server.store.installation_keys import require_keys
 from server.store.schema import require_current
+from voting.translatable import join
 
 
 def import_command(config: Config, options: Namespace) -> int:

@@ -17,13 +17,14 @@ from server.accounts.people.members import may_lead
 from server.accounts.people.models import MemberBody
 from server.base.account_control import Account, Giver, may
 from server.base.names import is_generated_number, same_name
-from server.base.texts import join, say
+from server.base.texts import say
 from server.ops.onboarding.matching import Directory, Line, differences, match_people
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.proposing import Proposals
 from server.ops.onboarding.queries.rosters import KnownAccount, RosterWrites
 from server.store.caller import Actor
 from server.store.tables.people import CellRow, LeftReason, MemberRow
+from voting.translatable import join
 
 MAX_MISSING = 1 / 3  # of a cell, and of all listed cells; if more are missing, the list is partial
 _NEW_MEMBER = {

@@ -7,6 +7,7 @@ from pydantic import AwareDatetime, Field
 from server.accounts.messages.queries.invitations import Stage, Way
 from server.accounts.people.lists.offices import OfficeAnswer
 from server.accounts.people.lists.organisation import Severity
+from server.base.interface_text import InterfaceText, MessageError
 from server.base.model import Model
 from server.ops.onboarding.queries.list_imports import State
 
@@ -33,7 +34,7 @@ class ListFinding(Model):
     sheet: str
     line: int  # 0: the file as a whole
     name: str
-    text: str
+    text: InterfaceText
 
 
 class ListSummary(Model):
@@ -42,7 +43,7 @@ class ListSummary(Model):
     skipped: int = 0
     total_findings: int = 0
     findings: list[ListFinding]  # the first few, the gravest first
-    notes: list[str]
+    notes: list[InterfaceText]
     asks_kind: bool = False  # the list does not say who is official
     unclear_offices: list[str] = Field(default_factory=list)  # titles, the most frequent first
 
@@ -70,7 +71,7 @@ class StageCount(Model):
 
 
 class FailureCount(Model):
-    cause: str
+    cause: MessageError
     n: int
 
 

@@ -6,12 +6,13 @@ from datetime import datetime
 from hashlib import sha256
 
 from server.archive.queries import get_session
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import date_vi
 from server.store import key_values
 from server.store.database import Connection
 from server.store.federation import peers
 from server.store.tables.federation import PeerRow, RevocationRow
+from voting.translatable import join
 
 RETURNED = "returned/"  # key prefix; a hash of a record's kind and subject follows
 SILENT = "review_awaits/"  # key prefix; a peer's id follows

@@ -11,7 +11,7 @@ from server.archive.queries import damaged, get_session
 from server.base.errors import Conflict
 from server.base.interface_text import InterfaceText
 from server.base.model import Model
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import date_vi
 from server.base.user_text import shorten
 from server.http.call import Call
@@ -25,6 +25,7 @@ from server.store.archive import disposals, gate, retention
 from server.store.database import Connection
 from server.store.federation import peers, restore_waits, restores
 from server.store.federation.restores import Restore
+from voting.translatable import join
 
 NEEDS_ACTION = ("assign_again", "locked", "manager_lost")  # effects of returned records
 

@@ -11,7 +11,7 @@ from starlette.responses import Response, StreamingResponse
 from server.base.errors import BadInput
 from server.base.keys import Keyring
 from server.base.names import fold_for_matching, normalise_name, sign_in_number, stored_phone_forms
-from server.base.texts import say
+from server.base.texts import say, stored_text
 from server.base.times import VIETNAM, date_vi, from_text, hour_vi
 from server.base.user_text import one_line
 from server.http.call import Call
@@ -177,7 +177,8 @@ def status(conn: Connection, keys: Keyring, days: int) -> SecurityLogStatus:
     elif not fault:
         sentences.append(say("security_log.witnessed", seq=seen[0]["seq"], at=hour_vi(seen[1])))
     if restored := queries.latest(conn, action=chain.RESTORED):
-        sentences.append(restored.subject)
+        sentences.append(stored_text(restored.subject, "security_log.restored"))
     sentences.append(say("security_log.kept", n=days) if days else say("security_log.unlimited"))
-    found = say("security_log.found", at=hour_vi(fault.at), what=fault.subject) if fault else ""
+    what = stored_text(fault.subject, "security_log.fault.") if fault else ""
+    found = say("security_log.found", at=hour_vi(fault.at), what=what) if fault else ""
     return SecurityLogStatus(fault=found, sentences=sentences)

@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.federation.protocol.recovery_models import AccessHead
 
@@ -47,8 +48,8 @@ class SecurityLogPage(Model):
 
 
 class SecurityLogStatus(Model):
-    fault: str
-    sentences: list[str]
+    fault: InterfaceText
+    sentences: list[InterfaceText]
 
 
 class SecurityLogHeads(Model):

@@ -23,7 +23,7 @@ from server.base.error_causes import error_text
 from server.base.errors import Unavailable
 from server.base.machine import format_size
 from server.base.settings.signatures import SigningSettings
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import stamp_vi
 from server.config import Config, is_here
 from server.documents.papers.libreoffice import find_program
@@ -51,6 +51,7 @@ from server.session.law.recording import MIN_DISK_FREE
 from server.store.blobs import BlobMissing, S3Blobs, local_folder, translate_s3_errors
 from signaling.client.localhost import local_address
 from signaling.config import SOCKET_BUFFER
+from voting.translatable import join
 
 CAMERAS = 25  # the session size that the operating manual and DISK_LOW assume
 # Alarms of the running server about what `check_machine` has already checked.

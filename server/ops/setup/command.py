@@ -15,7 +15,7 @@ from server.base import machine
 from server.base.settings.gateway import GatewaySettings
 from server.base.settings.transcription import read_model_record, voice_in
 from server.base.terminal import for_operator, require_known_language, show
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import hour_vi
 from server.config import Config, is_here
 from server.documents.papers.voice import piper_program
@@ -36,6 +36,7 @@ from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_o
 from server.ops.setup.single_sign_on import check_single_sign_on
 from server.ops.setup.stored_state import check_database, read_stored_status
 from signaling.config import default_workers
+from voting.translatable import join
 
 ANSWERS = 10  # timeout in seconds
 YES = ("c", "có", "co", "y", "yes")

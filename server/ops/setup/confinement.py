@@ -4,9 +4,10 @@ from collections.abc import Iterator
 from urllib.parse import unquote
 
 from server.base.confined.servers import confinement_fault
-from server.base.texts import join, say
+from server.base.texts import say
 from server.config import Config
 from server.ops.setup.finding import CheckResult, note
+from voting.translatable import join
 
 
 def check_confinement(config: Config) -> Iterator[CheckResult]:

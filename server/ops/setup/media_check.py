@@ -12,7 +12,7 @@ import httpx
 
 from server.base.error_causes import error_text
 from server.base.terminal import show
-from server.base.texts import join, say
+from server.base.texts import say
 from server.config import Config
 from server.meeting.live.media import member_token
 from server.meeting.live.media_admission import REFUSED_ROOM
@@ -28,6 +28,7 @@ from signaling.client.publication import Publication
 from signaling.client.transport import now_ns
 from signaling.shared.tasks import spawn
 from signaling.wire.rtp import parse
+from voting.translatable import join
 
 TIMEOUT_SECONDS = 20.0  # a first start on a busy machine is slow
 RETRY_SECONDS = 3.0

@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from server.base.interface_text import InterfaceText
+from server.base.interface_text import InterfaceText, MessageError
 from server.base.model import Model
 from server.base.user_text import Paragraphs
 from server.oversight.confirmations.statement import MemberStatement
@@ -97,7 +97,7 @@ class Witness(Model):
     way: Way | None
     device_doubted: bool  # answered on a device that does not count as the member's own yet
     reach: Literal["sent", "waiting", "failed", "device", "none"]
-    problem: str  # why the message has not gone out
+    problem: MessageError  # why the message has not gone out
     sampled: bool
     to_call: bool  # sampled, and has not yet answered independently of the cell
     phone: str

@@ -11,6 +11,7 @@ from server.oversight.desk.models import Anomaly
 from server.session.minutes.document import percent_vi
 from server.verify.answers import Ground, ground
 from voting.ruleset import RuleSet
+from voting.translatable import with_english
 
 BASELINE_PERIOD = timedelta(days=190)  # the half year that a session is compared with
 MIN_BASELINE_SESSIONS = 3  # earlier sessions; fewer say nothing about what is usual
@@ -56,7 +57,8 @@ def figure_grounds(
 
 
 def _share(part: int, whole: int) -> str:
-    return f"{part}/{whole} = {percent_vi(part, whole)}"
+    share = f"{part}/{whole} = {percent_vi(part, whole)}"
+    return with_english(share, share.replace(",", "."))
 
 
 def _attendance(

@@ -4,10 +4,10 @@ from datetime import datetime
 
 from server.base.interface_text import InterfaceText
 from server.base.model import Model
-from server.base.texts import with_english
 from server.federation.protocol.models import VerdictSummary
 from server.store.federation.verdicts import StoredMarks
 from server.store.tables.oversight import ReviewState
+from voting.translatable import with_english
 
 
 class Anomaly(Model):

@@ -5,6 +5,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+from server.base.interface_text import DeviceName
 from server.base.model import Model
 from server.oversight.enrolment.doubts import DeviceDoubt
 from server.oversight.enrolment.tables import EnrolmentWay
@@ -39,7 +40,7 @@ class EnrolDeviceBody(MemberCode):
 
 class EnrolledDevice(Model):
     id: str
-    label: str
+    label: DeviceName
     has_passkey: bool
     way: EnrolmentWay
     issued_by: str

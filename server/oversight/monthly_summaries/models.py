@@ -5,6 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText, OutboxError
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.documents.issuing.models import Way
@@ -21,7 +22,7 @@ class BodyLink(Model):
 
 class SummaryFinding(Model):
     level: Level
-    sentence: str
+    sentence: InterfaceText
 
 
 class SignedSummary(Model):
@@ -34,7 +35,7 @@ class SignedSummary(Model):
     signed_at: datetime
     delivery: Literal["kept", "waiting", "arrived"]
     received_at: datetime | None
-    waits_because: str
+    waits_because: OutboxError
     findings: list[SummaryFinding]
 
 

@@ -7,6 +7,7 @@ from server.base.access_scope import AccessScope
 from server.base.months import month_of
 from server.base.names import title_order
 from server.base.tree import Tree
+from server.documents.issuing.stored_findings import stored_finding
 from server.oversight.monthly_summaries import queries
 from server.oversight.monthly_summaries.drafting import upper_name
 from server.oversight.monthly_summaries.figures import MonthCell, behind, midnight, shifted, urgency
@@ -138,7 +139,8 @@ def _signed(conn: Connection, tree: Tree, row: StoredSummary) -> SignedSummary:
         delivery = "waiting" if upper_name(conn, tree, tree.root) else "kept"
         error = outbox.errors(conn, OUTBOX_KIND).get(row.id, "")
     findings = [
-        SummaryFinding(level=raw["level"], sentence=raw["sentence"]) for raw in row.findings
+        SummaryFinding(level=raw["level"], sentence=stored_finding(raw["sentence"]))
+        for raw in row.findings
     ]
     return SignedSummary.from_row(row, delivery=delivery, waits_because=error, findings=findings)
 

@@ -9,6 +9,7 @@ from starlette.responses import Response
 
 from server.accounts.access import audit_log
 from server.base.errors import BadInput, Conflict, NotFound, Refused, Unavailable
+from server.base.interface_text import InterfaceText
 from server.base.model import Done, Model
 from server.base.threads import in_thread_pool
 from server.documents.issuing import files, listing
@@ -236,7 +237,7 @@ def _changed_rows(text: DraftTextShown) -> DraftTextShown:
 class TallySheet(Model):
     seq: int  # of the announcement
     text: str
-    figures: list[str]  # as counted again
+    figures: list[InterfaceText]  # as counted again
     jpeg: str  # base64
 
 

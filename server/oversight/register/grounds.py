@@ -36,6 +36,7 @@ from server.verify.chain import VerifiedEntry
 from voting.errors import VotingError
 from voting.kinds import least_minutes
 from voting.rules import Confidence, Rule, RuleSet
+from voting.rules_english import rule_title
 from voting.rules_product import OUTSIDE_SESSIONS
 from voting.signing import PublicKey
 
@@ -204,4 +205,4 @@ def _compare_rulings(cited: Rule, own: Rule) -> tuple[str, str] | None:
 
 def _both_values(cited: Rule, own: Rule) -> str:
     there, here = (format_value(own.key, rule.value) for rule in (cited, own))
-    return phrase("committee_register.rule", rule=own.note_vi.rstrip("."), there=there, here=here)
+    return phrase("committee_register.rule", rule=rule_title(own), there=there, here=here)

@@ -10,8 +10,9 @@ from server.federation.committee.register_history import Change, Members, Step, 
 from server.federation.protocol.register import RosterMember, RosterStanding
 from server.oversight.register.session_claims import SessionClaims
 from server.verify.answers import Ground, ground
-from server.verify.catalogue import join, phrase
+from server.verify.catalogue import phrase
 from server.verify.log.amendments import STANDING_CHANGES
+from voting.translatable import join
 
 LARGE_PART = 1 / 4  # of the voters, or of the roster
 SEVERAL = 3  # members whose contacts are all replaced in one month

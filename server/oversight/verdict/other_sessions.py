@@ -15,12 +15,13 @@ from server.meeting.rounds.groups import stored_line
 from server.session.log import events
 from server.session.log.events_convened import RoundLine
 from server.session.log.rosters import RosterChanges, compare_rosters
-from server.verify.catalogue import join, phrase
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
 from server.verify.log.amendments import last_summons, roster_of
 from server.verify.log.session_times import session_timeline
 from voting.kinds import PARTIAL, REGULAR
+from voting.translatable import join
 
 MAX_LISTED = 5  # of each kind of change
 BROKEN_OFF = ("adjourned", "abandoned")

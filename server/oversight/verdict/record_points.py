@@ -11,9 +11,10 @@ from server.session.record.people import Absence
 from server.session.record.periods import Period, duration, within, without
 from server.session.record.record import SessionRecord
 from server.verify.answers import Fact, Ground, ground
-from server.verify.catalogue import Text, join, phrase
+from server.verify.catalogue import phrase
 from server.verify.verdict.lawful import rough_length
 from voting.kinds import least_minutes
+from voting.translatable import join
 
 MAX_NAMED = 4  # members in one point, and points on absences that cost no ballot
 
@@ -104,7 +105,7 @@ def record_facts(record: SessionRecord) -> list[Fact]:
     ]
 
 
-def _summons(record: SessionRecord) -> Text:
+def _summons(record: SessionRecord) -> str:
     state = record.state
     sent = max([state.convened_at, *(step.at for step in record.steps(events.Rescheduled))])
     ahead = max(min(state.starts_at, record.opened_at) - sent, timedelta())
@@ -113,13 +114,13 @@ def _summons(record: SessionRecord) -> Text:
     return join([permit, phrase("facts.ahead", length=rough_length(ahead))], "; ")
 
 
-def _lowest_count(record: SessionRecord) -> Text:
+def _lowest_count(record: SessionRecord) -> str:
     if (count := record.lowest_count) is None:
         return phrase("facts.no_roll")
     return phrase("facts.lowest", present=count.present, base=count.base, needed=count.needed)
 
 
-def _sound(record: SessionRecord) -> Text:
+def _sound(record: SessionRecord) -> str:
     if record.state.convened.one_room:
         return phrase("facts.not_required")
     if not record.state.convened.under_law(4):

@@ -15,6 +15,7 @@ from server.verify.answers import Ground, Outside, ground
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import listed_names
 from voting import belenios
+from voting.translatable import join, transform
 
 
 async def count_grounds(
@@ -58,14 +59,13 @@ def _figures(log: Sequence[VerifiedEntry], box: CommitteeBox, result: str) -> st
     slip, names = box.read_slip(), {}
     with suppress(*MALFORMED_DATA_ERRORS):  # other checks report malformed data
         names = listed_names(log)
+    columns = [transform(say(f"ballots.column.{column}"), str.lower) for column in slip.columns]
     rows = [
-        ", ".join(
-            f"{say(f'ballots.column.{column}').lower()} {votes}"
-            for column, votes in zip(slip.columns, marks, strict=True)
-        )
+        join(map(join, zip(columns, map(str, marks), strict=True)), ", ")
         for marks in belenios.sheet(slip, result, 0, 0).marks
     ]
     named = (
-        f"{names.get(person, person)}: {row}" for person, row in zip(slip.names, rows, strict=False)
+        join([f"{names.get(person, person)}:", row])
+        for person, row in zip(slip.names, rows, strict=False)
     )
-    return "; ".join(named) or rows[0]
+    return join(named, "; ") or rows[0]

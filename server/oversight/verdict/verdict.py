@@ -217,7 +217,7 @@ def _same_day_sessions(
 
 def _overdue(check: Finding) -> Finding:
     """Returns what a finding becomes once the cell has had its time to send what is missing."""
-    if isinstance(check.sentence, Text) and check.sentence.key:
+    if isinstance(check.sentence, Text):
         row = row_of(check.sentence.key)
         if row.weight == "pending" and row.when_overdue:
             return finding(row.when_overdue, check.moment, sentence=check.sentence)

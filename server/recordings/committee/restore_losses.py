@@ -10,8 +10,8 @@ from typing import Any
 
 from server.base.times import stamp_vi
 from server.store.federation.restores import Restore
-from server.verify.catalogue import join
 from server.verify.findings import Finding, finding
+from voting.translatable import join
 
 Record = Mapping[str, Any]
 MAX_NAMED = 8  # tracks

@@ -2,7 +2,7 @@
 
 import json
 from functools import partial
-from typing import Literal
+from typing import Annotated, Literal
 
 from starlette.requests import Request
 from starlette.responses import Response
@@ -11,6 +11,7 @@ from server.accounts.access import audit_log
 from server.accounts.access.assignments import stated_purpose
 from server.accounts.access.queries import name_of
 from server.base.errors import NotFound
+from server.base.interface_text import InterfaceText, stored
 from server.base.model import Model
 from server.federation.committee.dossiers import access_dossier
 from server.http.call import Call
@@ -29,7 +30,7 @@ class Film(Model):
     kind: str  # video, audio
     state: Literal["none", "making", "stopped", "done"] = "none"
     percent: int = 0
-    why: str = ""  # the error that stopped the rendering
+    why: Annotated[InterfaceText, stored("refused.")] = ""  # the error that stopped the rendering
     left_out: int = 0  # the number of segments that were unavailable
     bytes: int = 0
     sha256: str = ""

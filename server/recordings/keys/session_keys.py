@@ -16,7 +16,7 @@ from pyrage import DecryptError, x25519
 
 from recording.encryption import decrypt, encryptor
 from server.base.errors import Conflict, Unavailable
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import vietnam_day
 from server.recordings.keys import age_key
 from server.store import key_values
@@ -25,6 +25,7 @@ from server.store.archive import retention
 from server.store.blobs import BlobMissing, LocalBlobs, translate_os_errors
 from server.store.core import Blobs, CoreServices
 from server.store.federation import routing
+from voting.translatable import join
 
 OWN_KEY_FILE, ESCROWED_KEY_FILE = "key.age", "handed.age"
 AUDIT = "audit_key/"  # key-value prefix of a committee's id; the value is its signed public key

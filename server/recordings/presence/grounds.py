@@ -11,11 +11,12 @@ from server.recordings.queries import samples
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.answers import Ground, Outside, Presence, ground
-from server.verify.catalogue import join, phrase
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import names_of
 from server.verify.log.guests import is_guest
 from server.verify.recording.manifest import person_of
+from voting.translatable import join
 
 Found = Mapping[str, Mapping[str, str]]  # the results of `sample.sum_up`
 _KNOWN = {"real": True} | dict.fromkeys(("repeated", "silence", "tone", "blank", "still"), False)

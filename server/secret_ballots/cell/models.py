@@ -4,6 +4,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText, stored
 from server.base.model import Model
 from server.session.law.requests import BoxBallotStatement
 
@@ -30,7 +31,9 @@ class BoxStatus(Model):
     entries: list[WholeEntry]
     round: Literal["cert", "polynomial", "verification_key", "signature", "done"]
     waiting: list[str]  # trustees who owe their part of this round, or their share
-    problem: str | None  # why key generation or the count is stalled
+    problem: (
+        Annotated[InterfaceText, stored("box_problem.", "trustee.", "refused.")] | None
+    )  # why key generation or the count is stalled
     certs: list[str]  # in the board's order, once all are there; for the board only
     polynomials: list[str]  # likewise
     election: str | None  # from the round `signature` on

@@ -186,9 +186,7 @@ def check_role(role: RequiredRole, case: CommandContext) -> None:
     if member is None or member.attendance is Attendance.REMOVED:
         raise Unlawful("not_participant")
     if member.barred:
-        raise Unlawful(
-            "may_not_attend", name=member.line.name, why=say(f"exclusion.{member.barred}")
-        )
+        raise Unlawful("may_not_attend", name=member.line.name, why=member.barred.text_vi)
     match role:
         case RequiredRole.PARTICIPANT:
             return

@@ -1,5 +1,6 @@
 """Models of the signed status report that the recorder posts during a session."""
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 
 
@@ -17,7 +18,7 @@ class TrackStatus(Model):
 class RecordingGap(Model):
     from_ms: int
     to_ms: int
-    reason: str
+    reason: InterfaceText
 
 
 class ToldGap(RecordingGap):

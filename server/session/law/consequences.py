@@ -7,7 +7,7 @@ code here.
 
 from collections.abc import Iterator
 
-from server.base.texts import join, say
+from server.base.texts import say
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import base_now, needed_now, quorum_now
@@ -16,6 +16,7 @@ from server.session.log.fold import apply
 from server.session.log.stages import CALLED, ENDED, Stage
 from server.session.log.state import Attendance, ItemStage, MotionStage, State
 from voting.decision import DecisionKind, DecisionRule, decision_rule
+from voting.translatable import join
 
 
 def require_no_warning(case: CommandContext, events: Events) -> None:

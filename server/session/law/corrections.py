@@ -7,7 +7,6 @@ from dataclasses import replace
 
 from pydantic import Field
 
-from server.base.texts import say
 from server.base.user_text import OneLine, without_number
 from server.session.law.agenda import end_turn
 from server.session.law.case import (
@@ -102,7 +101,7 @@ def add_item(case: CommandContext) -> Events:
 def _declared(state: State, contents: list[events.Declared]) -> tuple[events.Declared, ...] | None:
     """Returns an added item's contents, which are barred where they are barred at the convening."""
     if bars := content_bars(state.convened.mode, contents, state.rules):
-        raise Unlawful("barred_online", why=say(f"online_bar.{bars[0]}"))
+        raise Unlawful("barred_online", why=bars[0].text_vi)
     # The title of a secret item would stand in the log.
     if "state_secret" in contents or (contents and not state.convened.under_law(4)):
         raise Unlawful("contents_need_summons")

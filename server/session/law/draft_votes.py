@@ -6,7 +6,7 @@ The motion's text is generated here, and its hash covers the hash of the version
 import hashlib
 from dataclasses import replace
 
-from server.base.texts import join, say
+from server.base.texts import say
 from server.session.law import votes
 from server.session.law.agenda import proposal
 from server.session.law.case import CommandContext, Events, require_no_pending_vote
@@ -30,6 +30,7 @@ from server.session.log.resolution_tree import branch, quotation, without_branch
 from server.session.log.state import Motion, MotionStage, State
 from server.session.minutes.phrases import place_of
 from voting.decision import DecisionKind
+from voting.translatable import join
 
 
 def put_draft(case: CommandContext) -> Events:

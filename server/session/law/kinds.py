@@ -27,7 +27,7 @@ def require_fit_kind(convened: Convened, rules: RuleSet) -> None:
     declared += [name for attachment in convened.documents for name in attachment.contents]
     mode = convened.mode
     if bars := (*kind_bars(convened.kind, mode, rules), *content_bars(mode, declared, rules)):
-        raise Unlawful("barred_online", why=say(f"online_bar.{bars[0]}"))
+        raise Unlawful("barred_online", why=bars[0].text_vi)
     least = rules.number("eligibility.party_group_min_members")
     if convened.kind == "group" and convened.cell_members < least:
         raise Unlawful("too_few_for_groups", members=convened.cell_members, needed=least)

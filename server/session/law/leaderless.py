@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from math import ceil
 
-from server.base.texts import join, say
+from server.base.texts import say
 from server.base.times import clock_vi, date_vi, hour_vi, to_text
 from server.session.law.agenda import end_turn
 from server.session.law.case import CommandContext, Events, require_here
@@ -22,6 +22,7 @@ from server.session.log.events import Abandoned
 from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
 from server.session.log.state import State
 from voting.errors import RuleMissing
+from voting.translatable import join
 
 
 @dataclass(frozen=True, slots=True)

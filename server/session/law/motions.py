@@ -27,7 +27,7 @@ def require_votable(state: State, kind: DecisionKind) -> None:
     except RuleMissing:
         raise Unlawful("decision_unknown") from None
     if bars:
-        raise Unlawful("barred_online", why=say(f"online_bar.{bars[0]}"))
+        raise Unlawful("barred_online", why=bars[0].text_vi)
 
 
 def devices_allowed(state: State, kind: DecisionKind, item: str | None) -> bool:

@@ -123,9 +123,7 @@ def start_roll_call(case: CommandContext) -> Events:
 def require_may_attend(member: Member) -> None:
     """Raises Unlawful if the member is suspended or prosecuted."""
     if member.barred:
-        raise Unlawful(
-            "may_not_attend", name=member.line.name, why=say(f"exclusion.{member.barred}")
-        )
+        raise Unlawful("may_not_attend", name=member.line.name, why=member.barred.text_vi)
 
 
 def check_in(case: CommandContext) -> Events:

@@ -4,7 +4,8 @@ It carries a code, which selects three sentences in texts/session.toml.
 """
 
 from server.base.errors import Param, Refused
-from server.base.texts import catalogue, join, say
+from server.base.texts import catalogue, say
+from voting.translatable import join
 
 WRONG_PERSON = (
     "not_chair",

@@ -9,8 +9,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal
 
-from server.base.texts import Language
 from server.session.law.case import ExternalFacts, RecorderFacts
+from voting.translatable import Language
 
 ConnectionQuality = Literal["good", "fair", "poor", "none"]
 

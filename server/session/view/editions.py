@@ -14,13 +14,13 @@ from typing import Any
 from pydantic_core import to_json
 
 from server.base.interface_text import translate_model
-from server.base.texts import Language
 from server.session.log.chain import Entry
 from server.session.view.context import Viewer
 from server.session.view.patch import UNCHANGED, diff
 from server.session.view.shared_parts import SharedViewParts
 from server.session.view.signed import header_of
 from server.session.view.view import view_of
+from voting.translatable import Language
 
 EntryReader = Callable[[int, int], list[Entry]]  # log entries after the first up to the second
 _CLOCK = "now"  # sent with every message, but triggers no update by itself

@@ -5,7 +5,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
-from server.base.interface_text import InterfaceText
+from server.base.interface_text import InterfaceText, OutboxError
 from server.base.model import Model
 from server.session.log.events import Choice, DraftQuestion, Medium, NoteKind, SessionMode
 from server.session.view.agenda_models import Document, LabelledItem, ShownPlace, Stage
@@ -72,7 +72,7 @@ class Person(Model):
     barred: bool = False  # noted since the convening as suspended, prosecuted or detained
     entered: bool = False  # in the meeting room by chair or secretary: strike-check-in undoes it
     vouched_by: list[str]  # ids; chair and secretary both needed
-    reason: str
+    reason: InterfaceText
     line: Literal["good", "fair", "poor", "none"]
     key_id: str | None  # device key certified for this session
     microphone: bool
@@ -241,7 +241,7 @@ class Delivery(Model):
     state: DeliveryStage
     attempts: int
     next_try_at: datetime | None
-    error: str
+    error: OutboxError
     receipt: Receipt | None
     documents: list[str]  # kinds ready: minutes, report
     minutes_due_at: datetime | None

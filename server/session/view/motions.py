@@ -3,7 +3,6 @@
 from datetime import datetime
 from enum import Enum, auto
 
-from server.base.texts import say
 from server.session.law.case import CommandContext
 from server.session.log.attendance import base_now, not_voted_and_dropped, tally_of
 from server.session.log.decided import overtaken_by_draft
@@ -12,7 +11,6 @@ from server.session.view import models
 from server.session.view.paper_ballots import may_see_count, paper_vote_view, rule_text
 from server.session.view.secret_ballots import box_view, own_box_view
 from voting.paper import needed_on
-from voting.tally import Tally
 
 
 class MotionVisibility(Enum):
@@ -86,7 +84,7 @@ def motion_view(
         not_voted=counted.not_voted if counted else base - in_box,
         cast=base - counted.not_voted if counted else in_box,
         passed=motion.result.passed if motion.result else None,
-        arithmetic=_arithmetic(motion),
+        arithmetic=motion.result.sentence_vi if motion.result else "",
         ballots=_ballots(motion) if sight is MotionVisibility.NAMES else [],
         disconnected=list(not_voted_and_dropped(state, motion)),
         objections=[f"{state.name(person)}: {text}" for person, text in motion.objections],
@@ -133,14 +131,6 @@ def _own_ballot(motion: Motion, me: str | None) -> dict[str, object]:
         "my_ballot_at": mine.at,
         "my_by_telephone": mine.by_telephone,
     }
-
-
-def _arithmetic(motion: Motion) -> str:
-    result = motion.result
-    if not isinstance(result, Tally):
-        return result.sentence_vi if result else ""
-    code = "tally.passed" if result.passed else "tally.rejected"
-    return say(code, approve=result.approve, base=result.base, needed=result.needed)
 
 
 def _ballots(motion: Motion) -> list[models.BallotShown]:

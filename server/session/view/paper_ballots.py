@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import asdict
 
-from server.base.texts import join, say
+from server.base.texts import say
 from server.session.law import matters, secret_ballots
 from server.session.law.motions import devices_allowed
 from server.session.law.paper_ballots import CountSheet, counters
@@ -16,6 +16,7 @@ from server.session.view.paper_models import MatterOffer, PaperRow, PaperVote
 from voting.decision import BallotForm, DecisionRule, decision_rule
 from voting.matter import ABOUT_ONE, KINDS, OWN_POWERS, PROCEDURE, SEVERAL_SEATS, Matter, Purpose
 from voting.paper import CONFIRMATIONS
+from voting.translatable import join
 
 
 def rule_text(rule: DecisionRule) -> str:

@@ -35,7 +35,7 @@ class PaperVote(Model):
     sheet: CountSheet | None
     photo: str  # SHA-256
     rows: list[PaperRow]  # the results calculated from the counts
-    effect: str  # of a result that was announced
+    effect: InterfaceText  # of a result that was announced
     replaced: bool  # another motion has taken its place
 
 

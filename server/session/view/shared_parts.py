@@ -5,7 +5,7 @@ from enum import StrEnum
 from functools import cached_property
 from typing import Any
 
-from server.base.texts import join, say
+from server.base.texts import say, stored_text
 from server.base.times import from_text
 from server.session.law import recording
 from server.session.law.chair import answer_due, chair_away_since
@@ -30,6 +30,7 @@ from server.session.view.motions import MotionVisibility, motion_view
 from server.session.view.tasks import work_view
 from server.session.view.telephone import telephones_view
 from voting.electorate import may_vote
+from voting.translatable import join
 
 _NOT_LIVE = PersonConnection(0, "none", False, False)
 _CHAT_SHOWN = 200
@@ -133,7 +134,9 @@ def _leaderless(state: State, context: ViewContext, now: datetime) -> str:
 
 def _title(state: State, member: Member) -> str:
     takes_minutes = member.line.id == state.secretary and not member.line.title
-    return say("session.title.secretary") if takes_minutes else member.line.title
+    if takes_minutes:
+        return say("session.title.secretary")
+    return stored_text(member.line.title, "office_title.")
 
 
 def _person(state: State, member: Member, context: ViewContext) -> models.Person:
@@ -156,7 +159,8 @@ def _person(state: State, member: Member, context: ViewContext) -> models.Person
         checked_in=member.checked_in,
         entered=member.present and member.unmarked is not None,
         vouched_by=list(member.vouched_by),
-        reason=barred.text_vi if barred else member.reason or _excuse(member, context),
+        # Pages send a reason back unless the member is barred, so only a bar is translatable.
+        reason=barred.text_vi if barred else str(member.reason) or _excuse(member, context),
         barred=barred is not None,
         line=live.line,
         key_id=member.certificates[-1].key_id if member.certificates else None,

@@ -1,11 +1,13 @@
 """Builds the view of tasks, petitions and the score."""
 
+from dataclasses import replace
 from datetime import datetime
 from itertools import takewhile
 from typing import Literal
 
 from pydantic import Field
 
+from server.base.interface_text import Interface
 from server.base.model import Model
 from server.session.law.scoring import duration_counted_from, score_revision, score_sheet
 from server.session.law.tasks import review_revision
@@ -27,6 +29,7 @@ from server.session.view.closing_items import (
     time_to_score,
 )
 from voting.kinds import least_minutes
+from voting.rules_english import rule_words
 from voting.score import ScoreLine
 
 
@@ -69,9 +72,9 @@ class WorkShown(Model):
     answers: list[AnswerLine]
     tasks: list[TaskFacts]
     petitions: list[PetitionFacts]
-    score: course_facts.ScoreFacts | None
+    score: Interface[course_facts.ScoreFacts] | None
     score_revision: str
-    sheet: list[ScoreLine]  # to be filled in, once it is time to score
+    sheet: Interface[list[ScoreLine]]  # to be filled in, once it is time to score
     minutes_item: str | None = None  # the agenda item under which the minutes are read
     least_minutes: int  # that the session should last; 0: any length
     counted_from: datetime  # its length, which leaves out recesses
@@ -90,7 +93,7 @@ def work_view(state: State) -> WorkShown:
         answers=list(facts.answers),
         tasks=[TaskFacts.from_row(row, text=row.text.raw) for row in facts.tasks],
         petitions=[PetitionFacts.from_row(row, text=row.text.raw) for row in facts.petitions],
-        score=facts.score,
+        score=_translatable(facts.score) if facts.score else None,
         score_revision=score_revision(state),
         sheet=list(score_sheet(state, state.time, {})) if time_to_score(state) else [],
         minutes_item=reading.id if reading else None,
@@ -98,6 +101,11 @@ def work_view(state: State) -> WorkShown:
         counted_from=duration_counted_from(state, state.time),
         secretary_unelected=facts.secretary_unelected,
     )
+
+
+def _translatable(score: course_facts.ScoreFacts) -> course_facts.ScoreFacts:
+    lines = tuple(replace(line, label=rule_words(line.label)) for line in score.lines)
+    return replace(score, lines=lines)
 
 
 def _under_review(state: State) -> list[TaskUnderReview]:

@@ -9,13 +9,13 @@ from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, Connection, Text, and_, cast, or_, select, tuple_, update
 
 from server.base.access_scope import AccessScope, Cell
-from server.base.texts import translate
 from server.store import changes
 from server.store.accounts.scopes import among_cells, cell_filter
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
 from server.store.tables.oversight import InboxRow, VerdictSummaryRow, followed, inbox
 from server.store.tables.oversight import verdict_summary as stored
 from server.verify.answers import Answer, Answers
+from voting.translatable import translate
 
 STALE = "verdict_stale"  # the topic that wakes the job
 AT_ONCE = datetime(2000, 1, 1, tzinfo=UTC)

@@ -5,11 +5,13 @@ the defaults of its rows. A row without a weight is only a phrase for other rows
 """
 
 import tomllib
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 from typing import Literal
+
+from voting.translatable import Translatable, english_params
 
 Question = Literal["lawful", "intact", "witnesses"]
 Level = Literal["ok", "note", "unchecked", "erased", "broken"]
@@ -44,12 +46,11 @@ class Row:
     level: Level | None = None  # where the exit code does not follow from the weight
 
 
-class Text(str):
-    """Vietnamese words that carry their English, and the key and parameters that gave them."""
+class Text(Translatable):
+    """A row's words, with the key and parameters that gave them."""
 
-    english: str
-    key: str = ""
-    params: Mapping[str, str | int] = {}
+    key: str
+    params: Mapping[str, str | int]
 
 
 def keys() -> list[str]:
@@ -70,27 +71,16 @@ def _rows(file: str) -> dict[str, Row]:
 
 
 def phrase(key: str, /, **params: object) -> Text:
-    """Fills a row's words. A parameter that is a `Text` is translated along with them."""
+    """Fills a row's words. A translatable parameter is translated along with them."""
     row = row_of(key)
-    text = Text(_fill(row.vi, params))
-    translated = {name: v.english for name, v in params.items() if isinstance(v, Text)}
-    text.english = _fill(row.en, params | translated)
+    text = Text.of(_fill(row.vi, params), lambda: _fill(row.en, english_params(params)))
     text.key = key
     text.params = {name: v if type(v) is int else str(v) for name, v in params.items()}
     return text
 
 
-def join(parts: Iterable[str], separator: str = " ") -> Text:
-    """Joins the parts that are not empty, in both languages."""
-    kept = [part for part in parts if part]
-    text = Text(separator.join(kept))
-    text.english = separator.join(map(english, kept))
-    return text
-
-
-def english(words: str) -> str:
-    """Returns the English of a `Text`, and other words as they are."""
-    return words.english if isinstance(words, Text) else words
+def templates(file: str) -> list[tuple[str, str]]:
+    return [(row.vi, row.en) for row in _rows(file).values()]
 
 
 def _fill(template: str, params: Mapping[str, object]) -> str:

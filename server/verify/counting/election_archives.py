@@ -6,18 +6,19 @@ from pathlib import Path
 
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
-from server.verify.counting.recount import failure_reason, in_language, intact_log, print_sanitised
+from server.verify.counting.recount import failure_reason, intact_log, print_sanitised
 from server.verify.files.box_proofs import BoxEvidence, proof_findings
 from server.verify.files.dossier import export_in
 from server.verify.log.box_reader import BALLOTS, LoggedBox, ballot_file, ballots_in, logged_boxes
 from server.verify.source import DAMAGE, LOG, Unreadable, open_source, read_lines
 from voting import belenios
 from voting.errors import VotingError
+from voting.translatable import Language, translate
 
 _MALFORMED = phrase("counting.malformed")
 
 
-def main(path: Path, folder: Path, language: str = "vi") -> int:
+def main(path: Path, folder: Path, language: Language = "vi") -> int:
     """Exports each counted secret vote. Returns 0 if there are some and all were written."""
     try:
         if folder.resolve().is_relative_to(path.resolve()):
@@ -39,8 +40,8 @@ def main(path: Path, folder: Path, language: str = "vi") -> int:
     return int(not all(written))
 
 
-def _fail(why: str, language: str) -> int:
-    print(in_language(phrase("counting.export_failed", why=why), language), file=sys.stderr)
+def _fail(why: str, language: Language) -> int:
+    print(translate(phrase("counting.export_failed", why=why), language), file=sys.stderr)
     return 1
 
 
@@ -62,7 +63,7 @@ def _export(
     box: LoggedBox,
     ballots: Mapping[str, str],
     folder: Path,
-    language: str,
+    language: Language,
 ) -> bool:
     """Exports an encrypted vote for the Belenios verifier, if it passes our stricter checks."""
     print_sanitised(phrase("counting.heading", seq=box.seq, title=box.title), language)

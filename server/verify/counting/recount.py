@@ -14,7 +14,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from server.verify.catalogue import english, join, phrase
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.counting import independent_count
 from server.verify.files.box_proofs import BoxEvidence, proof_findings
@@ -25,6 +25,8 @@ from server.verify.log.box_reader import LoggedBox, ballots_in, logged_boxes
 from server.verify.log.paper_ballots import VERDICT_WORDS
 from server.verify.source import DAMAGE, LOG, Unreadable, open_source, read_lines
 from voting.errors import VotingError
+from voting.texts import logged_text
+from voting.translatable import Language, join, translate
 
 _COLUMNS = {
     2: phrase("counting.two_columns"),
@@ -111,7 +113,8 @@ def recount(
             agrees = bool(count) and all(data.get(key) == count[key] for key in count)
             photo = base64.b64decode(announced_vote.get("jpeg", ""))
             text = str(announced_vote["text"])
-            result = RecountResult(entry.seq, text, data["sentence"], agrees, sentences, photo)
+            stated = logged_text("result", str(data["sentence"]))
+            result = RecountResult(entry.seq, text, stated, agrees, sentences, photo)
             if announced_vote.get("box"):
                 result = _with_box(result, log, boxes[data["motion"]], pile, ballots)
             yield result
@@ -202,22 +205,16 @@ def recount_lines(
         raise Unreadable(phrase("counting.malformed")) from None
 
 
-def in_language(words: str, language: str) -> str:
-    return english(words) if language == "en" else words
-
-
 def failure_reason(error: BaseException) -> str:
     return error.sentence if isinstance(error, Unreadable) else str(error)
 
 
-def print_sanitised(words: str, language: str) -> None:
+def print_sanitised(words: str, language: Language) -> None:
     """Prints untrusted text with control characters replaced by spaces."""
-    print(
-        "".join(letter if letter.isprintable() else " " for letter in in_language(words, language))
-    )
+    print("".join(letter if letter.isprintable() else " " for letter in translate(words, language)))
 
 
-def main(path: Path, sheets: Path | None = None, language: str = "vi") -> int:
+def main(path: Path, sheets: Path | None = None, language: Language = "vi") -> int:
     """Runs `chibo recount`. Returns 0 if all results agree, 1 if not, 2 if it is incomplete."""
     tell = partial(print_sanitised, language=language)
     try:
@@ -241,7 +238,7 @@ def main(path: Path, sheets: Path | None = None, language: str = "vi") -> int:
                 tell(phrase("counting.photo", file=file))
     except (Unreadable, OSError, *DAMAGE) as error:
         failure = phrase("counting.recount_failed", why=failure_reason(error))
-        print(in_language(failure, language), file=sys.stderr)
+        print(translate(failure, language), file=sys.stderr)
         return 2
     agreeing = sum(vote.agrees for vote in results)
     tell(phrase("counting.conclusion", agreeing=agreeing, count=len(results)))

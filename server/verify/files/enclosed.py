@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from server.verify.catalogue import join, phrase
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.documents import TITLES
 from server.verify.files.export import COVERED, EXPORT, Evidence
@@ -21,6 +21,7 @@ from server.verify.recording.manifest import FOLDER
 from server.verify.schema import ISSUED
 from server.verify.source import LOG, Source, ZipSource, read_json, read_lines
 from voting.signing import PublicKey, statement_hash
+from voting.translatable import join
 
 EVIDENCE, DOCUMENTS, ATTACHMENTS, REPORT = "evidence/", "documents/", "papers/", "report/"
 METADATA, RECEIPTS = "metadata.json", "receipts.json"

@@ -5,10 +5,11 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from server.verify.catalogue import Text, join, phrase
+from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
 from server.verify.log.guests import guest_names
+from voting.translatable import join
 
 AMENDED = "summons-amended"
 Row = Mapping[str, Any]

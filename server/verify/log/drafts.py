@@ -6,10 +6,11 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
-from server.verify.catalogue import join, phrase
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.draft_tree import changed_besides, is_well_formed
 from voting.signing import statement_hash
+from voting.translatable import join
 
 DRAFT_ENTRY_TYPES = frozenset(
     """draft-revised draft-withdrawn amendment-proposed amendment-withdrawn

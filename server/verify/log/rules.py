@@ -11,6 +11,8 @@ from server.verify.findings import Findings
 from voting.guidance import neutral_note, replaced_keys
 from voting.matter import OFFICES, PROCEDURE
 from voting.rules import UNSAID, Confidence, RuleSet, RuleValue, rules_at
+from voting.rules_english import rule_title, rule_words
+from voting.translatable import join
 
 
 def note_rule_differences(rules: RuleSet, day: date, findings: Findings, law: int = 0) -> None:
@@ -20,9 +22,9 @@ def note_rule_differences(rules: RuleSet, day: date, findings: Findings, law: in
         findings.add("log_rules.decided", count=number, document=document)
     known = {rule.key: rule for rule in rules_at(day).entries}
     stated = {rule.key for rule in (*rules.entries, *UNSAID)}
-    unsaid = dict.fromkeys(known[key].note_vi.rstrip(".") for key in sorted(known.keys() - stated))
+    unsaid = dict.fromkeys(rule_title(known[key]) for key in sorted(known.keys() - stated))
     if unsaid:
-        findings.add("log_rules.unstated", rules="; ".join(unsaid))
+        findings.add("log_rules.unstated", rules=join(unsaid, "; "))
     replaced = replaced_keys(rules) if law >= 4 else set()
     for rule in rules.entries:
         default = known.get(rule.key, rule)
@@ -31,7 +33,7 @@ def note_rule_differences(rules: RuleSet, day: date, findings: Findings, law: in
         permitted = rule.key in replaced or (rule in decided and default.adjustable)
         findings.add(
             "log_rules.adjusted" if permitted else "log_rules.differs",
-            rule=neutral_note(default) if permitted else default.note_vi,
+            rule=neutral_note(default) if permitted else rule_words(default.note_vi),
             values=_compared(rule.value, default.value),
         )
 
@@ -68,7 +70,7 @@ def _preliminary(motion: Mapping[str, Any]) -> bool:
 
 def _majority(rules: RuleSet, decision: str) -> str:
     key = f"decision.{decision}.threshold"
-    return next((rule.note_vi.rstrip(".") for rule in rules.entries if rule.key == key), decision)
+    return next((rule_title(rule) for rule in rules.entries if rule.key == key), decision)
 
 
 _WORDS: Mapping[RuleValue, str] = {

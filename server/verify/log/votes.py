@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from server.verify.catalogue import Text, phrase
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
 from server.verify.log.box_reader import LoggedBox
@@ -68,13 +68,6 @@ class RecountLedger:
 
     def head_hash(self, seq: int) -> str | None:
         return self.heads[seq - 1] if 1 <= seq <= len(self.heads) else None
-
-
-def _refusal(verdict: Rejected) -> Text:
-    """Returns the refusal as `voting` words it. In English it is the refusal's code."""
-    text = Text(verdict.code.text_vi)
-    text.english = f"{verdict.code.value.replace('_', ' ')}."
-    return text
 
 
 class VoteChecker:
@@ -275,7 +268,11 @@ class VoteChecker:
             line.time,
         )
         if isinstance(verdict, Rejected) or verdict.repeated:
-            why = _refusal(verdict) if isinstance(verdict, Rejected) else phrase("ballots.repeated")
+            why = (
+                verdict.code.text_vi
+                if isinstance(verdict, Rejected)
+                else phrase("ballots.repeated")
+            )
             whose = phrase("ballots.whose", person=person.name) if put.box else ""
             self.faults.append(
                 finding("ballots.refused", line.seq, whose=whose, seq=line.seq, why=why)

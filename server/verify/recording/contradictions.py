@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
 
-from server.verify.catalogue import join, phrase
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
 from server.verify.log.session_times import (
@@ -26,6 +26,7 @@ from server.verify.log.session_times import (
     total_seconds,
 )
 from server.verify.recording.manifest import decrypted_name, is_voice, person_of
+from voting.translatable import join
 
 Record = Mapping[str, Any]
 SLACK = 30  # seconds that a connection may still carry sound after the log has lost somebody

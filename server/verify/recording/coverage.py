@@ -14,7 +14,7 @@ from datetime import datetime, timedelta
 from itertools import pairwise
 from typing import Any
 
-from server.verify.catalogue import join, phrase
+from server.verify.catalogue import phrase
 from server.verify.findings import Finding, finding
 from server.verify.log.session_times import (
     SessionTimeline,
@@ -32,6 +32,7 @@ from server.verify.log.session_times import (
     total_seconds,
 )
 from server.verify.recording.manifest import is_voice, person_of
+from voting.translatable import join
 
 # Seconds. The recorder reports its head every minute, and at once if it or the application is back.
 HEADS_APART = 90

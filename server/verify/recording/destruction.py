@@ -13,7 +13,7 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime, timedelta, timezone
 from typing import Any
 
-from server.verify.catalogue import Text, join, phrase
+from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings, fingerprint
 from server.verify.log.session import ENDS, VIETNAM
@@ -21,6 +21,7 @@ from server.verify.schema import Shape, shape_mismatch
 from voting.errors import VotingError
 from voting.signing import PublicKey
 from voting.succession import Rotation, successors
+from voting.translatable import join
 
 PURPOSE = "recording-destruction"
 Certificate = Mapping[str, Any]
@@ -160,7 +161,7 @@ def loss_sentences(certificate: Certificate) -> list[str]:
     return [sentence] if lost else []
 
 
-def abbreviate_list(names: Sequence[str], most: int = 8) -> Text:
+def abbreviate_list(names: Sequence[str], most: int = 8) -> str:
     return join([*names[:most], "…" if len(names) > most else ""], ", ")
 
 

@@ -20,7 +20,7 @@ from server.verify.answers import (
     worst,
     worst_first,
 )
-from server.verify.catalogue import WEIGHTS, Part, Question, Text, english, join, phrase, row_of
+from server.verify.catalogue import WEIGHTS, Part, Question, Text, phrase, row_of
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import (
     FILES_SAMPLED,
@@ -41,6 +41,7 @@ from server.verify.verdict.vote_witnesses import Recorded
 from server.verify.verdict.witnesses import alarmed, disputes, witnesses_answer
 from voting.errors import VotingError
 from voting.kinds import ONE_ROOM
+from voting.translatable import join, translate
 
 QUESTIONS: Mapping[Question, str] = {name: phrase(f"answers.{name}") for name in get_args(Question)}
 _MALFORMED = (LookupError, TypeError, ValueError, AttributeError, OverflowError, VotingError)
@@ -83,10 +84,10 @@ def answer(
 
 def _as_ground(check: Finding) -> Ground:
     code, words = check.code or check.level, check.sentence
-    if isinstance(words, Text) and words.key and row_of(words.key).weight:
+    if isinstance(words, Text) and row_of(words.key).weight:
         return replace(ground_from(words, check.moment), code=code)
     tone = "doubt" if check.doubt and check.level != "broken" else WEIGHTS[check.level][1]
-    return Ground(tone, code, words, question=check.topic, english=english(words))
+    return Ground(tone, code, words, question=check.topic, english=translate(words, "en"))
 
 
 def _of(grounds: Iterable[Ground], question: Question) -> list[Ground]:
@@ -218,7 +219,7 @@ def _summary(history: History, grounds: Sequence[Ground], permit: str) -> Text:
     )
 
 
-def _leading(grounds: Sequence[Ground]) -> Text:
+def _leading(grounds: Sequence[Ground]) -> str:
     """Returns the text of a verdict's first reason, and how many others are equally severe."""
     more = sum(row.tone == grounds[0].tone for row in grounds) - 1
     return join([grounds[0].sentence, phrase("answers.more", count=more) if more else ""])

@@ -4,12 +4,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from server.verify.answers import BoxRow, Ground, PaperCount, SecretVote, ground, worst_first
-from server.verify.catalogue import join, phrase
+from server.verify.catalogue import phrase
 from server.verify.log.amendments import listed_names
 from server.verify.log.paper_ballots import VERDICT_WORDS, slip_of
 from server.verify.log.session_times import format_duration, slip_pauses, total_seconds
 from server.verify.log.vote_history import HeldVote, History
 from voting.paper import Slip
+from voting.texts import logged_text
+from voting.translatable import join
 
 LONG_PAUSE = 15 * 60  # seconds: nobody marks a slip for so long
 
@@ -52,7 +54,7 @@ def secret_vote(history: History, vote: HeldVote, checks: Sequence[Ground]) -> S
         voted=len(vote.box_voters),
         invalid=int(vote.sheet["invalid"]),
         opened_by=", ".join(listed[person] for person in vote.opened_by),
-        sentence=str(vote.result["sentence"]),
+        sentence=logged_text("result", str(vote.result["sentence"])),
         rows=_rows(history, vote),
         checks=worst_first(_untitled(check, vote) for check in checks),
     )
@@ -62,7 +64,7 @@ def paper_count(history: History, vote: HeldVote) -> PaperCount | None:
     """Returns each name's result in a paper vote; None for any other vote."""
     if vote.on_devices or not vote.for_names:
         return None
-    return PaperCount(str(vote.result["sentence"]), _rows(history, vote))
+    return PaperCount(logged_text("result", str(vote.result["sentence"])), _rows(history, vote))
 
 
 def _rows(history: History, vote: HeldVote) -> tuple[BoxRow, ...]:

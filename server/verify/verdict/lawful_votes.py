@@ -1,15 +1,17 @@
 """Reports votes that were voided or repeated, or that lack some members' ballots."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 
 from server.verify.answers import Ground, ground
-from server.verify.catalogue import Text, join, phrase
+from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.vote_history import HeldVote, History
 from server.verify.verdict.box_grounds import box_grounds, with_count
 from server.verify.verdict.lawful import rough_length
+from voting.texts import logged_text
+from voting.translatable import join
 
 RESEMBLING = 2 / 3  # share of common words from which two motions count as similar
 HASTY = timedelta(seconds=20)  # from opening a vote to closing it
@@ -55,6 +57,10 @@ def _settled(vote: HeldVote) -> bool | None:
     return tally.passed if tally.passed or tally.approve + waiting < tally.needed else None
 
 
+def _result(announced: Mapping[str, object]) -> str:
+    return logged_text("result", str(announced["sentence"]))
+
+
 def _figures(vote: HeldVote) -> Text:
     if not vote.secret:
         tally = vote.count()
@@ -76,7 +82,7 @@ def _voided(vote: HeldVote, repeat: HeldVote | None) -> Ground:
         key = "votes.repeated_after_outage" if outage else "votes.chosen_anew"
     else:
         key = "votes.repeated" if passed in (None, repeat.result["passed"]) else "votes.reversed"
-    return ground(key, seq, void=void, again=repeat.result["sentence"])
+    return ground(key, seq, void=void, again=_result(repeat.result))
 
 
 def _turned_by_other_choices(void: HeldVote, repeat: HeldVote) -> bool:
@@ -111,15 +117,15 @@ def _asked_again(vote: HeldVote, later: Sequence[HeldVote]) -> Iterator[Ground]:
     """Reports a question that was voted on twice. Further election rounds do not count."""
     if vote.proposal.get("matter"):
         return
-    first = {"title": vote.title, "first": vote.result["sentence"]}
+    first = {"title": vote.title, "first": _result(vote.result)}
     if again := next((other for other in later if _same_question(vote, other)), None):
         same = again.result["passed"] == vote.result["passed"]
         key = "votes.twice" if same else "votes.twice_reversed"
-        yield ground(key, again.last.seq, **first, again=again.result["sentence"])
+        yield ground(key, again.last.seq, **first, again=_result(again.result))
     elif _is_plain(vote) and not vote.result["passed"]:
         passed = (other for other in later if other.result["passed"] and _resembles(vote, other))
         if again := next(passed, None):
-            second = {"other": again.title, "again": again.result["sentence"]}
+            second = {"other": again.title, "again": _result(again.result)}
             yield ground("votes.reworded", again.last.seq, **first, **second)
 
 

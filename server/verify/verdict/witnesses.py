@@ -13,11 +13,12 @@ from server.verify.answers import (
     ground,
     worst_first,
 )
-from server.verify.catalogue import Text, join, phrase
+from server.verify.catalogue import Text, phrase
 from server.verify.log.vote_history import History
 from server.verify.verdict.box_grounds import pause_grounds
 from server.verify.verdict.vote_witnesses import ROOM, Recorded, WeighedVote, weigh_vote
 from voting.kinds import ONE_ROOM
+from voting.translatable import join
 
 MAX_NAMED = 2  # members in a fact
 VOTE_FACTS = 2  # of the four

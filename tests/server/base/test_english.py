@@ -11,11 +11,11 @@ from sqlalchemy import literal, select
 
 from server.base.interface_text import InterfaceText, translate_model
 from server.base.model import Model
-from server.base.texts import catalogue, english_catalogue, join, say, transform, translate
+from server.base.texts import catalogue, english_catalogue, say
 from server.store.database import Database
-from voting.decision import OnlineBar
 from voting.electorate import Exclusion
 from voting.signing import canonical_bytes
+from voting.translatable import join, transform, translate
 
 # Tables that serve only the log, documents, signed statements and messages that are sent.
 RECORD_ONLY = """
@@ -43,21 +43,16 @@ def test_both_languages_have_the_same_parameters() -> None:
     assert not [code for code, text in english if parameters(text) != parameters(catalogue()[code])]
 
 
-def test_catalogue_repeats_the_words_of_the_voting_library() -> None:
-    for table, values in (("online_bar", OnlineBar), ("exclusion", Exclusion)):
-        assert [say(f"{table}.{value}") for value in values] == [value.text_vi for value in values]
-
-
 def test_nested_sentences_are_translated_and_the_same_words_typed_are_not() -> None:
-    both = transform(join([say("exclusion.absent"), "", ABSENT], ", "), str.capitalize)
-    text = say("tally.passed", approve=both, base="{x}", needed=2)
-    assert text == translate(text, "vi") == f"Không có mặt, {ABSENT}/{{x}}, cần 2: thông qua"
-    assert translate(text, "en") == f"Not present, {ABSENT}/{{x}}, 2 needed: passed"
+    both = transform(join([Exclusion.ABSENT.text_vi, "", ABSENT], ", "), str.capitalize)
+    text = say("archive.fault.lost", name=join([both, "{x}"]))
+    assert text == translate(text, "vi") == f"Mất: Không có mặt, {ABSENT} {{x}}."
+    assert translate(text, "en") == f"Missing: Not present, {ABSENT} {{x}}."
     assert translate(copy.deepcopy(text), "en") == translate(text, "en")
 
 
 async def test_a_sentence_is_stored_and_signed_as_plain_vietnamese(database_url: str) -> None:
-    text = join([say("exclusion.absent")])
+    text = join([Exclusion.ABSENT.text_vi])
     assert json.dumps(text) == json.dumps(ABSENT)
     assert canonical_bytes({text: [text]}) == f'{{"{ABSENT}":["{ABSENT}"]}}'.encode()
     assert translate(pickle.loads(pickle.dumps(text)), "en") == ABSENT
@@ -74,7 +69,7 @@ class Button(Model):
 
 
 def test_only_marked_fields_are_translated() -> None:
-    text = say("exclusion.absent")
+    text = Exclusion.ABSENT.text_vi
     button = Button(labels=[text, ABSENT], body={"reason": text})
     shown = translate_model(button, "en")
     assert (shown.labels, shown.body) == (["not present", ABSENT], {"reason": ABSENT})

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from server.base.errors import Conflict, NotFound
+from server.base.interface_text import translate_model
 from server.base.settings.transcription import ModelServer, TranscriptionSettings
 from server.http.routing import Who
 from server.notebook.privacy.notice import notice_points, text_of, version_of
@@ -82,6 +83,15 @@ async def test_notice_is_due_until_shown_and_again_after_each_change(cell: Cell)
             desk.now += timedelta(hours=1)
         notice, listed = await state()
         assert (notice.shown_at, listed) == (first, False)
+
+
+async def test_english_notice_acknowledges_the_vietnamese_one(cell: Cell) -> None:
+    cell.become(3)
+    (english,) = translate_model(await cell.desk("GET", "/api/me/privacy"), "en").notices
+    assert text_of(english.points).isascii()
+    await cell.desk("POST", "/api/me/privacy/shown", {"version": english.version})
+    (notice,) = (await cell.desk("GET", "/api/me/privacy")).notices
+    assert (notice.shown_at, notice.points[0].title) == (NOW, "Ghi gì?")
 
 
 async def test_each_guest_is_shown_the_notice_by_their_own_link(cell: Cell) -> None:

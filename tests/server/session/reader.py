@@ -3,11 +3,11 @@
 import json
 from typing import Any
 
-from server.base.texts import Language
 from server.session.view.context import Viewer
 from server.session.view.editions import ViewVersion
 from server.session.view.patch import apply_patch
 from tests.support.meeting import Meeting
+from voting.translatable import Language
 
 
 class Reader:

@@ -6,7 +6,6 @@ from pathlib import Path
 
 import pytest
 
-from server.verify.catalogue import english
 from server.verify.chain import read_log
 from server.verify.command import main
 from server.verify.files.bag import SubfolderSource, bag_faults
@@ -15,6 +14,7 @@ from server.verify.recording.manifest import check_recording
 from server.verify.source import FolderSource
 from tests.server.verify.tampering import lay, line_of, put, rows, whole
 from tests.support.evidence import lines
+from voting.translatable import translate
 
 OTHER_HASH = "0" * 64
 
@@ -62,7 +62,7 @@ def test_altered_sound_is_named_with_its_speaker_and_span(tmp_path: Path):
     check_recording(FolderSource(tmp_path), log, None, findings)
     assert (fault := findings.first_break)
     assert fault.moment == start
-    assert english(fault.sentence) == (
+    assert translate(fault.sentence, "en") == (
         f"The sound of {name_of('p02')} from 20:14:00 to 20:14:30 is not what was sealed (a.webm)."
     )
 
@@ -74,4 +74,4 @@ def test_altered_minutes_are_named(tmp_path: Path):
     (tmp_path / "manifest-sha256.txt").write_text(f"{OTHER_HASH}  {file}\n")
     (tmp_path / "tagmanifest-sha256.txt").write_text(f"{OTHER_HASH}  manifest-sha256.txt\n")
     fault = bag_faults(SubfolderSource(FolderSource(tmp_path), ""))[-1]
-    assert english(fault.sentence) == f"Minutes: {file} is not the file that was sealed."
+    assert translate(fault.sentence, "en") == f"Minutes: {file} is not the file that was sealed."

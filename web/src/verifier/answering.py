@@ -9,15 +9,12 @@ from pathlib import Path
 from server.documents.issuing.log_check import verify_dossier_document
 from server.documents.signatures import isolation
 from server.session.law.replay import replay_findings
+from server.verify.catalogue import phrase
 from server.verify.command import verify_dossier
 from server.verify.files.dossier import DossierVerdict, Means, unknown_verdict
 from server.verify.findings import MARK
 from server.verify.verdict.answering import QUESTIONS, vote_sentences
 
-NO_DOSSIER = (
-    "Tệp này không phải hồ sơ lưu trữ của một buổi họp. Mời đồng chí chọn tệp ho-so-….zip, tải "
-    "bằng nút “Tải hồ sơ lưu trữ”."
-)
 # For so long the clock stands, and a document that is met again is not checked again.
 SITTING = timedelta(minutes=10)
 _now = lru_cache(lambda: datetime.now(UTC))
@@ -33,7 +30,7 @@ def answer(path: str, known: str, trust: str) -> str:
     means = Means(
         replay_findings, signatures, [line for line in known.splitlines() if line.strip()]
     )
-    verdict = verify_dossier(Path(path), means) or unknown_verdict(NO_DOSSIER)
+    verdict = verify_dossier(Path(path), means) or unknown_verdict(phrase("command.no_dossier"))
     told = {name: getattr(verdict, name) for name in ("word", "headline", "reasons", "skipped")}
     checks = [f"{MARK[one.level]}: {one.sentence}" for one in verdict.findings.found]
     told |= {"about": verdict.about, "caveats": verdict.caveats, "checks": checks}
