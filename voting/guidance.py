@@ -4,11 +4,11 @@ from dataclasses import replace
 from datetime import date
 
 from voting.rules_data import ENTRIES
-from voting.rules_english import rule_words
+from voting.rules_english import rule_words, without_remark
 from voting.ruleset import Confidence, Rule, RuleSet, RuleValue
 from voting.texts import text_of
 from voting.threshold import parse_share
-from voting.translatable import join, transform
+from voting.translatable import join
 
 SHARE = "eligibility.threshold"
 _ONLINE = (SHARE, "eligibility.special_nature", "eligibility.special_circumstances")
@@ -34,10 +34,7 @@ def is_replacement(key: str, value: RuleValue) -> bool:
 
 def neutral_note(rule: Rule) -> str:
     """Returns a rule's note without the remark that holds only for the built-in guidance."""
-    note = rule_words(rule.note_vi)
-    if ";" in note and rule.key in REPLACEABLE:
-        return transform(note, lambda words: words.partition(";")[0] + ".")
-    return note
+    return rule_words(without_remark(rule.note_vi) if rule.key in REPLACEABLE else rule.note_vi)
 
 
 def with_replacement(

@@ -28,29 +28,36 @@ def recognise(
 
 
 def _english(text: str, templates: Sequence[Template], nested: Collection[str]) -> str:
-    for end in (r"(?: |\Z)", r"\Z"):  # the second finds a parameter that holds a full stop
-        sentences, rest = [], text
+    """Of the readings as several sentences and as one, takes that with the shorter parameters."""
+    readings = []
+    for end in (r"(?: |\Z)", r"\Z"):
+        sentences, rest, untranslated = [], text, 0
         while rest and (first := _first_sentence(rest, templates, nested, end)):
-            sentence, rest = first
+            sentence, match = first
             sentences.append(sentence)
+            rest, untranslated = rest[match.end() :], untranslated + _parameter_length(match)
         if not rest:
-            return " ".join(sentences)
-    return text
+            readings.append((untranslated, len(sentences), " ".join(sentences)))
+    return min(readings)[2] if readings else text
+
+
+def _parameter_length(match: re.Match[str]) -> int:
+    return len("".join(match.groups()))
 
 
 def _first_sentence(
     text: str, templates: Sequence[Template], nested: Collection[str], end: str
-) -> tuple[str, str] | None:
-    """Returns its English and the rest. The shortest match wins, then the most literal one."""
+) -> tuple[str, re.Match[str]] | None:
+    """Returns its English and its match. The shortest wins, then the most literal one."""
     matches = [(m, vi, en) for vi, en in templates if (m := _pattern(vi, end).match(text))]
     if not matches:
         return None
-    match, vi, en = min(matches, key=lambda row: (row[0].end(), len("".join(row[0].groups()))))
+    match, vi, en = min(matches, key=lambda row: (row[0].end(), _parameter_length(row[0])))
     params = {
         name: _english(value, templates, ()) if name in nested else value
         for name, value in zip(_PARAMETER.findall(vi), match.groups(), strict=True)
     }
-    return _PARAMETER.sub(lambda field: params[field[1]], en), text[match.end() :]
+    return _PARAMETER.sub(lambda field: params[field[1]], en), match
 
 
 @cache

@@ -417,6 +417,11 @@ def rule_title(rule: Rule) -> str:
     return transform(rule_words(rule.note_vi), lambda note: note.rstrip("."))
 
 
+def without_remark(note: str) -> str:
+    subject, remark, _ = note.partition(";")
+    return f"{subject}." if remark else note
+
+
 @cache
 def _english() -> dict[str, str]:
     known = _CRITERIA | dict(pair for code, pair in TEXTS.items() if code.startswith("measure."))
@@ -425,6 +430,7 @@ def _english() -> dict[str, str]:
         known[rule.source] = phrases.sub(lambda match: _SOURCE_PHRASES[match[0]], rule.source)
         if rule.key in _NOTES:
             known[rule.note_vi] = _NOTES[rule.key]
+            known.setdefault(without_remark(rule.note_vi), without_remark(_NOTES[rule.key]))
         if rule.key.startswith("score.criteria."):
             criteria = entries(str(rule.value))
             known[str(rule.value)] = "; ".join(f"{_CRITERIA[name]}: {n}" for name, n in criteria)

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
 
-from server.base.interface_text import InterfaceText, RuleWords
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.texts import say
 from server.base.times import VIETNAM
@@ -12,6 +12,7 @@ from server.recordings.retention.rules import RetentionPeriod
 from server.session.minutes.numbers import term_began
 from server.verify.chain import VerifiedEntry
 from server.verify.files.enclosed import attachments_of, metadata_from_log
+from voting.rules_english import rule_words
 from voting.ruleset import RuleSet
 
 PROFILE = "chibo-dc/1"
@@ -23,7 +24,7 @@ class Retention(Model):
     label: InterfaceText
     words: InterfaceText
     until: date | None  # None: for ever; a recording has a day of its own
-    source: RuleWords
+    source: InterfaceText
     uncertain: bool
 
 
@@ -47,7 +48,12 @@ def _retention(
 ) -> Retention:
     label = say(f"archive.kind.{kind}")
     return Retention(
-        kind=kind, label=label, words=words, until=until, source=source, uncertain=uncertain
+        kind=kind,
+        label=label,
+        words=words,
+        until=until,
+        source=rule_words(source),
+        uncertain=uncertain,
     )
 
 

@@ -13,7 +13,6 @@ from pydantic import AfterValidator, BaseModel, GetCoreSchemaHandler
 from pydantic_core import CoreSchema, core_schema
 
 from server.base.texts import stored_text
-from voting.rules_english import rule_words
 from voting.texts import logged_text
 from voting.translatable import Language, translate, with_english
 
@@ -45,10 +44,12 @@ def stored(*prefixes: str, nested: Collection[str] = ()) -> AfterValidator:
     return AfterValidator(lambda text: stored_text(text, *prefixes, nested=nested))
 
 
-ApprovalSubject = Annotated[
-    InterfaceText,
-    stored("approval.", "roster.approval.", "list.proposal.", "role.", nested=["role"]),
-]
+def approval_subject(text: str) -> str:
+    codes = "approval.", "roster.approval.", "list.proposal.", "role."
+    return stored_text(text, *codes, nested=["role"])
+
+
+ApprovalSubject = Annotated[InterfaceText, AfterValidator(approval_subject)]
 DeviceName = Annotated[InterfaceText, stored("device.")]
 FixityFault = Annotated[InterfaceText, stored("archive.fault.", "archive.part.", nested=["name"])]
 MessageError = Annotated[InterfaceText, stored("outgoing.error.")]
@@ -66,7 +67,6 @@ OutboxError = Annotated[
         "refused.",
     ),
 ]
-RuleWords = Annotated[InterfaceText, AfterValidator(rule_words)]
 VoteResult = Annotated[InterfaceText, AfterValidator(lambda text: logged_text("result", text))]
 
 

@@ -2,8 +2,9 @@
 
 from datetime import datetime
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
-from server.documents.issuing.kinds import ANNEXES, FOR_MEMBERS, kind_of
+from server.documents.issuing.kinds import ANNEXES, FOR_MEMBERS, kind_of, stored_title
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record
 from server.http.authorise import leads
@@ -24,7 +25,7 @@ class SignedDocument(Model):
     cell_id: str
     held_at: datetime
     name: str
-    title: str
+    title: InterfaceText
     number: str  # empty where its kind has none
 
 
@@ -54,7 +55,7 @@ async def list_signed(call: Call) -> SignedDocuments:
                     cell_id=session.cell_id,
                     held_at=session.meets_at,
                     name=record.name,
-                    title=record.title,
+                    title=stored_title(record.title),
                     number=_number(record),
                 )
                 for session in convening.sessions_for(conn, account_id, led)

@@ -3,6 +3,7 @@
 from typing import Literal, get_args
 
 from server.base.errors import BadInput, Conflict
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.texts import say
 from server.documents.issuing.queries import register
@@ -18,7 +19,7 @@ MAX_NUMBER = 9999
 
 class NumberSeries(Model):
     kind: NumberedKind
-    name: str
+    name: InterfaceText
     last: int  # used on paper or here; 0: none
     next: str  # as it will be printed
 

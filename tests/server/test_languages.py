@@ -5,14 +5,23 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
+import pytest
+
+from server.base.interface_text import translate_model
 from server.config import Config
+from server.documents.issuing.stored_findings import stored_finding
 from server.documents.reports.bundle import report_contents
+from server.notebook.notices.wording import notice_text
+from server.oversight.portal.leaders_api import FirstAnswers
+from server.oversight.portal.received_answers import translatable_answer
+from server.verify.answers import Answer, Fact, Ground
 from tests.server.session.reader import Reader, Showing, still
 from tests.support.installations import ok
 from tests.support.live_session import heard, inhabited
 from tests.support.meeting import AGENDA, Meeting, meeting
 from tests.support.settings import settings
-from voting.translatable import Language
+from tests.support.working import concluded, worked
+from voting.translatable import Language, translate
 
 VIETNAMESE = re.compile("[À-ÖØ-öø-ưẠ-ỹ]")
 
@@ -59,6 +68,49 @@ def test_one_story_gives_the_same_log_and_documents_in_either_language_and_in_bo
         reports.append(report_contents(m.session_id, m.entries)[1])
     assert {"log.jsonl", "minutes.pdf", "report.html"} <= set(reports[0])
     assert reports[0] == reports[1] == reports[2]
+
+
+def test_score_criteria_are_english_before_and_after_they_are_logged() -> None:
+    sheet = translate_model(concluded().view("p01"), "en").work.sheet
+    view = worked().view("p01")
+    score = translate_model(view, "en").work.score
+    assert score is not None
+    assert len(sheet) == len(score.lines) == 16
+    assert all(is_english(line.label) for line in (*sheet, *score.lines))
+    assert "Kết luận rõ" in view.model_dump_json()
+
+
+def test_notice_translates_its_generated_parameters_and_no_names() -> None:
+    params = {"by": "bí thư", "role": "phó bí thư", "cell": "A"}
+    english = translate(notice_text("given_role", params), "en")
+    assert english.startswith("bí thư gave you the role of deputy")
+    rule = "Tỷ lệ đảng viên không họp tập trung được."
+    params = {
+        "rule": rule,
+        "before": "đại hội; kỷ luật",
+        "value": "90 phút",
+        "documents": "biên bản, báo cáo",
+    }
+    params |= dict.fromkeys(("day", "document", "by", "session", "due"), "1")
+    for code in ("rule_changed", "to_sign"):
+        assert is_english(translate(notice_text(code, params), "en"))
+
+
+@pytest.mark.parametrize("sentence", ["Lạ. Còn 2 điểm khác.", "Họp tập trung; 4/5 dự họp."])
+def test_an_answer_from_the_committee_is_unchanged_and_translatable(sentence: str) -> None:
+    values = "Không cần; trước 3 ngày", "Khớp; chưa đủ bản ký", "9 phút 2 giây", "9 phút, cần 90"
+    facts = tuple(Fact("Bản ghi", value) for value in values)
+    grounds = (Ground("doubt", "new", "Lạ.", english="New."),)
+    received = Answer("doubt", "Cần xem lại", sentence, grounds, facts)
+    answer = translatable_answer(received)
+    assert answer == received
+    english = translate_model(FirstAnswers(lawful=answer, intact=answer), "en")
+    assert is_english(english.model_dump_json())
+
+
+def test_a_stored_finding_of_several_sentences_is_translated() -> None:
+    stored = "Chữ ký của đồng chí An hợp lệ, ký lúc 19:30. Chứng thư do TP. HCM cấp."
+    assert is_english(translate(stored_finding(stored), "en"))
 
 
 async def test_only_the_cookie_chooses_the_language_of_refusals_and_screens(tmp_path: Path):

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from server.accounts.identity.models import Role
 from server.base.account_control import Control
-from server.base.interface_text import InterfaceText, RuleWords
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.revisions import Edit
 from server.store.tables.people import DatedField, LeftReason, Temporary
@@ -254,10 +254,10 @@ class RuleListed(Model):
     key: str
     value: str  # as in the rule set: more_than_half, 3, true; several joined by commas
     words: InterfaceText  # the value as display text
-    source: RuleWords
+    source: InterfaceText
     confidence: str
     effective_from: Day
-    note: RuleWords
+    note: InterfaceText
     # Whether a body may set a value of this kind, only confirm the rule, or do neither.
     open_to: Literal["number", "share", "points", "days", "one", "several", "confirmation"] | None
     unit: InterfaceText  # of a number: "phút"

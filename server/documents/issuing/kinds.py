@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import wraps
 from typing import Concatenate, ParamSpec, TypeVar
 
-from server.base.texts import in_wording, say
+from server.base.texts import in_wording, say, stored_text
 from server.documents.signatures.messages import Signer
 from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog, fold
@@ -157,6 +157,11 @@ def signers_of(course: SessionHistory, name: str, leaders: Collection[str]) -> t
     entitled = [person for person in titles if person in leaders and titles[person] in OFFICES]
     entitled.sort(key=lambda person: (person != state.chair, OFFICES.index(titles[person])))
     return tuple(signer(person, titles[person].upper()) for person in entitled[:1])
+
+
+def stored_title(title: str) -> str:
+    """Makes the title in a document's record translatable."""
+    return stored_text(title, "issuing.")
 
 
 def title_of(name: str) -> str:

@@ -1,6 +1,6 @@
 """Finds a session's missing, overdue or faulty signed documents for the committee."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -19,6 +19,7 @@ from server.store.database import Connection
 from server.store.federation import verdicts
 from server.store.tables.documents import IssuedDocumentRow
 from server.verify.findings import Finding, finding
+from voting.translatable import join, transform
 
 SERVER_KEY = "signature.server_key"
 Rows = Sequence[IssuedDocumentRow]  # the oldest version first
@@ -51,18 +52,21 @@ def missing_documents(owed: RequiredDocuments, rows: Rows) -> list[str]:
     return [name for name, version in owed.versions.items() if here.get(name, 0) < version]
 
 
+def _titles(names: Iterable[str]) -> str:
+    return transform(join(map(title_of, names), ", "), str.lower)
+
+
 def overdue_findings(owed: RequiredDocuments | None, rows: Rows, now: datetime) -> list[Finding]:
     """Returns a note, not a fault, if required documents are missing after the deadline."""
     if owed is None or now <= owed.due or not (names := missing_documents(owed, rows)):
         return []
-    titles = ", ".join(map(title_of, names)).lower()
-    return [finding("issuing.unsigned", titles=titles, due=stamp_vi(owed.due))]
+    return [finding("issuing.unsigned", titles=_titles(names), due=stamp_vi(owed.due))]
 
 
 def awaited_notes(owed: RequiredDocuments | None, rows: Rows) -> Iterator[Finding]:
     """Yields a note while required documents are missing, whatever their deadline."""
     if owed and (names := missing_documents(owed, rows)):
-        yield finding("issuing.awaited", titles=", ".join(map(title_of, names)).lower())
+        yield finding("issuing.awaited", titles=_titles(names))
 
 
 def _from_stored(row: IssuedDocumentRow, stored: Mapping[str, str]) -> Finding:

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from server.base.texts import say
 from voting.ruleset import RuleSet
+from voting.translatable import Translatable
 
 if TYPE_CHECKING:
     from holidays import HolidayBase
@@ -20,7 +21,8 @@ def day_off(day: date, rules: RuleSet) -> str | None:
     """Returns why the day is a day off, in words, or None for a working day."""
     calendar = _calendar(day.year)
     if name := calendar.get(day):
-        return say("days_off.holiday", name=name)
+        both = Translatable.of(name, lambda: _calendar(day.year, "en_US")[day])
+        return say("days_off.holiday", name=both)
     if day in rules.days("session.added_days_off"):
         return say("days_off.added")
     return None if calendar.is_working_day(day) else say("days_off.weekend")
@@ -34,7 +36,7 @@ def working_days_after(day: date, count: int, rules: RuleSet) -> date:
 
 
 @cache
-def _calendar(year: int) -> "HolidayBase":
+def _calendar(year: int, language: str = "vi") -> "HolidayBase":
     from holidays import country_holidays  # takes 0.1 s to import, and most processes need none
 
-    return country_holidays("VN", years=year, language="vi")
+    return country_holidays("VN", years=year, language=language)

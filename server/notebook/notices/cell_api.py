@@ -9,10 +9,10 @@ from server.accounts.messages.queries import notices
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.model import Done
 from server.base.names import name_order
-from server.base.texts import say
 from server.http.call import Call
 from server.notebook.notices import files, models, queries
 from server.notebook.notices.models import NoticeReader
+from server.notebook.notices.wording import notice_text
 from server.store import revocations
 from server.store.accounts import accounts, people, permissions
 from server.store.database import Connection
@@ -162,7 +162,7 @@ def _inbox(conn: Connection, call: Call, unread: bool) -> list[models.Notice]:
     of_system = [
         models.Notice(
             id=row.id,
-            text=say(f"notice.{row.code}", **row.params),
+            text=notice_text(row.code, row.params),
             at=row.created_at,
             link=row.params.get("link", ""),
             read=row.seen_at is not None,

@@ -14,6 +14,7 @@ from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.tables.people import MemberRow
+from voting.translatable import join
 
 PAGE = "/dang-vien"
 ANNIVERSARY_NOTICE = timedelta(days=14)
@@ -93,7 +94,7 @@ def _collapse_if_many(lines: list[Attention], topic: str) -> list[Attention]:
     if len(lines) <= MOST_LINES:
         return lines
     title = say(f"roster.attention.{topic}", n=len(lines))
-    names = ", ".join(line.title for line in lines)
+    names = join((line.title for line in lines), ", ")
     return [Attention(title, names, PAGE, any(line.urgent for line in lines))]
 
 

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 from typing import Literal, get_args
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.base.names import title_order
 from server.base.texts import UnknownText, say
@@ -20,7 +21,7 @@ REPORT_LASTS = timedelta(minutes=10)  # several intervals, and the outbox's long
 
 class PeerAlarm(Model):
     code: str
-    name: str
+    name: InterfaceText
     urgent: bool
 
 

@@ -9,6 +9,7 @@ from datetime import date
 
 from server.accounts.access import queries as access_log
 from server.base.errors import BadInput, Conflict, NotFound
+from server.base.interface_text import Interface
 from server.base.model import Model
 from server.federation.outbox import address
 from server.federation.peers.dispatch_digest import require_reply_quota
@@ -16,6 +17,7 @@ from server.federation.peers.formats import announced_formats
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.formats import EXPLANATIONS
 from server.http.call import Call
+from server.oversight.portal.received_answers import translatable_answer
 from server.recordings.cell.integrity import verify_stored_session
 from server.session.log.stages import ENDED
 from server.store.accounts import people
@@ -29,8 +31,8 @@ COMMITTEE_TIMEOUT = 4.0  # seconds that a leader waits for the committee's serve
 
 
 class FirstAnswers(Model):
-    lawful: Answer
-    intact: Answer
+    lawful: Interface[Answer]
+    intact: Interface[Answer]
 
 
 class LeadersAnswers(FirstAnswers):
@@ -49,7 +51,8 @@ async def answer_peer(call: Call) -> FirstAnswers:
 async def show_answers(call: Call) -> LeadersAnswers:
     """Returns the committee's verdict on a session, or else one computed locally."""
     if remote := await _ask_committee(call):
-        return LeadersAnswers(lawful=remote.lawful, intact=remote.intact, from_committee=True)
+        lawful, intact = map(translatable_answer, (remote.lawful, remote.intact))
+        return LeadersAnswers(lawful=lawful, intact=intact, from_committee=True)
     own = (await verify_stored_session(call.services, call.path["session_id"], call.now)).answers
     if own is None:
         raise NotFound

@@ -6,7 +6,7 @@ from datetime import date, datetime
 
 from server.accounts.access import queries as access_log
 from server.base.errors import NotFound
-from server.base.texts import say
+from server.base.texts import say, stored_text
 from server.base.times import date_vi, from_text, to_text
 from server.base.user_text import one_line
 from server.recordings.retention.rules import (
@@ -26,6 +26,7 @@ from server.store.archive.retention import RetainedSession, RetentionSubject
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.verify.recording.destruction import describe_certificate, loss_sentences, months_after
+from voting.translatable import join
 
 MAX_DUE_LISTED = 50
 
@@ -199,13 +200,13 @@ def _sentences(state: RetentionState, row: RetainedSession) -> Iterator[str]:
         yield say("vault.until", day=f"{state.until:%d/%m/%Y}")
     yield from describe_actions(state)
     if row.waits:
-        yield row.waits
+        yield stored_text(row.waits, "vault.waits.", "refused.committee_paused")
 
 
 def _rule(term: RetentionPeriod) -> str:
     length = say("vault.months", n=term.months) if term.months else say("vault.no_months")
     source = say("vault.uncertain") if term.uncertain else say("vault.source", source=term.source)
-    return f"{length} {source}"
+    return join([length, source])
 
 
 def describe_actions(now: RetentionState) -> Iterator[str]:

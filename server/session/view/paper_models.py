@@ -23,7 +23,7 @@ class PaperVote(Model):
     form: Form
     names: list[str]  # persons, one a row; none for a question
     seats: int
-    columns: list[str]  # column headings
+    columns: list[str]  # column headings; printed on the slips, so never translated
     voters: list[str]  # who are given a ballot
     without: list[str]  # in the base, and not in the room
     board: list[str]  # those of `elected_board` who count this vote

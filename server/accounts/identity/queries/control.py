@@ -19,6 +19,7 @@ from server.store.rows import fetch_all
 from server.store.tables.accounts import account as account_table
 from server.store.tables.accounts import one_time_link
 from server.store.tables.people import MemberRow, member
+from voting.translatable import join
 
 MOST_NAMED = 3
 
@@ -112,7 +113,7 @@ def holders(conn: Connection, power: Power, account_id: str, day: date) -> list[
 
 def names(conn: Connection, account_ids: Iterable[str]) -> str:
     named = [accounts.name_of(conn, person) for person in list(account_ids)[:MOST_NAMED]]
-    return say("control.or").join(named) or say("control.administrator")
+    return join(named, say("control.or")) or say("control.administrator")
 
 
 def refusal(conn: Connection, power: Power, account_id: str, day: date) -> Refused:

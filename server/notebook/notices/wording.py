@@ -1,0 +1,48 @@
+"""Words a system notice from its stored code and parameters."""
+
+from collections.abc import Callable, Mapping
+
+from server.base.interface_text import approval_subject
+from server.base.texts import say, stored_text
+from server.documents.issuing.kinds import stored_title
+from voting.rules_english import rule_words
+from voting.translatable import Translatable, transform, translate
+
+
+def notice_text(code: str, params: Mapping[str, object]) -> str:
+    generated = {
+        name: read(text)
+        for name, read in _GENERATED.items()
+        if isinstance(text := params.get(name), str)
+    }
+    return say(f"notice.{code}", **{**params, **generated})
+
+
+def _each(text: str, separator: str, read: Callable[[str], str]) -> str:
+    parts = text.split(separator)
+    return Translatable.of(
+        text, lambda: separator.join(translate(read(part), "en") for part in parts)
+    )
+
+
+def _rule_value(text: str) -> str:
+    codes = "rule_value.", "rule_number.", "course.step"
+    return rule_words(_each(text, "; ", lambda part: stored_text(part, *codes)))
+
+
+def _document(title: str) -> str:
+    return transform(stored_title(title.capitalize()), str.lower)
+
+
+# The parameters that nobody typed, and what makes each translatable again.
+_GENERATED: dict[str, Callable[[str], str]] = {
+    "before": _rule_value,
+    "device": lambda text: stored_text(text, "device."),
+    "documents": lambda text: _each(text, ", ", _document),
+    "role": lambda text: stored_text(text, "role."),
+    "rule": rule_words,
+    "subject": approval_subject,
+    "value": _rule_value,
+    "what": lambda text: stored_text(text, "recovery."),
+    "when": lambda text: stored_text(text, "time."),
+}
