@@ -68,7 +68,7 @@ help:
 	echo 'make packages   install, upgrade and roll back on a bare Debian'
 	echo 'make pdfa       check each kind of document with veraPDF'
 	echo 'make words      transcription with real models and without a network'
-	echo 'make docs       generate the tables of commands, settings, routes and log entries'
+	echo 'make docs       generate the tables of commands, settings and log entries'
 	echo 'make guide      take the pictures of the guide again'
 	echo 'make picture    take the picture of the README again'
 	echo 'make routes     print every route with its permission'

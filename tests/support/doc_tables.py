@@ -1,16 +1,12 @@
-"""`make docs`: generates the manual's tables of commands, settings, routes and log entries."""
+"""`make docs`: generates the manual's tables of commands, settings and log entries."""
 
 import argparse
-import re
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import MISSING, fields
 from pathlib import Path
 
 from server.cli import parser
-from server.http.openapi import document
 from server.ops.setting_names import GROUPS
-from server.routes import ROUTES
 from server.session.log.events import BY_TYPE
 from server.verify.log.authors import AUTHORS
 from tests.support.manual import ENGLISH, ROOT, VIETNAMESE, fill_section
@@ -67,18 +63,6 @@ def setting_tables(language: str, heading: Row) -> dict[str, str]:
     return {group: table(heading, setting_rows(group, language)) for group in GROUPS}
 
 
-def route_rows() -> Iterator[Row]:
-    """Yields each permission with its routes. The session commands share one path."""
-    permitted: dict[str, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
-    for path, operations in document(ROUTES, "chibo", "1")["paths"].items():
-        shown = re.sub(r"/commands/[\w-]+$", "/commands/{name}", path)
-        for method, operation in operations.items():
-            permitted[operation["x-who"]][shown].add(method.upper())
-    for who, paths in sorted(permitted.items()):
-        routes = (f"`{','.join(sorted(paths[path]))} {path}`" for path in sorted(paths))
-        yield f"`{who}`", "<br> ".join(routes)
-
-
 def entry_rows() -> Iterator[Row]:
     for entry_type, event in BY_TYPE.items():
         names = (
@@ -95,9 +79,6 @@ def generated_pages() -> Iterator[tuple[Path, str]]:
         VIETNAMESE / "settings.md": setting_tables("vi", ("Thiết đặt", "Mặc định", "Để làm gì")),
         ROOT / "docs/reference/commands.md": {
             "commands": table(("usage", "purpose"), command_rows())
-        },
-        ROOT / "docs/specifications/http-api.md": {
-            "routes": table(("caller", "routes"), route_rows())
         },
         ROOT / "docs/specifications/log-format.md": {
             "entries": table(("`type`", "`actor`", "fields"), entry_rows())
