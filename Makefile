@@ -70,7 +70,7 @@ help:
 	echo 'make words      transcription with real models and without a network'
 	echo 'make docs       generate the tables of commands, settings and log entries'
 	echo 'make guide      take the pictures of the guide again'
-	echo 'make picture    take the picture of the README again'
+	echo 'make picture    take the pictures of the READMEs again'
 	echo 'make routes     print every route with its permission'
 	echo 'make audit      look up advisories for the pinned libraries, and write their inventory'
 	echo 'make wheel      build the installable file, into build/'
@@ -239,10 +239,9 @@ guide: system setup
 	tests/run tests/e2e/test_two_months.py
 	cp artifacts/guide/*.webp docs/guide/images/
 
-# The README's picture, from the chair's tour.
+# The READMEs' pictures, from the demo.
 picture: system setup
-	tests/run tests/e2e/test_tour.py -k chair
-	cp artifacts/tour/session.webp docs/images/session.webp
+	$(BIN)/python -m tests.e2e.readme_pictures
 
 # Honest sessions with mishaps: the verdict must wrong none.
 .PHONY: honest

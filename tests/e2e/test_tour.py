@@ -1,16 +1,15 @@
 """Browser tests that follow the demo's guided tour in each role."""
 
 import asyncio
-import io
 from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
 
 import pytest
-from PIL import Image
-from playwright.async_api import Page, expect
+from playwright.async_api import expect
 
 from tests.e2e.eyes import barriers
 from tests.e2e.screens import DECODED, DESKTOP, LOUDNESS, PATIENCE, PHONE, chromium
+from tests.e2e.touring import Visitor
 from tests.support.stack import Stack
 from tests.support.waiting import until
 
@@ -22,14 +21,6 @@ ALTERATIONS = {
     "Cut a speech": "recording",
     "Edit the minutes": "document",
 }
-STRIP = """() => {
-  const strip = document.querySelector('aside[data-step]');
-  const ringed = document.querySelector('[data-tour-target]');
-  const named = strip?.querySelector('.named')?.innerText;
-  const label = ringed?.innerText.trim().split('\\n')[0];
-  const pressable = named && named === label && !ringed.ariaDisabled;
-  return [strip?.dataset.step, pressable ? named : ''];
-}"""
 # The loudest sample of the recording that plays, within a few seconds.
 PLAYED_LOUDNESS = LOUDNESS.replace("e.srcObject", "e.captureStream()")
 
@@ -44,34 +35,6 @@ def demo(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     finally:
         stack.stop()
     assert "the task " not in stack.troubles()
-
-
-class Visitor:
-    def __init__(self, page: Page) -> None:
-        self.page, self.presses = page, list[list[str]]()
-        self.strip = page.locator("aside[data-step]")
-
-    async def start(self, role: str) -> None:
-        await self.page.get_by_role("link", name=f"Start as {role}").click()
-        self.presses = [["start", role]]
-        await self.strip.wait_for(timeout=5 * PATIENCE)
-
-    async def follow_to(self, goal: str) -> None:
-        """Presses each button that the tour highlights until the tour reaches step `goal`."""
-        try:
-            async with asyncio.timeout(180):
-                while (shown := await self.page.evaluate(STRIP))[0] != goal:
-                    await asyncio.sleep(0.4)  # reads the sentence
-                    if shown[0] == "choose" and shown != self.presses[-1]:
-                        await expect(self.page.locator("[data-tour-target]")).to_have_count(0)
-                        await self.page.locator("dialog[open] .option").first.click()
-                        self.presses.append(shown)
-                    is_new = shown[1] and shown != self.presses[-1]
-                    if is_new and shown == await self.page.evaluate(STRIP):
-                        await self.page.locator("[data-tour-target]").click()
-                        self.presses.append(shown)
-        except TimeoutError:
-            pytest.fail(f"stuck at {await self.strip.inner_text()!r} after {self.presses}")
 
 
 @pytest.fixture
@@ -150,9 +113,6 @@ async def test_chair_tour_reaches_vote_result_in_twelve_clicks_and_signs(visitor
     await visitor.start("chair")
     await visitor.follow_to("adopted")
     await page.wait_for_function(f"() => ({DECODED})() > 20")
-    picture = Image.open(io.BytesIO(await page.screenshot()))
-    await asyncio.to_thread(PICTURES.mkdir, parents=True, exist_ok=True)
-    picture.save(PICTURES / "session.webp", quality=85)
 
     assert len(visitor.presses) <= 12, visitor.presses
     await expect(visitor.strip).to_contain_text("13 for and 1 against; 11 needed")
