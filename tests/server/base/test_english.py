@@ -4,6 +4,7 @@ import copy
 import json
 import pickle
 import re
+from pathlib import Path
 from string import Formatter
 from typing import Any
 
@@ -17,11 +18,8 @@ from voting.electorate import Exclusion
 from voting.signing import canonical_bytes
 from voting.translatable import join, transform, translate
 
-# Tables that serve only the log, documents, signed statements and messages that are sent.
-RECORD_ONLY = """
-access alarm_mail confirmation download draft_item draft_template film own_data
-paper_text rehearsal reports room_screen ruling telephone_prompt tree
-"""
+# Tables and keys that serve only the log, documents, files, speech and messages that are sent.
+RECORD_ONLY = Path(__file__).with_name("record_only.txt").read_text().split()
 ABSENT = "không có mặt"
 
 
@@ -29,13 +27,17 @@ def parameters(text: str) -> set[tuple[str | None, ...]]:
     return {part[1:] for part in Formatter().parse(text) if part[1] is not None}
 
 
-def test_every_table_is_translated_whole_or_declared_as_record_only() -> None:
+def test_every_text_is_translated_or_declared_as_record_only() -> None:
     current = {code for code in catalogue() if not re.search(r"\.wording\d+\.", code)}
-    record = set(RECORD_ONLY.split())
-    assert record <= {code.split(".")[0] for code in current}
-    assert set(english_catalogue()) == {
-        code for code in current if code.split(".")[0] not in record
-    }
+    record = tuple(f"{name}." for name in RECORD_ONLY)
+    left_out = {code for code in current if f"{code}.".startswith(record)}
+    assert all(any(f"{code}.".startswith(name) for code in left_out) for name in record)
+    assert set(english_catalogue()) == current - left_out
+
+
+def test_no_vietnamese_text_is_copied_into_an_english_catalogue() -> None:
+    same = [text for code, text in english_catalogue().items() if text == catalogue()[code]]
+    assert not [text for text in same if re.search("[À-ỹ]", text)]
 
 
 def test_both_languages_have_the_same_parameters() -> None:
