@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from server.base.texts import say
 from server.base.times import to_text
 from server.session.law.case import ROOM, CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.checkpoint import Checkpoint
@@ -58,7 +59,8 @@ def _tracks_obstacle(state: State, facts: ExternalFacts, status: RecorderFacts) 
     still = {(t.person, t.source) for t in sent if t.source == "camera" and not t.fresh}
     wanted = {(t.person, t.source) for t in sent} | facts.switched_on
     for person, source in sorted((wanted - fresh) | still):
-        params = {"name": state.name(person) or "phòng họp", "person": person, "source": source}
+        name = state.name(person) or say("session.names.room")
+        params = {"name": name, "person": person, "source": source}
         if source == "camera":
             return Unlawful("camera_not_recorded", **params)
         if source == "microphone" and person == speaker:
