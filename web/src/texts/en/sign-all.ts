@@ -8,6 +8,7 @@ export const t = {
   next: 'View next: {title}',
   sign: 'Sign documents ({n})',
   'sign.one': 'Sign this document',
+  busy: 'Not finished yet. Each document takes a few seconds; the result will appear here.',
   draft: 'On signing, this text is fixed as version 1.',
   edit: 'Add text before signing',
   outside: 'Sign with my USB token',

@@ -11,6 +11,7 @@ export const t = texts({
   next: 'Xem tiếp: {title}',
   sign: 'Ký {n} văn bản',
   'sign.one': 'Ký văn bản này',
+  busy: 'Chưa ký xong. Mỗi văn bản cần vài giây; kết quả sẽ hiện ở đây.',
   draft: 'Khi ký, nội dung này được chốt thành bản số 1.',
   edit: 'Ghi thêm trước khi ký',
   outside: 'Ký bằng USB ký số của tôi',

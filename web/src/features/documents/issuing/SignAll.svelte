@@ -51,12 +51,12 @@
   let way = $state<Way>();
   const byWay = $derived(way ?? ways[0]);
   let secret = $state('');
-  /** What was sent to be signed. The listing says what became of it, even if the answer is lost. */
+  /** What the server signed. After a lost answer, all that was sent: the listing then decides. */
   let sent = $state.raw<Signable[]>([]);
   const signed = $derived(
     sent.filter(({ one: { name } }) => {
       const now = documents.find((one) => one.name === name);
-      return all.value?.former ? !now : !!now?.versions[0] && !unsigned(name);
+      return all.value?.former ? !now : !!now?.versions[0] && !now.outdated && !unsigned(name);
     }),
   );
   const unsigned = (name: string) =>
@@ -89,16 +89,19 @@
 
   async function sign(batch: Signable[], by: Way) {
     const body = batch.map(({ one, sha256 }) => ({ name: one.name, sha256 }));
-    sent = [...signed, ...batch];
+    const earlier = signed;
     try {
       const url = `/api/sessions/${id}/signatures` as const;
-      const { listing, failure } = await postLong(url, { documents: body, way: by, secret });
-      all.value = listing;
+      const answer = await postLong(url, { documents: body, way: by, secret });
+      sent = [...earlier, ...batch.filter(({ one }) => answer.signed.includes(one.name))];
+      all.value = answer.listing;
       scrollTo(0, 0);
-      if (failure) throw new ApiError('sign_stopped', failure);
+      if (answer.failure) throw new ApiError('sign_stopped', answer.failure);
       secret = '';
     } catch (error) {
       if (needsStepUp(error)) throw error;
+      const lost = error instanceof ApiError && error.code !== 'sign_stopped' && error.retryable;
+      if (lost) sent = [...earlier, ...batch];
       await all.reload();
       const changed = waiting.find(isChanged);
       if (changed) open(changed);
@@ -192,12 +195,12 @@
               {#if !/^(issue_changed|sign_stopped)$/.test(action.code)}
                 <ErrorText text={action.error} />
               {/if}
-              <p class="sr" role="status">{action.busy ? issuing('sign.busy') : ''}</p>
               <Button kind="primary" type="submit" wide busy={action.busy}>
                 {action.busy
                   ? issuing('sign.busy')
                   : t(waiting.length > 1 ? 'sign' : 'sign.one', { n: waiting.length })}
               </Button>
+              <p class={{ sr: !action.busy }} role="status">{action.busy ? t('busy') : ''}</p>
               <Button kind="quiet" small href="{list}/{page.one.name}">{t('outside')}</Button>
             {/if}
           </form>
