@@ -9,8 +9,7 @@ export const rulings = {
   'limit.same': 'No other value can be recorded.',
   replacement: 'Record a new document on online sessions. Binding on bodies below.',
   'replacement.share': 'Entering a share here means that this document replaces Guidance 03-HD/TW.',
-  'replacement.unconfirms':
-    'The following rules ({n}) keep their values, but become “unconfirmed”:',
+  'replacement.unconfirms': 'Rules that keep their values but become unconfirmed: {n}.',
   below: 'For bodies below',
   'below.binding': 'Binding: bodies below may not relax it',
   'below.help': 'Only binding rulings pass automatically to the servers of bodies below.',
@@ -28,14 +27,13 @@ export const rulings = {
   'question.none': 'none',
   'question.decided': 'The committee decides',
   'question.done': 'Done',
-  'questions.document': 'One document for all questions ({n})',
+  'questions.document': 'One document for all {n} questions',
   'questions.summary': 'Answers kept: {kept}, changed: {changed}',
   'questions.recorded': 'Document {number} recorded',
   'questions.scope':
     'Confirms only the questions above. Sessions already convened follow the old rules.',
   'questions.confirm': 'Confirm all ({n})',
   'questions.print': 'Print draft',
-  'questions.draft': 'Draft text of the decision on online cell sessions',
   unmatched: 'Bodies on other servers that are not here yet',
   'unmatched.help':
     'Add a body with the same code or name, and unplaced cells move into it by themselves. Or move the cells by hand.',

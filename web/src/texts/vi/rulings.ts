@@ -1,11 +1,16 @@
 /** Rules in the tree of bodies: whose they are, and what binds. */
 import { texts } from '$lib/i18n';
 
+const alsoPrinted = {
+  binding: 'Bắt buộc với cấp dưới.',
+  'question.none': 'không có',
+} as const;
+
 export const rulings = {
   body: 'Quy định của',
   from: 'Do {body} quy định.',
   'from.binding': 'Do {body} quy định, bắt buộc với cấp dưới.',
-  binding: 'Bắt buộc với cấp dưới.',
+  ...alsoPrinted,
   yields: 'Không áp dụng vì cấp trên đã quy định bắt buộc:',
   limit: '{body} đã quy định bắt buộc: {value}.',
   'limit.stricter': 'Chỉ ghi được mức này hoặc chặt hơn.',
@@ -27,7 +32,6 @@ export const rulings = {
   'question.fixed': '{value} (cố định)',
   'question.list': 'Gồm: {items}.',
   'question.items': '{n} việc…',
-  'question.none': 'không có',
   'question.decided': 'Cấp ủy quyết định',
   'question.done': 'Xong',
   'questions.document': 'Một văn bản cho cả {n} câu',
@@ -36,7 +40,6 @@ export const rulings = {
   'questions.scope': 'Chỉ xác nhận các câu trên. Buổi đã triệu tập theo quy định cũ.',
   'questions.confirm': 'Xác nhận cả {n} câu',
   'questions.print': 'In dự thảo',
-  'questions.draft': 'Dự thảo nội dung quyết định về sinh hoạt chi bộ trực tuyến',
   unmatched: 'Cấp ủy mà máy chủ khác có, ở đây chưa có',
   'unmatched.help':
     'Thêm cấp ủy cùng mã hoặc cùng tên thì chi bộ chưa xếp sẽ tự vào đó. Hoặc chuyển chi bộ bằng tay.',
@@ -44,3 +47,8 @@ export const rulings = {
 } as const;
 
 export const t = texts(rulings);
+
+export const forRecord = texts({
+  ...alsoPrinted,
+  'questions.draft': 'Dự thảo nội dung quyết định về sinh hoạt chi bộ trực tuyến',
+});

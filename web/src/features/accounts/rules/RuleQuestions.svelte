@@ -4,16 +4,17 @@
   import type { RulesInForce } from '$lib/api/types';
   import { inEnglish } from '$lib/i18n/language';
   import { Action } from '$lib/state/action.svelte';
+  import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import Printed from '$lib/ui/Printed.svelte';
-  import { t } from '$texts/vi/rulings';
+  import { forRecord, t } from '$texts/vi/rulings';
   import StepUp from '../identity/StepUp.svelte';
   import PaperFields from './PaperFields.svelte';
   import { answerInWords, citation, questionsOf, type Paper, type Question } from './questions';
   import RuleQuestion from './RuleQuestion.svelte';
-  import { enterRuling } from './ruling-routes';
+  import { enterRuling, loadVietnameseRules } from './ruling-routes';
   import { METHOD_RULE } from './secret-ruling';
   import SecretLimits from './SecretLimits.svelte';
 
@@ -28,6 +29,12 @@
   let { bodyId, rules, answers = $bindable(), paper = $bindable(), onruled }: Props = $props();
   const action = new Action({ stepUp: true });
   const questions = $derived(questionsOf(rules));
+  /** The draft decision is always Vietnamese. Its words are loaded again after each ruling. */
+  const vietnamese = resource(
+    () => (inEnglish ? (void rules, loadVietnameseRules(bodyId)) : null),
+    { clear: true },
+  );
+  const printed = $derived(inEnglish ? vietnamese.value : rules);
   const topics = $derived(new Set(questions.map((question) => question.topic)));
   const answerTo = ({ key, rule }: Question) => answers[key] ?? rule.value;
   const changed = $derived(questions.filter((row) => answerTo(row) !== row.rule.value).length);
@@ -79,7 +86,7 @@
     {#if rules.can_bind}
       <label><input type="checkbox" bind:checked={binding} />{t('below.binding')}</label>
     {/if}
-    <ErrorText text={action.error} />
+    <ErrorText text={action.error || vietnamese.error} />
   </div>
   <PaperFields bind:paper {tried} compact />
 </section>
@@ -90,7 +97,7 @@
     : t('questions.summary', { kept: questions.length - changed, changed })}
   detail={t('questions.scope')}
 >
-  {#snippet others()}{#if !inEnglish}<Button onclick={() => print()}>{t('questions.print')}</Button
+  {#snippet others()}{#if printed}<Button onclick={() => print()}>{t('questions.print')}</Button
       >{/if}{/snippet}
   {#snippet step()}
     <Button kind="primary" busy={action.busy} onclick={confirm}>
@@ -99,17 +106,17 @@
   {/snippet}
 </NextStepBar>
 {#if action.awaitingStepUp}<StepUp {action} />{/if}
-<!-- A draft decision is always Vietnamese, and this one is made of the screen's texts. -->
-{#if !inEnglish}
+{#if printed}
   <Printed>
     <p>{paper.issuer}</p>
-    <h2>{t('questions.draft')}</h2>
-    {#each questions as question, index (question.key)}
-      <p>{index + 1}. {question.text} <b>{answerInWords(question, answerTo(question))}</b></p>
+    <h2>{forRecord('questions.draft')}</h2>
+    {#each questionsOf(printed) as question, index (question.key)}
+      {@const answer = answerInWords(question, answerTo(question), forRecord('question.none'))}
+      <p>{index + 1}. {question.text} <b>{answer}</b></p>
     {/each}
-    {#if binding && rules.can_bind}<p>{t('binding')}</p>{/if}
+    {#if binding && rules.can_bind}<p>{forRecord('binding')}</p>{/if}
     {#if questions.some((row) => row.key === METHOD_RULE && answerTo(row) === 'true')}
-      <SecretLimits />
+      <SecretLimits printed />
     {/if}
   </Printed>
 {/if}

@@ -1,15 +1,18 @@
 <!-- What secret ballots on devices do not promise. A body reads it before allowing them. -->
 <script lang="ts">
-  import { t } from '$texts/vi/secret-ruling';
+  import { forRecord, t } from '$texts/vi/secret-ruling';
 
+  let { printed = false }: { printed?: boolean } = $props();
   const LIMITS = ['page', 'watched', 'unanimous', 'operator', 'review'] as const;
+  const say = (key: 'limits' | 'promise' | `limit.${(typeof LIMITS)[number]}`) =>
+    printed ? forRecord(key) : t(key);
 </script>
 
 <section>
-  <h3>{t('limits')}</h3>
-  <p>{t('promise')}</p>
+  <h3>{say('limits')}</h3>
+  <p>{say('promise')}</p>
   <ul>
-    {#each LIMITS as limit (limit)}<li>{t(`limit.${limit}`)}</li>{/each}
+    {#each LIMITS as limit (limit)}<li>{say(`limit.${limit}`)}</li>{/each}
   </ul>
 </section>
 

@@ -18,10 +18,14 @@ export const withItems = ({ choices }: Question, items: string[]) =>
     .filter((item) => items.includes(item))
     .join(',');
 
-export function answerInWords({ rule, choices }: Question, value: string): string {
+export function answerInWords(
+  { rule, choices }: Question,
+  value: string,
+  none = t('question.none'),
+): string {
   if (value === rule.value) return rule.words;
   const chosen = choices.filter((choice) => value.split(',').includes(choice.value));
-  return chosen.map((choice) => choice.words).join('; ') || t('question.none');
+  return chosen.map((choice) => choice.words).join('; ') || none;
 }
 
 /** The document that a ruling rests on, as it is typed. */

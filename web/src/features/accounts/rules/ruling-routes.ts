@@ -5,6 +5,9 @@ import type { RulingBody } from '$lib/api/types';
 export const loadRules = (body: string) =>
   body ? get(`/api/admin/bodies/${body}/rules`) : get('/api/rules');
 
+export const loadVietnameseRules = (body: string) =>
+  body ? get(`/api/admin/bodies/${body}/rules?language=vi`) : get('/api/rules?language=vi');
+
 export const enterRuling = (body: string, ruling: RulingBody) =>
   body ? post(`/api/admin/bodies/${body}/rulings`, ruling) : post('/api/admin/rulings', ruling);
 
