@@ -28,9 +28,21 @@
 
   const narrow = $derived(width < 40);
   const stacked = $derived(compact || width < 54);
+  const grid = $derived(controls.find(({ id }) => id === 'gallery'));
+  /** Beside the grid's own button, the faces mean the speaker's view: one layout is selected. */
+  const withoutGrid = (faces: Control): Control => ({
+    ...faces,
+    pressed: faces.pressed && !grid?.pressed,
+    press() {
+      faces.press();
+      if (grid?.pressed) grid.press();
+    },
+  });
   /** The layout controls end the row at every step. */
   const layouts = $derived(
-    sides.length && !narrow ? [...sides, ...controls.filter(({ id }) => id === 'gallery')] : [],
+    sides.length && grid && !narrow
+      ? [...sides.map((one) => (one.id === 'faces' ? withoutGrid(one) : one)), grid]
+      : [],
   );
   const free = $derived(width - (layouts.length ? SWITCH_REM : 0));
   /** Beside the menu's own button. Labels in the row of a laptop are longer than on a phone. */
