@@ -58,9 +58,10 @@ const firstNeeded = [
   // Small modules that most later pages share. They import only each other and `start`.
   group(
     'common',
-    'node_modules/svelte/.*(bindings/(size|window)|svelte-head|elements/style|media-query|reactive-value)',
+    'node_modules/svelte/.*(bindings/(select|size|universal|window)|svelte-head|elements/style|media-query|reactive-value)',
     'src/lib/state/(cell|remembered|resource)\\.svelte\\.ts',
     'src/lib/(i18n/written|browser/text-size|ui/double-tap)\\.',
+    'src/lib/(api/files|browser/in-app|media/capture-errors|ui/Loaded)\\.',
     'src/texts/vi/(frame|ui-later)\\.ts',
     icons('calendar|chevron-(down|right)|circle|circle-check|ellipsis|file-text|gauge|image'),
     icons('key-round|list-checks|map-pin|maximize|medal|phone|play|search|server|video-off'),
@@ -73,10 +74,10 @@ const firstNeeded = [
 ];
 
 const english = englishTexts();
-const pages = (configFile: string, inHead = '') => [
+const pages = (configFile: string) => [
   plainIcons(),
   trimSvelte(),
-  themeScript(inHead),
+  themeScript(english.loader),
   svelte({ configFile }),
 ];
 
@@ -84,8 +85,9 @@ export default defineConfig({
   plugins: [
     guidePages(),
     english.plugin,
-    pages(at('./svelte.config.js'), english.loader),
-    offlinePage(pages),
+    pages(at('./svelte.config.js')),
+    // Its English comes from the browser's cache, so that the worker downloads none.
+    offlinePage((configFile) => [english.reader, ...pages(configFile)]),
   ],
   resolve: {
     alias: { $features: at('./src/features'), $lib: at('./src/lib'), $texts: at('./src/texts') },
@@ -108,6 +110,7 @@ export default defineConfig({
           !new RegExp(`svelte/src/.*(${SELDOM}|custom-element|legacy-client)`).test(id),
       },
       output: {
+        generatedCode: { symbols: false },
         codeSplitting: { groups: firstNeeded },
         // The first files list all styles and pages: names without words spare a first visit some of it.
         assetFileNames: 'assets/[hash:7][extname]',

@@ -8,7 +8,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from server.base.errors import NotFound
-from server.base.texts import text_files
+from server.base.texts import english_file, text_files
 
 ROOT = Path(__file__).parents[2]
 # The folders of all that `chibo verify` imports or reads; the libraries come with the web build.
@@ -38,6 +38,7 @@ def verifier_page(dist: Path) -> bytes:
             *(f"server/{name}" for name in FOLDERS.split()),
         )
         files = [file for folder in folders for file in (ROOT / folder).iterdir()]
+        files += filter(Path.exists, map(english_file, text_files()))
         for file in sorted({*(file for file in files if file.suffix in ENDINGS), *text_files()}):
             entry = zipfile.ZipInfo(file.relative_to(ROOT).as_posix())
             archive.writestr(entry, file.read_bytes(), zipfile.ZIP_DEFLATED)

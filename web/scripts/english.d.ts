@@ -1,4 +1,4 @@
 import type { Plugin } from 'vite';
 
 export function englishScript(): string;
-export function englishTexts(): { plugin: Plugin; loader: string };
+export function englishTexts(): { plugin: Plugin; reader: Plugin; loader: string };

@@ -6,6 +6,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { minifySync, parseSync } from 'vite';
 
 const FOLDER = new URL('../src/texts/en/', import.meta.url);
+/** Their pages import both languages. */
+const IMPORTED = ['demo.ts', 'verifier.ts'];
 
 /** The values of a module's top-level constants, by name. */
 function constants(file, source) {
@@ -23,7 +25,7 @@ function literalOf(node, known) {
 
 const readCatalogues = () =>
   readdirSync(FOLDER)
-    .filter((file) => file.endsWith('.ts') && file !== 'demo.ts') // the demo imports both languages
+    .filter((file) => file.endsWith('.ts') && !IMPORTED.includes(file))
     .sort()
     .flatMap((file) => {
       const source = readFileSync(new URL(file, FOLDER), 'utf8');
@@ -41,7 +43,10 @@ export function englishScript(catalogues = readCatalogues()) {
   return minifySync('english.js', source).code;
 }
 
-/** The plugin, and the code that a blocking script in the page's head runs to load English. */
+/**
+ * The plugin, and the code that a blocking script in the page's head runs to load English.
+ * `reader` is the plugin for a second build that uses the same script.
+ */
 export function englishTexts() {
   const catalogues = readCatalogues();
   const source = englishScript(catalogues);
@@ -49,7 +54,7 @@ export function englishTexts() {
   // Only a written script holds the page's modules back until it has run.
   const loader = `if (/(^| )chibo_language=en(;|$)/.test(document.cookie))
     document.write('<script src=/${fileName}><\\/script>');`;
-  const plugin = {
+  const reader = {
     name: 'english-texts',
     enforce: 'pre',
     transform: {
@@ -65,6 +70,9 @@ export function englishTexts() {
         return { code, map: null };
       },
     },
+  };
+  const plugin = {
+    ...reader,
     renderStart() {
       this.emitFile({ type: 'asset', fileName, source });
     },
@@ -76,5 +84,5 @@ export function englishTexts() {
     transformIndexHtml: (_page, { server }) =>
       server ? [{ tag: 'script', children: loader, injectTo: 'head' }] : [],
   };
-  return { plugin, loader };
+  return { plugin, reader, loader };
 }

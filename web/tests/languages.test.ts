@@ -11,8 +11,8 @@ const namesIn = (language: string) =>
   Object.keys(modules).flatMap((path) => path.split(`/${language}/`)[1]?.slice(0, -3) ?? []);
 const load = (language: string, name: string) => modules[`../src/texts/${language}/${name}.ts`]!();
 
-/** Printed for members, compared with speech, or for a page that is built separately. */
-const ONLY_VIETNAMESE = ['card', 'paper-forms', 'spoken', 'offline', 'verifier'];
+/** Printed for members, or compared with speech. */
+const ONLY_VIETNAMESE = ['card', 'paper-forms', 'spoken'];
 const MERGED = ['chair'];
 
 function flatten(value: unknown, path = ''): [string, string][] {
@@ -67,20 +67,23 @@ test('English reaches every catalogue and leaves the texts for the record alone'
   expect(document.currentScript?.remove).toHaveBeenCalled();
   expect(before.length).toBeGreaterThan(10);
   expect(await recordTexts()).toEqual(before);
-  for (const name of namesIn('en').filter((name) => name !== 'demo'))
+  for (const name of namesIn('en').filter((name) => !['demo', 'verifier'].includes(name)))
     expect({ ...(await load('vi', name)) }).toMatchObject({ ...(await load('en', name)) });
   expect((await load('vi', 'chair')).t).toMatchObject({ 'vote.approve': 'For' });
 });
 
 test('weekdays, numbers and durations follow the language', async () => {
   chooseEnglish();
-  const { day, weekday } = await import('$lib/i18n/format');
-  const { number } = await import('$lib/i18n/written');
+  const { day } = await import('$lib/i18n/format');
+  const { number, weekday } = await import('$lib/i18n/written');
   const { until } = await import('$features/meeting/room/until');
   const night = '2026-12-02T18:00:00Z';
 
   expect([weekday(night), day(night)]).toEqual(['Thursday', '03/12/2026']);
   expect(weekday(night, false)).toBe('thứ Năm');
+  vi.doUnmock('$lib/i18n');
+  const { named } = await import('$features/documents/issuing/issued');
+  expect(named({ title: 'Minutes', number: 'Số 01-BB/CB' })).toBe('Minutes no. 01-BB/CB');
   expect(number(1234.5, 1)).toBe('1,234.5');
   expect(until(night, Date.parse('2026-12-02T16:30:00Z'))).toBe('1 h 30 min');
 });

@@ -1,7 +1,7 @@
 /** Times are those of Việt Nam on every device, and a device abroad is told its own beside. */
 import { afterEach, expect, test } from 'vitest';
-import { clock, day, weekday } from '../src/lib/i18n/format';
-import { deviceClock } from '../src/lib/i18n/written';
+import { clock, day } from '../src/lib/i18n/format';
+import { deviceClock, weekday } from '../src/lib/i18n/written';
 import { dayInWords, inWords, localTime, toIso } from '../src/lib/ui/date-input';
 import { retitled } from '../src/features/session/agenda';
 

@@ -118,5 +118,10 @@
     .many.tabs a {
       flex-basis: 3rem;
     }
+    /* English names are single long words, which cannot wrap. */
+    .many.tabs a:lang(en) {
+      flex-basis: auto;
+      font-size: 0.875rem;
+    }
   }
 </style>

@@ -2,7 +2,8 @@
 <script lang="ts">
   import FileText from '@lucide/svelte/icons/file-text';
   import type { KeptSummons } from '$features/notebook/app/kept';
-  import { clock, day, weekday } from '$lib/i18n/format';
+  import { clock, day } from '$lib/i18n/format';
+  import { weekday } from '$lib/i18n/written';
   import Card from '$lib/ui/Card.svelte';
   import { t } from '$texts/vi/offline';
 

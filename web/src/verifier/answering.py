@@ -14,6 +14,7 @@ from server.verify.command import verify_dossier
 from server.verify.files.dossier import DossierVerdict, Means, unknown_verdict
 from server.verify.findings import MARK
 from server.verify.verdict.answering import QUESTIONS, vote_sentences
+from voting.translatable import Language, join, translate
 
 # For so long the clock stands, and a document that is met again is not checked again.
 SITTING = timedelta(minutes=10)
@@ -22,7 +23,7 @@ forget = isolation.verify_pdf.cache_clear
 logging.disable()
 
 
-def answer(path: str, known: str, trust: str) -> str:
+def answer(path: str, known: str, trust: str, language: Language = "vi") -> str:
     """`known`: fingerprints and hashes, one a line. `trust`: a folder that never changes."""
     if abs(datetime.now(UTC) - _now()) > SITTING:
         _now.cache_clear()
@@ -32,9 +33,18 @@ def answer(path: str, known: str, trust: str) -> str:
     )
     verdict = verify_dossier(Path(path), means) or unknown_verdict(phrase("command.no_dossier"))
     told = {name: getattr(verdict, name) for name in ("word", "headline", "reasons", "skipped")}
-    checks = [f"{MARK[one.level]}: {one.sentence}" for one in verdict.findings.found]
+    checks = [join((MARK[one.level], one.sentence), ": ") for one in verdict.findings.found]
     told |= {"about": verdict.about, "caveats": verdict.caveats, "checks": checks}
-    return json.dumps(told | {"answers": _answers(verdict) if verdict.evidence else []})
+    told["answers"] = _answers(verdict) if verdict.evidence else []
+    return json.dumps(_translated(told, language))
+
+
+def _translated(value: object, language: Language) -> object:
+    if isinstance(value, dict):
+        return {key: _translated(part, language) for key, part in value.items()}
+    if isinstance(value, list):
+        return [_translated(part, language) for part in value]
+    return translate(value, language) if isinstance(value, str) else value
 
 
 def _answers(verdict: DossierVerdict) -> list[dict[str, object]]:

@@ -1,5 +1,6 @@
 /** The page that verifies a dossier: one file, which asks no server for anything. */
-import { verifier as words } from '../texts/vi/verifier';
+import { verifier as en } from '../texts/en/verifier';
+import { verifier as vi } from '../texts/vi/verifier';
 import type { Question } from './worker';
 
 interface Answer {
@@ -20,6 +21,12 @@ interface Verdict {
   caveats: string[];
   checks: string[];
 }
+
+/** A saved copy of the page has no cookie, only its button. */
+let language: Question['language'] = /(^| )chibo_language=en(;|$)/.test(document.cookie)
+  ? 'en'
+  : 'vi';
+let words: Record<keyof typeof vi, string> = vi;
 
 const find = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
 
@@ -61,7 +68,8 @@ async function verdictOf(file: File): Promise<Verdict> {
     worker.onmessage = ({ data }) =>
       data.result ? resolve(JSON.parse(data.result)) : reject(data.error);
     worker.onerror = (event) => reject(event.message);
-    worker.postMessage({ parts, file, trust, known: find<HTMLTextAreaElement>('known').value });
+    const known = find<HTMLTextAreaElement>('known').value;
+    worker.postMessage({ parts, file, trust, known, language });
   });
 }
 
@@ -135,8 +143,20 @@ function offer(button: string, input: HTMLInputElement, take: (files: File[]) =>
   };
 }
 
-for (const element of document.querySelectorAll<HTMLElement>('[data-text]'))
-  element.textContent = words[element.dataset.text as keyof typeof words];
+function showLabels() {
+  words = { vi, en }[language];
+  document.documentElement.lang = language;
+  find('language').lang = language === 'en' ? 'vi' : 'en';
+  for (const element of document.querySelectorAll<HTMLElement>('[data-text]'))
+    element.textContent = words[element.dataset.text as keyof typeof words];
+}
+
+showLabels();
+find('language').onclick = () => {
+  language = language === 'en' ? 'vi' : 'en';
+  showLabels();
+  check(chosen);
+};
 find('save').hidden = location.protocol === 'file:';
 find('again').onclick = () => check(chosen);
 offer('choose', find('files'), check);

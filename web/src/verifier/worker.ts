@@ -17,6 +17,7 @@ export interface Question {
   parts: Record<'wasm' | 'stdlib' | 'lock', Blob> & { program: Blob[] };
   file: File;
   known: string;
+  language: 'vi' | 'en';
   /** The reader's certificates and revocation lists; `edition` rises when they change. */
   trust: { edition: number; files: Map<string, ArrayBuffer> };
 }
@@ -50,7 +51,7 @@ async function start(parts: Question['parts']) {
 
 let started: ReturnType<typeof start> | undefined;
 
-async function answer({ parts, file, known, trust }: Question): Promise<string> {
+async function answer({ parts, file, known, trust, language }: Question): Promise<string> {
   const python = await (started ??= start(parts));
   const folder = `/trust/${trust.edition}`;
   python.FS.mkdirTree(folder);
@@ -61,7 +62,7 @@ async function answer({ parts, file, known, trust }: Question): Promise<string> 
   python.FS.mount(python.FS.filesystems.WORKERFS, given, '/given');
   try {
     const { answer, forget } = python.pyimport('answering');
-    return await confirmed(() => answer('/given/ho-so.zip', known, folder), forget);
+    return await confirmed(() => answer('/given/ho-so.zip', known, folder, language), forget);
   } finally {
     python.FS.unmount('/given');
   }

@@ -30,9 +30,10 @@
   const notes = $derived.by(() => {
     const answers = verdict.value?.answers;
     if (!answers || !showsAnswers) return [];
-    return (['lawful', 'intact', 'witnesses'] as const).map(
-      (question) => `${t(question)} ${t(`answer.${answers[question].tone}`)}`,
-    );
+    return (['lawful', 'intact', 'witnesses'] as const).map((question) => {
+      const { headline, tone } = answers[question];
+      return `${t(question)} ${question === 'witnesses' ? `${headline}.` : t(`answer.${tone}`)}`;
+    });
   });
   /** Where the screen has no button for the next step, the strip has a link. */
   const link = $derived.by(() => {

@@ -1,7 +1,7 @@
 /** Formats a session's time, with the device's own time when it is abroad. */
 import { texts } from '$lib/i18n';
-import { clock, day, weekday } from '$lib/i18n/format';
-import { deviceClock } from '$lib/i18n/written';
+import { clock, day } from '$lib/i18n/format';
+import { deviceClock, weekday } from '$lib/i18n/written';
 import { member } from '$texts/vi/member';
 
 const t = texts(member);

@@ -3,10 +3,9 @@
  *
  * Times are those of Việt Nam, as in summons and minutes, wherever the device is.
  */
-import { inEnglish } from './language';
 
 const LOCALE = 'vi-VN';
-const timeZone = 'Asia/Ho_Chi_Minh';
+export const timeZone = 'Asia/Ho_Chi_Minh';
 /** Hours that Việt Nam is before UTC; there is no summer time. */
 export const OFFSET = 7;
 
@@ -34,13 +33,6 @@ export const clockSeconds = (when: When) =>
 /** `03/12/2026` */
 export const day = (when: When) =>
   inVietnam({ day: '2-digit', month: '2-digit', year: 'numeric' }).format(date(when));
-
-/** `thứ Năm`, or `Thursday`. The other formats are the same in both languages. */
-export function weekday(when: When, english = inEnglish): string {
-  if (english) return date(when).toLocaleDateString('en', { timeZone, weekday: 'long' });
-  const name = inVietnam({ weekday: 'long' }).format(date(when));
-  return name.replace(/^Thứ/, 'thứ').replace(/^Chủ nhật$/i, 'Chủ nhật');
-}
 
 /** `2:05`, or `1:02:05` from an hour on */
 export function duration(seconds: number): string {

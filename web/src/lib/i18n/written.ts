@@ -1,6 +1,13 @@
 /** Numbers, names, codes and local times as a Vietnamese reader writes them. No first visit needs them. */
-import { clock, day, OFFSET, weekday } from './format';
+import { clock, day, OFFSET, timeZone } from './format';
 import { inEnglish } from './language';
+
+/** `thứ Năm`, or `Thursday`. Dates and times are the same in both languages. */
+export function weekday(when: string | number | Date, english = inEnglish): string {
+  const locale = english ? 'en' : 'vi-VN';
+  const name = new Date(when).toLocaleDateString(locale, { timeZone, weekday: 'long' });
+  return name.replace(/^Thứ/, 'thứ').replace(/^Chủ nhật$/i, 'Chủ nhật');
+}
 
 export const number = (n: number, digits = 0) =>
   new Intl.NumberFormat(inEnglish ? 'en-GB' : 'vi-VN', { maximumFractionDigits: digits }).format(n);

@@ -1,5 +1,6 @@
 /** Parses and formats dates between Vietnamese notation and `2026-12-03T19:30`. */
-import { clock, day, OFFSET, weekday } from '../i18n/format';
+import { clock, day, OFFSET } from '../i18n/format';
+import { weekday } from '../i18n/written';
 import { foldText } from '../i18n/search';
 
 const KEPT = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d):(\d\d))?$/;

@@ -23,7 +23,7 @@ export const answers = {
   'points.count': 'Anomalies: {n}',
   'points.none': 'No anomalies',
   'points.harmless': 'None of these changes the three answers above.',
-  'points.below': 'Because of the points below ({n}).',
+  'points.below': 'Reasons listed below: {n}.',
   'points.result': 'Concerns the result',
   'points.play': 'Listen at',
   'points.remark': 'Add finding',

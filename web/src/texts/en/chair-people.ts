@@ -64,7 +64,7 @@ export const chairPeople = {
     'Use this when they have no sign-in code. The chair and the session secretary both press; the minutes say so.',
   'roll.title': 'Roll call',
   'roll.help':
-    'Online members press “Present” themselves. Those in the room scan the code, or the session secretary enters them here.',
+    'Online members press “I am present” themselves. Those in the room scan the code, or the session secretary enters them here.',
   'roll.all_known': 'Everybody is accounted for.',
   'roll.reason': 'Reason for absence',
 };

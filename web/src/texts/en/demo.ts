@@ -33,7 +33,7 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   abstain: 'Abstain',
   lawful: 'Procedure followed?',
   intact: 'Record unchanged?',
-  witnesses: 'Members confirm?',
+  witnesses: 'Who confirms?',
 
   people: 'All people, without a tour ({count})',
   credentials: '{phone} · password {password} · code {code}',
@@ -71,7 +71,7 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.send': 'Vote: Send your ballot. Your device signs it.',
   'step.receipt': 'Vote: This receipt shows that your ballot is in the log. Go back to the room.',
   'step.voting': 'Vote: {cast} members have voted.',
-  'step.close_vote': 'Vote: {cast} members have voted. End the vote.',
+  'step.close_vote': 'Vote: {cast} members have voted. Close the vote.',
   'step.announce': 'Vote: Nobody can vote any more. Announce the result.',
   'step.adopted': 'Result: Adopted, with {approve} for and {disapprove} against; {needed} needed.',
   'step.rejected': 'Result: Rejected, with {approve} for; {needed} needed.',

@@ -13,7 +13,7 @@ export const exchange = {
   received: 'From the body above',
   from: '{by}, {issuer}, {day}. The signature of the upper body’s server matches.',
   forward: 'Forward to recipients below ({n})',
-  forwarded: 'Forwarded to recipients below ({n})',
+  forwarded: 'Forwarded. Recipients below: {n}',
   undelivered: 'Not yet received by lower bodies',
   'undelivered.n': '{name}, documents: {n}',
   'task.petition': 'Petition referred by {body}',

@@ -58,6 +58,7 @@ export const issuing = {
   sign: 'Sign document',
   'sign.title': 'Sign: {title}',
   'sign.yes': 'Sign',
+  'number.word': 'No.',
   'sign.busy': 'Signing…',
   'sign.way': 'How to sign',
   'way.server': 'With password',

@@ -22,7 +22,7 @@ export const roomStage = {
   everybody: 'Everybody',
   gallery: 'Grid view',
   others: '+{count} more',
-  roomCount: 'Room, people: {count}',
+  roomCount: '{count} in the room',
   queueTitle: 'Members asking to speak',
   queue: 'Asking to speak:',
   spoke: 'Have spoken: {count}',

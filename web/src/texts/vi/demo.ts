@@ -29,8 +29,8 @@ export const demo = {
   disapprove: 'Không tán thành',
   abstain: 'Không có ý kiến',
   lawful: 'Đúng thủ tục?',
-  intact: 'Hồ sơ nguyên vẹn?',
-  witnesses: 'Đảng viên xác nhận?',
+  intact: 'Còn nguyên vẹn?',
+  witnesses: 'Ai xác nhận?',
 
   people: 'Mọi người, không có chỉ dẫn ({count})',
   credentials: '{phone} · mật khẩu {password} · mã {code}',

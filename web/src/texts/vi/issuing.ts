@@ -69,6 +69,7 @@ export const issuing = {
   sign: 'Ký văn bản',
   'sign.title': 'Ký: {title}',
   'sign.yes': 'Ký',
+  'number.word': 'Số',
   'sign.busy': 'Đang ký…',
   'sign.way': 'Cách ký',
   'way.server': 'Bằng mật khẩu',

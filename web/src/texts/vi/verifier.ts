@@ -2,6 +2,7 @@
 export const verifier = {
   title: 'Kiểm tra hồ sơ buổi họp',
   help: 'Hồ sơ được kiểm ngay trên máy này, không gửi đi đâu và không cần mạng.',
+  language: 'English',
   choose: 'Chọn tệp hồ sơ',
   drop: 'hoặc kéo tệp ho-so-….zip thả vào đây',
   checking: 'Đang kiểm. Buổi họp dài có thể mất vài phút.',

@@ -5,8 +5,11 @@ import { issuing } from '$texts/vi/issuing';
 
 export const t = texts(issuing);
 
+/** The server gives a number as the document prints it: `Số 01-BB/CB`. */
+export const numberOf = (printed: string) => printed.replace(/^Số/, t('number.word'));
+
 export const named = ({ title, number }: Pick<IssuedDocument, 'title' | 'number'>) =>
-  `${title} ${number.replace(/^./, (first) => first.toLowerCase())}`.trim();
+  `${title} ${numberOf(number).replace(/^./, (first) => first.toLowerCase())}`.trim();
 
 export function standing(one: IssuedDocument): { kind: 'ok' | 'warn' | 'quiet'; words: string } {
   const last = one.versions[0];

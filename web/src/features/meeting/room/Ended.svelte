@@ -4,7 +4,8 @@
   import Header from '$lib/ui/Header.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { clock, day, weekday } from '$lib/i18n/format';
+  import { clock, day } from '$lib/i18n/format';
+  import { weekday } from '$lib/i18n/written';
   import KeyChange from '$features/session/KeyChange.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';

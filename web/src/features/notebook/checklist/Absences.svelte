@@ -4,7 +4,8 @@
   import { Action } from '$lib/state/action.svelte';
   import { get, post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
-  import { clock, day, weekday } from '$lib/i18n/format';
+  import { clock, day } from '$lib/i18n/format';
+  import { weekday } from '$lib/i18n/written';
   import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';

@@ -1,7 +1,8 @@
 <!-- The month's session: when and where, and the replies to its summons. -->
 <script lang="ts">
   import { texts } from '$lib/i18n';
-  import { clock, day, weekday } from '$lib/i18n/format';
+  import { clock, day } from '$lib/i18n/format';
+  import { weekday } from '$lib/i18n/written';
   import Card from '$lib/ui/Card.svelte';
   import { t as kinds } from '$texts/vi/kinds';
   import { month } from '$texts/vi/month';

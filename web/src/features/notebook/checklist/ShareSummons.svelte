@@ -1,6 +1,7 @@
 <!-- Shares the time and link of a session. -->
 <script lang="ts">
-  import { clock, day, weekday } from '$lib/i18n/format';
+  import { clock, day } from '$lib/i18n/format';
+  import { weekday } from '$lib/i18n/written';
   import { forRecord } from '$texts/vi/month';
   import ShareText from './ShareText.svelte';
 

@@ -6,6 +6,7 @@
   import { shortHash } from '$lib/ui/fingerprint';
   import Technical from '$lib/ui/Technical.svelte';
   import { desk } from '$texts/vi/desk';
+  import { numberOf } from '$features/documents/issuing/issued';
   import { formOf, groupDocuments } from './documents';
 
   interface Props {
@@ -27,7 +28,7 @@
     <li>
       <div>
         <b
-          >{name}{#if paper.number}, {paper.number}{/if}</b
+          >{name}{#if paper.number}, {numberOf(paper.number)}{/if}</b
         >
       </div>
       {#if paper.page}

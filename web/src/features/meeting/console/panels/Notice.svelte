@@ -1,6 +1,7 @@
 <!-- A stage in which nothing is discussed: recess, adjourned, abandoned, closed. -->
 <script lang="ts">
-  import { clock, day, weekday } from '$lib/i18n/format';
+  import { clock, day } from '$lib/i18n/format';
+  import { weekday } from '$lib/i18n/written';
   import { t } from '$texts/vi/chair';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import Panel from '$features/session/console/Panel.svelte';
