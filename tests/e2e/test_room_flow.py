@@ -159,3 +159,12 @@ async def test_layout_controls_keep_their_places(page: Page) -> None:
     await session.move_to("dang-vien-sau-ket-qua")
     await expect(page.get_by_role("heading", name="Đã thông qua")).to_be_visible()
     assert await places() == before
+
+
+async def test_one_layout_is_selected_at_a_time(page: Page) -> None:
+    await page.set_viewport_size({"width": 1366, "height": 768})
+    await Session(page).enter("dang-vien-sau-ket-qua")
+    layouts = page.get_by_role("group", name="Điều khiển").locator(".switch")
+    for name in ("Xem dạng lưới", "Mọi người", "Xem dạng lưới", "Nội dung", "Mọi người"):
+        await layouts.get_by_role("button", name=name).click()
+        await expect(layouts.get_by_role("button", pressed=True)).to_have_text([name])

@@ -246,3 +246,26 @@ async def test_changed_document_is_shown_again_before_signing(pair):
         assert (await chair.documents())["resolution"]["versions"] == []
         await press(page, "Ký văn bản này")
         await sees(page, "Đã ký: Nghị quyết")
+
+
+async def test_document_is_not_called_signed_while_signing_or_after_a_refusal(pair):
+    chair = (await reported(pair[0]))[0]
+    ok(await chair.sign("report"))
+    async with chromium() as browser:
+        page = await opened(browser, pair[0], "p01", f"/phien/{SESSION}/ky")
+        await sees(page, "QUYẾT NGHỊ")
+        await page.get_by_label("Mật khẩu đăng nhập").fill(PASSWORD)
+        held = []
+        await page.route("**/signatures", lambda route: held.append(route))
+        await press(page, "Ký văn bản này")
+        await sees(page, "Chưa ký xong")
+        await until(lambda: held)
+
+        listing = ok(await chair("GET", ISSUED))
+        documents = {one["name"]: one for one in listing["documents"]}
+        for_another = documents["minutes"]["versions"][0] | {"mine_later": False}
+        documents["resolution"].update(draft_sha256="", versions=[for_another])
+        await page.route("**/issued", lambda route: route.fulfill(json=listing))
+        await held[0].fulfill(status=409, json={"code": "issue_changed", "message": "Đã đổi."})
+        await expect(page.get_by_role("link", name="Nghị quyết")).to_be_visible()
+        await expect(page.get_by_text("Đã ký:")).to_have_count(0)
