@@ -74,7 +74,7 @@ def _selection(conn: Connection, wanted: SecurityLogFilter) -> Selection:
     if wanted.kind:
         actions = [action for action in queries.actions(conn) if _kind(action) == wanted.kind]
         matches.append(Match(("action",), actions))
-    return Selection(matches, _midnight(first), _midnight(last and last + timedelta(days=1)))
+    return Selection(matches, _midnight(first), _midnight(last, days_later=1))
 
 
 def _account_ids(conn: Connection, person: str) -> list[str]:
@@ -106,8 +106,11 @@ def _address_forms(conn: Connection, typed: str) -> list[str]:
     return sorted({address, network(address)})
 
 
-def _midnight(day: date | None) -> datetime | None:
-    return datetime.combine(day, time(), VIETNAM) if day else None
+def _midnight(day: date | None, days_later: int = 0) -> datetime | None:
+    if day is None:
+        return None
+    day = min(max(day, date(1970, 1, 1)), date(2999, 12, 31))  # the calendar's ends overflow
+    return datetime.combine(day + timedelta(days=days_later), time(), VIETNAM)
 
 
 def _kind(action: str) -> Kind:

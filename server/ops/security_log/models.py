@@ -1,7 +1,7 @@
 """API models of the security log."""
 
 from datetime import date, datetime
-from typing import Annotated, Literal
+from typing import Literal
 
 from pydantic import Field
 
@@ -10,15 +10,14 @@ from server.base.model import Model
 from server.federation.protocol.recovery_models import AccessHead
 
 Kind = Literal["sign_in", "failed", "access", "server", "other"]
-Day = Annotated[date, Field(ge=date(1970, 1, 1), le=date(2999, 12, 31))]
 
 
 class SecurityLogFilter(Model):
     person: str = Field(default="", max_length=80)  # a sign-in number, or part of a name
     kind: Kind | None = None
     address: str = Field(default="", max_length=64)
-    first_day: Day | None = None
-    last_day: Day | None = None
+    first_day: date | None = None
+    last_day: date | None = None
 
 
 class SecurityLogSearch(SecurityLogFilter):

@@ -52,6 +52,7 @@ async def test_filters_and_paging(
         ({"address": "2001:DB8:0::1"}, "dc"),
         ({"first_day": "2026-11-03"}, "ed"),
         ({"last_day": "2026-11-02"}, "cba"),
+        ({"first_day": "0001-01-01", "last_day": "9999-12-31"}, "edcba"),
         ({"person": "Mai", "kind": "access", "address": "192.0.2.1"}, "b"),
     ):
         assert "".join(line.subject for line in await found(desk, **body)) == expected, body
