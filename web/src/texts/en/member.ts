@@ -24,6 +24,7 @@ export const member = {
   noDocuments: 'No attachments yet',
   noticeOpen: 'Open',
   notices: 'Notices:',
+  oldestNotice: 'Oldest of {n} notices',
   noticeSeen: 'Seen',
   agenda: 'Agenda',
   item: '{number}. {title}',

@@ -25,6 +25,7 @@ export const member = {
   noDocuments: 'Chưa có tài liệu',
   noticeOpen: 'Mở',
   notices: 'Thông báo:',
+  oldestNotice: 'Thông báo cũ nhất trong {n} thông báo',
   noticeSeen: 'Đã xem',
 
   agenda: 'Chương trình',

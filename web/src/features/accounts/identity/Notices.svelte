@@ -11,14 +11,15 @@
 
   const t = texts(member);
   const notices = resource(() => (self.me?.member_id ? null : get('/api/me/notices'))).poll(10_000);
+  const unseen = $derived(notices.value?.notices ?? []);
   const dismissal = new Action();
   const seen = (id: string) =>
     dismissal.run(() => post('/api/me/notices/seen', { ids: [id] }).then(notices.reload));
 </script>
 
 {#if dismissal.error || notices.outage}<Banner title={dismissal.error || notices.outage} />{/if}
-{#each notices.value?.notices.slice(0, 1) ?? [] as { id, text, link } (id)}
-  <Banner title={t('notices')}>
+{#each unseen.slice(0, 1) as { id, text, link } (id)}
+  <Banner title={unseen.length > 1 ? t('oldestNotice', { n: unseen.length }) : t('notices')}>
     {text}
     {#snippet action()}
       {#if link}<Button small href={link} onclick={() => seen(id)}>{t('noticeOpen')}</Button>{/if}
