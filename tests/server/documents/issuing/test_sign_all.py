@@ -1,11 +1,13 @@
 """Signing several documents at once, each exactly as it was shown to the signer."""
 
+import asyncio
 from unittest.mock import patch
 
 from server.base.errors import Unavailable
 from tests.server.documents.issuing.office import ISSUED, PASSWORD, reported
 from tests.server.documents.issuing.signing import shown_to, signs
 from tests.support.installations import ok
+from tests.support.waiting import until
 
 
 async def test_batch_signing_refuses_changed_documents_and_resumes_after_failure(pair):
@@ -50,3 +52,29 @@ async def test_batch_signing_refuses_changed_documents_and_resumes_after_failure
     assert (done["signed"], done["failure"]) == (["report", "resolution"], "")
     assert done["listing"]["due_at"] is None
     assert (await member("GET", f"{ISSUED}/resolution/1.html")).text == page
+
+
+async def test_batch_is_finished_after_the_signer_disconnects(pair):
+    chair = (await reported(pair[0]))[0]
+    shown = await shown_to(chair)
+    blobs, put = pair[0].services.blobs, pair[0].services.blobs.put
+    begun, gone = asyncio.Event(), asyncio.Event()
+
+    async def held(name: str, data: bytes) -> None:
+        begun.set()
+        await gone.wait()
+        await put(name, data)
+
+    async def all_signed() -> bool:
+        return not await shown_to(chair)
+
+    with patch.object(blobs, "put", held):
+        request = asyncio.create_task(signs(chair, shown))
+        await begun.wait()
+        request.cancel()
+        await asyncio.wait([request])
+        meanwhile = await shown_to(chair)
+        gone.set()
+    assert meanwhile == shown
+    await until(all_signed)
+    assert not (await chair.documents())["resolution"]["versions"][0]["waits_for"]
