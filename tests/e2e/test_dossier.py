@@ -207,3 +207,17 @@ async def test_verify_command_prints_verdict_and_caveats(truth: Truth, tmp_path:
     assert re.findall("Lưu ý: Chưa biết khóa có đúng là của (.+) không", output) == ["chi bộ"]
     assert "Chi bộ bản Thử, buổi họp ngày" in output
     assert "Không kiểm" not in output
+
+
+async def test_offline_verifier_answers_in_english(truth: Truth, page: Page, folder: Path):
+    path = folder / "english.zip"
+    path.write_bytes(Forger(truth, "cell").sealed())
+    await page.get_by_role("button", name="English").click()
+    await page.set_input_files("#files", path)
+    card = page.locator("article[data-word]", has_text=path.name)
+    shown = await card.text_content(timeout=200_000)
+    await page.get_by_role("button", name="Tiếng Việt").click()
+    assert "Procedure followed? Too short" in shown
+    assert "OK: Every action was replayed" in shown
+    assert "Show each check" in shown
+    assert "Đúng thủ tục?" in await card.text_content(timeout=200_000)
