@@ -11,6 +11,7 @@ from server.accounts.bodies import cells, editing, rules
 from server.base.keys import new_id
 from server.store.caller import Actor
 from server.store.database import Connection, Database
+from tests.e2e.display_modes import in_every_mode
 from tests.e2e.first_steps import empty, enter, press, well_made
 from tests.e2e.screens import chromium
 
@@ -48,6 +49,7 @@ async def test_administrator_reorganises_province_and_appoints_commune_administr
         await well_made(page, "bodies-new")
         await press(page, "Lưu")
         await expect(places).to_have_count(6)
+        assert await in_every_mode(page, "cap-uy") == []
 
         database = database_in(tmp_path)
         await database.write(add_communes)
@@ -83,6 +85,7 @@ async def test_administrator_reorganises_province_and_appoints_commune_administr
         invitation = await page.get_by_text("/mot-lan#").inner_text()
         await press(page, "Xong")
         await well_made(page, "staff")
+        assert await in_every_mode(page, "can-bo") == []
         await press(page, "Chi bộ")
         await expect(page.get_by_role("button", name="Xem thêm (2930)")).to_be_visible()
         await well_made(page, "cells-province")
@@ -105,6 +108,7 @@ async def test_administrator_reorganises_province_and_appoints_commune_administr
         await page.get_by_label("Tên cấp ủy").fill("Đảng ủy xã Nà Tấu")
         await dialog.get_by_label("Chi bộ thôn 5", exact=True).check()
         await page.get_by_label("Văn bản quyết định").fill("Quyết định 14-QĐ/TU")
+        assert await in_every_mode(page, "sap-xep-lai") == []
         await press(page, "Ghi thay đổi")
         await expect(page.get_by_text("Tách Đảng ủy xã Nà Tấu")).to_be_visible()
         await press(page, "Cán bộ", "Sửa Hà Thị Mến")

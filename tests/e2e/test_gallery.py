@@ -1,28 +1,24 @@
 """Checks every screen against the mock API: phone and desktop, large text, both themes."""
 
 import asyncio
-import os
 import re
 from collections.abc import Awaitable, Callable
-from typing import Literal
 
 import pytest
 from playwright.async_api import Browser, Page, ViewportSize, expect
 from playwright.async_api import TimeoutError as Unfinished
 
-from tests.e2e.eyes import barriers, flaws, out_of_reach
+from tests.e2e.display_modes import DESK, ZOOMED, large, on_a_desk, on_a_phone
+from tests.e2e.eyes import flaws, out_of_reach
 from tests.e2e.fictional import PHONE, fictional_answers, settled, visitor, with_roles
 from tests.e2e.gallery import AT_ONCE, MEMBERS_HOME, SCREENS
-from tests.e2e.screens import ARTEFACTS, DRAWN, STILL, chromium, picture
+from tests.e2e.screens import ARTEFACTS, DRAWN, chromium, picture
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=9)]
 
-DESK: ViewportSize = {"width": 1280, "height": 800}
 SMALLEST: ViewportSize = {"width": 320, "height": 640}
-ZOOMED: ViewportSize = {"width": 640, "height": 400}  # as a desk's browser is drawn at 200 %
 # A phone whose owner asked the browser for letters half as large again.
 LARGE_LETTERS = "--blink-settings=defaultFontSize=24"
-COLOUR_RULES = ("color-contrast", "link-in-text-block")
 # Of these the last press opens a dialog or a sheet.
 SHEETS = {
     "gop-y",
@@ -37,8 +33,6 @@ SHEETS = {
     "xem-viec",
     "thu-ky-ket-thuc",
     "phieu-theo-ten",
-    "dang-vien-sua",
-    "quyet-dinh",
     "bi-dinh-chi",
 }
 
@@ -51,46 +45,6 @@ async def opened(page: Page, label: str | re.Pattern[str], sheet: bool) -> None:
     if sheet:
         await page.locator("dialog[open]").wait_for()
     await settled(page)
-
-
-async def fits(page: Page, name: str, size: ViewportSize) -> list[str]:
-    await page.set_viewport_size(size)
-    await settled(page)
-    if not os.environ.get("CI"):  # nobody looks at them there, and they take minutes
-        await picture(page, f"g-{name}")
-    problems = [*await flaws(page), *await out_of_reach(page)]
-    await page.evaluate("scrollTo(0, 0)")
-    return [f"{name}: {problem}" for problem in problems]
-
-
-async def in_theme(page: Page, theme: Literal["light", "dark"]) -> None:
-    """Emulates the system's colour scheme and waits until the page has applied it."""
-    await page.emulate_media(color_scheme=theme)
-    await expect(page.locator("html")).to_have_attribute("data-theme", theme)
-    await page.wait_for_function(STILL)
-
-
-async def on_a_phone(page: Page, name: str) -> list[str]:
-    problems = [f"{name}: {problem}" for problem in await barriers(page, minor=True)]
-    return [*problems, *await fits(page, f"{name}-phone", PHONE)]
-
-
-async def on_a_desk(page: Page, name: str) -> list[str]:
-    problems = await fits(page, f"{name}-zoomed", ZOOMED)
-    await in_theme(page, "dark")  # it changes only colours
-    problems += await fits(page, f"{name}-desktop", DESK)
-    return [
-        *problems,
-        *[f"{name}-dark: {problem}" for problem in await barriers(page, *COLOUR_RULES)],
-    ]
-
-
-async def large(page: Page, name: str) -> list[str]:
-    await in_theme(page, "dark")
-    problems = await fits(page, f"{name}-large", PHONE)
-    await page.add_style_tag(content="html { font-size: 32px }")  # 200 %
-    await page.evaluate(DRAWN)
-    return [*problems, *[f"{name}-200: {problem}" for problem in await barriers(page, minor=True)]]
 
 
 OF_MEMBERS = {name for name, (path, *_) in SCREENS.items() if path.endswith(("/", "/phong"))}

@@ -5,6 +5,7 @@ from playwright.async_api import expect
 
 from server.store.database import Connection
 from server.store.tables.people import member, role
+from tests.e2e.display_modes import in_every_mode
 from tests.e2e.enrolling import enrol, enter_cell, phone
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.seating import seated
@@ -57,6 +58,8 @@ async def test_member_gets_notices_and_replies_from_secretary_and_committee(pair
         await leader.press("Nhắc người chưa đọc")
         await leader.sees("Đã nhắc lúc")
         await leader.look("notices-sent")
+        await leader.press("Viết thông báo")
+        leader.complaints += await in_every_mode(leader.page, "thong-bao")
 
         await reader.page.goto("/y-kien")
         await fill(reader, "Câu hỏi hoặc ý kiến gửi bí thư", TYPED)

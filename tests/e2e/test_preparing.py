@@ -17,6 +17,7 @@ import typst
 from playwright.async_api import Browser, expect
 
 from server.base.times import VIETNAM
+from tests.e2e.display_modes import in_every_mode
 from tests.e2e.eyes import barriers
 from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen, chromium
 from tests.support.stack import ROOT, Stack, fetch
@@ -188,12 +189,15 @@ async def test_administrator_records_and_withdraws_ruling_that_overrides_default
 ) -> None:
     van = await signed_in(stack, browser, ADMINISTRATOR, DESKTOP)
     await van.go_to("Quy định")
+    await van.button("Mặc định kỹ thuật").wait_for()
+    van.complaints += await in_every_mode(van.page, "quy-dinh")
     await van.press("Mặc định kỹ thuật")
     await van.page.get_by_label("Tìm quy định").fill("mỗi lượt phát biểu")
     row = van.page.get_by_role("listitem")
     await expect(row).to_contain_text("Mặc định của phần mềm")
     await van.press(re.compile("^Ghi quyết định"))
     await van.page.get_by_label("Cấp ủy quyết định (giây)").fill("600")
+    van.complaints += await in_every_mode(van.page, "quyet-dinh")
     await van.press("Ghi")
     await van.sees("Mời đồng chí ghi mục này.")
     today = datetime.now(VIETNAM).date()
@@ -229,6 +233,7 @@ async def test_member_signs_out_other_device_and_resets_password_after_admin_app
     await sen.from_menu("Tài khoản")
     await sen.sees("Các máy đang đăng nhập")
     await sen.look("30-account")
+    sen.complaints += await in_every_mode(sen.page, "tai-khoan")
     await sen.press("Đăng xuất máy đó")
     await sen.sees("Đã đăng xuất máy đó.")
     await elsewhere.page.reload()
@@ -239,6 +244,7 @@ async def test_member_signs_out_other_device_and_resets_password_after_admin_app
     row = chung.page.get_by_role("listitem").filter(has_text=SEN)
     await row.get_by_role("button").click()
     await chung.look("31-member")
+    chung.complaints += await in_every_mode(chung.page, "dang-vien-sua")
     await chung.press("Đề nghị cấp lại mật khẩu")
     await chung.page.get_by_label("Lý do", exact=True).fill("Quên mật khẩu, đã gặp mặt")
     await chung.page.get_by_role("button", name="Đề nghị cấp lại mật khẩu").last.click()
@@ -247,6 +253,7 @@ async def test_member_signs_out_other_device_and_resets_password_after_admin_app
     await van.page.get_by_role("tab", name="Cấp lại mật khẩu").click()
     await van.sees("Quên mật khẩu, đã gặp mặt")
     await van.look("32-resets")
+    van.complaints += await in_every_mode(van.page, "cap-lai")
     await van.press(re.compile("^Đồng ý cấp lại"))
     link = await van.page.locator("p.link").inner_text()
     await sen.page.goto("about:blank")
@@ -270,7 +277,10 @@ async def everything_an_administrator_sees(van: Screen) -> None:
         await van.look(f"33-administration-{number}")
     await van.go_to("Nhật ký")
     await van.sees("Đặt lại mật khẩu")
+    van.complaints += await in_every_mode(van.page, "so-viec")
     await van.go_to("Chi bộ")
+    await van.button(re.compile("^Chức vụ")).wait_for()
+    van.complaints += await in_every_mode(van.page, "quan-tri")
     await van.press(re.compile("^Chức vụ"))
     row = van.page.get_by_role("listitem").filter(has_text="Vi Thị Duyên")
     await row.get_by_role("button").click()
@@ -501,6 +511,26 @@ async def test_two_leaders_edit_session_draft_concurrently_and_delete_it(
     await chung.button("Soạn buổi họp mới").wait_for()
     await expect(chung.page.get_by_text("Bản nháp thừa")).to_have_count(0)
     no_complaints(chung, men)
+
+
+async def test_pages_of_the_seeded_cell_fit_every_display(stack: Stack, browser: Browser) -> None:
+    chung = await Screen.open(stack, browser, SECRETARY, DESKTOP, "/trinh-dien")
+    await chung.sees("Vào vai chủ trì")
+    chung.complaints += await in_every_mode(chung.page, "trinh-dien")
+    await chung.page.goto(urljoin(chung.person.url, f"/trinh-dien/{chung.person.phone}"))
+    await chung.is_at_home()
+    for name, path, text in (
+        ("nhap", "/dang-vien/nhap", "Hoặc dán bảng vào đây"),
+        ("phien-moi", "/buoi-hop/moi", "Tên buổi họp"),
+        ("quy-dinh-chung", "/quy-dinh", "Mặc định của phần mềm"),
+    ):
+        await chung.page.goto(urljoin(chung.person.url, path))
+        await chung.sees(text)
+        chung.complaints += await in_every_mode(chung.page, name)
+    await chung.page.goto(urljoin(chung.person.url, "/dang-phi"))
+    await chung.press("Tất cả đã đóng")
+    chung.complaints += await in_every_mode(chung.page, "dang-phi")
+    no_complaints(chung)
 
 
 async def test_public_and_not_found_pages_work_without_sign_in(stack: Stack, browser: Browser):

@@ -11,8 +11,8 @@ from server.ops.backup.restored_copy import mark_copy, take_over
 from server.store.federation import peers, restore_waits
 from server.store.tables.accounts import sign_in
 from tests.e2e.counting_board import seat
-from tests.e2e.eyes import flaws
-from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, chromium
+from tests.e2e.display_modes import in_every_mode
+from tests.e2e.screens import chromium
 from tests.support.live_session import inhabited
 from tests.support.people import add_role
 from tests.support.settings import settings
@@ -39,11 +39,7 @@ async def test_administrator_confirms_the_review_without_a_silent_peer(tmp_path:
         await expect(page.get_by_text("giữ lại hồ sơ: Đảng ủy xã Thử")).to_be_visible(
             timeout=30_000
         )
-        for size in (PHONE, DESKTOP):
-            await page.set_viewport_size(size)
-            picture = ARTEFACTS / f"restore-review-{size['width']}.png"
-            await page.screenshot(path=picture, full_page=True)
-            assert await flaws(page) == []
+        assert await in_every_mode(page, "ra-soat-khoi-phuc") == []
         await page.get_by_label("Không chờ").check()
         await confirm.click()
         await expect(page.get_by_text("không còn chờ rà soát")).to_be_visible(timeout=30_000)

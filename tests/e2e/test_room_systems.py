@@ -12,13 +12,14 @@ from server.config import Config
 from server.meeting.calls.room_systems import queries, refusals
 from server.store import key_values
 from tests.e2e.counting_board import seat
+from tests.e2e.display_modes import in_every_mode
 from tests.e2e.eyes import flaws
 from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, chromium
 from tests.support.live_session import inhabited, recorder
 from tests.support.people import add_role
 from tests.support.settings import GATEWAY_KEY, GATEWAY_ON, settings
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(120), pytest.mark.slow(slice=10)]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=10)]
 
 
 async def press(page: Page, name: str) -> None:
@@ -46,6 +47,7 @@ async def test_room_system_is_registered_admitted_and_removed(tmp_path: Path):
         await admin.get_by_label("Địa chỉ SIP").fill("hội trường")
         await press(admin, "Đăng ký")
         await shows(admin, "không đúng dạng", "form")
+        assert await in_every_mode(admin, "dang-ky-thiet-bi") == []
         await admin.get_by_label("Địa chỉ SIP").fill("hall@127.0.0.1")
         await admin.get_by_label("Mã đối chiếu chứng thư").fill("AB" * 32)
         refused = {"certificate": 3, "full": 1}
@@ -54,6 +56,7 @@ async def test_room_system_is_registered_admitted_and_removed(tmp_path: Path):
         await shows(admin, "Mật khẩu chỉ hiện lần này", "registered")
         await expect(admin.get_by_text("ab" * 32)).to_be_visible()
         await expect(admin.get_by_text("3 lần, gần nhất")).to_be_visible()
+        assert await in_every_mode(admin, "thiet-bi-hoi-nghi") == []
 
         (system,) = await services.database.read(queries.all_rows)
         url = f"ws://{address}{ROOM_SYSTEM_PATH.format(system_id=system.id, call_id='1')}"

@@ -1,12 +1,5 @@
 /** Fictional work of an administrator, for looking at the screens without a server. Development and tests only. */
-import type {
-  SecurityLogPage,
-  Followers,
-  Grants,
-  Peers,
-  Resets,
-  UnusualReadings,
-} from '../src/lib/api/types.ts';
+import type { Followers, Grants, Peers, UnusualReadings } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
 
 const PRINT = '4f2a 91c7 0be3 d85a 66f1 2c9e 7a40 b3d8';
@@ -151,51 +144,6 @@ export const readings = (): UnusualReadings => ({
   has_committee: true,
   committee: null,
   silent: [],
-});
-
-export const resets = (): Resets => ({
-  resets: [
-    {
-      id: 'r1',
-      account_id: 'tk3',
-      name: 'Lường Thị Sen',
-      reason: 'Mất điện thoại trên đường đi rừng, chưa mua được máy mới.',
-      requested_at: at('08:10:00'),
-      approved_by_secretary: 'Lò Văn Chung',
-      approved_by_administrator: null,
-      link: null,
-    },
-  ],
-});
-
-export const audit = (): SecurityLogPage => ({
-  older: 1,
-  lines: [
-    ['session.convene', 'Sinh hoạt thường kỳ tháng 12'],
-    ['role.grant', 'Hà Thị Mến (Chi bộ bản Nà Lúa): phó bí thư'],
-    ['link.invitation', ''],
-    ['member.change', 'Lường Thị Sen (Chi bộ bản Nà Lúa): danh hiệu'],
-  ].map(([action, subject], index) => ({
-    at: at(`08:0${index}:00`),
-    seq: 9 - index,
-    actor: { name: index === 2 ? 'Lường Thị Sen' : 'Lò Văn Chung', number: '0900000101' },
-    about: index === 1 ? { name: 'Hà Thị Mến', number: '0900000102' } : null,
-    address: '192.0.2.17',
-    command: false,
-    times: 1,
-    action: action!,
-    subject: subject!,
-  })),
-});
-
-export const restoreReview = () => ({
-  backup_at: '2026-10-02T19:00:00Z',
-  pending: true,
-  silent_peers: ['Đảng ủy xã'],
-  sections: [
-    { title: 'Đã lấy lại', lines: ['Bị đình chỉ sinh hoạt: Quàng Văn Thịnh.'] },
-    { title: 'Có thể bị hủy sau khi xác nhận', lines: ['Các bản sao lưu đã quá hạn giữ.'] },
-  ],
 });
 
 export const alarms = () => ({

@@ -1,26 +1,13 @@
 /** What the fictional server answers to each question of the pages. */
 import type { SessionView, Stage } from '../src/lib/api/types.ts';
-import {
-  alarms,
-  audit,
-  followers,
-  grants,
-  health,
-  jobs,
-  peers,
-  readings,
-  resets,
-  restoreReview,
-} from './admin.ts';
-import { treeAnswers } from './bodies.ts';
-import { invitationProgress, latestList } from './onboarding.ts';
+import { alarms, followers, grants, health, jobs, peers, readings } from './admin.ts';
+import { bodies, invitationProgress, latestList } from './onboarding.ts';
 import { cells, detail, listed, members } from './convene.ts';
 import { absences, month } from './month.ts';
 import { draftSources, preparedDrafts } from './drafts-before.ts';
 import * as told from './notices.ts';
-import { demo, installation, me, notices, signIns } from './me.ts';
+import { installation, me, notices } from './me.ts';
 import { amendingView, draft, draftVoteView, preparedDrafts as draftsInSession } from './draft.ts';
-import { duesYear } from './dues.ts';
 import { issued, library, numbers, resolutions } from './issued.ts';
 import { archive, checks, films, keeping } from './archive.ts';
 import * as notebook from './member.ts';
@@ -38,7 +25,7 @@ import { listedPaper, paperText, showing, showings } from './papers.ts';
 import { privacyNotices } from './privacy.ts';
 import * as review from './review.ts';
 import { crowdedView, resultView } from './room.ts';
-import { callableSystems, registeredSystems } from './room-systems.ts';
+import { callableSystems } from './room-systems.ts';
 import { slipScene, withCommittee } from './secret.ts';
 import { baseView } from './session.ts';
 import {
@@ -182,11 +169,9 @@ const scenes: Record<string, () => SessionView> = {
 const plain: Record<string, () => unknown> = {
   '/readyz': health,
   '/api/installation': () => installation,
-  '/api/demo/people': demo,
   '/api/me/notices': notices,
   '/api/me/documents': library,
   '/api/me/app': () => ({ push_key: 'mock' }),
-  '/api/me/sign-ins': signIns,
   ...notebook.answers,
   ...review.answers,
   '/api/officer/calendars': calendars,
@@ -196,15 +181,10 @@ const plain: Record<string, () => unknown> = {
   '/api/decision-kind': () => ({ decision: null, words: '' }),
   '/api/rules': rules,
   '/api/admin/alarms': alarms,
-  '/api/admin/restore-review': restoreReview,
   '/api/admin/jobs': jobs,
-  '/api/admin/security-log': () => ({ fault: '', sentences: ['Mỗi dòng được giữ 730 ngày.'] }),
-  '/api/admin/security-log/search': audit,
   '/api/admin/peers': peers,
   '/api/admin/reporting': () => ({ committees: [], bodies: [] }),
-  '/api/admin/resets': resets,
-  '/api/admin/room-systems': registeredSystems,
-  ...treeAnswers,
+  '/api/admin/bodies': bodies,
   '/api/admin/list': latestList,
   '/api/admin/bodies/tinh/invitations': invitationProgress,
   ...desk.answers,
@@ -287,11 +267,9 @@ const bySession: Record<string, (id: string) => unknown> = {
   access: () => ({ cell: dossier().access, committee: dossier().access, handover: null }),
 };
 const byCell: Record<string, () => unknown> = {
-  ...told.ofCell,
   members: () => ({ members: members() }),
   ...rosterAnswers,
   'members/effects': () => ({ sessions: [] }),
-  'dues/now': duesYear,
   numbers: () => numbers,
   calendar,
   month,

@@ -1,5 +1,5 @@
 /** Fictional people who sign in, for looking at the screens without a server. Development and tests only. */
-import type { DemoPeople, Installation, Me, Notices, SignIns } from '../src/lib/api/types.ts';
+import type { Installation, Me, Notices } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
 import { signer } from './signed-log.ts';
 
@@ -67,45 +67,4 @@ export const notices = (): Notices => ({
       read: false,
     },
   ],
-});
-
-export const signIns = (): SignIns => ({
-  history: [
-    { at: at('07:00:00'), outcome: 'signed_in', address: '203.0.113.7', times: 1 },
-    { at: at('06:30:00'), outcome: 'wrong_password', address: '2001:db8:4f21:9c0::/64', times: 4 },
-    { at: at('06:00:00'), outcome: 'signed_in', address: '203.0.113.7', times: 1 },
-    { at: at('05:00:00'), outcome: 'called', address: '', times: 1 },
-  ],
-  sign_ins: [
-    {
-      id: 'd1',
-      created_at: at('07:00:00'),
-      last_seen_at: at('19:20:00'),
-      device: 'Chrome trên Android',
-      current: true,
-    },
-    {
-      id: 'd2',
-      created_at: at('06:00:00'),
-      last_seen_at: at('06:40:00'),
-      device: 'Firefox trên Windows',
-      current: false,
-    },
-  ],
-});
-
-export const demo = (): DemoPeople => ({
-  people: ['Lò Văn Chung', 'Lường Thị Sen'].map((name, index) => ({
-    name,
-    title: index ? 'Đảng viên' : 'Bí thư',
-    url: `http://nguoi${index}.localhost:8000/`,
-    phone: `091200000${index + 1}`,
-    password: 'mat-khau-thu-nghiem',
-    tour: index ? 'member' : 'chair',
-    code: '012345',
-    code_seconds_left: 20,
-    messages: [
-      'Cuoc hop 19:30 thu Hai 02/11/2026 (gio VN). Xem: http://chung.localhost:8000/phien/s1',
-    ],
-  })),
 });

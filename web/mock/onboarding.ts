@@ -75,3 +75,22 @@ export const invitationProgress = (): S['InvitationProgress'] => ({
   ],
   as_of: AT,
 });
+
+export const bodies = (): S['ManagedBodies'] => ({
+  root: 'tinh',
+  bodies: [
+    {
+      id: 'tinh',
+      name: 'Tỉnh ủy Sông Mây',
+      parent_id: '',
+      level: 'province',
+      code: '',
+      former_names: [],
+      since: null,
+      until: null,
+      successor_id: '',
+      cells: 2,
+      revision: '1',
+    },
+  ],
+});
