@@ -41,7 +41,8 @@ export const t = {
   chairNowWhy: 'If you end the turn or mute them, what they say afterwards cannot be sent later.',
   chairNowMuted: 'This turn was muted, so it cannot be sent later.',
   chairPast: 'The meeting did not hear {name} for {length}, from {time}.',
-  chairPastMany: 'The meeting did not hear {name} on {count} occasions, {length} in all, from {time}.',
+  chairPastMany:
+    'The meeting did not hear {name} on {count} occasions, {length} in all, from {time}.',
   chairNotKept: 'The audio just lost cannot be sent later.',
   chairSent: '{length} sent to the recording.',
   chairOffline: 'They are not back online yet.',

@@ -6,7 +6,8 @@ export const roomNotice = {
   troubleTitle: 'The system cannot write the log',
   lostWhy: 'Reconnecting. What you have sent is still kept on this device.',
   recordingStoppedTitle: 'Recording has stopped.',
-  recordingStoppedWhy: 'The meeting can vote and announce results again only when recording resumes.',
+  recordingStoppedWhy:
+    'The meeting can vote and announce results again only when recording resumes.',
   quorumTitle: '{count} more needed for a quorum.',
   quorumWhy: 'Official members who must be present: {needed}.',
   dismiss: 'Understood',
