@@ -14,7 +14,13 @@ test('notices of one priority keep the order in which they were given', () => {
   expect(titles(chooseNotices([of('session', 'b'), of('session', 'a')]))).toEqual(['b', 'a']);
 });
 
-test('only a receipt expires', () => {
+test('only a receipt disappears', () => {
   const given = [of('receipt'), of('weak'), of('info')];
   expect(titles(chooseNotices(given, ['receipt', 'weak']))).toEqual(['weak', 'info']);
+});
+
+test('news shows before an unanswered question, then waits behind it', () => {
+  const given = [of('answer'), of('news')];
+  expect(titles(chooseNotices(given))).toEqual(['news', 'answer']);
+  expect(titles(chooseNotices(given, ['news']))).toEqual(['answer', 'news']);
 });

@@ -9,7 +9,7 @@
   import { sheets } from '$lib/ui/sheets.svelte';
   import { roomNotice } from '$texts/vi/room-notice';
   import NoticeLine from './NoticeLine.svelte';
-  import { chooseNotices, isUrgent, RECEIPT_MS, type MaybeNotice } from './notices';
+  import { chooseNotices, EXPIRY, isUrgent, type MaybeNotice } from './notices';
   import { posted } from './posted-notices';
 
   let { notices = [] }: { notices?: readonly MaybeNotice[] } = $props();
@@ -30,14 +30,14 @@
   let unfolded = $derived((void priority, false));
   const inSheet = $derived(sheets.open.length > 0 && !!first && isUrgent(first));
 
-  const receipt = $derived(priority === 'receipt' && first?.title);
+  const expiring = $derived(first && !expired.includes(first.title) && first.title);
   $effect(() => {
-    if (!receipt) return;
-    const title = receipt;
-    const timer = setTimeout(() => (expired = [...expired, title]), RECEIPT_MS);
+    const [title, after] = [expiring, priority && EXPIRY[priority]];
+    if (!title || !after) return;
+    const timer = setTimeout(() => (expired = [...expired, title]), after);
     return () => clearTimeout(timer);
   });
-  // A receipt that is withdrawn and given again shows again.
+  // A notice that is withdrawn and given again shows again.
   $effect(() => {
     const given = expired.filter((title) => all.some((notice) => notice && notice.title === title));
     if (given.length < expired.length) expired = given;

@@ -4,13 +4,15 @@
 const PRIORITIES = [
   'connection', // this device is cut off, or its command failed
   'session', // recording stopped, quorum lost, chair away
+  'news', // a vote was voided; ranks as `info` once it has expired
   'answer', // the person must decide something, such as sending late speech
   'weak', // a weak connection, or a problem with a device
-  'receipt', // expires after RECEIPT_MS in the slot
+  'receipt', // disappears once it has expired
   'info', // lasting information, such as a guest's presence
 ] as const;
 
-export const RECEIPT_MS = 5000;
+/** After how many milliseconds in the slot a notice expires. */
+export const EXPIRY: Partial<Record<Notice['priority'], number>> = { news: 15_000, receipt: 5000 };
 
 export interface Notice {
   priority: (typeof PRIORITIES)[number];
@@ -25,15 +27,17 @@ export interface Notice {
 /** Lets a caller list `condition && notice`. */
 export type MaybeNotice = Notice | false | null | undefined | '';
 
-/** The notice to show, then those that wait. `expired` has the titles of receipts already shown. */
+/** The notice to show, then those that wait. `expired` has the titles of expired notices. */
 export function chooseNotices(
   candidates: readonly MaybeNotice[],
   expired: readonly string[] = [],
 ): Notice[] {
+  const rank = ({ priority, title }: Notice) =>
+    PRIORITIES.indexOf(priority === 'news' && expired.includes(title) ? 'info' : priority);
   return candidates
     .filter((notice) => !!notice)
     .filter(({ priority, title }) => priority !== 'receipt' || !expired.includes(title))
-    .sort((a, b) => PRIORITIES.indexOf(a.priority) - PRIORITIES.indexOf(b.priority));
+    .sort((a, b) => rank(a) - rank(b));
 }
 
 /** Screen readers announce it at once, and it also shows above a sheet. */

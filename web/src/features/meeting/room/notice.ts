@@ -66,7 +66,7 @@ export function roomNotices(
     },
     view.stage === 'recess' && { priority: 'info', title: t('recessTitle'), text: t('recessWhy') },
     motion?.state === 'void' && {
-      priority: 'info',
+      priority: 'news',
       title: t('voided', { reason: motion.void_reason }),
     },
     media && !(offline && media.icon === 'offline') && fromMedia(media, view.media_down),
