@@ -64,5 +64,6 @@ def _first_sentence(
 def _pattern(template: str, end: str) -> re.Pattern[str]:
     """Its groups are atomic, so that matching takes linear time."""
     literals = [re.escape(literal) for literal in _PARAMETER.split(template)[::2]]
-    literals[-1] += end
+    # A final parameter may be typed, so only a full stop separates it from another sentence.
+    literals[-1] += end if literals[-1] else rf"(?:(?<=\.){end}|\Z)"
     return re.compile(literals[0] + "".join(f"(?>(.*?){after})" for after in literals[1:]), re.S)

@@ -1,5 +1,6 @@
 """Words a system notice from its stored code and parameters."""
 
+import re
 from collections.abc import Callable, Mapping
 
 from server.base.interface_text import approval_subject
@@ -26,6 +27,8 @@ def _each(text: str, separator: str, read: Callable[[str], str]) -> str:
 
 
 def _rule_value(text: str) -> str:
+    if re.search(r":\s*\d+\s*(;|$)", text):  # score criteria, which a ruling words itself
+        return rule_words(text)
     codes = "rule_value.", "rule_number.", "course.step"
     return rule_words(_each(text, "; ", lambda part: stored_text(part, *codes)))
 
