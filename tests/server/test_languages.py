@@ -14,6 +14,9 @@ from server.documents.reports.bundle import report_contents
 from server.notebook.notices.wording import notice_text
 from server.oversight.portal.leaders_api import FirstAnswers
 from server.oversight.portal.received_answers import translatable_answer
+from server.session.log.resolution import Position
+from server.session.minutes.current.sentences import vote_turn
+from server.session.minutes.phrases import place_at
 from server.verify.answers import Answer, Fact, Ground
 from tests.server.session.reader import Reader, Showing, still
 from tests.support.installations import ok
@@ -135,3 +138,10 @@ async def test_only_the_cookie_chooses_the_language_of_refusals_and_screens(tmp_
                 *(f"{task['title']} {task['detail']} {task['status']}" for task in month["tasks"]),
             ]
             assert not [text for text in texts if is_english(text) != cookie.endswith("en")]
+
+
+def test_places_in_drafts_and_turns_of_votes_are_english_only_on_screens() -> None:
+    nested = Position("point", "2", "II", (("point", "2"), ("division", "II")))
+    names = [place_at(nested), vote_turn("3", 2)]
+    assert names == ["điểm 2 phần II", "3 (lượt 2)"]
+    assert [translate(name, "en") for name in names] == ["point 2, part II", "3 (vote 2)"]

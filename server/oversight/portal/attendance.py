@@ -49,7 +49,7 @@ class ChartCount(ChartSpan, ChartHeadcount):
 
 
 class ChartVote(ChartSpan):
-    name: str  # its item, as the minutes cite it
+    name: InterfaceText  # its item, as the minutes cite it
     text: str
     outcome: Outcome  # none for an election
     figures: InterfaceText
@@ -58,7 +58,7 @@ class ChartVote(ChartSpan):
 class ChartAbsence(ChartSpan):
     cause: Cause | NeverCame
     reason: str = ""
-    missed: str = ""  # names of votes
+    missed: InterfaceText = ""  # names of votes
     brief: bool = False  # the minutes do not list it, but the headcount shows it
 
 

@@ -17,6 +17,7 @@ from server.session.log.resolution_references import (
 )
 from server.session.log.resolution_tree import without_branch
 from server.session.minutes.phrases import place_at
+from voting.translatable import transform
 
 
 def standing_warnings(draft: Draft) -> list[tuple[str, str]]:
@@ -95,7 +96,6 @@ def _sentences(
             place = say("drafts.place.task", number=tasks.index(own.row) + 1)
         target = place_at(targets[own.target], whole=True) if own.target in targets else ""
         key = f"drafts.warning.{'moved' if target else 'deleted'}_{when}"
-        sentences.append(
-            say(key, place=place[0].upper() + place[1:], words=own.words, target=target)
-        )
+        place = transform(place, lambda name: name[0].upper() + name[1:])
+        sentences.append(say(key, place=place, words=own.words, target=target))
     return sentences

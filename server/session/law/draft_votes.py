@@ -138,7 +138,7 @@ def _unread_passages(draft: Draft) -> list[str]:
     """Returns a warning if the text still has an import's placeholder for unread content."""
     text, mark = draft.current.text, say("paper_text.unread", what="").removesuffix("]")
     places = [place_of(text, part.id) for part in text.parts if mark in part.text]
-    return [say("drafts.warning.unread", places="; ".join(places))] if places else []
+    return [say("drafts.warning.unread", places=join(places, "; "))] if places else []
 
 
 def whole_motion(state: State, draft: Draft) -> Motion:

@@ -9,6 +9,7 @@ from server.session.log.state import State
 from server.session.minutes.document import Words
 from server.session.minutes.origins import TypedText, cite
 from voting.kinds import ONE_ROOM
+from voting.translatable import join, with_english
 
 # Capitals alone do not tell a name from a common word ("Tết trồng cây", "Lan báo cáo"). So only
 # these usual openings are lowered: a needless capital is harmless, a lowered name is not.
@@ -57,7 +58,8 @@ def without_stop(title: TypedText) -> TypedText:
 def place_at(position: Position, whole: bool = False) -> str:
     """Names a part; of a section only the heading, unless `whole`."""
     if position.path:
-        path = " ".join(say(f"drafts.place.{noun}", number=own) for noun, own in position.path)
+        names = (say(f"drafts.place.{noun}", number=own) for noun, own in position.path)
+        path = join(names, with_english(" ", ", "))
         heading = position.kind == "section" and not whole
         return say("drafts.place.heading", place=path) if heading else path
     place = say(f"drafts.place.{position.kind}", number=position.number)

@@ -2,6 +2,7 @@
 
 from datetime import datetime
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.session.law.absences import STATED_CAUSES
 from server.session.log.events import Medium, StatedCause, TaskReviewed
@@ -27,7 +28,7 @@ class AbsenceShown(Model):
     reason: str
     explained: bool
     choices: tuple[StatedCause, ...]  # that `explain-absence` accepts
-    missed: list[str]  # the votes that the member missed, named as in the minutes
+    missed: list[InterfaceText]  # the votes that the member missed, named as in the minutes
 
 
 class RecordedSeconds(Model):

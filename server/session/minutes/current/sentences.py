@@ -11,6 +11,7 @@ from server.session.minutes.origins import Origin, TypedText, cite
 from server.session.minutes.phrases import quoted
 from server.session.record.periods import Period
 from server.session.record.record import SessionRecord
+from voting.translatable import Translatable, join, translate
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,9 +93,17 @@ def vote_names(record: SessionRecord, motions: Iterable[str]) -> str:
         item = record.state.motions[motion].item
         held = [key for key, vote in record.votes.items() if vote.motion.item == item]
         label = record.state.items[item].label
-        return text("turn", label=label, n=held.index(motion) + 1) if held[1:] else str(label)
+        return vote_turn(str(label), held.index(motion) + 1) if held[1:] else str(label)
 
-    return ", ".join(map(name, motions))
+    return join(map(name, motions), ", ")
+
+
+def vote_turn(label: str, n: int) -> str:
+    """Words a turn as the minutes do. They have no English, so screens have a text of their own."""
+    return Translatable.of(
+        text("turn", label=label, n=n),
+        lambda: translate(say("session.vote_name.turn", label=label, n=n), "en"),
+    )
 
 
 def during_votes(record: SessionRecord, period: Period) -> str:

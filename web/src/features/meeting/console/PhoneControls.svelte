@@ -13,7 +13,7 @@
   const more: Control = $derived({
     id: 'more',
     label: stage('more'),
-    state: stage('more') === t('head.more') ? '' : t('head.more').toLowerCase(),
+    state: t('head.more').toLowerCase(),
     icon: Ellipsis,
     press: onmore,
   });
