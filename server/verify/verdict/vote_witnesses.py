@@ -258,8 +258,8 @@ class _Ballots:
             yield self._hands()
         if self.callers:
             yield self._by_telephone()
-        if unseen := self.unseen - self.hands - self.direct:
-            decides = self.decided_by(self.unseen - self.direct)
+        if (unseen := self.unseen - self.direct) - self.hands:
+            decides = self.decided_by(unseen)
             yield self._share("unseen_decided" if decides else "unseen", unseen, decides)
 
     def _by_telephone(self) -> Ground:

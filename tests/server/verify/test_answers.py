@@ -204,6 +204,14 @@ def test_verdict_doubts_vote_decided_by_raised_hands_in_unrecorded_room(five_han
     assert (verdict.votes[0].signed, verdict.votes[0].by_hand) == (2, 5)
 
 
+def test_unseen_ballots_are_counted_as_they_are_weighed(five_hands: Meeting):
+    """Without the one unseen signed ballot the motion passes; without the hands too, it fails."""
+    grounds = answers(five_hands, recording=manifest(heard=["p01"])).witnesses.grounds
+    (sentence,) = (row.sentence for row in grounds if row.code == "unseen")
+    assert "6/7" in sentence
+    assert sentence.endswith("bỏ số này thì không đủ để thông qua.")
+
+
 def test_hand_votes_are_trusted_if_room_audio_was_recorded_during_vote(five_hands: Meeting):
     *leaders, room = manifest(heard=["p01", "p03", "room"])
     verdict = answers(five_hands, recording=[*leaders, room])

@@ -54,7 +54,7 @@ export const answers = {
   'votes.unseen': '{n} phiếu của người không rõ hình, tiếng.',
   'votes.by_telephone': '{n} phiếu tán thành qua cuộc gọi điện thoại, không ký trên máy riêng.',
   'votes.others': 'Số đã xác nhận ở đây là của những người tự ý không bỏ phiếu thuận.',
-  'votes.stands': 'Bỏ đi, kết quả vẫn vậy.',
+  'votes.stands': 'Bỏ phần chưa xác nhận, kết quả vẫn vậy.',
   'votes.falls': 'Bỏ các phiếu chưa chắc chắn thì kết quả khác.',
   'votes.hands': 'Kết quả dựa vào số giơ tay do thư ký ghi.',
 
