@@ -4,6 +4,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from server.base.interface_text import InterfaceText
 from server.base.model import Model
 from server.verify.catalogue import Part, Tone
 
@@ -15,7 +16,7 @@ class DemoPerson(Model):
     """A fictional person of the demo, with what is needed to be them."""
 
     name: str
-    title: str
+    title: InterfaceText
     url: str
     phone: str
     password: str

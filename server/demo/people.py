@@ -13,6 +13,7 @@ from server.accounts.identity.sign_in import secret_of
 from server.accounts.messages import wording
 from server.accounts.messages.queries import messages
 from server.accounts.messages.sender import link_to
+from server.base.texts import say
 from server.demo import models
 from server.http.services import Services
 from server.store.accounts import people
@@ -26,7 +27,7 @@ class FictionalPerson:
     slug: str
     name: str
     phone: str
-    title: str
+    title: str  # a key of the catalogue's `demo.title`
     kind: str = "official"  # probationary; outside: not a member of the cell
     roles: tuple[str, ...] = ()
     circumstance: str = "none"
@@ -39,20 +40,20 @@ class FictionalPerson:
 
 
 def _member(n: int, slug: str, name: str, circumstance: str = "none") -> FictionalPerson:
-    return FictionalPerson(slug, name, f"0900000{100 + n}", "Đảng viên", circumstance=circumstance)
+    return FictionalPerson(slug, name, f"0900000{100 + n}", "member", circumstance=circumstance)
 
 
 PEOPLE: tuple[FictionalPerson, ...] = (
     FictionalPerson(
-        "chung", "Lò Văn Chung", "0900000101", "Bí thư chi bộ, chủ trì", roles=("secretary",)
+        "chung", "Lò Văn Chung", "0900000101", "secretary", roles=("secretary",)
     ),
-    FictionalPerson("men", "Hà Thị Mến", "0900000102", "Phó Bí thư chi bộ", roles=("deputy",)),
-    FictionalPerson("duyen", "Vi Thị Duyên", "0900000103", "Đảng viên, thường làm thư ký buổi họp"),
+    FictionalPerson("men", "Hà Thị Mến", "0900000102", "deputy", roles=("deputy",)),
+    FictionalPerson("duyen", "Vi Thị Duyên", "0900000103", "session_secretary"),
     FictionalPerson(
         "sen",
         "Lường Thị Sen",
         "0900000104",
-        "Đảng viên, 72 tuổi",
+        "oldest",
         honour="Huy hiệu 50 năm tuổi Đảng",
     ),
     _member(5, "thinh", "Quàng Văn Thịnh", "work_far_from_home"),
@@ -72,23 +73,23 @@ PEOPLE: tuple[FictionalPerson, ...] = (
     _member(19, "mai", "Tòng Thị Mai", "work_far_from_home"),
     _member(20, "tam", "Lò Văn Tâm", "health_duty"),
     FictionalPerson(
-        "lan", "Hà Thị Lan", "0900000121", "Đảng viên dự bị", "probationary",
+        "lan", "Hà Thị Lan", "0900000121", "probationary", "probationary",
         circumstance="work_far_from_home",
     ),
     FictionalPerson(
-        "kien", "Bạc Văn Kiên", "0900000122", "Đảng viên dự bị", "probationary",
+        "kien", "Bạc Văn Kiên", "0900000122", "probationary", "probationary",
         circumstance="work_far_from_home",
     ),
     FictionalPerson(
-        "van", "Đinh Thị Vân", "0900000131", "Quản trị máy chủ của chi bộ", "outside",
+        "van", "Đinh Thị Vân", "0900000131", "cell_administrator", "outside",
         roles=("administrator",),
     ),
     FictionalPerson(
-        "quyet", "Điêu Chính Quyết", "0900000141", "Cán bộ Đảng ủy xã theo dõi các chi bộ",
+        "quyet", "Điêu Chính Quyết", "0900000141", "officer",
         "outside", roles=("officer",), installation="committee",
     ),
     FictionalPerson(
-        "phong", "Mùa A Phong", "0900000142", "Quản trị máy chủ của Đảng ủy xã", "outside",
+        "phong", "Mùa A Phong", "0900000142", "committee_administrator", "outside",
         roles=("administrator",), installation="committee",
     ),
 )  # fmt: skip
@@ -135,7 +136,7 @@ def _local_people(conn: Connection, services: Services, now: datetime) -> list[m
             shown.append(
                 models.DemoPerson(
                     name=person.name,
-                    title=person.title,
+                    title=say(f"demo.title.{person.title}"),
                     url=address(person.slug, config.public_url),
                     phone=person.phone,
                     password=person.password,

@@ -24,7 +24,7 @@ def people_of(size: int) -> tuple[FictionalPerson, ...]:
             slug=f"them{n}",
             name=f"Hư Cấu {ascii_uppercase[n // 26]}{ascii_lowercase[n % 26]}",
             phone=f"0900001{n:03}",
-            title="Đảng viên",
+            title="member",
             kind="official",
             circumstance="work_far_from_home",
         )

@@ -188,7 +188,7 @@ async def test_demo_displays_messages_instead_of_sending_them(
     session_id = await sent.convened()
     assert await sent.at(NOW) == []
     assert sent.gateway.taken == []
-    person = FictionalPerson("sen", "Lò Văn A", "0912000000", "Bí thư")
+    person = FictionalPerson("sen", "Lò Văn A", "0912000000", "secretary")
     monkeypatch.setattr(demo_people, "PEOPLE", (person,))
     services = replace(sent.cell.desk.services, config=sent.config)
     (shown,) = (await demo_people.demo_people_now(services, NOW, True)).people
