@@ -25,7 +25,7 @@ export const acts = {
     line: 'You may change your vote until the chair closes the vote.',
   },
   check_in: {
-    button: 'Present',
+    button: 'I am present',
     head: 'Roll call',
     line: 'Press once to check in.',
   },

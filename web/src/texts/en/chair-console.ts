@@ -91,6 +91,7 @@ export const chairConsole = {
   'waiting.recorder': 'Recorder',
   'waiting.recorder.ready': 'Able to record audio and video',
   'waiting.recorder.not': 'Not ready: {reason}',
+  'waiting.recorder.notYet': 'Not ready yet',
   'waiting.documents': 'Attachments: {n}',
   'waiting.room': 'Hall device',
   'waiting.room.help':

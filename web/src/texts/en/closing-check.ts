@@ -24,7 +24,7 @@ export const t = {
   'cause.barred': 'Not allowed to attend',
   reason: 'Reason, if known',
   notes: 'Notes',
-  'notes.open': 'No notes yet on item {items}.',
+  'notes.open': 'Items without notes: {items}.',
   'notes.done': 'No item is empty.',
   'notes.write': 'Add note',
   'notes.item': 'On item',

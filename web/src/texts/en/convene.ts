@@ -1,7 +1,7 @@
 export const convene = {
   loading: 'Opening…',
   save: 'Save',
-  cancel: 'Cancel',
+  cancel: 'Go back',
   done: 'Done',
   retry: 'Try again',
   'members.title': 'Members of the cell',
@@ -143,7 +143,7 @@ export const convene = {
   'draft.name': 'Session title',
   'draft.starts': 'Starts at',
   'draft.place': 'Place',
-  'draft.place.hint': 'A place, or “Trực tuyến”',
+  'draft.place.hint': 'Online: “Trực tuyến”',
   'draft.mode': 'Format',
   'draft.mode.online': 'Fully online',
   'draft.mode.in_room': 'In one room, not recorded',

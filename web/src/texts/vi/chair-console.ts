@@ -99,6 +99,7 @@ export const chairConsole = {
   'waiting.recorder': 'Máy ghi',
   'waiting.recorder.ready': 'Đã ghi âm, ghi hình được',
   'waiting.recorder.not': 'Chưa sẵn sàng: {reason}',
+  'waiting.recorder.notYet': 'Chưa sẵn sàng',
   'waiting.documents': 'Tài liệu: {n} văn bản',
   'waiting.room': 'Máy chung tại phòng họp',
   'waiting.room.help': 'Mời đồng chí mở trang “Phòng họp” trên máy đặt tại phòng và gõ mã này.',

@@ -16,6 +16,7 @@
   let { controller }: { controller: ConsoleController } = $props();
   const here = $derived(controller.view.people.filter((person) => person.connected).length);
   const ready = $derived(controller.view.recorder.state === 'recording');
+  const reason = $derived(controller.view.recorder.reason);
   const action = new Action({ stepUp: true });
 </script>
 
@@ -31,9 +32,7 @@
           <b>{t('waiting.recorder')}</b>:
           {ready
             ? t('waiting.recorder.ready')
-            : t('waiting.recorder.not', {
-                reason: controller.view.recorder.reason || t('banner.recorder.unknown'),
-              })}
+            : t(reason ? 'waiting.recorder.not' : 'waiting.recorder.notYet', { reason })}
         </span>
       </li>
     {/if}
