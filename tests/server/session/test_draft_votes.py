@@ -137,7 +137,7 @@ def test_voted_amendment_decides_points_wording_and_blocks_direct_edits(
     overruled = edited(m, "levy", LEVY if passes else LABOUR)
     assert (
         m.refused("p03", "edit-draft", **overruled).reason
-        == "Chi bộ đã biểu quyết riêng về điểm 2."
+        == "Hội nghị đã biểu quyết riêng về điểm 2."
     )
     assert m.refused("p01", "finish-item", item="i2").code == "item_not_voted"
     assert bar(amend(m, "p05", text=LEVY if passes else LABOUR))[0] == "put_amendment"

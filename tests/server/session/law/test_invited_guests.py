@@ -57,10 +57,18 @@ def test_guest_loses_media_and_text_with_the_entry_that_ends_their_part(script, 
 @pytest.mark.parametrize(
     ("script", "closed", "why"),
     [
-        ("motion, invite g1, let_in g1, open-vote m1", "private", "để chi bộ biểu quyết"),
-        ("report, invite g1 speaker remote i1, let_in g1, recess", "private", "vì chi bộ giải lao"),
-        (f"{SPEAKING}, recess, resume", None, "vì chi bộ giải lao"),
-        (f"{SPEAKING}, begin-step i1 step=self_criticism", "private", "để chi bộ làm việc nội bộ"),
+        ("motion, invite g1, let_in g1, open-vote m1", "private", "để hội nghị biểu quyết"),
+        (
+            "report, invite g1 speaker remote i1, let_in g1, recess",
+            "private",
+            "vì hội nghị giải lao",
+        ),
+        (f"{SPEAKING}, recess, resume", None, "vì hội nghị giải lao"),
+        (
+            f"{SPEAKING}, begin-step i1 step=self_criticism",
+            "private",
+            "để hội nghị làm việc nội bộ",
+        ),
         ("report, invite g1 speaker remote i1, let_in g1, finish-item i1", "over", "vì hết phần"),
     ],
 )
