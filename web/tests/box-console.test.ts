@@ -329,3 +329,15 @@ test('a board member without a phone is named with the board', async () => {
   await panel(view);
   expect(text()).toMatch(/Ban kiểm phiếu: .*Mỷ, Mùa Thị Dua\. Không mở hòm lần này: Mùa Thị Dua/);
 });
+
+test.each(['open_vote', 'repeat_vote', 'open_box', 'repeat_box'])(
+  '%s names its motion if the stage shows another',
+  (code) => {
+    const view = scene('hom-san-sang');
+    view.motions = [{ ...view.motion!, id: 'earlier', text: 'Mua loa 50 triệu' }, view.motion!];
+    const line = (motion: string) =>
+      labelsOf(consoleOf(view).controller, { ...view.next.act!, code, body: { motion } }).line;
+    expect(line('earlier')).toContain('Về “Mua loa 50 triệu”.');
+    expect(line(view.motion!.id)).not.toContain('Về “');
+  },
+);

@@ -276,7 +276,7 @@ export const acts = {
   },
   repeat_vote: {
     button: 'Repeat vote',
-    head: 'Vote on this motion again',
+    head: 'Repeat the voided vote',
     line: 'Everybody votes afresh.',
   },
   recess: {

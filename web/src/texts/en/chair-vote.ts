@@ -43,6 +43,7 @@ export const chairVote = {
   'step.time_over': 'Item {number} is {n} min over.',
   'step.floor_ends': '{speaker}’s turn will end.',
   'step.sending': 'Sending, kept on this device…',
+  'step.earlier_motion': 'On “{text}”.',
   'step.recount':
     'Please look round the room again: there are enough people only with {recount} still there. If somebody has left, press “Present”, choose the name, then “Has left”.',
   'step.not_voted': 'Not voted yet: {names}.',

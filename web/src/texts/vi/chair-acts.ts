@@ -261,7 +261,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   },
   repeat_vote: {
     button: 'Biểu quyết lại',
-    head: 'Biểu quyết lại nội dung này',
+    head: 'Biểu quyết lại nội dung đã hủy',
     line: 'Mọi đồng chí biểu quyết lại từ đầu.',
   },
   recess: {

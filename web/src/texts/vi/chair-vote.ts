@@ -45,6 +45,7 @@ export const chairVote = {
   'step.time_over': 'Mục {number} đã quá {n} phút.',
   'step.floor_ends': 'Lượt của đồng chí {speaker} sẽ kết thúc.',
   'step.sending': 'Đang gửi, đã giữ trên máy này…',
+  'step.earlier_motion': 'Về “{text}”.',
   'step.recount':
     'Mời đồng chí nhìn lại phòng họp: chỉ đủ người nếu {recount} còn ở đó. Ai đã về thì bấm “Có mặt”, chọn tên, rồi “Đã về”.',
   'step.not_voted': 'Chưa biểu quyết: {names}.',

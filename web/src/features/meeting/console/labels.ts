@@ -7,7 +7,7 @@ import type { Act, Motion, Person } from '$lib/api/types';
 import { t as box } from '$texts/vi/box';
 import { acts, t } from '$texts/vi/chair';
 import { yetToVote } from '$features/secret_ballots/box';
-import { codeOf } from '$features/session/console/acts';
+import { codeOf, opensVote } from '$features/session/console/acts';
 import { spent } from '$features/session/console/clock';
 import type { ConsoleController, Pressed } from '$features/session/console/controller.svelte';
 import { t as course } from '$texts/vi/course';
@@ -100,6 +100,12 @@ export function labelsOf(controller: ConsoleController, act: Pressed): ActLabels
   if (next)
     return { ...ownLabels(controller, { ...next, code: 'next_item' }), line: timeLeft(controller) };
   const words = ownLabels(controller, act);
+  const motion = controller.view.motions.find(({ id }) => id === act.body.motion);
+  if (opensVote(act.code) && motion && motion.id !== controller.view.motion?.id) {
+    // The stage still shows a later motion's result.
+    const start = motion.text.replace(/^(.{100}\S*)\s.*/s, '$1…');
+    return { ...words, line: `${t('step.earlier_motion', { text: start })} ${words.line}` };
+  }
   if (controller.isFinal(act.command)) return { ...words, line: `${words.line} ${t('final')}` };
   if (act.command !== 'give-floor' || !controller.view.floor) return words;
   return { ...words, line: t('step.floor_ends', parameters(controller, act)) };
