@@ -32,10 +32,12 @@
   } from '$lib/media/data-mode';
   import { probe, rateProbe } from '$lib/media/probe';
   import { testDevice, type Outcome } from '$lib/media/test-outcome';
-  import { post } from '$lib/api/client';
+  import { get, post } from '$lib/api/client';
   import { t as tested } from '$texts/vi/device-test';
   import { go, router } from '$lib/browser/router.svelte';
   import { acquireSession } from '$features/session/protocol/connections.svelte';
+  import type { LiveSession } from '$features/session/protocol/live.svelte';
+  import { resource } from '$lib/state/resource.svelte';
   import { reactiveNow } from '$lib/state/clock.svelte';
   import { dataMode } from '$texts/vi/data-mode';
   import { member } from '$texts/vi/member';
@@ -47,8 +49,11 @@
   const t = texts(member);
   const m = texts(dataMode);
   const check = new DeviceCheck();
-  // svelte-ignore state_referenced_locally
-  const { live, leave } = acquireSession(id, self.me?.account_id ?? '');
+  let live = $state.raw<LiveSession>();
+  const polled = resource(() => (untrack(() => live) ? null : get(`/api/sessions/${id}/view`)));
+  polled.poll(10_000);
+  const view = $derived(live?.view ?? polled.value);
+  const checkedIn = $derived(view?.people.find(({ id }) => id === view.me)?.checked_in);
   const inside = inApp(navigator.userAgent);
   let line = $state<Quality>('none');
   let outcome = $state<Outcome | 'running' | 'untried'>('running');
@@ -82,10 +87,16 @@
     );
     return () => abort.abort();
   });
-  $effect(() => leave);
+  // A connected member who has checked in counts as present, but hears nothing on this page.
+  const connects = $derived(view ? !checkedIn : !!polled.error && !polled.outage);
+  $effect(() => {
+    if (!connects) return;
+    const connection = untrack(() => acquireSession(id, self.me?.account_id ?? ''));
+    live = connection.live;
+    return connection.leave;
+  });
   $effect(() => blur.watch(check.preview));
 
-  const view = $derived(live.view);
   const oneRoom = $derived(view?.mode === 'in_room');
   const here = $derived(view?.people.filter((person) => person.connected).length ?? 0);
   const left = $derived(view ? until(view.starts_at, reactiveNow()) : null);
@@ -126,7 +137,7 @@
     {#snippet action()}<Button small onclick={() => check.start()}>{t('retry')}</Button>{/snippet}
   </Banner>
 {/if}
-{#if live.refused}
+{#if live?.refused}
   <Lazy
     of={() => import('./Removed.svelte')}
     given={{ session: live.session, why: live.refused }}
@@ -167,7 +178,7 @@
       {#if check.camera}<div class="blur on-stage"><BlurSwitch /></div>{/if}
     </div>
     <BlurFailure />
-    {#if view && view.kind !== 'rehearsal' && !live.me?.checked_in}
+    {#if view && view.kind !== 'rehearsal' && !checkedIn}
       <Lazy
         of={() => import('$features/notebook/privacy/NewNotice.svelte')}
         given={{ joining: true }}

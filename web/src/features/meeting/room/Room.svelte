@@ -81,7 +81,7 @@
     }
     let gone = false;
     let own: MediaRoom | null = null;
-    if (here) return () => leave();
+    if (here) return;
     const token = untrack(() => tokenSource(id));
     // Documents, roll call and votes work before this has arrived.
     const code = () => Promise.all([import('$lib/media/room.svelte'), import('./media-notice')]);
@@ -95,10 +95,10 @@
     return () => {
       gone = true;
       void own?.leave();
-      leave();
     };
   });
 
+  $effect(() => leave);
   $effect(keepFocus);
   syncMedia(live, () => media);
   $effect(() => {
