@@ -1,4 +1,4 @@
-"""Collects a member's own data, as `declarations.py` says, and serves it as a download."""
+"""Collects a member's own data, as `download_tables.py` says, and serves it as a download."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -11,7 +11,7 @@ from server.base.threads import in_thread_pool
 from server.http.call import Call
 from server.notebook.notices.queries import received
 from server.notebook.privacy import queries
-from server.notebook.privacy.declarations import COPIED, LEFT_OUT
+from server.notebook.privacy.download_tables import COPIED, LEFT_OUT
 from server.notebook.privacy.models import Entry, OwnData
 from server.notebook.privacy.page import render_page
 from server.notebook.record.queries import memberships

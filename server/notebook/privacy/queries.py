@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlalchemy import Connection, Select, func, select
 
-from server.notebook.privacy.declarations import Copied
+from server.notebook.privacy.download_tables import Copied
 from server.notebook.privacy.models import Entry
 from server.notebook.privacy.tables import PrivacyShowingRow, privacy_notice, privacy_showing
 from server.store.columns import whole_schema

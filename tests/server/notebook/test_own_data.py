@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from sqlalchemy import Column, Connection, Table
 
-from server.notebook.privacy.declarations import COPIED, DERIVED, LEFT_OUT, NAMES_NOBODY
+from server.notebook.privacy.download_tables import COPIED, DERIVED, LEFT_OUT, NAMES_NOBODY
 from server.oversight.desk.indexing import Indexer
 from server.store.accounts import people
 from server.store.caller import Principal
