@@ -170,22 +170,17 @@ async def test_one_layout_is_selected_at_a_time(page: Page) -> None:
         await expect(layouts.get_by_role("button", pressed=True)).to_have_text([name])
 
 
-@pytest.mark.parametrize(("scene", "connections"), [("vao-muon", 1), ("hop", 0)])
+@pytest.mark.parametrize(
+    ("path", "connections"), [("vao-muon/vao", 1), ("hop/vao", 0), ("hop/phong", 0)]
+)
 async def test_preview_does_not_connect_a_member_who_would_count_as_present(
-    page: Page, scene: str, connections: int
+    page: Page, path: str, connections: int
 ) -> None:
+    await page.add_init_script("Storage.prototype.getItem = () => null")  # has not joined yet
     sockets = []
     page.on("websocket", lambda socket: sockets.append(socket.url))
     async with page.expect_request("**/device-test"):
-        await page.goto(f"/phien/dang-vien-{scene}/vao")
+        await page.goto(f"/phien/dang-vien-{path}")
     await expect(page.get_by_role("heading", level=1)).to_contain_text("Sinh hoạt")
     await settled(page)
     assert len([url for url in sockets if "/live" in url]) == connections
-
-
-async def test_link_to_the_room_leaves_no_connection_open_behind_the_preview(page: Page) -> None:
-    await page.add_init_script("""
-      Storage.prototype.getItem = () => null; // the member has not joined yet
-      WebSocket.prototype.close = () => (window.closedOn = location.pathname);""")
-    await page.goto("/phien/dang-vien-hop/phong")
-    await page.wait_for_function("() => window.closedOn?.endsWith('/vao')")

@@ -36,8 +36,6 @@
   let { id }: { id: string } = $props();
   const t = texts(room);
   const v = texts(vote);
-  // svelte-ignore state_referenced_locally
-  const { live, leave } = acquireSession(id, self.me?.account_id ?? '');
   /** The code scanned from the meeting room's screen: who has it needs no camera. */
   const scanned = new URLSearchParams(router.search).get('ma') ?? '';
   if (scanned) {
@@ -46,6 +44,9 @@
   }
   // svelte-ignore state_referenced_locally
   const joining = loadJoinOptions(id);
+  // On the way to the preview, a connection would count the member as present.
+  // svelte-ignore state_referenced_locally
+  const { live, leave } = acquireSession(id, self.me?.account_id ?? '', !!joining);
   const here = !!joining?.here;
   let media = $state.raw<MediaRoom | null>(null);
   let wrong = $state.raw<((media: MediaRoom, down: boolean) => Notice | null) | null>(null);

@@ -17,7 +17,9 @@ const open = new Map<string, Open>();
 export function acquireSession(
   session: string,
   account: string,
+  connect = true,
 ): { live: LiveSession; leave: () => void } {
+  if (!connect) return { live: new LiveSession(session, account), leave() {} };
   const key = `${account}/${session}`;
   let room = open.get(key);
   if (!room) {
