@@ -61,7 +61,7 @@ def _in_both(text: str) -> Facts:
         "approval": _last(rf"thông qua lúc ({CLOCK})(?:{DAY})?, khi có mặt (\S+)", text),
         "disconnected": {a[0] for a in _stated_absences(text) if a[1] == "disconnected"},
         "no quorum": set(map(_period, _all(f"không đủ số lượng có mặt ({PERIOD})", text))),
-        "hall outages": set(map(_period, _all(f"Phòng họp mất kết nối ({PERIOD})", text))),
+        "hall outages": set(map(_period, _all(f"Phòng họp không có kết nối ({PERIOD})", text))),
         "guests": _all(rf"(Báo cáo viên|Cán bộ)[^.]* (Khách \d+) [^.]* tuyến từ ({CLOCK})", text),
         "guests left": _all(rf"Khách mời ([^.]*?) ra phòng chờ lúc ({CLOCK})", text),
         "postponed": _all(r"Mục (\w+) chưa giải quyết", text),

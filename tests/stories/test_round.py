@@ -77,6 +77,8 @@ async def finish(
     await cell.give(session, "conclude", text="")
     state = await cell.give(session, "read-minutes")
     assert f"Tổ {group + 1} là một trong 3 tổ" in state.minutes_text
+    assert "Tổ đảng thuộc Chi bộ bản Lớn họp" in state.minutes_text
+    assert "Toàn văn đã thông qua" not in state.minutes_text
     await cell.give(session, "agree-minutes", minutes_hash=state.minutes_hash)
     await cell.give(session, "close")
 

@@ -133,7 +133,10 @@ def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:
     for adopted in adopted_texts(state):
         voted, numbers = adopted.text, labels(adopted.text.parts)
         title = voted.title.rstrip(".")
-        yield paragraph("", drafts.text("adopted", title=title, version=adopted.version))
+        if state.convened.round:
+            yield paragraph("", text("group_text", title=title, version=adopted.version))
+        else:
+            yield paragraph("", drafts.text("adopted", title=title, version=adopted.version))
         for part in voted.parts:
             if part.rows:
                 yield document_table(part.rows)

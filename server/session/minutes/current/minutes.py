@@ -107,7 +107,7 @@ def _body(record: SessionRecord) -> Iterator[Block]:
         "opening",
         time=time_vi(record.opened_at),
         date=date_vi(record.opened_at),
-        cell=state.convened.cell_name,
+        cell=summons.body_that_met(state),
         manner=manner_held(record),
     )
     yield paragraph(joined(opening, *summons.summons_sentences(record)))

@@ -178,7 +178,8 @@ class Proceedings:
     def _outcome(self, item: Item) -> Iterator[Block]:
         if draft := self.drafts.get(item.line.id):
             fate = "withdrawn" if draft.withdrawn else "unadopted"
-            attached = text("text_attached", version=draft.version)
+            key = "group_text_attached" if self.state.convened.round else "text_attached"
+            attached = text(key, version=draft.version)
             yield paragraph(attached if draft.motion else drafts.text(fate, version=draft.version))
         for motion in self.state.motions_on(item.line.id):
             if motion.opened_at is None and not (draft or motion.matter):

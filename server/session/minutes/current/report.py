@@ -108,7 +108,7 @@ def _session(record: SessionRecord) -> str:
     state, recess = record.state, round(duration(record.recesses).total_seconds()) // 60
     held = text(
         "held",
-        cell=state.convened.cell_name,
+        cell=summons.body_that_met(state),
         manner=attendance.manner_held(record),
         begin=time_and_day(record.opened_at),
         end=time_in(record, record.ended_at),

@@ -49,6 +49,11 @@ def summons_sentences(record: SessionRecord) -> Iterator[str]:
     yield text("permit", **document, hindered=count.cannot_meet, members=count.denominator)
 
 
+def body_that_met(state: State) -> str:
+    kind, cell = state.convened.kind, state.convened.cell_name
+    return text(f"body.{kind}", cell=cell) if kind in ("committee", "group") else cell
+
+
 def kind_sentences(state: State) -> Iterator[str]:
     course = course_facts(state)
     if course.kind != "monthly":

@@ -142,7 +142,7 @@ def test_hall_without_a_link_is_stated():
     camera = TrackFact(ROOM, "camera", False, True)
     m = nine(*FIVE, mode="hybrid").confirm(camera).give("p03", "mark-in-room", person="p09")
     m.wait(600).confirm(SOUND).wait(300).confirm(camera)
-    in_both(voted(m).to_close(), "Phòng họp mất kết nối từ 19 giờ 40 đến 19 giờ 45")
+    in_both(voted(m).to_close(), "Phòng họp không có kết nối từ 19 giờ 40 đến 19 giờ 45")
 
 
 def test_every_act_in_the_cells_name_needs_the_quorum():

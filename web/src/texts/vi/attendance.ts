@@ -13,7 +13,7 @@ export const t = texts({
   uncounted: 'Chưa điểm danh xong',
   noQuorum: 'Không đủ số lượng',
   hall: 'Phòng họp',
-  hallLost: 'Phòng họp mất kết nối',
+  hallLost: 'Phòng họp không có kết nối',
   pause: 'Nghỉ',
   roll: 'Điểm danh',
   vote: 'Biểu quyết mục {name}',
