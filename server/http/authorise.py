@@ -14,6 +14,7 @@ from server.base.times import VIETNAM
 from server.http import administrators, idle_lock
 from server.http.authenticate import playback_lifetime, step_up_lifetime
 from server.http.routing import Route, StepUp, Who
+from server.http.services import Services
 from server.store.accounts import assignments, paper_access, permissions, scopes
 from server.store.bodies.administration import ADMINISTRATORS
 from server.store.bodies.tree import tree_on
@@ -159,6 +160,20 @@ async def session_leader(
     if standing.shut_out:
         raise Forbidden(standing.shut_out)
     return replace(principal, member_id=standing.member_id, cell_id=standing.cell_id)
+
+
+async def minutes_reader(
+    core: CoreServices, path: Path, principal: Principal, now: datetime
+) -> Principal:
+    principal, standing = await _session_access(core, path, principal, now)
+    ended = standing.stage in ("closed", "adjourned", "abandoned")
+    if ended and standing.member_id and not standing.leads and path["form"] in ("html", "pdf"):
+        assert isinstance(core, Services)
+        state = await core.session.state(path["session_id"])
+        person = state.person_of(standing.member_id)
+        if person and person in (state.chair, state.secretary):
+            return await participant(core, path, principal, now)
+    return await session_leader(core, path, principal, now)
 
 
 async def group_head(
@@ -434,6 +449,7 @@ CHECKS: dict[Who, Check] = {
     Who.COUNTING_BOARD: counting_board,
     Who.SIGNER: signer,
     Who.SESSION_LEADER: session_leader,
+    Who.MINUTES_READER: minutes_reader,
     Who.GROUP_HEAD: group_head,
     Who.LEADER_OF_MEMBER: leader_of_member,
     Who.SECRETARY_OF_MEMBER: leader_of_member,

@@ -25,6 +25,8 @@ class Who(Enum):
     # signature, which the handler finds in the session's log.
     SIGNER = "signer"
     SESSION_LEADER = "session_leader"  # secretary or deputy of the cell that holds {session_id}
+    # Such a leader or, as HTML and PDF, the chair and session secretary with whom it ended.
+    MINUTES_READER = "minutes_reader"
     GROUP_HEAD = "group_head"  # such a leader, or the head whose group meets in it for a round
     LEADER_OF_MEMBER = "leader_of_member"  # secretary or deputy of {member_id}'s cell
     KEEPER_OF_MEMBER = "keeper_of_member"  # leader of {member_id}'s cell, or an administrator

@@ -86,6 +86,7 @@ MAY: dict[Who, set[str]] = {
     Who.COUNTING_BOARD: {"member"},
     Who.SIGNER: ON_ROSTER | {"former"},
     Who.SESSION_LEADER: LEADERS,
+    Who.MINUTES_READER: LEADERS,  # until it ends; then see test_minutes_readers.py
     Who.GROUP_HEAD: LEADERS | {"member"},
     Who.LEADER_OF_MEMBER: LEADERS,
     Who.SECRETARY_OF_MEMBER: LEADERS,
@@ -380,6 +381,8 @@ async def test_every_route_admits_exactly_its_permitted_callers(world: World) ->
         (Who.PARTICIPANT, {"session": "unknown"}, set()),
         (Who.SESSION_LEADER, {}, {"member", "probationary", "removed"}),
         (Who.SESSION_LEADER, {"session": "draft"}, set()),
+        (Who.MINUTES_READER, {}, {"member", "probationary", "removed"}),
+        (Who.MINUTES_READER, {"session": "draft"}, set()),
         (Who.COUNTING_BOARD, {}, LEADERS | {"probationary", "removed"}),
         (Who.COUNTING_BOARD, {"session": "other"}, set()),
         (Who.READER, {"session": "unknown"}, ACCOUNTS - MAY[Who.OFFICER]),
@@ -491,6 +494,7 @@ async def test_session_routes_admit_only_members_of_that_sessions_cell(
         (Who.PARTICIPANT, participants),
         (Who.SIGNER, participants),
         (Who.SESSION_LEADER, leaders),
+        (Who.MINUTES_READER, leaders),
     ):
         routes = [r for r in ROUTES if r.who is who]
         admitted = await let_in_by(world, routes, session=session)

@@ -5,6 +5,6 @@ from server.http.routing import Route, Who
 from server.oversight.exports import api
 
 ROUTES = [
-    Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", Who.SESSION_LEADER, api.read_report, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", Who.MINUTES_READER, api.read_report, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/export", Who.SESSION_LEADER, api.export_session, rate=HEAVY_RATE),
 ]  # fmt: skip
