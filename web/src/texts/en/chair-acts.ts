@@ -194,6 +194,11 @@ export const acts = {
     head: 'Vote on version {version}',
     line: 'The version that the meeting adopts is exactly the one signed. Needs {needed}/{base} in favour.',
   },
+  put_group_draft: {
+    button: 'Start vote',
+    head: 'Vote on version {version}',
+    line: 'This is the group’s opinion, not a resolution. Needs {needed}/{base} in favour.',
+  },
   board_for_paper: {
     button: 'Elect paper counting board',
     head: 'Elect a counting board in the meeting room',

@@ -27,6 +27,7 @@ export const chairConsole = {
   'panel.close': 'Close',
   'work.label': 'Current business',
   'item.named': 'Item {number}. {title}',
+  'head.committee': 'Cell committee of {cell}',
   'head.closed': 'The session ended at {time}',
   'head.log': 'Log unbroken, entries: {lines}',
   'head.role.secretary': 'Session secretary',

@@ -5,6 +5,8 @@ export const t = {
   none: 'This session has no draft resolution yet.',
   withdrawn: 'The draft has been withdrawn.',
   cancel: 'Cancel',
+  'card.why.group':
+    'Members read it beforehand and comment. A group’s vote is its opinion, not a resolution.',
   'card.why':
     'Members read it beforehand and comment. The version that the meeting adopts is exactly the one signed.',
   'card.month': 'The month in the title was changed; last time it was “{was}”.',

@@ -2,6 +2,8 @@ export const t = {
   title: 'Draft resolution',
   'state.open': 'Version {version}',
   'state.voting': 'Version {version}, being voted on',
+  'state.group.rejected': 'Version {version}, group not in favour',
+  'state.group.adopted': 'Version {version}, group in favour',
   'state.rejected': 'Version {version}, not adopted',
   'state.adopted': 'Version {version}, adopted',
   waitingCount: '; amendments pending: {waiting}',
@@ -40,7 +42,7 @@ export const t = {
   'proposed.add': '{name} proposed an addition, {time}',
   'proposed.delete': '{name} proposed a deletion, {time}',
   waiting: 'Pending.',
-  notTaken: 'Not in the adopted version.',
+  notTaken: 'Not in the version voted on.',
   outdated: 'This point has changed since the proposal.',
   setAside: '{name}’s amendment: set aside',
   rejected: '{name}’s amendment: not adopted',
@@ -65,7 +67,7 @@ export const t = {
   save: 'Save new version',
   'unsaved.voting':
     'Version {version} is being voted on. What is unsaved here is not in that version.',
-  'unsaved.adopted': 'Version {version} was adopted. What is unsaved here is not in that version.',
+  'unsaved.adopted': 'Version {version} was voted on. What is unsaved here is not in that version.',
   overtaken:
     'Version {version} has just changed the same passage as you. When saving, you choose which wording to keep.',
   dropTitle: 'Discard unsaved changes?',

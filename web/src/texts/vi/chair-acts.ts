@@ -183,6 +183,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Biểu quyết bản số {version}',
     line: 'Hội nghị thông qua bản nào thì ký đúng bản ấy. Cần {needed}/{base} tán thành.',
   },
+  put_group_draft: {
+    button: 'Bắt đầu biểu quyết',
+    head: 'Biểu quyết bản số {version}',
+    line: 'Đây là ý kiến của tổ, chưa phải nghị quyết. Cần {needed}/{base} tán thành.',
+  },
   board_for_paper: {
     button: 'Bầu ban kiểm phiếu giấy',
     head: 'Bầu ban kiểm phiếu tại phòng họp',

@@ -30,6 +30,7 @@ export const chairConsole = {
   'work.label': 'Việc đang làm',
   'item.named': 'Mục {number}. {title}',
 
+  'head.committee': 'Chi ủy {cell}',
   'head.closed': 'Buổi họp kết thúc lúc {time}',
   'head.log': 'Nhật ký liền mạch, {lines} dòng',
   'head.role.secretary': 'Thư ký',

@@ -9,6 +9,8 @@ export const t = texts({
   withdrawn: 'Dự thảo đã được rút lại.',
   cancel: 'Thôi',
 
+  'card.why.group':
+    'Đảng viên đọc trước và góp ý. Tổ biểu quyết để cho ý kiến, không ra nghị quyết.',
   'card.why': 'Đảng viên đọc trước và góp ý. Hội nghị thông qua bản nào thì ký đúng bản ấy.',
   'card.month': 'Đã đổi tháng trong tên; kỳ trước là “{was}”.',
   'card.write': 'Soạn dự thảo',

@@ -29,6 +29,7 @@ export const member = {
   noticeSeen: 'Đã xem',
 
   agenda: 'Chương trình',
+  agendaAsSummoned: 'Chương trình khi triệu tập',
   item: '{number}. {title}',
   minutes: '{minutes} phút',
   presented: '{name} trình bày, {minutes} phút',
@@ -56,6 +57,7 @@ export const member = {
   sendReply: 'Gửi báo vắng',
   cancel: 'Thôi',
   myReceipts: 'Phiếu của tôi',
+  voided: 'Lần biểu quyết đã hủy, phiếu không tính.',
   sentElsewhere: 'theo hệ thống; máy này không giữ biên nhận',
   receiptWaiting: '{choice}, đang gửi, đã giữ trên máy này',
   waitsForConvening: 'Buổi họp này chưa được triệu tập.',

@@ -29,7 +29,7 @@
   import { numbered, deliverySteps, symbols, timeLeft } from './delivery';
   import { t as course } from '$texts/vi/course';
 
-  let { id }: { id: string } = $props();
+  let { id, leads }: { id: string; leads: boolean } = $props();
   const t = texts(desk);
   // The page is made anew for another session.
   // svelte-ignore state_referenced_locally
@@ -127,19 +127,21 @@
             </span>
           </p>
         {/if}
-        <div class="links">
-          {#if view.mode !== 'in_room'}
-            <Button small kind="quiet" href="/phien/{id}/ban-ghi">
-              {#snippet icon()}<CirclePlay size={20} />{/snippet}
-              {t('after.recording')}
+        {#if leads}
+          <div class="links">
+            {#if view.mode !== 'in_room'}
+              <Button small kind="quiet" href="/phien/{id}/ban-ghi">
+                {#snippet icon()}<CirclePlay size={20} />{/snippet}
+                {t('after.recording')}
+              </Button>
+            {/if}
+            <Button small kind="quiet" href="/api/sessions/{id}/export" download="">
+              {#snippet icon()}<Download size={20} />{/snippet}
+              {t('after.export')}
             </Button>
-          {/if}
-          <Button small kind="quiet" href="/api/sessions/{id}/export" download="">
-            {#snippet icon()}<Download size={20} />{/snippet}
-            {t('after.export')}
-          </Button>
-          <Archive base="/api/sessions/{id}" cell recording={view.mode !== 'in_room'} />
-        </div>
+            <Archive base="/api/sessions/{id}" cell recording={view.mode !== 'in_room'} />
+          </div>
+        {/if}
       </section>
       <!-- Paper scrolls by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -16,13 +16,21 @@
   let { controller, onleave }: { controller: ConsoleController; onleave?: () => void } = $props();
   const view = $derived(controller.view);
   const item = $derived(itemAtHand(view));
+  /** Only the session's title names its group, and an item takes the title's place. */
+  const body = $derived(
+    view.kind === 'committee'
+      ? t('head.committee', { cell: view.cell_name })
+      : view.kind === 'group' && item
+        ? `${view.title}, ${view.cell_name}`
+        : view.cell_name,
+  );
 </script>
 
 <header>
   <span class="brand"><i></i>{texts(ui)('brand')}</span>
   <div class="what">
     <h1>{item ? t('item.named', { number: item.label, title: item.title }) : view.title}</h1>
-    <p>{view.cell_name}, {day(view.opened_at ?? view.starts_at)}</p>
+    <p>{body}, {day(view.opened_at ?? view.starts_at)}</p>
   </div>
   <div class="marks">
     {#if view.closed_at}

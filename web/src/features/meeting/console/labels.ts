@@ -120,7 +120,9 @@ function ownLabels(controller: ConsoleController, act: Pressed): ActLabels {
   const objected = code === 'announce' && act.params?.objections ? 'announce_objected' : code;
   const wrong = act.body.standing === 'as_convened' ? 'note_standing_wrong' : objected;
   const choosing = /^(open|repeat)_paper$/.test(code) && onDevices(controller);
-  const found = acts[choosing ? 'paper_instead' : wrong] ?? acts[act.command.replaceAll('-', '_')];
+  const usual = acts[choosing ? 'paper_instead' : wrong] ?? acts[act.command.replaceAll('-', '_')];
+  const found =
+    usual === acts.put_draft && controller.view.kind === 'group' ? acts.put_group_draft : usual;
   const action = amendmentOf(controller.view, act.body.amendment)?.action ?? 'change';
   const params = parameters(controller, act);
   if (!found) return { button: t('step.unknown'), head: t('step.unknown'), line: act.command };

@@ -48,7 +48,7 @@
           {t(editable ? 'card.edit' : 'card.read')}
         </Button>
       {:else}
-        <p class="second">{t('card.why')}</p>
+        <p class="second">{t(session.kind === 'group' ? 'card.why.group' : 'card.why')}</p>
       {/each}
       {#each free as { id, number } (id)}
         <Button small href="{write}/{id}">

@@ -24,6 +24,7 @@
   import ProposeDialog from './ProposeDialog.svelte';
   import { focusOf, placesOf, type ShownPart } from '$features/session/draft/shown';
   import { beginEditing, unsavedOf } from './unsaved.svelte';
+  import { stateKey } from './state-key';
   import Versions from './Versions.svelte';
   import TaskOffer from './TaskOffer.svelte';
   import type { EditedTask } from '$features/session/draft/editing';
@@ -201,10 +202,12 @@
         >
           {#snippet badge()}
             <p class="badge" role="status">
-              {t(`state.${draft.state}`, draft)}{#if waiting && draft.state !== 'adopted'}{t(
-                  'waitingCount',
-                  { waiting },
-                )}{/if}{#if edits && unanswered}{t('unansweredCount', { unanswered })}{/if}
+              {t(
+                stateKey(draft.state, view.kind),
+                draft,
+              )}{#if waiting && draft.state !== 'adopted'}{t('waitingCount', {
+                  waiting,
+                })}{/if}{#if edits && unanswered}{t('unansweredCount', { unanswered })}{/if}
             </p>
           {/snippet}
           {#snippet first()}

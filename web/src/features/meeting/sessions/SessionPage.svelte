@@ -103,7 +103,7 @@
 {:else if shown === 'summons'}
   <Lazy of={() => import('../convening/Draft.svelte')} given={{ id, chairs, onload }} />
 {:else if shown === 'after'}
-  <Lazy of={() => import('../closed/After.svelte')} given={{ id }} />
+  <Lazy of={() => import('../closed/After.svelte')} given={{ id, leads: !!session?.i_lead }} />
 {:else if shown === 'assessment'}
   <main class="page">
     <Lazy of={() => import('../closed/Assessment.svelte')} given={{ id }} />

@@ -62,6 +62,9 @@
     return [...found.values()];
   });
 
+  const voided = (ballot: Receipt) =>
+    outcome?.motions.some(({ id, state }) => id === ballot.motion && state === 'void');
+
   const mine = $derived(session?.summons.find((one) => one.member_id === self.me?.member_id));
   const chairs = $derived((session?.i_lead || session?.in_round) && session.i_chair);
   const step = $derived(session && memberStep(session, mine?.reply, false, reactiveNow()));
@@ -181,7 +184,7 @@
     </section>
 
     <section>
-      <h2>{t('agenda')}</h2>
+      <h2>{t(outcome?.opened_at ? 'agendaAsSummoned' : 'agenda')}</h2>
       {#if session.chair_name}<p class="second">{plannedRoles(session)}</p>{/if}
       <Card rows>
         <ol class="agenda">
@@ -215,6 +218,7 @@
               <li>
                 <span><FileText size={20} /> {receipt.text}</span>
                 <span class="meta">
+                  {#if voided(receipt)}<b>{t('voided')}</b>{/if}
                   {#if receipt.ack}{v(receipt.choice)}, {clock(receipt.ack.time)}{receipt.command_id
                       ? ''
                       : `, ${t('sentElsewhere')}`}
