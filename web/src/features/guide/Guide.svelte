@@ -152,7 +152,7 @@
         margin-top: 0;
       }
       .phone {
-        width: 30mm;
+        width: 26mm;
         margin: 4pt 4pt 0 0;
       }
     }
