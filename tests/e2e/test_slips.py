@@ -214,7 +214,7 @@ async def test_chat_scrolls_to_newest_message_and_keeps_typed_text(page: Page, p
     await settled(page)
     view = await (await page.request.get(f"/api/sessions/{path.split('/')[0]}/view")).json()
     receive(25)
-    field = page.get_by_label("Viết cho cả")
+    field = page.get_by_label("Viết cho")
     await press_control(page, "Nhắn tin")
     await field.click()
     await expect(page.get_by_text("Tin số 25.")).to_be_in_viewport()
