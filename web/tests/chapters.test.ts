@@ -4,6 +4,7 @@ import { withoutFileCounts, withoutPoints } from '../src/features/oversight/doss
 import {
   chapterAt,
   excerptsOf,
+  itemLabel,
   spread,
   type Chapter,
 } from '../src/features/recordings/playback/chapters';
@@ -59,4 +60,12 @@ test('an item that begins just after a vote is marked at once', () => {
 
 test('icons of close key points stand side by side within the bar', () => {
   expect(spread([10, 12, 100, 198, 200], 20, 200)).toEqual([10, 30, 100, 180, 200]);
+});
+
+test('a crowd of marks leaves a later mark at its time', () => {
+  expect(spread([...Array<number>(50).fill(100), 250], 20, 700).slice(-2)).toEqual([140, 250]);
+});
+
+test('the bar labels an added item in full, and a recess not at all', () => {
+  expect(['3. Đường nước', '3a. Mua loa', 'Giải lao'].map(itemLabel)).toEqual(['3', '3a', '']);
 });

@@ -5,7 +5,7 @@
   import Digits from '$lib/ui/Digits.svelte';
   import { desk } from '$texts/vi/desk';
   import ChapterIcon from './ChapterIcon.svelte';
-  import { spread } from './chapters';
+  import { itemLabel, spread } from './chapters';
   import type { Player } from './player.svelte';
   import { place } from './timeline';
   import type { Viewing } from './viewing.svelte';
@@ -29,7 +29,7 @@
       {@const box = place(at - viewing.start, to - viewing.start, total)}
       {#if kind === 'item'}
         <span class="span" style:left="{box.left}%" style:width="{box.width}%">
-          {#if (box.width * width) / 100 > NUMBER_PX}{parseInt(title)}{/if}
+          {#if (box.width * width) / 100 > NUMBER_PX}{itemLabel(title)}{/if}
         </span>
       {/if}
     {/each}

@@ -65,12 +65,16 @@ export function chapterAt(chapters: readonly Chapter[], now: number): Chapter | 
   );
 }
 
-/** Moves ascending positions `gap` apart, or as far apart as fits between 0 and `width`. */
+/** The number that begins an item's title, such as "3a". A recess has none. */
+export const itemLabel = (title: string): string => /^\d+[a-z]*/.exec(title)?.[0] ?? '';
+
+/** Moves ascending positions `gap` apart where that fits, but none by more than two gaps. */
 export function spread(positions: readonly number[], gap: number, width: number): number[] {
   const step = Math.min(gap, width / positions.length);
   let last = -step;
   return positions.map((position, index) => {
     last = Math.min(Math.max(position, last + step), width - step * (positions.length - 1 - index));
+    last = Math.min(Math.max(last, position - 2 * gap), position + 2 * gap);
     return last;
   });
 }
