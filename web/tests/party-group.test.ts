@@ -18,9 +18,9 @@ vi.mock('../src/features/session/protocol/connections.svelte', () => ({
 }));
 afterEach(() => void vi.unstubAllGlobals());
 
-async function textOf(component: Component<any>, props: object, view?: object) {
+async function textOf(component: Component<never>, props: object, view?: object) {
   const requests = stubServer();
-  const shown = mount(component, { target: document.body, props });
+  const shown = mount(component as Component<object>, { target: document.body, props });
   await settle();
   await requests.find(({ url }) => url.endsWith('/view'))?.answer(view);
   await vi.dynamicImportSettled();
