@@ -82,7 +82,10 @@ def _voided(vote: HeldVote, repeat: HeldVote | None) -> Ground:
         key = "votes.repeated_after_outage" if outage else "votes.chosen_anew"
     else:
         key = "votes.repeated" if passed in (None, repeat.result["passed"]) else "votes.reversed"
-    return ground(key, seq, void=void, again=_result(repeat.result))
+    again = _result(repeat.result)
+    if _words(vote) != _words(repeat):
+        again = phrase("votes.other_text", result=again, title=repeat.title)
+    return ground(key, seq, void=void, again=again)
 
 
 def _turned_by_other_choices(void: HeldVote, repeat: HeldVote) -> bool:

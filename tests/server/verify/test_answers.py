@@ -198,7 +198,7 @@ def test_verdict_doubts_vote_decided_by_raised_hands_in_unrecorded_room(five_han
     verdict = answers(five_hands, recording=manifest(heard=["p01", "p03"]))
     assert verdict.witnesses.tone == "doubt"
     assert verdict.witnesses.sentence.endswith(
-        "5/7 ý kiến do thư ký ghi, phòng họp không được ghi lại; "
+        "5/7 ý kiến giơ tay được ghi hộ, phòng họp không được ghi lại; "
         "bỏ số này thì không đủ để thông qua."
     )
     assert (verdict.votes[0].signed, verdict.votes[0].by_hand) == (2, 5)
@@ -235,6 +235,14 @@ def voided(choices: Mapping[str, str], dropped: Iterable[str] = ()) -> Meeting:
     m = cast(seven().open_vote(), choices).drop(*dropped)
     m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
     return m.give("p01", "void-vote", motion="m1", reason="Lỗi đường truyền").connect(*ALL)
+
+
+def test_vote_on_another_text_after_a_void_vote_is_named():
+    m = voided(split(3))
+    m.give("p01", "propose-motion", item="i2", text="Mua loa 15 triệu", decision="resolution")
+    m.open_vote("m2").give("p01", "close-vote", motion="m2").give("p01", "announce", motion="m2")
+    sentence = ground_of(answers(m.to_close()).lawful, "repeated").sentence
+    assert sentence.endswith("không thông qua, nhưng về nội dung khác: “Mua loa 15 triệu”.")
 
 
 def test_repeat_reversing_lost_vote_is_flagged_with_both_counts():
@@ -375,7 +383,7 @@ def test_verify_command_states_what_it_cannot_check_offline(
     assert "Đúng thủ tục? Đúng, chưa kiểm giấy phép." in output
     assert "Còn nguyên vẹn? Chưa kiểm được hết. Nhật ký tự khớp, nhưng không kèm chữ ký" in output
     assert "Ai xác nhận? Chưa xác nhận. Ở đây không hỏi được đảng viên" in output
-    assert "5/7 tán thành, cần 4, thông qua; 5 tự ký trên máy riêng, 0 do thư ký ghi." in output
+    assert "5/7 tán thành, cần 4, thông qua; 5 tự ký trên máy riêng, 0 giơ tay." in output
 
 
 @pytest.mark.parametrize("release", RELEASES, ids=lambda folder: folder.name)

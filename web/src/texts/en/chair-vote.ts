@@ -22,7 +22,7 @@ export const chairVote = {
   'vote.cast': 'Vote',
   'vote.change': 'Change vote',
   'vote.by_telephone': 'by telephone',
-  'vote.by_hand': 'hand, entered by the session secretary',
+  'vote.by_hand': 'raised hand',
   'vote.disconnected': 'Disconnected, not voted yet: {names}.',
   'vote.objections': 'Objections to the result',
   'vote.no_objection': 'No objections yet.',

@@ -25,7 +25,7 @@ export const vote = {
   elsewhere: 'According to the system. This device does not hold this ballot.',
   replaced: 'You voted again from another device. The ballot from this device no longer counts.',
   byTelephone: 'Ballot sent by phone call. Only this ballot counts.',
-  byHand: 'The session secretary entered this ballot when you raised your hand in the room.',
+  byHand: 'This ballot was entered for you when you raised your hand in the room.',
   matter: 'Matter',
   at: 'Time',
   later: 'You can see this ballot again at any time under “Sessions”.',

@@ -38,7 +38,7 @@ export const answers = {
   'votes.motion': 'Nội dung biểu quyết',
   'votes.in_favour': 'Tán thành',
   'votes.signed': 'Tự ký trên máy riêng',
-  'votes.by_hand': 'Giơ tay, thư ký ghi',
+  'votes.by_hand': 'Giơ tay, được ghi hộ',
   'votes.confirmed': 'Đã xác nhận với cấp trên',
   'votes.result': 'Nếu chỉ tính người đã xác nhận',
   'votes.passed': 'Thông qua',
@@ -56,7 +56,7 @@ export const answers = {
   'votes.others': 'Số đã xác nhận ở đây là của những người tự ý không bỏ phiếu thuận.',
   'votes.stands': 'Bỏ phần chưa xác nhận, kết quả vẫn vậy.',
   'votes.falls': 'Bỏ các phiếu chưa chắc chắn thì kết quả khác.',
-  'votes.hands': 'Kết quả dựa vào số giơ tay do thư ký ghi.',
+  'votes.hands': 'Kết quả dựa vào số giơ tay do chủ trì hoặc thư ký ghi.',
 
   'step.wait.line': 'Chưa có kết quả kiểm tra.',
   'step.disputes': 'Xem ý kiến báo sai',

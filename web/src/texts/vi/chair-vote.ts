@@ -23,7 +23,7 @@ export const chairVote = {
   'vote.cast': 'Biểu quyết',
   'vote.change': 'Đổi ý kiến',
   'vote.by_telephone': 'qua điện thoại',
-  'vote.by_hand': 'giơ tay, thư ký ghi',
+  'vote.by_hand': 'giơ tay',
   'vote.disconnected': 'Đang mất kết nối, chưa biểu quyết: {names}.',
   'vote.objections': 'Đề nghị xem lại kết quả',
   'vote.no_objection': 'Chưa có đề nghị xem lại.',

@@ -25,7 +25,7 @@ export const vote = {
   elsewhere: 'Theo hệ thống. Máy này không giữ phiếu này.',
   replaced: 'Đồng chí đã gửi lại từ máy khác. Phiếu gửi từ máy này không còn tính.',
   byTelephone: 'Phiếu gửi qua cuộc gọi. Chỉ phiếu này được tính.',
-  byHand: 'Phiếu này thư ký ghi khi đồng chí giơ tay tại phòng.',
+  byHand: 'Phiếu này được ghi hộ khi đồng chí giơ tay tại phòng.',
   matter: 'Việc',
   at: 'Lúc',
   later: 'Đồng chí xem lại phiếu này bất cứ lúc nào ở mục “Buổi họp”.',
