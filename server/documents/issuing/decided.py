@@ -234,4 +234,5 @@ def conclusions(facts: SessionFacts) -> Iterator[Passage]:
             yield Passage(own_id, name, words, "paragraph", "" if n else title)
     noted = [remark.text for remark in facts.said if remark.kind == "conclusion"]
     for n, words in enumerate(filter(None, (*noted, facts.conclusion)), 1):
-        yield Passage(f"end{n}", text("name.conclusion"), sentence(words), "paragraph")
+        label = "" if n > 1 or wording_before(4) else say("reports.record.overall")
+        yield Passage(f"end{n}", text("name.conclusion"), sentence(words), "paragraph", label)

@@ -184,7 +184,7 @@ def _tasks(facts: SessionFacts) -> Iterator[Block]:
     for note in (note for note in state.notes if note.kind == "conclusion"):
         yield paragraph(work.note_sentence(state, note))
     if state.conclusion:
-        yield paragraph(conclusion_sentence(state.conclusion))
+        yield paragraph(joined(text("overall"), conclusion_sentence(state.conclusion)))
     if adopted := sum(len(draft.tasks) for draft in facts.drafts):
         yield paragraph(text("adopted_tasks", count=adopted))
     yield from work.review_table(facts)

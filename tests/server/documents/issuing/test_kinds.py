@@ -32,7 +32,7 @@ def test_each_document_kind_contains_its_expected_text(many):
         ("summons", "Số 05-TB/CB", "40. Tu sửa tuyến đường số 40.", "máy chép thành chữ"),
         ("resolution", "Số 05-NQ/CB", "số 1 trước mùa mưa", "5/7 đồng chí", "Lập dự toán"),
         ("decision", "Số 05-QĐ/CB", "Điều 1. </strong>Tu sửa tuyến đường số 2 ", "T/M CHI BỘ"),
-        ("conclusion", "Số 05-KL/CB", "Làm ngay.", "Tập trung thực hiện."),
+        ("conclusion", "Số 05-KL/CB", "Làm ngay.", "Kết luận chung. </strong>“Tập trung thực hiện."),
         ("notice", "số 2 trước mùa mưa"),
         ("attendance", f"<td>60</td><td>{LONG} 60</td>", "<td>Dự bị", "NGƯỜI GHI BIÊN BẢN"),
         ("tally", "số 40 trước mùa mưa", "Không thông qua"),
