@@ -5,7 +5,7 @@ export const archive = {
   'dossier.help':
     'One sealed file with the log, ballots, documents and receipt. It can be verified later without this server.',
   'dossier.take': 'Download archive dossier',
-  'dossier.whole': 'Download with recording',
+  'dossier.whole': 'Download with the recording held here',
   'dossier.verify': 'Open the dossier verifier',
   papers: 'Session attachments',
   'papers.pages': 'Pages: {n}',

@@ -6,7 +6,7 @@ export const archive = {
   'dossier.help':
     'Một tệp có niêm phong, gồm nhật ký, phiếu, văn bản và biên nhận. Về sau vẫn kiểm tra được mà không cần máy chủ này.',
   'dossier.take': 'Tải hồ sơ lưu trữ',
-  'dossier.whole': 'Tải kèm bản ghi',
+  'dossier.whole': 'Tải kèm bản ghi có ở đây',
   'dossier.verify': 'Mở trang kiểm tra hồ sơ',
   papers: 'Tài liệu họp',
   'papers.pages': '{n} trang',
