@@ -107,14 +107,18 @@ class Watched:
         return sum(outcomes) / len(outcomes) if outcomes else 1.0
 
 
-async def played_back(leader: Screen, session_id: str, speaker: str) -> None:
-    """Plays the recording at double speed and checks file boundaries, a speech and a gap."""
-    await leader.page.goto(leader.person.url.rstrip("/") + f"/phien/{session_id}/ban-ghi")
+async def wait_for_player(leader: Screen) -> None:
     code = leader.page.get_by_label("Mã đăng nhập, 6 số")
     await leader.button("Phát").or_(code).first.wait_for()
     if await code.is_visible():  # the sign-in is over ten minutes old
         await leader.prove()
     await leader.button("Phát").wait_for()
+
+
+async def played_back(leader: Screen, session_id: str, speaker: str) -> None:
+    """Plays the recording at double speed and checks file boundaries, a speech and a gap."""
+    await leader.page.goto(leader.person.url.rstrip("/") + f"/phien/{session_id}/ban-ghi")
+    await wait_for_player(leader)
     path = f"/api/sessions/{session_id}/recording"
     recording = await leader.page.evaluate("path => fetch(path).then(r => r.json())", path)
     files = files_of(recording)
@@ -270,7 +274,7 @@ async def files_that_fail(leader: Screen, turn: dict[str, Any], files: dict[str,
     starts = {path: file.start for path, file in files.items()}
     refused = re.compile(r"/recording/[^/]+\.webm$")
     await page.reload()  # so that it holds none of the files
-    await leader.button("Phát").wait_for()
+    await wait_for_player(leader)
     await page.evaluate(PRESSED)
     await page.route(refused, lambda route: route.fulfill(status=500))
     async with page.expect_response(lambda answer: asks_why(answer.request)):
