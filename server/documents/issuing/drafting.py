@@ -27,6 +27,7 @@ from server.documents.issuing.record import Record
 from server.documents.reports.addendum import addendum_document, correction_facts
 from server.documents.signatures.messages import Signer
 from server.session.log.decided import adopted_texts
+from server.session.minutes.current.summons import body_that_met
 from server.session.minutes.document import (
     Aside,
     Block,
@@ -318,9 +319,8 @@ def _decision(course: SessionHistory, name: str) -> Iterator[Part]:
         facts, "decision.voted", result=passages.approval_share(vote)
     )
     proposes = vote.matter.proposes if vote.matter else vote.decision in _ONLY_PROPOSED
-    yield Heading(
-        text("decision.proposes" if proposes else "decision.decides", cell=facts.cell_name.upper())
-    )
+    body = facts.cell_name if wording_before(4) else body_that_met(course.state)
+    yield Heading(text("decision.proposes" if proposes else "decision.decides", cell=body.upper()))
     passage, label = decided.motion_passage(facts, vote), text("decision.article", n=1)
     yield replace(passage, name=label.rstrip("."), form="paragraph", label=label)
     if vote.paper and vote.paper.form != "question":
@@ -338,7 +338,8 @@ def _notice(course: SessionHistory, _name: str) -> Iterator[Part]:
     yield Section("passed", list(decided.passed_motions(course, *general)))
     yield Section("tasks", list(worded().tasks(facts)))
     yield Section("other", [EditableText("more")])
-    yield paragraph(text("notice.end"))
+    of_committee = course.state.convened.kind == "committee" and not wording_before(4)
+    yield paragraph(text("notice.end_committee" if of_committee else "notice.end"))
 
 
 def _summons(course: SessionHistory, _name: str) -> Iterator[Part]:

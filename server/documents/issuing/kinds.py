@@ -111,14 +111,16 @@ def issuable_names(course: SessionHistory) -> list[str]:
     facts, state = course.facts, course.state
     if facts is None:
         return ["summons"] if state.opened_at is None and state.stage not in ENDED else []
+    # A party group neither decides nor announces for the cell. Earlier wordings let it.
+    for_cell = state.convened.kind != "group" or state.convened.wording < 4
     possible = {
         "minutes": True,
         "resolution": facts.resolved,
         "report": True,
         "addendum": bool(state.corrections),
-        **dict.fromkeys(decisions(course), True),
+        **dict.fromkeys(decisions(course), for_cell),
         "conclusion": bool(facts.conclusion) or any(item.conclusion for item in facts.items),
-        "notice": True,
+        "notice": for_cell,
         "attendance": facts.roll_called,
         "tally": bool(facts.votes),
     }

@@ -1,6 +1,7 @@
 """Every kind of document has the same text in PDF and DOCX, and space for signatures."""
 
 import io
+from dataclasses import replace
 
 import pypdfium2
 import pytest
@@ -14,7 +15,7 @@ from server.documents.signatures.placement import signature_box, signature_page
 from server.documents.signatures.visible_text import extract_visible_text
 from tests.server.documents.issuing.samples import LONG, documents, empty, large
 from tests.support.hall import classified, hall, people
-from tests.support.meeting import START
+from tests.support.meeting import START, Meeting, convened
 
 pytestmark = pytest.mark.slow
 
@@ -32,7 +33,12 @@ def test_each_document_kind_contains_its_expected_text(many):
         ("summons", "Số 05-TB/CB", "40. Tu sửa tuyến đường số 40.", "máy chép thành chữ"),
         ("resolution", "Số 05-NQ/CB", "số 1 trước mùa mưa", "5/7 đồng chí", "Lập dự toán"),
         ("decision", "Số 05-QĐ/CB", "Điều 1. </strong>Tu sửa tuyến đường số 2 ", "T/M CHI BỘ"),
-        ("conclusion", "Số 05-KL/CB", "Làm ngay.", "Kết luận chung. </strong>“Tập trung thực hiện."),
+        (
+            "conclusion",
+            "Số 05-KL/CB",
+            "Làm ngay.",
+            "Kết luận chung. </strong>“Tập trung thực hiện.",
+        ),
         ("notice", "số 2 trước mùa mưa"),
         ("attendance", f"<td>60</td><td>{LONG} 60</td>", "<td>Dự bị", "NGƯỜI GHI BIÊN BẢN"),
         ("tally", "số 40 trước mùa mưa", "Không thông qua"),
@@ -78,3 +84,26 @@ def test_documents_show_paper_ballot_counts_but_notice_omits_member_ratings():
     assert "decision" not in election
     assert "<td>Đảng viên 02</td><td>1" in classes["decision"]
     assert "Đảng viên 02" not in classes["notice"]
+
+
+@pytest.mark.parametrize(
+    ("kind", "version", "decides", "announces"),
+    [
+        ("monthly", 4, "CHI BỘ BẢN THỬ", "Chi bộ"),
+        ("committee", 4, "CHI ỦY CHI BỘ BẢN THỬ", "Chi ủy"),
+        ("group", 4, None, None),
+        ("group", 3, "CHI BỘ BẢN THỬ", "Chi bộ"),  # what was signed stays valid
+    ],
+)
+def test_only_the_cell_decides_and_announces_in_its_name(kind, version, decides, announces):
+    items = tuple(replace(item, decision="ordinary") for item in convened().items)
+    first = convened(kind=kind, official=7, cell_members=50, items=items)
+    m = Meeting(replace(first, law=version, wording=version))
+    m.gather().open().roll_call().to_items().to_vote()
+    m.voted(**dict.fromkeys(people(1, 7), "approve")).to_close()
+    pages = {document.kind: render_html(document).decode() for document, _ in documents(m)}
+    if decides:
+        assert f">{decides} QUYẾT ĐỊNH<" in pages["decision"]
+        assert f"{announces} thông báo để" in pages["notice"]
+    else:
+        assert not {"decision", "notice", "resolution"} & pages.keys()
