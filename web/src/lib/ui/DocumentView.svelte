@@ -122,9 +122,12 @@
     text-indent: 0;
     vertical-align: top;
   }
-  /* A long cell would squeeze a running number or a date beside it. */
+  /* A long cell would squeeze a running number, a name or a date beside it. */
   .paper :global(.full th) {
     overflow-wrap: normal;
+  }
+  .paper :global(.full th:nth-child(2)) {
+    min-width: 5em;
   }
   .paper :global(.full th:last-child) {
     min-width: 7em;
