@@ -106,25 +106,31 @@ def passed_votes(course: SessionHistory) -> Iterator[VoteFacts]:
             yield vote
 
 
+def exceeds_authority(course: SessionHistory, name: str) -> bool:
+    """Whether a party group would decide or announce for the cell with this document."""
+    return course.state.convened.kind == "group" and kind_of(name) in ("decision", "notice")
+
+
 def issuable_names(course: SessionHistory) -> list[str]:
-    """The names of the documents that can be issued now, required ones first."""
+    """The names of the documents that the log supports now, required ones first."""
     facts, state = course.facts, course.state
     if facts is None:
         return ["summons"] if state.opened_at is None and state.stage not in ENDED else []
-    # A party group neither decides nor announces for the cell. Earlier wordings let it.
-    for_cell = state.convened.kind != "group" or state.convened.wording < 4
     possible = {
         "minutes": True,
         "resolution": facts.resolved,
         "report": True,
         "addendum": bool(state.corrections),
-        **dict.fromkeys(decisions(course), for_cell),
+        **dict.fromkeys(decisions(course), True),
         "conclusion": bool(facts.conclusion) or any(item.conclusion for item in facts.items),
-        "notice": for_cell,
+        "notice": True,
         "attendance": facts.roll_called,
         "tally": bool(facts.votes),
     }
-    return [name for name, can in possible.items() if can]
+    names = [name for name, can in possible.items() if can]
+    if state.convened.wording < 4:  # what a group signed before release 0.5.0 stays valid
+        return names
+    return [name for name in names if not exceeds_authority(course, name)]
 
 
 def needs_cell_leader(course: SessionHistory, name: str) -> bool:

@@ -11,6 +11,7 @@ from server.documents.issuing.kinds import (
     DISPOSABLE_DOCUMENTS,
     IN_SEALED_REPORT,
     SessionHistory,
+    exceeds_authority,
     fold_history,
     issuable_names,
     needs_cell_leader,
@@ -97,7 +98,7 @@ class SessionDocuments:
         return any(self.versions.get(name) == [] for name in IN_SEALED_REPORT)
 
     def may_be_written(self, name: str) -> bool:
-        possible = name in self.versions and name in issuable_names(self.course)
+        possible = name in self.versions and name in _offered_names(self.course)
         return possible and name not in IN_SEALED_REPORT and not self.awaits_sealed_report
 
     def person(self, account_id: str | None) -> str:
@@ -131,15 +132,21 @@ async def load_session_documents(services: CoreServices, session_id: str) -> Ses
     return await read(_folder, course)
 
 
+def _offered_names(course: SessionHistory) -> list[str]:
+    return [name for name in issuable_names(course) if not exceeds_authority(course, name)]
+
+
 def _folder(conn: Connection, course: SessionHistory) -> SessionDocuments:
     session_id = course.state.session
     destroyed = DISPOSABLE_DOCUMENTS if disposals.destroyed(conn, session_id, "documents") else ()
     versions: dict[str, list[DocumentVersion]] = {
-        name: [] for name in issuable_names(course) if name not in destroyed
+        name: [] for name in _offered_names(course) if name not in destroyed
     }
     errors = outbox.errors(conn, issuing.OUTBOX_KIND, session_id)
     for row in issuing.versions(conn, issuing.OURS, session_id):
         version = DocumentVersion.from_row(row, errors.get(row.sha256, ""))
+        if version.record.next_signer and exceeds_authority(course, row.name):
+            continue  # left unsigned before release 0.5.0; the archive dossier still has it
         versions.setdefault(row.name, []).append(version)
     for name in versions.keys() & IN_SEALED_REPORT:
         signed = {version.record.version for version in versions[name]}
