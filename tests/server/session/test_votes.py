@@ -236,7 +236,7 @@ def test_brief_gap_reported_by_recorder_is_shown_once():
     m.append([gap_event(1), gap_event(2, "TR_one")], events.RECORDER)
     (gap,) = m.view("p01").recorder.gaps
     assert gap.to - gap.from_ == timedelta(seconds=2.7)
-    assert gap.reason == "máy ghi khởi động lại"
+    assert gap.reason == "máy chủ hoặc máy ghi khởi động lại"
     m.recorder_stops()
     m.append([replace(gap_event(3), from_ms=ago + 4000, to_ms=ago + 20_000)], events.RECORDER)
     m.recorder_returns()

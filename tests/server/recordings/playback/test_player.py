@@ -33,7 +33,7 @@ async def test_recording_tracks_have_names_and_share_one_timeline(
 async def test_player_lists_only_gaps_affecting_all_tracks(desk: Desk, recorded: Recorded) -> None:
     gaps = (await shown(desk)).gaps
     assert [(g.from_ms, g.to_ms, g.reason) for g in gaps] == [
-        (60_000, 90_000, "máy ghi khởi động lại")
+        (60_000, 90_000, "máy chủ hoặc máy ghi khởi động lại")
     ]
 
 
