@@ -15,6 +15,7 @@ from server.http import administrators, idle_lock
 from server.http.authenticate import playback_lifetime, step_up_lifetime
 from server.http.routing import Route, StepUp, Who
 from server.http.services import Services
+from server.session.log.stages import ENDED
 from server.store.accounts import assignments, paper_access, permissions, scopes
 from server.store.bodies.administration import ADMINISTRATORS
 from server.store.bodies.tree import tree_on
@@ -166,7 +167,7 @@ async def minutes_reader(
     core: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
     principal, standing = await _session_access(core, path, principal, now)
-    ended = standing.stage in ("closed", "adjourned", "abandoned")
+    ended = standing.stage in ENDED
     if ended and standing.member_id and not standing.leads and path["form"] in ("html", "pdf"):
         assert isinstance(core, Services)
         state = await core.session.state(path["session_id"])
