@@ -3,7 +3,7 @@
 Logs hold the results, exclusions and measures, and verifiers compare them: never reword those.
 """
 
-from voting.recognition import recognise
+from voting.stored_english import recognise
 from voting.translatable import with_english
 
 TEXTS = {

@@ -59,5 +59,5 @@ def transform(text: str, change: Callable[[str], str]) -> str:
 
 
 def with_english(vietnamese: str, english: str) -> str:
-    """Makes a translatable text of words that are known in both languages."""
-    return Translatable.of(vietnamese, lambda: english)
+    """Pairs Vietnamese words with English ones, or with the English of a translatable text."""
+    return Translatable.of(vietnamese, lambda: translate(english, "en"))

@@ -15,7 +15,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from voting.recognition import Template, recognise
+from voting.stored_english import Template, recognise
 from voting.translatable import Translatable, english_params
 
 _STOPS = (".", "!", "?", "…")

@@ -5,10 +5,10 @@ from string import Formatter
 
 import pytest
 
-from voting.recognition import recognise
 from voting.rules import UNSAID
 from voting.rules_data import ENTRIES
 from voting.rules_english import rule_words
+from voting.stored_english import recognise
 from voting.texts import TEXTS, logged_text
 from voting.translatable import translate
 

@@ -2,7 +2,7 @@
 
 from server.base import texts
 from server.verify import catalogue
-from voting.recognition import recognise
+from voting.stored_english import recognise
 
 
 def stored_finding(sentence: str) -> str:

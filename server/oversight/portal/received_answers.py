@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from server.verify.answers import Answer, Fact
 from server.verify.catalogue import templates
-from voting.recognition import recognise
-from voting.translatable import Translatable, join, translate, with_english
+from voting.stored_english import recognise
+from voting.translatable import join, with_english
 
 
 def translatable_answer(answer: Answer) -> Answer:
@@ -22,7 +22,7 @@ def translatable_answer(answer: Answer) -> Answer:
     return replace(
         answer,
         headline=_words(answer.headline),
-        sentence=_with_english_of(answer.sentence, sentence),
+        sentence=with_english(answer.sentence, sentence),
         grounds=grounds,
         facts=tuple(Fact(_figure(fact.label), _figure(fact.value)) for fact in answer.facts),
     )
@@ -37,8 +37,4 @@ def _figure(text: str) -> str:
     if text in dict(known):
         return recognise(text, lambda: known)
     parts = (recognise(part, lambda: known, nested=["length"]) for part in text.split("; "))
-    return _with_english_of(text, join(parts, "; "))
-
-
-def _with_english_of(received: str, rebuilt: str) -> str:
-    return Translatable.of(received, lambda: translate(rebuilt, "en"))
+    return with_english(text, join(parts, "; "))

@@ -12,7 +12,7 @@ from server.documents.issuing.kinds import stored_title
 from server.documents.issuing.stored_findings import stored_finding
 from server.notebook.notices.wording import notice_text
 from server.verify import catalogue
-from voting.recognition import Template, recognise
+from voting.stored_english import Template, recognise
 from voting.translatable import translate
 
 Reader = tuple[Callable[[str], str], list[Template]]

@@ -11,7 +11,7 @@ from server.session.minutes.origins import Origin, TypedText, cite
 from server.session.minutes.phrases import quoted
 from server.session.record.periods import Period
 from server.session.record.record import SessionRecord
-from voting.translatable import Translatable, join, translate
+from voting.translatable import join, with_english
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,11 +99,9 @@ def vote_names(record: SessionRecord, motions: Iterable[str]) -> str:
 
 
 def vote_turn(label: str, n: int) -> str:
-    """Words a turn as the minutes do. They have no English, so screens have a text of their own."""
-    return Translatable.of(
-        text("turn", label=label, n=n),
-        lambda: translate(say("session.vote_name.turn", label=label, n=n), "en"),
-    )
+    """Names one of an item's several votes. The English comes from the screens' catalogue."""
+    on_screen = say("session.vote_name.turn", label=label, n=n)
+    return with_english(text("turn", label=label, n=n), on_screen)
 
 
 def during_votes(record: SessionRecord, period: Period) -> str:

@@ -48,7 +48,7 @@ def _parameter_length(match: re.Match[str]) -> int:
 def _first_sentence(
     text: str, templates: Sequence[Template], nested: Collection[str], end: str
 ) -> tuple[str, re.Match[str]] | None:
-    """Returns its English and its match. The shortest wins, then the most literal one."""
+    """Returns the first sentence's English and match: the shortest, then the most literal."""
     matches = [(m, vi, en) for vi, en in templates if (m := _pattern(vi, end).match(text))]
     if not matches:
         return None
@@ -62,7 +62,7 @@ def _first_sentence(
 
 @cache
 def _pattern(template: str, end: str) -> re.Pattern[str]:
-    """Its groups are atomic, so that matching takes linear time."""
+    """Compiles a template with atomic groups, so that matching takes linear time."""
     literals = [re.escape(literal) for literal in _PARAMETER.split(template)[::2]]
     # A final parameter may be typed, so only a full stop separates it from another sentence.
     literals[-1] += end if literals[-1] else rf"(?:(?<=\.){end}|\Z)"
