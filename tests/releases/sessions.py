@@ -6,6 +6,7 @@ All people in these sessions are fictional.
 """
 
 import json
+import sys
 import zipfile
 from datetime import UTC, datetime
 from pathlib import Path
@@ -20,15 +21,22 @@ from server.verify.source import ZipSource
 from voting.signing import PublicKey
 
 RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("*/report.zip"))
-CHECKED_AT = datetime(2027, 1, 1, tzinfo=UTC)
+CHECKED_AT = datetime(2027, 1, 3, tzinfo=UTC)  # after the newest signature
+
+
+def _levels(findings: dict[str, list[str]]) -> dict[str, list[str]]:
+    return {check: [line.partition(":")[0] for line in lines] for check, lines in findings.items()}
 
 
 def recorded_levels(release: Path) -> dict[str, list[str]]:
-    recorded = json.loads((release / "verdict.json").read_text("utf-8"))
-    return {check: [line.partition(":")[0] for line in lines] for check, lines in recorded.items()}
+    return _levels(json.loads((release / "verdict.json").read_text("utf-8")))
 
 
 def current_levels(release: Path) -> dict[str, list[str]]:
+    return _levels(current_findings(release))
+
+
+def current_findings(release: Path) -> dict[str, list[str]]:
     replay_findings.cache_clear()
     documents._render_from_log.cache_clear()
     keys = json.loads((release / "keys.json").read_text("utf-8"))
@@ -45,4 +53,8 @@ def current_levels(release: Path) -> dict[str, list[str]]:
     for record in release.glob("documents/*.json"):
         signed = record.read_bytes(), record.with_suffix(".pdf").read_bytes()
         by_check[record.stem] = verify_dossier_document(*signed, package.files[LOG], CHECKED_AT)
-    return {check: [finding.level for finding in of_check] for check, of_check in by_check.items()}
+    return {check: [f"{f.level}: {f.sentence}" for f in found] for check, found in by_check.items()}
+
+
+if __name__ == "__main__":
+    json.dump(current_findings(Path(sys.argv[1])), sys.stdout, ensure_ascii=False, indent=1)

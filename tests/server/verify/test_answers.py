@@ -397,7 +397,8 @@ def test_reports_from_earlier_releases_verify_as_intact_with_known_doubts_only(r
     doubts = [
         ground.code for ground in verdict.lawful.grounds if ground.tone not in ("good", "info")
     ]
-    assert doubts == ["eligibility_contradicted"] * (release.name == "0.2.0") + ["short"]
+    known = {"0.2.0": ["eligibility_contradicted", "short"], "0.5.0": []}  # 0.5.0 is not monthly
+    assert doubts == known.get(release.name, ["short"])
     with zipfile.ZipFile(release / "report.zip") as file:
         assert len(verdict.votes) == file.read("log.jsonl").count(b'-announced"') > 0
 
