@@ -7,7 +7,8 @@ import tempfile
 from pathlib import Path
 
 # Below those that Linux gives to outgoing connections, of which one may come before the server.
-PORTS = range(10_000, 32_000)
+# Above 10080, the highest that Chromium refuses.
+PORTS = range(10_100, 32_000)
 
 
 def free_port(count: int = 4) -> int:
