@@ -5,7 +5,6 @@ export const desk = {
   'after.closed': 'The session ended at {time}',
   'after.kind.addendum': 'Addendum',
   'after.documents': 'Session documents',
-  'after.ready': 'Documents: {n}',
   'after.kind.minutes': 'Minutes',
   'after.kind.report': 'Report of results',
   'after.kind.resolution': 'Resolution',

@@ -7,7 +7,6 @@ export const desk = {
   'after.closed': 'Buổi họp kết thúc lúc {time}',
   'after.kind.addendum': 'Phần bổ sung',
   'after.documents': 'Văn bản của buổi họp',
-  'after.ready': '{n} văn bản',
   'after.kind.minutes': 'Biên bản',
   'after.kind.report': 'Báo cáo kết quả',
   'after.kind.resolution': 'Nghị quyết',

@@ -75,7 +75,6 @@
         </div>
         <header>
           <h2 id="documents-title">{t('after.documents')}</h2>
-          <span class="meta">{t('after.ready', { n: kinds.length })}</span>
         </header>
         {#if kinds.length}
           <ul>
