@@ -1,7 +1,9 @@
 """An officer and an outside speaker take part in browsers, and the committee hears them."""
 
 import asyncio
+import os
 import re
+import signal
 import time
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime, timedelta
@@ -62,6 +64,7 @@ async def test_guests_speak_and_the_speaker_gets_nothing_of_the_next_item(
         await speak(officer, chair, speaker)
         await speak(speaker, chair, officer)
         await speaker.look("guest-speaking")
+        await is_told_of_a_drop(stack, speaker)
         await console.picture("guest-console")
         told = " ".join([await answer.text() for answer in answers if "/api/" in answer.url])
         await speaker.page.reload()
@@ -184,6 +187,18 @@ async def speak(guest: Screen, chair: HeadlessMember, listener: Screen | None = 
     if listener:
         await listener.hears()
     await asyncio.sleep(5)
+
+
+async def is_told_of_a_drop(stack: Stack, speaker: Screen) -> None:
+    stack.hold("media")
+    try:
+        await speaker.sees("Hội nghị không nghe thấy đồng chí")
+        await expect(speaker.page.get_by_text("Mời đồng chí phát biểu")).to_have_count(0)
+    finally:
+        os.kill(stack.pid("media"), signal.SIGCONT)
+    await speaker.sees("Mời đồng chí nói lại")
+    await speaker.picture("guest-reconnected")
+    await speaker.press("Đã hiểu")
 
 
 async def committee_hears_both(stack: Stack, folder: Path, session: str) -> None:

@@ -15,7 +15,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { blur } from '../src/lib/media/blur/choice.svelte';
 import { devices } from '../src/lib/media/devices.svelte';
 import { MediaRoom } from '../src/lib/media/room.svelte';
-import { mediaNotice } from '../src/features/meeting/room/media-notice';
+import { mediaNotice, stageNotice } from '../src/features/meeting/room/media-notice';
 import { captureControls } from '../src/features/meeting/stage/media-controls';
 import { engine, Source, Stream } from './engine';
 
@@ -50,6 +50,17 @@ test('a first connection that fails is tried again by itself', async () => {
   await enter();
   await vi.waitFor(() => expect(room.state).toBe('on'));
   expect(seen.tries).toBe(2);
+});
+
+test('only members are told that they can vote without media', async () => {
+  engine().open = false;
+  vi.useFakeTimers();
+  void enter();
+  for (const ms of [3000, 20_000]) {
+    await pass(ms);
+    expect(stageNotice(room)!.text).toContain('biểu quyết');
+    expect(mediaNotice(room)!.text).not.toContain('biểu quyết');
+  }
 });
 
 test('whoever waits for sound is told whose fault it is, and it comes by itself', async () => {

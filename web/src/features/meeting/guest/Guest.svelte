@@ -55,7 +55,7 @@
 <main class="page">
   <h1>{screen?.cell_name || t('title')}</h1>
   {#if screen?.title}<h2>{screen.item || screen.title}</h2>{/if}
-  <ErrorText text={visit.error || action.error} />
+  <ErrorText text={visit.code === 'network' ? t('reconnecting') : visit.error || action.error} />
   {#if screen}
     {#if stage === 'early'}
       {@const at = screen.starts_at ?? ''}

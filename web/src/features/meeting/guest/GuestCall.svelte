@@ -4,6 +4,7 @@
   import { onMount, untrack } from 'svelte';
   import type { GuestScreen, GuestWish, MediaToken } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { watchCutOff } from '$lib/media/cut-off.svelte';
   import { MediaRoom } from '$lib/media/room.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -48,6 +49,14 @@
     if (!hasFloor) untrack(() => void media.publisher.setMicrophone(false));
   });
 
+  /** A guest's device keeps no speech to send later. */
+  let mustRepeat = $state(false);
+  watchCutOff(
+    media,
+    () => media.publisher.mayKeepSpeech,
+    (cutOff) => (mustRepeat ||= cutOff),
+  );
+
   const wrong = $derived(mediaNotice(media));
   const others = $derived(media.seats.filter((seat) => !seat.own));
   const shown = $derived(
@@ -68,11 +77,23 @@
   ]);
 </script>
 
-<p role="status">
-  {#if hasFloor}<b>{t('yourTurn')}</b>{/if}
-  {t(turn ? 'recording' : 'listens')}
-</p>
-{#if wrong}
+{#if media.cutOff}
+  <Banner urgent title={t('cutOff')}>{t('cutOffWhy')}</Banner>
+{:else}
+  <p role="status">
+    {#if hasFloor && media.state === 'on'}<b>{t('yourTurn')}</b>{/if}
+    {t(turn ? 'recording' : 'listens')}
+  </p>
+{/if}
+{#if mustRepeat && media.hears}
+  <Banner urgent title={t('repeat')}>
+    {t('repeatWhy')}
+    {#snippet action()}
+      <Button small onclick={() => (mustRepeat = false)}>{t('dismiss')}</Button>
+    {/snippet}
+  </Banner>
+{/if}
+{#if wrong && !(media.cutOff && media.connection.missing === 'briefly')}
   <Banner title={wrong.title}>
     {wrong.text === texts(roomMedia)('ownSilenceWhy') ? t('ownSilenceWhy') : wrong.text}
     {#snippet action()}{#if wrong.act}<Button small onclick={wrong.press}>{wrong.act}</Button

@@ -12,12 +12,10 @@ const t = texts(roomMedia);
 type Cause =
   | 'weak'
   | 'paused'
-  | 'mediaLost'
   | 'blocked'
   | 'offline'
   | 'server'
   | 'unable'
-  | 'elsewhere'
   | 'silenced'
   | 'hallSilenced'
   | 'unblurred'
@@ -48,10 +46,8 @@ const noticeOf = (
 export function mediaNotice(media: MediaRoom, down = false): Notice | null {
   if (media.state === 'unable') return noticeOf('unable');
   if (media.state === 'elsewhere') {
-    return noticeOf('elsewhere', 'warn', {
-      act: t('elsewhereAct'),
-      press: () => void media.connection.here(),
-    });
+    const press = () => void media.connection.here();
+    return { title: t('elsewhereTitle'), text: '', icon: 'warn', act: t('elsewhereAct'), press };
   }
   if (media.connection.missing) return absent(media.connection, down);
   const { silent, silenced, weak, microphone, camera } = media.store.state;
@@ -74,11 +70,14 @@ export function mediaNotice(media: MediaRoom, down = false): Notice | null {
   return blur.state === 'failed' ? noticeOf('unblurred', 'warn', { minor: true }) : null;
 }
 
-/** The same where there are small tiles, which have no room to say why they are empty. */
+/** The same for members, who can vote without media, and whose small tiles explain nothing. */
 export function stageNotice(media: MediaRoom, down = false): Notice | null {
   const paused = media.seats.some((seat) => seat.paused.length);
   const minor = paused ? noticeOf('paused', '', { quiet: true, minor: true }) : null;
-  return mediaNotice(media, down) ?? minor;
+  const notice = mediaNotice(media, down);
+  if (!notice || media.state === 'on' || media.connection.missing === 'offline')
+    return notice ?? minor;
+  return { ...notice, text: `${notice.text} ${t('stillVotes')}`.trim() };
 }
 
 function interrupted(media: MediaRoom, source: Source): Notice {
@@ -94,6 +93,6 @@ function absent({ missing, state }: MediaRoom['connection'], down: boolean): Not
   if (missing === 'offline') return noticeOf('offline', 'offline');
   if (missing === 'refused' || (down && missing === 'blocked')) return noticeOf('server');
   if (missing === 'blocked') return noticeOf('blocked', 'offline');
-  if (state === 'lost') return noticeOf('mediaLost', 'offline');
-  return { title: t('joiningTitle'), text: t('mediaLostWhy'), icon: '', quiet: true };
+  if (state === 'lost') return { title: t('mediaLostTitle'), text: '', icon: 'offline' };
+  return { title: t('joiningTitle'), text: '', icon: '', quiet: true };
 }

@@ -1,5 +1,6 @@
 /** Keeps the member's sound while they hold the floor, and notices when it does not get through. */
 import { untrack } from 'svelte';
+import { CHECK_MS, CUT_OFF_MS, watchCutOff } from '$lib/media/cut-off.svelte';
 import type { MediaRoom } from '$lib/media/room.svelte';
 import { Remembered } from '$lib/state/remembered.svelte';
 import type { LiveSession } from '$features/session/protocol/live.svelte';
@@ -7,10 +8,8 @@ import { keep } from './keep';
 import type { KeptSpeech } from './kept.svelte';
 import { holdsFloor, isRecorded } from './plan';
 
-const CHECK_MS = 500;
-/** An engine reports to a sender every second. The browser notices a drop only after many more. */
+/** The engine's report, which comes every second, is overdue. */
 const SUSPECT_MS = 1400;
-const CUT_OFF_MS = 3000;
 
 /** Call it while a component is being made. */
 export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpeech) {
@@ -36,34 +35,20 @@ export function watchSpeaking(live: LiveSession, media: MediaRoom, kept: KeptSpe
     void turn;
     notKeptMs = 0;
   });
-  let stalled = $state(false);
-  const cutOff = $derived(open && (stalled || media.state === 'lost'));
   /** The server's time at which the member last spoke without a connection. */
   const cutOffAt = new Remembered(`cut-off:${live.account}:${live.session}`, 0, 'tab');
 
-  $effect(() => {
-    media.store.set('cutOff', cutOff);
-    if (cutOff) kept.outcome = ''; // it would seem to be about this drop
-    return () => media.store.set('cutOff', false);
-  });
-
-  $effect(() => {
-    if (!open) return;
-    let [count, changed] = [0, Date.now()];
-    const timer = setInterval(async () => {
-      const received = await media.publisher.receivedBySender();
-      // Without statistics, as while the microphone opens, nothing is claimed.
-      if (received !== count || !received) [count, changed] = [received, Date.now()];
-      const silence = Date.now() - changed;
-      stalled = silence >= CUT_OFF_MS;
+  watchCutOff(
+    media,
+    () => open,
+    (cutOff, silence) => {
       if (cutOff) cutOffAt.value = live.now();
       if (cutOff && !keeping) notKeptMs += CHECK_MS;
       if (cutOff || silence >= SUSPECT_MS) kept.alert();
-    }, CHECK_MS);
-    return () => {
-      clearInterval(timer);
-      stalled = false;
-    };
+    },
+  );
+  $effect(() => {
+    if (media.cutOff) kept.outcome = ''; // it would seem to be about this drop
   });
 
   $effect(() => {
