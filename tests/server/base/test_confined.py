@@ -53,6 +53,8 @@ async def test_without_landlock_only_jobs_requiring_isolation_are_refused(
     assert not worked & {"tcp", "udp", "unix", "take memory", "read our setting"}
 
 
+# Under `make ahead`, libfaketime adds its offset to a child's processor time too.
+AMPLE_TIME = Limits(seconds=10**9)
 DECODER = """
 import pathlib, socket, sys
 
@@ -186,7 +188,7 @@ async def test_machine_fault_names_its_cause(code, cause, tmp_path, monkeypatch)
     (tmp_path / "decoder.py").write_text(f"def main(): {code}")
     monkeypatch.setitem(paths.PACKAGES, "sample", str(tmp_path))
     with pytest.raises(MachineFault) as fault:
-        await decode(Job(["sample.decoder"], Limits(), readable=[tmp_path]))
+        await decode(Job(["sample.decoder"], AMPLE_TIME, readable=[tmp_path]))
     assert fault.value.cause.startswith(cause)
 
 
@@ -196,5 +198,5 @@ async def test_ctrl_c_is_not_logged_as_a_fault(name, warnings, tmp_path, monkeyp
     (tmp_path / "decoder.py").write_text(f"def main(): {code}")
     monkeypatch.setitem(paths.PACKAGES, "sample", str(tmp_path))
     with capture_logs() as logged, pytest.raises(MachineFault):
-        await decode(Job(["sample.decoder"], Limits(), readable=[tmp_path]))
+        await decode(Job(["sample.decoder"], AMPLE_TIME, readable=[tmp_path]))
     assert len(logged) == warnings

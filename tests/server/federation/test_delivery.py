@@ -54,7 +54,7 @@ async def test_closed_session_report_gets_signed_receipt_automatically(pair: Pai
     async with cell_side.worker():
         began = time.monotonic()
         await cell_side.hold(closed(cell_side))
-        received = await until(lambda: cell_side.events("report-received"), 20)
+        received = await until(lambda: cell_side.events("report-received"))
         took = time.monotonic() - began
     print(f"close to receipt in the log: {took:.2f} s")
     event = received[0].event

@@ -24,7 +24,8 @@ TABLE = Table((1, 1, 1), ("Tên", "Thuận", "Chống"), (("An", "", "77"),))
 @pytest.fixture(scope="module")
 def document():
     *_, (notice, _) = documents(empty())
-    return replace(notice, blocks=(paragraph(VOTED), TABLE, paragraph("Hết.")))
+    footer = "Mã nhật ký 1A2B"  # the real code is random, and may contain a number that tests move
+    return replace(notice, blocks=(paragraph(VOTED), TABLE, paragraph("Hết.")), footer=footer)
 
 
 @pytest.mark.parametrize("layout", ["", OTHER_LAYOUT])
