@@ -155,7 +155,11 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
     if screen.stage in ("asking", "in"):
         write = call.services.database.write_batched
         await write(waiting_guests.renew, request.guest, guests.WAITING_TIMEOUT)
-    return screen.model_copy(update={"media": media_ticket(call.services, state, request.guest)})
+    media, down = (
+        media_ticket(call.services, state, request.guest),
+        call.services.session.media.down,
+    )
+    return screen.model_copy(update={"media": media, "media_down": down})
 
 
 async def _act(call: Call[GuestBody], state: State, request: events.GuestAsked) -> State:

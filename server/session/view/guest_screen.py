@@ -45,6 +45,7 @@ class GuestScreen(Model):
     names: dict[str, str] = Field(default={})
     turn: GuestTurn | None = None
     media: MediaToken | None = None
+    media_down: bool = False  # the media engine does not answer
     paper: GuestPaper | None = None
     chair: str | None = None
     closed: ClosedPart | None = None  # why the chair cannot admit a waiting guest

@@ -413,6 +413,7 @@ class RoomDevice(Model):
     code_seconds_left: int
     qr_svg: str  # leads a phone to the check-in with the code filled in
     names: dict[str, str]  # of the members, by the pseudonym they have in the media room
+    media_down: bool = False  # the media engine does not answer
 
 
 class ChainView(Model):

@@ -93,6 +93,7 @@
             {screen}
             ticket={screen.media}
             {camera}
+            online={!visit.outage}
             onjoin={() => (camera = false)}
             onwish={send}
           />

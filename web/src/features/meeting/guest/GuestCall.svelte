@@ -22,10 +22,12 @@
     screen: GuestScreen;
     ticket: MediaToken;
     camera: boolean;
+    /** The application answers. */
+    online: boolean;
     onjoin: () => void;
     onwish: (wish: GuestWish) => unknown;
   }
-  let { credentials, screen, ticket, camera, onjoin, onwish }: Props = $props();
+  let { credentials, screen, ticket, camera, online, onjoin, onwish }: Props = $props();
   const t = texts(guestPage);
   const media = new MediaRoom(() => Promise.resolve(ticket));
   const turn = $derived(screen.turn);
@@ -46,6 +48,10 @@
     });
   });
   $effect(() => {
+    const open = online;
+    untrack(() => media.connection.signalled(open));
+  });
+  $effect(() => {
     if (!hasFloor) untrack(() => void media.publisher.setMicrophone(false));
   });
 
@@ -57,7 +63,7 @@
     (cutOff) => (mustRepeat ||= cutOff),
   );
 
-  const wrong = $derived(mediaNotice(media));
+  const wrong = $derived(mediaNotice(media, screen.media_down));
   const others = $derived(media.seats.filter((seat) => !seat.own));
   const shown = $derived(
     media.seats.find((seat) => seat.screen) ??
@@ -85,8 +91,8 @@
     {t(turn ? 'recording' : 'listens')}
   </p>
 {/if}
-{#if mustRepeat && media.hears}
-  <Banner urgent title={t('repeat')}>
+{#if mustRepeat && media.publisher.status('microphone') !== 'connecting' && media.hears}
+  <Banner urgent kind="ok" title={t('repeat')}>
     {t('repeatWhy')}
     {#snippet action()}
       <Button small onclick={() => (mustRepeat = false)}>{t('dismiss')}</Button>
@@ -123,7 +129,7 @@
     </div>
   {/if}
 </div>
-{#if hasFloor && !media.publisher.wanted.microphone}
+{#if hasFloor && media.state === 'on' && !media.publisher.wanted.microphone}
   <Button kind="primary" onclick={() => media.publisher.press('microphone', true)}
     >{t('unmute')}</Button
   >

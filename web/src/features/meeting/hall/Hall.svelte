@@ -54,7 +54,7 @@
   });
 
   const left = $derived(Math.max(0, Math.ceil((device.until - reactiveNow()) / 1000)));
-  const wrong = $derived(media && mediaNotice(media));
+  const wrong = $derived(media && mediaNotice(media, device.screen?.media_down));
   const far = $derived((media?.seats ?? []).filter((seat) => !seat.own));
   const shown = $derived<MediaParticipant | null>(
     far.find((seat) => seat.screen) ??
