@@ -181,7 +181,7 @@ async def _screen(call: Call, row: RoomDeviceRow) -> models.RoomDevice:
         code_seconds_left=ROOM_CODE_STEP - int(call.now.timestamp()) % ROOM_CODE_STEP,
         qr_svg=picture,
         names={person: state.name(person) for person in (*state.members, *state.guests)},
-        media_down=services.session.media.down,
+        media_down=session_service(services).media.down,
     )
 
 

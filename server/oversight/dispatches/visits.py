@@ -155,10 +155,8 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
     if screen.stage in ("asking", "in"):
         write = call.services.database.write_batched
         await write(waiting_guests.renew, request.guest, guests.WAITING_TIMEOUT)
-    media, down = (
-        media_ticket(call.services, state, request.guest),
-        call.services.session.media.down,
-    )
+    media = media_ticket(call.services, state, request.guest)
+    down = session_service(call.services).media.down
     return screen.model_copy(update={"media": media, "media_down": down})
 
 
