@@ -27,7 +27,7 @@ from signaling.errors import LocalError
 log = logging.getLogger(__name__)
 COPY_EVERY = 1.0  # seconds
 KEPT_NAMES = ("CHIBO_DATA", "CHIBO_MEDIA_NATIVE", "CHIBO_PROCESS", "LANG", "PATH", "TZ")
-KEPT_PREFIXES = ("PYTHON", "LC_", "LD_", "MALLOC_", "OPENSSL_", "ASAN_")
+KEPT_PREFIXES = ("PYTHON", "LC_", "LD_", "MALLOC_", "OPENSSL_", "ASAN_", "FAKETIME")
 
 
 def run_engine(config: MediaConfig) -> None:

@@ -17,8 +17,6 @@ time.sleep = sleep
 
 if sys.orig_argv[-3:] == ["-m", "server.cli", "media"]:  # the engine must read the clock's file
     from server.base.confined import servers
-    from server.ops import media_engine
 
     rules, folder = servers.read_rules, os.path.dirname(os.environ["FAKETIME_TIMESTAMP_FILE"])
     vars(servers)["read_rules"] = lambda *more: rules(*more) | {folder: True}
-    vars(media_engine)["KEPT_PREFIXES"] += ("FAKETIME",)

@@ -43,9 +43,11 @@ def forked_commands(supervisor: int) -> set[str]:
 def test_serve_prints_ready_url_admin_link_and_audio_echo_result(tmp_path: Path) -> None:
     process = serve(tmp_path, "<&- 2>&-")  # as some init scripts start it
     assert process.stdout is not None
-    lines = [process.stdout.readline() for _ in range(3)]
-    forked = forked_commands(process.pid)
-    process.send_signal(signal.SIGTERM)
+    try:
+        lines = [process.stdout.readline() for _ in range(3)]
+        forked = forked_commands(process.pid)
+    finally:
+        process.send_signal(signal.SIGTERM)
     assert process.wait(SOON) == 0
     assert forked == {"serve", "app", "worker"}
     assert lines[0].startswith("Sẵn sàng: http://localhost:")
