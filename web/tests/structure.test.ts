@@ -20,7 +20,6 @@ test('pages poll with Resource.poll', () => {
   // These timers load no resource: they watch the microphone, the socket and the page's idle time.
   expect(matching(PAGES, /\bsetInterval\b/)).toEqual([
     '../src/features/recordings/late-speech/keep.ts',
-    '../src/features/recordings/late-speech/speaking.svelte.ts',
     '../src/features/recordings/playback/player.svelte.ts', // the playback clock
     '../src/features/session/protocol/live.svelte.ts',
     '../src/frame/idle/monitor.svelte.ts',
