@@ -18,6 +18,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import httpx
+import pytest
 
 from tests.support import media_engine
 from tests.support.media_engine import KEY, SECRET
@@ -109,6 +110,8 @@ def livekit_server(folder: Path, redis: str = "") -> Process:
 
     Servers with the same `redis` form one cluster.
     """
+    if "FAKETIME" in os.environ:
+        pytest.skip("LiveKit ignores faketime, so it refuses every token as not valid yet")
     binary = os.environ.get("LIVEKIT_SERVER", str(ROOT / "build" / "livekit-server"))
     assert Path(binary).exists(), "set LIVEKIT_SERVER to a livekit-server 1.13 binary"
     port = free_port()
