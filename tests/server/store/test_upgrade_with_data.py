@@ -188,3 +188,29 @@ async def test_migration_dates_only_periods_with_recorded_days(bare_database: Da
         ("returned", "membership", date(2025, 6, 10), "member"),
         ("returned", "membership", date(2025, 9, 1), "transferred"),
     }
+
+
+async def test_migration_withdraws_reminders_of_what_a_group_cannot_sign(bare_database: Database):
+    def released(conn: Connection) -> None:
+        put(conn, "cell", id="c", created_at=NOW)
+        put(conn, "account", id="a", phone="a", disabled=False, created_at=NOW)
+        held = {"cell_id": "c", "stage": "closed", "head_seq": 0, "mode": "online"}
+        for kind in ("group", "monthly"):
+            put(conn, "session", id=kind, kind=kind, starts_at=NOW, created_at=NOW, **held)
+        for code, link, documents in (
+            ("to_sign_late", "/phien/group/ky", "quyết định, thông báo"),
+            ("to_sign", "/phien/group/van-ban", "biên bản, thông báo, kết luận"),
+            ("turn_to_sign", "/phien/monthly/ky", "thông báo"),
+        ):
+            params = {"link": link, "documents": documents}
+            put(conn, "notice", id=code, account_id="a", code=code, params=params, created_at=NOW)
+
+    upgrade(bare_database, "0069")
+    await bare_database.write(released)
+    upgrade(bare_database)
+    query = select(whole_schema().tables["notice"].c.params)
+    kept = await bare_database.read(lambda conn: conn.scalars(query).all())
+    assert {params["link"]: params["documents"] for params in kept} == {
+        "/phien/group/van-ban": "biên bản, kết luận",
+        "/phien/monthly/ky": "thông báo",
+    }
