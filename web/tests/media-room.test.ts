@@ -63,6 +63,18 @@ test('only members are told that they can vote without media', async () => {
   }
 });
 
+test('a removed member with a refused microphone is not told that they can vote', async () => {
+  const seen = engine();
+  const refusal = new DOMException('', 'NotAllowedError');
+  vi.spyOn(navigator.mediaDevices, 'getUserMedia').mockRejectedValue(refusal);
+  await enter({ ...listening, microphone: true });
+  await vi.waitFor(() => expect(told()).not.toBe(''));
+  const reason = DisconnectReason.PARTICIPANT_REMOVED;
+  seen.say({ case: 'leave', value: new LeaveRequest({ reason }) });
+  await vi.waitFor(() => expect(room.state).toBe('removed'));
+  expect(stageNotice(room)!.text).not.toContain('biểu quyết');
+});
+
 test('whoever waits for sound is told whose fault it is, and it comes by itself', async () => {
   const seen = engine();
   seen.open = false;

@@ -75,8 +75,8 @@ export function stageNotice(media: MediaRoom, down = false): Notice | null {
   const paused = media.seats.some((seat) => seat.paused.length);
   const minor = paused ? noticeOf('paused', '', { quiet: true, minor: true }) : null;
   const notice = mediaNotice(media, down);
-  if (!notice || media.state === 'on' || media.connection.missing === 'offline')
-    return notice ?? minor;
+  const withoutMedia = ['joining', 'lost', 'unable', 'elsewhere'].includes(media.state);
+  if (!notice || !withoutMedia || media.connection.missing === 'offline') return notice ?? minor;
   return { ...notice, text: `${notice.text} ${t('stillVotes')}`.trim() };
 }
 
