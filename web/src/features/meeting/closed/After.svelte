@@ -73,9 +73,7 @@
             <Chip kind="warn">{t('after.not_over')}</Chip>
           {/if}
         </div>
-        <header>
-          <h2 id="documents-title">{t('after.documents')}</h2>
-        </header>
+        <h2 id="documents-title">{t('after.documents')}</h2>
         {#if kinds.length}
           <ul>
             {#each kinds as kind (kind)}
