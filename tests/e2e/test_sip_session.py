@@ -52,7 +52,12 @@ def is_mostly(channel, picture):
 
 
 @pytest.mark.parametrize(
-    "site", ["embedded", pytest.param("scaled", marks=pytest.mark.slow(slice=12))], indirect=True
+    "site",
+    [
+        pytest.param("embedded", marks=pytest.mark.slow(slice=14)),
+        pytest.param("scaled", marks=pytest.mark.slow(slice=12)),
+    ],
+    indirect=True,
 )
 async def test_calls_take_part_and_reach_the_committee(site, tmp_path):
     pulses = tone(BROWSER_HERTZ, RATE) * (np.arange(2 * RATE) // 3200 % 2 == 0)  # or it is "noise"

@@ -90,6 +90,7 @@ async def test_officer_tour_plays_the_vote_and_catches_three_alterations(visitor
     await until(month_is_filled, 90)
 
 
+@pytest.mark.slow(slice=14)
 async def test_member_tour_votes_within_six_presses_on_phone(visitor: Visitor) -> None:
     await visitor.page.set_viewport_size(PHONE)
     await visitor.start("member")
@@ -108,6 +109,7 @@ async def test_member_tour_votes_within_six_presses_on_phone(visitor: Visitor) -
     # The tour is left unfinished here. The next one must start all the same.
 
 
+@pytest.mark.slow(slice=14)
 async def test_chair_tour_reaches_vote_result_in_twelve_clicks_and_signs(visitor: Visitor) -> None:
     page = visitor.page
     await visitor.start("chair")
