@@ -1,6 +1,8 @@
 """Browser test of background blur (every sent frame), picture-in-picture and mute-all."""
 
+import os
 import re
+import signal
 from collections.abc import AsyncIterator, Awaitable, Callable
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -118,7 +120,7 @@ async def test_background_blur_leaks_no_sharp_frame_and_chair_mutes_all(
     await chair.press_control("Cửa sổ nổi")
     await chair.page.wait_for_function(f"() => {FLOATING}")
     await all_are_muted(sen, chair)
-    await the_hall_can_read_that_it_is_muted(chair)
+    await hall_is_told_when_it_is_unheard(chair)
 
     await in_devices(sen, switch.uncheck)
     assert max(await more_frames(sen)) > SHARP
@@ -165,7 +167,7 @@ async def all_are_muted(sen: Screen, chair: Screen) -> None:
     await expect(chair.button(MICROPHONE)).to_contain_text("đang tắt")
 
 
-async def the_hall_can_read_that_it_is_muted(chair: Screen) -> None:
+async def hall_is_told_when_it_is_unheard(chair: Screen) -> None:
     await chair.press("Lấy mã cho máy chung")
     code = await chair.page.locator("p.code").inner_text()
     hall = await chair.context.new_page()
@@ -173,7 +175,16 @@ async def the_hall_can_read_that_it_is_muted(chair: Screen) -> None:
     await hall.get_by_label("Mã ghép máy").fill(code)
     await hall.get_by_role("button", name="Ghép máy này").click()
     await expect(hall.get_by_role("button", name=MICROPHONE)).to_contain_text("đang bật")
+    chair.stack.hold("media")
+    try:
+        await expect(hall.get_by_text("không được ghi âm")).to_be_visible(timeout=10_000)
+    finally:
+        os.kill(chair.stack.pid("media"), signal.SIGCONT)
+    await expect(hall.get_by_text("Mời đồng chí nói lại")).to_be_visible(timeout=30_000)
+    await hall.get_by_role("button", name="Đã hiểu").click()
     await chair.press_control("Tắt tiếng tất cả")
     await expect(hall.get_by_role("alert")).to_contain_text("Chủ trì đã tắt tiếng phòng họp.")
     assert await barriers(hall, "color-contrast") == []
+    await chair.press("Ngắt máy này")
+    await expect(hall.get_by_label("Mã ghép máy")).to_be_visible()
     await hall.close()

@@ -45,3 +45,15 @@ test('a hall device that was stopped does not go on asking after a late response
   vi.advanceTimersByTime(60_000);
   expect(requests).toHaveLength(1);
 });
+
+test.each([
+  [503, true],
+  [403, false],
+])('a hall device whose token fails with %i waits for the server: %s', async (status, lost) => {
+  const requests = stubServer();
+  const device = new HallDevice();
+  const failure = expect(device.token()).rejects.toThrow();
+  await requests[0]!.refuse('refused', 'Không được.', status);
+  await failure;
+  expect(device.lost).toBe(lost);
+});

@@ -6,6 +6,7 @@ export const hall = {
   pair: 'Pair this device',
   codeMissing: 'Please type all eight digits.',
   waiting: 'This device is paired. The room code appears here when the chair starts the roll call.',
+  noCode: 'No check-in code is available.',
   scan: 'Members in the room: scan this code to check in',
   orType: 'or type the code',
   changes: 'The code changes in {n} s',

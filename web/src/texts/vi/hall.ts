@@ -7,6 +7,7 @@ export const hall = {
   pair: 'Ghép máy này',
   codeMissing: 'Mời đồng chí gõ đủ tám chữ số.',
   waiting: 'Đã ghép máy này. Mã điểm danh hiện ở đây khi chủ trì bắt đầu điểm danh.',
+  noCode: 'Chưa lấy được mã điểm danh.',
   scan: 'Đồng chí trong phòng: quét mã này để ghi có mặt',
   orType: 'hoặc gõ mã',
   changes: 'Đổi mã sau {n} giây',

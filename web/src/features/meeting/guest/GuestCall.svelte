@@ -4,7 +4,6 @@
   import { onMount, untrack } from 'svelte';
   import type { GuestScreen, GuestWish, MediaToken } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { watchCutOff } from '$lib/media/cut-off.svelte';
   import { MediaRoom } from '$lib/media/room.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -14,6 +13,7 @@
   import { guestPage } from '$texts/vi/guest-page';
   import { roomMedia } from '$texts/vi/room-media';
   import { mediaNotice } from '../room/media-notice';
+  import OutageBanner from '../room/OutageBanner.svelte';
   import ControlButton from '../stage/ControlButton.svelte';
   import { captureControls, shareControls } from '../stage/media-controls';
 
@@ -48,20 +48,8 @@
     });
   });
   $effect(() => {
-    const open = online;
-    untrack(() => media.connection.signalled(open));
-  });
-  $effect(() => {
     if (!hasFloor) untrack(() => void media.publisher.setMicrophone(false));
   });
-
-  /** A guest's device keeps no speech to send later. */
-  let mustRepeat = $state(false);
-  watchCutOff(
-    media,
-    () => media.publisher.mayKeepSpeech,
-    (cutOff) => (mustRepeat ||= cutOff),
-  );
 
   const wrong = $derived(mediaNotice(media, screen.media_down));
   const others = $derived(media.seats.filter((seat) => !seat.own));
@@ -83,21 +71,12 @@
   ]);
 </script>
 
-{#if media.cutOff}
-  <Banner urgent title={t('cutOff')}>{t('cutOffWhy')}</Banner>
-{:else}
+<OutageBanner {media} {online} device="guest" />
+{#if !media.cutOff}
   <p role="status">
     {#if hasFloor && media.state === 'on'}<b>{t('yourTurn')}</b>{/if}
     {t(turn ? 'recording' : 'listens')}
   </p>
-{/if}
-{#if mustRepeat && media.publisher.status('microphone') !== 'connecting' && media.hears}
-  <Banner urgent kind="ok" title={t('repeat')}>
-    {t('repeatWhy')}
-    {#snippet action()}
-      <Button small onclick={() => (mustRepeat = false)}>{t('dismiss')}</Button>
-    {/snippet}
-  </Banner>
 {/if}
 {#if wrong && !(media.cutOff && media.connection.missing === 'briefly')}
   <Banner title={wrong.title}>

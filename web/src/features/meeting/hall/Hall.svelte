@@ -18,6 +18,7 @@
   import { devices } from '$texts/vi/devices';
   import { hall } from '$texts/vi/hall';
   import { mediaNotice } from '../room/media-notice';
+  import OutageBanner from '../room/OutageBanner.svelte';
   import { captureControls } from '../stage/media-controls';
   import { HallDevice } from './device.svelte';
   import HallProjection from './HallProjection.svelte';
@@ -51,6 +52,11 @@
       media = null;
       void own?.leave();
     };
+  });
+
+  const removed = $derived(media?.state === 'removed');
+  $effect(() => {
+    if (removed) untrack(() => void device.start()); // the answer says why
   });
 
   const left = $derived(Math.max(0, Math.ceil((device.until - reactiveNow()) / 1000)));
@@ -91,12 +97,13 @@
 {#snippet face()}
   <section class="far" aria-label={t('devices')}>
     {#if shown}
+      {@const speaking = shown.speaking && !media?.cutOff}
       <Tile
         name={nameOf(shown)}
         speaker
-        speaking={shown.speaking}
-        plate={shown.speaking ? t('speaking') : nameOf(shown)}
-        plateBold={shown.speaking ? nameOf(shown) : ''}
+        {speaking}
+        plate={speaking ? t('speaking') : nameOf(shown)}
+        plateBold={speaking ? nameOf(shown) : ''}
         picture={shown.screen ?? shown.camera}
         paused={shown.paused}
         whole={!!shown.screen}
@@ -136,8 +143,9 @@
       </div>
       <p class="plate">{t('title')}</p>
     </header>
+    {#if media}<OutageBanner {media} online={!device.lost} device="hall" />{/if}
     {#if device.lost}<Banner urgent title={t('lost')} />
-    {:else if wrong}
+    {:else if wrong && !(media?.cutOff && media.connection.missing === 'briefly')}
       <Banner urgent title={wrong.title}>
         {wrong.text}
         {#snippet action()}
@@ -149,7 +157,9 @@
     <main class={{ working: !/^(convened|waiting|open|roll_call)$/.test(device.screen.stage) }}>
       {#key session}<HallProjection screen={device.screen} {face} />{/key}
       <section class="code" aria-live="off">
-        {#if device.screen.code && picture}
+        {#if device.lost && !left}
+          <h2>{t('noCode')}</h2>
+        {:else if device.screen.code && picture}
           <h2>{t('scan')}</h2>
           <img src={picture} alt={t('scan')} />
           <p class="or">{t('orType')}</p>

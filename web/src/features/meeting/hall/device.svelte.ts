@@ -25,6 +25,9 @@ function keep(key: string) {
   }
 }
 
+const endsPairing = (error: unknown) =>
+  error instanceof ApiError && !error.retryable && error.status !== 429;
+
 export class HallDevice {
   screen = $state.raw<RoomDevice | null>(null);
   /** When the shown code ends, in milliseconds of this device's clock. */
@@ -68,7 +71,12 @@ export class HallDevice {
   /** A fresh token, for joining and for coming back. */
   token = async (): Promise<MediaToken> => {
     const number = ++this.#requested;
-    const screen = await post('/api/room-device/screen', { key: this.#key });
+    const screen = await post('/api/room-device/screen', { key: this.#key }).catch(
+      (error: unknown) => {
+        if (number > this.#shown) this.lost = !endsPairing(error);
+        throw error;
+      },
+    );
     if (number > this.#shown) {
       this.#shown = number;
       this.#show(screen);
@@ -94,12 +102,11 @@ export class HallDevice {
       await this.token();
     } catch (error) {
       if (shown !== this.#shown) return;
-      if (error instanceof ApiError && !error.retryable && error.status !== 429) {
+      if (endsPairing(error)) {
         this.forget();
         this.pairing.error = errorMessage(error);
         return;
       }
-      this.lost = true;
       clearTimeout(this.#timer);
       this.#timer = window.setTimeout(() => void this.#refresh(), AGAIN_MS);
     }
