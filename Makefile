@@ -226,7 +226,7 @@ faults: setup
 # No test may depend on today: as they would run in forty days and in thirteen months.
 ahead: system .venv/installed-dev native
 	for later in +40d +395d; do
-		faketime -f $$later $(PYTEST) --numprocesses 2 --dist loadfile tests/voting tests/server
+		faketime -f $$later tests/run --numprocesses 2 --dist loadfile tests/voting tests/server
 	done
 
 .PHONY: docs
