@@ -61,7 +61,9 @@ def test_forked_child_is_restarted_shows_its_command_and_ends_with_supervisor(en
         assert child == {"pid": os.getsid(pid), "key": "own", "forked": True}
         assert Path(f"/proc/{pid}/cmdline").read_bytes().endswith(b"\0app\0")
         assert b"\0KEY=own\0" in Path(f"/proc/{pid}/environ").read_bytes()
-        assert sorted(os.listdir(f"/proc/{pid}/fd")) == ["0", "1", "2"]
+        files = Path(f"/proc/{pid}/fd").iterdir()
+        own = [file.name for file in files if "faketime_shm" not in file.readlink().name]
+        assert sorted(own) == ["0", "1", "2"]
         supervisor.send_signal(end)
         rest = [line["event"] for line in lines]  # the pipe ends when all processes have ended
         assert rest == (["supervisor_stopping"] if end == signal.SIGTERM else [])

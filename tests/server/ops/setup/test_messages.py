@@ -1,6 +1,7 @@
 """Testing the mail, SMS and alarm settings with `chibo check`."""
 
 import json
+import os
 import socket
 import threading
 import time
@@ -65,6 +66,9 @@ def test_check_logs_in_to_mail_server_without_sending(admin: Administrator, offi
     assert (status, "✗ Không kết nối được với máy thư" in output) == (1, True)
 
 
+@pytest.mark.skipif(
+    "FAKETIME" in os.environ, reason="under faketime a thread's wait has no timeout"
+)
 def test_check_times_out_on_silent_mail_server(
     admin: Administrator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
