@@ -9,6 +9,7 @@ import sqlite3
 from contextlib import closing, suppress
 from dataclasses import replace
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from sqlalchemy import select, text
@@ -62,6 +63,7 @@ PASSPHRASE = "chibo release check, everybody here is fictional"
 HELD = "dxwsrc73jt6bjyonlpku"  # a session in it
 NIGHT = dt.datetime(2027, 3, 1, 2, 30, tzinfo=VIETNAM)
 DAY = dt.timedelta(days=1)
+RESTORED_AT = NIGHT - 60 * DAY
 
 
 def test_backup_is_due_daily_or_immediately_after_missed_time() -> None:
@@ -91,10 +93,17 @@ def passphrase(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return file
 
 
+def restore_at(now: dt.datetime, config: Config, archive: Path, passphrase: Path | None) -> None:
+    """Backups dated between an archive and its restore count as those of the original server."""
+    with patch("server.ops.backup.backup.datetime", wraps=dt.datetime) as clock:
+        clock.now.return_value = now
+        restore_backup(config, archive, passphrase)
+
+
 @pytest.fixture(scope="module")
 def restored(tmp_path_factory: pytest.TempPathFactory, passphrase: Path) -> Path:
     folder = tmp_path_factory.mktemp("restored")
-    restore_backup(installation(folder), RELEASED, passphrase)
+    restore_at(RESTORED_AT, installation(folder), RELEASED, passphrase)
     with closing(Database(installation(folder).database_url)) as database:
         database.write_blocking(restore_waits.set_review_pending, False, NIGHT)
     return folder
@@ -563,7 +572,7 @@ def test_rotation_keeps_last_interim_backup_containing_since_lost_recordings(
 
 
 def test_no_backup_is_pruned_until_the_restore_is_reviewed(tmp_path: Path, passphrase: Path):
-    restore_backup(config := installation(tmp_path / "one"), RELEASED, passphrase)
+    restore_at(RESTORED_AT, config := installation(tmp_path / "one"), RELEASED, passphrase)
     with pytest.raises(StillACopy):
         confirm_review(config, NIGHT)
     assert "take-over --reviewed" in take_over(config, NIGHT)
