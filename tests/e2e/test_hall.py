@@ -20,6 +20,7 @@ from tests.support import live_session
 from tests.support.evidence import faults
 from tests.support.hall import people
 from tests.support.settings import settings
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=10)]
 
@@ -87,6 +88,11 @@ async def call_the_roll(room: Room) -> None:
     await chair.press("Ghi điểm danh 21 đồng chí")
     await expect(chair.step()).to_have_text(re.compile("^(?!Ghi).*điểm danh", re.I))
     await expect(chair.page.get_by_role("radiogroup")).to_have_count(2)
+
+    async def excuse_is_logged() -> bool:
+        return any(person["reason"] for person in (await room.desk.view())["people"])
+
+    await until(excuse_is_logged)  # the page sends it after the presences
     for command in ("finish-roll-call", "approve-agenda"):
         await room.desk.give(command)
     attendance = {
