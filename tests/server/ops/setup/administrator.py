@@ -9,6 +9,10 @@ import pytest
 from server.cli import main
 from tests.support.ports import free_port
 
+needs_thread_timeout = pytest.mark.skipif(
+    "FAKETIME" in os.environ, reason="under faketime a thread's wait has no timeout"
+)
+
 
 class Administrator:
     def __init__(self, folder: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from server.base import machine
 from server.ops.setup import checks
-from tests.server.ops.setup.administrator import Administrator
+from tests.server.ops.setup.administrator import Administrator, needs_thread_timeout
 
 
 def faults(admin: Administrator, setting: str) -> str:
@@ -66,6 +66,7 @@ def test_setup_reports_passphrase_file_unreadable_by_server_user(
     assert "nobody không đọc được" in faults(admin, setting)
 
 
+@needs_thread_timeout
 def test_setup_check_times_out_on_hung_backup_disk(
     admin: Administrator, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -1,7 +1,6 @@
 """Testing the mail, SMS and alarm settings with `chibo check`."""
 
 import json
-import os
 import socket
 import threading
 import time
@@ -12,7 +11,7 @@ from typing import Any
 import pytest
 
 from server.ops.setup import send_check
-from tests.server.ops.setup.administrator import Administrator
+from tests.server.ops.setup.administrator import Administrator, needs_thread_timeout
 from tests.support.ports import free_port
 from tests.support.post_office import PostOffice
 
@@ -66,9 +65,7 @@ def test_check_logs_in_to_mail_server_without_sending(admin: Administrator, offi
     assert (status, "✗ Không kết nối được với máy thư" in output) == (1, True)
 
 
-@pytest.mark.skipif(
-    "FAKETIME" in os.environ, reason="under faketime a thread's wait has no timeout"
-)
+@needs_thread_timeout
 def test_check_times_out_on_silent_mail_server(
     admin: Administrator, monkeypatch: pytest.MonkeyPatch
 ) -> None:

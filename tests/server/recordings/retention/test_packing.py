@@ -1,5 +1,6 @@
 """A packed recording works as before, at the cell and at the committee."""
 
+import os
 import shutil
 from dataclasses import replace
 from datetime import timedelta
@@ -105,6 +106,7 @@ async def test_packing_waits_for_the_end_and_for_disk_space(
     taping = await Taping.begun(cell_side)
     assert not await is_packed_after(cell_side, 1)
     await taping.end()
+    os.utime(folder_of(cell_side), (cell_side.services.clock().timestamp(),) * 2)
     assert not await is_packed_after(cell_side, 0)
     usage = SimpleNamespace(free=1000, used=10**12)
     monkeypatch.setattr(shutil, "disk_usage", lambda _: usage)
