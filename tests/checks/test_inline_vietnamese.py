@@ -20,7 +20,7 @@ ALLOWED = {
         "server/session/minutes": "document numbers",
         "server/session/minutes/earlier": "law0 minutes report",
         "server/store/accounts": "rulings",
-        "server/store/migrations/versions": "v0067_member_periods",
+        "server/store/migrations/versions": "v0067_member_periods v0079_group_reminders",
         # A session's log stores every rule with its note and source.
         "voting": (
             "rules_archive rules_ballots rules_boxes rules_course rules_data rules_open "
