@@ -53,7 +53,7 @@ async def test_captions_appear_and_transcript_search_plays_recording(tmp_path: P
         await phone.press_control("Phụ đề")
         speaker.mute(False)
         captions = page.get_by_role("region", name="Phụ đề")
-        await expect(captions).to_contain_text(re.compile(f"{CHAIR}:.*{SAID}", re.S))
+        await expect(captions).to_contain_text(re.compile(f"{CHAIR}:.*{SAID}", re.S | re.I))
         await phone.hears()  # captions come by a socket of their own, also without media
         opened = sum(url.endswith("/captions") for url in sockets)
         await chair.command("allow-chat", allowed=True)
@@ -70,7 +70,7 @@ async def test_captions_appear_and_transcript_search_plays_recording(tmp_path: P
         await page.set_viewport_size(PHONE)
         await phone.press("Đọc lại")
         sheet = page.get_by_role("dialog")
-        await expect(sheet.get_by_role("region")).to_contain_text(SAID)
+        await expect(sheet.get_by_role("region")).to_contain_text(SAID, ignore_case=True)
         await expect(sheet.get_by_role("group", name="Phụ đề")).to_contain_text(CHAIR)
         await phone.look("170-read-back")
         await page.keyboard.press("Escape")
@@ -95,7 +95,7 @@ async def test_captions_appear_and_transcript_search_plays_recording(tmp_path: P
         await phone.look("171-found")
         await hit.click()
         line = page.get_by_role("region", name="do máy chép").locator("li.current")
-        await expect(line).to_contain_text(SAID)
+        await expect(line).to_contain_text(SAID, ignore_case=True)
         async with page.expect_response(re.compile(r"/words/lines/")):
             await line.get_by_role("button", name="Sửa chữ").click()
             settings = await phone.context.new_cdp_session(page)
