@@ -224,10 +224,12 @@ faults: setup
 	$(BIN)/python -m tests.faults.takeover
 
 # No test may depend on today: as they would run in forty days and in thirteen months.
-ahead: system .venv/installed-dev native
-	for later in +40d +395d; do
-		faketime -f $$later tests/run --numprocesses 2 --dist loadfile tests/voting tests/server
-	done
+ahead: tools setup sip
+	+tests/run-targets 'ahead-40 ahead-395'
+
+.PHONY: ahead-40 ahead-395
+ahead-40 ahead-395: ahead-%: tools setup sip
+	faketime -f +$*d tests/run --numprocesses 2 --dist loadfile tests/voting tests/server
 
 .PHONY: docs
 docs: .venv/installed-dev
