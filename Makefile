@@ -146,7 +146,7 @@ types: .venv/installed-dev
 # integration tests wait so often that they get more processes than cores.
 TIERS := checks integration browser media $(addprefix long-,$(SLICES))
 PROCESSES := 0
-browser long-9 long-10 long-11: PROCESSES := 2
+browser long-9 long-10 long-11 long-16: PROCESSES := 2
 integration: PROCESSES := 3
 .PHONY: $(TIERS)
 $(filter-out checks,$(TIERS)): tools sip

@@ -186,8 +186,7 @@ async def check_committees_copy(turn: Turn, stack: Stack, folder: Path) -> dict[
     return dict(recording)
 
 
-@pytest.mark.needs("an idle machine")
-@pytest.mark.slow
+@pytest.mark.slow(slice=15)
 async def test_speech_buffered_in_outage_can_be_uploaded_after_session_ends(
     turn: Turn, stack: Stack, tmp_path: Path
 ) -> None:

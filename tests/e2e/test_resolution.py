@@ -260,6 +260,7 @@ async def planned(account: Account) -> str:
     return str(created["id"])
 
 
+@pytest.mark.slow(slice=16)
 async def test_signed_resolution_matches_text_shown_on_ballot(stack: Stack) -> None:
     async with AsyncExitStack() as leaving:
         account = await stack.account(CHAIR)

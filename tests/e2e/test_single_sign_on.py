@@ -3,6 +3,7 @@
 import json
 from pathlib import Path
 
+import pytest
 from playwright.async_api import Page, expect
 from sqlalchemy import update
 
@@ -45,6 +46,7 @@ async def give_code(page: Page, code: str) -> None:
     await page.get_by_role("button", name="Đăng nhập", exact=True).click()
 
 
+@pytest.mark.slow(slice=15)
 async def test_single_sign_on_works_and_password_still_works_when_provider_is_down(tmp_path: Path):
     port = free_port()
     origin = f"http://localhost:{port}"

@@ -54,7 +54,7 @@ def is_mostly(channel, picture):
 @pytest.mark.parametrize(
     "site",
     [
-        pytest.param("embedded", marks=pytest.mark.slow(slice=14)),
+        pytest.param("embedded", marks=pytest.mark.slow(slice=15)),
         pytest.param("scaled", marks=pytest.mark.slow(slice=12)),
     ],
     indirect=True,

@@ -13,7 +13,7 @@ from tests.e2e.touring import Visitor
 from tests.support.stack import Stack
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.needs("an idle machine")]
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600), pytest.mark.slow(slice=14)]
 
 PICTURES = Path("artifacts/tour")
 ALTERATIONS = {
@@ -90,7 +90,6 @@ async def test_officer_tour_plays_the_vote_and_catches_three_alterations(visitor
     await until(month_is_filled, 90)
 
 
-@pytest.mark.slow(slice=14)
 async def test_member_tour_votes_within_six_presses_on_phone(visitor: Visitor) -> None:
     await visitor.page.set_viewport_size(PHONE)
     await visitor.start("member")
@@ -109,7 +108,6 @@ async def test_member_tour_votes_within_six_presses_on_phone(visitor: Visitor) -
     # The tour is left unfinished here. The next one must start all the same.
 
 
-@pytest.mark.slow(slice=14)
 async def test_chair_tour_reaches_vote_result_in_twelve_clicks_and_signs(visitor: Visitor) -> None:
     page = visitor.page
     await visitor.start("chair")

@@ -104,7 +104,7 @@ def levels_of_replay(m: Meeting) -> list[str]:
     return [finding.level for finding in replay_findings(lines(m.entries))]
 
 
-@pytest.mark.slow
+@pytest.mark.slow(slice=16)
 @each_release
 @pytest.mark.usefixtures("later_release")
 def test_stricter_later_release_keeps_old_sessions_verdicts(release: Path) -> None:

@@ -87,6 +87,7 @@ def destruction_retries_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.timeout(240 * (EXAMPLES + 1))
+@pytest.mark.slow(slice=16)
 def test_random_action_sequences_match_reference_model(province: Province):
     search = settings(
         max_examples=EXAMPLES,

@@ -15,7 +15,13 @@ from tests.support.replication import settle
 from tests.support.restoring import backed_up, restored, reviewed
 
 
-@pytest.mark.parametrize("item", ITEMS)
+@pytest.mark.parametrize(
+    "item",
+    [
+        pytest.param(item, marks=() if "recording" in item else pytest.mark.slow(slice=16))
+        for item in ITEMS
+    ],
+)
 async def test_destruction_waits_for_review_outlasts_restores_and_spares_peers_copy(
     pair: Pair, item: str
 ):

@@ -12,7 +12,13 @@ from tests.support.replication import settle, without_comparison
 from tests.support.restoring import backed_up, restored
 
 RESTORES = [
-    pytest.param(case, side, older, id=f"{name}-{side}{'-older' * older}")
+    pytest.param(
+        case,
+        side,
+        older,
+        id=f"{name}-{side}{'-older' * older}",
+        marks=pytest.mark.slow(slice=16) if older else (),
+    )
     for case, name in {case: name for name, case in reversed(CASES.items())}.items()
     for side in ("below", "above")
     if getattr(case, side)

@@ -94,7 +94,7 @@ def test_installed_wheel_includes_data_files_and_manual(python: Path, tmp_path: 
         assert (installed / page).read_bytes() == (ROOT / page).read_bytes()
 
 
-@pytest.mark.needs("an idle machine")
+@pytest.mark.slow(slice=15)
 @pytest.mark.needs("ffmpeg")
 @pytest.mark.real_time
 @pytest.mark.timeout(600)

@@ -173,6 +173,7 @@ async def hands(tmp_path: Path) -> AsyncIterator[Hands]:
         yield site
 
 
+@pytest.mark.slow(slice=16)
 async def test_no_sequence_of_access_grants_lets_giver_into_forbidden_account(hands: Hands) -> None:
     wrong = []
     for giver, kind in product(GIVERS, TARGETS):
