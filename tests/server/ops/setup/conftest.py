@@ -29,8 +29,10 @@ def admin(tmp_path: Path, capsys: pytest.CaptureFixture[str], quiet_machine: Non
 
 
 @pytest.fixture
-def root_folder(admin: Administrator) -> Iterator[Path]:
+def root_folder(admin: Administrator, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     """A root-owned folder with a data folder that belongs to the server's user, `nobody`."""
+    # Under `make ahead`, libfaketime can abort another user's child: its semaphores are root's.
+    monkeypatch.delenv("LD_PRELOAD", raising=False)
     with tempfile.TemporaryDirectory(dir="/tmp") as name:
         folder = Path(name)
         folder.chmod(0o755)
