@@ -96,7 +96,7 @@ dev: setup $(if $(filter --sip,$(ARGS)),sip)
 	$(BIN)/watchfiles --target-type command --sigint-timeout 60 '$(BIN)/chibo demo $(ARGS)' \
 		server signaling recording voting
 
-TEST := 'quick web'
+TEST := 'quick-server quick-other web'
 CHECK := types web-check checks lint
 REST := integration-and-browser 'media background-check'
 
