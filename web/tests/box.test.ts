@@ -264,11 +264,12 @@ describe('opening the box', () => {
     await cell.close();
     const second = await sum();
     const live = await cell.phone();
-    const [, refused] = await Promise.allSettled(
-      [first, second].map((one) => decryptOnce(live, one)),
-    );
-    expect(refused).toMatchObject({ reason: refusal('second sum') });
-    await expect(decryptOnce(live, second)).rejects.toMatchObject(refusal('second sum'));
+    const sums = [first, second];
+    const outcomes = await Promise.allSettled(sums.map((added) => decryptOnce(live, added)));
+    // Either tab may be the first to store its share.
+    const refused = sums.filter((_, tab) => outcomes[tab]!.status === 'rejected');
+    expect(refused).toHaveLength(1);
+    await expect(decryptOnce(live, refused[0]!)).rejects.toMatchObject(refusal('second sum'));
   });
 
   test('it refuses a key that it did not sign in the rounds', async () => {
