@@ -74,6 +74,7 @@ export function baseView(): SessionView {
       gaps: [],
       tracks: 14,
       media: ['sound', 'picture'],
+      hall_cut_off: false,
       disk_free: 40_000_000_000,
     },
     guests: [],

@@ -178,6 +178,7 @@ class RecorderState(Model):
     tracks: int
     disk_free: int  # bytes
     media: tuple[Medium, ...] = ()  # what the recorder last confirmed
+    hall_cut_off: bool = False  # members sit in the hall, and no device there is connected
 
 
 class Message(Model):

@@ -268,6 +268,7 @@ def _recorder(state: State, context: ViewContext, now: datetime) -> models.Recor
     confirming = recorder_status if stage == "recording" else None
     return models.RecorderState(
         media=recording.confirmed_media(confirming) if confirming else (),
+        hall_cut_off=stage == "recording" and state.history.hall_cut_off,
         state=stage,
         since=recorder_state.since,
         reason=reason_text(reason),

@@ -145,6 +145,15 @@ def test_hall_without_a_link_is_stated():
     in_both(voted(m).to_close(), "Phòng họp không có kết nối từ 19 giờ 40 đến 19 giờ 45")
 
 
+def test_chair_sees_while_the_hall_has_no_link():
+    m = nine(*FIVE, mode="hybrid").confirm(SOUND)
+    assert not m.view("p01").recorder.hall_cut_off  # nobody sits there yet
+    m.give("p03", "mark-in-room", person="p09")
+    assert m.view("p01").recorder.hall_cut_off
+    m.wait(5).confirm(TrackFact(ROOM, "camera", False, True))
+    assert not m.view("p01").recorder.hall_cut_off
+
+
 def test_every_act_in_the_cells_name_needs_the_quorum():
     assert {name for name, law in LAWS.items() if law.needs is not Needs.NOBODY} == {
         *("finish-roll-call", "approve-agenda", "add-item", "agree-score", "agree-minutes"),

@@ -119,6 +119,8 @@ export const chairConsole = {
   'unrecorded.picture': 'The recording has no video right now.',
   'unrecorded.both': 'The recording has no audio or video right now.',
   'unrecorded.more': 'Please turn it on for the roll call and votes.',
+  'unrecorded.hall': 'The meeting room is not connected or recorded.',
+  'unrecorded.hall.more': 'Please connect the hall device, or ask a member there to join.',
   'recess.title': 'In recess',
   'recess.help':
     'Nothing is discussed or voted on during a recess. Audio and video on each person’s device have been turned off. Hall devices, calls and devices turned back on are still recorded.',

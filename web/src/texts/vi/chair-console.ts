@@ -127,6 +127,8 @@ export const chairConsole = {
   'unrecorded.picture': 'Bản ghi đang không có hình.',
   'unrecorded.both': 'Bản ghi đang không có tiếng và hình.',
   'unrecorded.more': 'Mời đồng chí bật lên khi điểm danh, biểu quyết.',
+  'unrecorded.hall': 'Phòng họp không có kết nối, không được ghi âm.',
+  'unrecorded.hall.more': 'Xin nối máy phòng họp, hoặc mời một đồng chí trong phòng vào họp.',
   'recess.title': 'Đang nghỉ giải lao',
   'recess.help':
     'Trong lúc nghỉ không bàn và không biểu quyết. Tiếng và hình trên máy từng người đã tắt. Máy phòng họp, cuộc gọi và máy bật lại vẫn được ghi.',

@@ -90,6 +90,11 @@
     return { priority: 'info', title, actions: [{ label: t('share.stop'), press }] };
   }
 
+  function aboutHall(): MaybeNotice {
+    if (!view.recorder.hall_cut_off || ended || view.stage === 'recess') return null;
+    return notice('session', t('unrecorded.hall'), t('unrecorded.hall.more'));
+  }
+
   const missing = $derived(unrecorded(view));
   const device = $derived(media && stageNotice(media, view.media_down));
   const secret = $derived(
@@ -103,6 +108,7 @@
     aboutChair(),
     aboutServer(),
     aboutQuorum(),
+    aboutHall(),
     device && fromMedia(device, view.media_down),
     missing && notice('weak', t(`unrecorded.${missing}`), t('unrecorded.more')),
     secret,
