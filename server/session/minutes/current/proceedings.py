@@ -63,10 +63,11 @@ class Proceedings:
             when = text(
                 "resumed_at" if again else "begun_at", time=time_in(self.record, section.first.at)
             )
-            yield self._heading(item, when)
             content[:0] = () if again else self._introduction(item)
             content += () if key in held[n + 1 :] else self._outcome(item)
-            yield from content or [circumstance(text("no_notes"))]
+            if content or not again:
+                yield self._heading(item, when)
+                yield from content or [circumstance(text("no_notes"))]
         if self.state.agenda_approved_at is None:
             yield paragraph(say("reports.minutes.agenda_open"))
         for key, item in self.state.items.items():

@@ -154,6 +154,15 @@ def test_chair_sees_while_the_hall_has_no_link():
     assert not m.view("p01").recorder.hall_cut_off
 
 
+def test_item_gets_a_further_heading_only_if_something_stands_under_it():
+    m = voted(nine()).give("p01", "finish-item", item="i2")
+    m.give("p01", "reopen-item", item="i2").give("p01", "finish-item", item="i2")
+    assert "bàn tiếp từ" not in sealed_texts(m)[0]
+    m.give("p01", "reopen-item", item="i2")
+    m.give("p03", "note", item="i2", person="p04", text="Cần thêm kinh phí")
+    assert sealed_texts(m)[0].count("bàn tiếp từ") == 1
+
+
 def test_every_act_in_the_cells_name_needs_the_quorum():
     assert {name for name, law in LAWS.items() if law.needs is not Needs.NOBODY} == {
         *("finish-roll-call", "approve-agenda", "add-item", "agree-score", "agree-minutes"),
