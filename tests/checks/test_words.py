@@ -116,13 +116,9 @@ def forbidden_words() -> dict[str, re.Pattern[str]]:
     """Returns a pattern for each word in the glossary's last column, with its allowed phrases."""
     glossary = (ROOT / "docs/reference/glossary.md").read_text("utf-8")
     party_terms = glossary.partition("\n## Technical terms\n")[0]
-    rows = [
-        line.strip("| ").split(" | ")
-        for line in party_terms.splitlines()
-        if line.startswith("| ") and not line.endswith("| |")
-    ]
+    rows = [line for line in party_terms.splitlines() if line.startswith("| ")]
     patterns = {}
-    for cell in (row[-1] for row in rows[1:]):
+    for cell in (row.split("|")[-2].strip() for row in rows[1:]):
         for word, but in re.findall(r"([^,(]+?)(?: \(but ([^)]+)\))?(?:, |$)", cell):
             allowed = "|".join(map(re.escape, but.split(", "))) if but else r"(?!)"
             patterns[word] = re.compile(rf"(?:{allowed})|(?P<out>\b{re.escape(word)}\b)", re.I)
