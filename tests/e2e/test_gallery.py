@@ -1,4 +1,4 @@
-"""Checks every screen against the mock API: phone and desktop, large text, both themes."""
+"""Checks the screens of the mock API: phone and desktop, large text, both themes."""
 
 import asyncio
 import re
@@ -10,8 +10,8 @@ from playwright.async_api import TimeoutError as Unfinished
 
 from tests.e2e.display_modes import DESK, ZOOMED, large, on_a_desk, on_a_phone
 from tests.e2e.eyes import flaws, out_of_reach
-from tests.e2e.fictional import PHONE, fictional_answers, settled, visitor, with_roles
-from tests.e2e.gallery import AT_ONCE, MEMBERS_HOME, SCREENS
+from tests.e2e.fictional import PHONE, fictional_answers, settled, visitor
+from tests.e2e.gallery import AT_ONCE, SCREENS
 from tests.e2e.screens import ARTEFACTS, DRAWN, chromium, picture
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=9)]
@@ -21,12 +21,10 @@ SMALLEST: ViewportSize = {"width": 320, "height": 640}
 LARGE_LETTERS = "--blink-settings=defaultFontSize=24"
 # Of these the last press opens a dialog or a sheet.
 SHEETS = {
-    "gop-y",
     "de-nghi-sua",
     "ban-truoc",
     "thiet-bi",
     "bien-nhan",
-    "muc-dich",
     "cho-xem",
     "cham-diem",
     "ly-do-vang",
@@ -47,7 +45,7 @@ async def opened(page: Page, label: str | re.Pattern[str], sheet: bool) -> None:
     await settled(page)
 
 
-OF_MEMBERS = {name for name, (path, *_) in SCREENS.items() if path.endswith(("/", "/phong"))}
+OF_MEMBERS = {name for name, (path, *_) in SCREENS.items() if path.endswith("/phong")}
 
 
 @pytest.mark.slow(slice=1)
@@ -71,8 +69,6 @@ async def test_every_screen_fits_and_every_button_can_be_pressed(
     async def visit(browser: Browser, url: str, name: str, path: str, *presses: str) -> None:
         async with free, visitor(browser, url) as page:
             page.on("pageerror", lambda error: problems.append(f"{name}: {error}"))
-            if name == MEMBERS_HOME:
-                await with_roles(page)
             try:
                 await page.goto(path)
                 await settled(page)

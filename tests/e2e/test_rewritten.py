@@ -14,23 +14,10 @@ from playwright.async_api import Browser, Page, WebSocketRoute, expect
 from tests.e2e.fictional import fictional_answers, settled, visitor
 from tests.e2e.gallery import AT_ONCE, SCREENS
 from tests.e2e.screens import chromium
+from tests.e2e.translator import TRANSLATE, WORDS, assert_translation_is_undone
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=9)]
 
-TRANSLATE = """() => {
-  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  const texts = [];
-  while (walker.nextNode()) {
-    const text = walker.currentNode;
-    if (text.data.trim() && text.parentNode.nodeName !== 'FONT') texts.push(text);
-  }
-  for (const text of texts) {
-    const font = document.createElement('font');
-    font.textContent = `[${text.data}]`;
-    text.replaceWith(font);
-  }
-  return texts.length;
-}"""
 INSIST = f"""() => {{
   const translate = {TRANSLATE};
   new MutationObserver(() => translate()).observe(
@@ -51,16 +38,6 @@ async def visits() -> AsyncIterator[tuple[Browser, str]]:
     with fictional_answers() as url:
         async with chromium() as browser:
             yield browser, url
-
-
-# Without what runs on by itself: clocks and counters.
-WORDS = "document.getElementById('app').innerText.replace(/[\\d\\s]+/g, ' ')"
-# In one task, so that no timer of the page changes its words between the two readings.
-AROUND_TRANSLATION = f"""async () => {{
-  const before = {WORDS}, rewritten = ({TRANSLATE})();
-  await Promise.resolve();  // mutation observers run first
-  return [before, rewritten, document.querySelectorAll('#app font').length, {WORDS}];
-}}"""
 
 
 async def translated(page: Page) -> None:
@@ -86,9 +63,7 @@ async def test_session_pages_undo_browser_translation(visits: tuple[Browser, str
             await page.goto(path)
             await settled(page)
             await steady_words(page)
-            before, rewritten, left, after = await page.evaluate(AROUND_TRANSLATION)
-            assert rewritten > 5, path
-            assert (left, after) == (0, before), path
+            await assert_translation_is_undone(page)
 
     await asyncio.gather(*map(visit, stages))
 

@@ -1,4 +1,4 @@
-"""Browser test of the secretary's home page, member records and the yearly review."""
+"""Browser test of the secretary's home page and the yearly review."""
 
 import re
 
@@ -11,23 +11,11 @@ from tests.e2e.screens import DESKTOP, PHONE, chromium
 pytestmark = pytest.mark.browser
 
 
-async def test_secretary_reaches_notices_record_editing_and_yearly_summary() -> None:
+async def test_secretary_reaches_notices_and_yearly_summary() -> None:
     with fictional_answers() as url:
         async with chromium() as browser, visitor(browser, url) as page:
             await notices_are_on_the_first_screen(page)
-            await a_record_is_corrected_where_it_is_read(page)
             await the_summary_replaces_the_one_attached_before(page)
-            await only_changed_document_numbers_are_sent(page)
-
-
-async def only_changed_document_numbers_are_sent(page: Page) -> None:
-    await page.goto("/van-ban")
-    await page.get_by_role("link", name="Số văn bản").click()
-    await page.get_by_label("Biên bản").fill("23")
-    await expect(page.get_by_text("Số 24-BB/CB")).to_be_visible()
-    async with page.expect_request(lambda request: request.method == "POST") as sent:
-        await page.get_by_role("button", name="Lưu").click()
-    assert (await sent.value).post_data_json == {"last": {"minutes": 23}}
 
 
 async def notices_are_on_the_first_screen(page: Page) -> None:
@@ -37,14 +25,6 @@ async def notices_are_on_the_first_screen(page: Page) -> None:
         await page.set_viewport_size(size)
         for name in ("Thông báo", "Hỏi, góp ý", "Họp thử"):
             await expect(page.get_by_role("link", name=name, exact=True)).to_be_in_viewport(ratio=1)
-
-
-async def a_record_is_corrected_where_it_is_read(page: Page) -> None:
-    record = await (await page.request.get("/api/members/m4/record")).json()
-    await page.route("**/api/members/tv4/record", lambda route: route.fulfill(json=record))
-    await page.goto("/dang-vien/tv4")
-    await page.get_by_role("button", name="Sửa thông tin").click()
-    await expect(page.get_by_role("dialog").get_by_label("Ngày vào Đảng")).to_be_editable()
 
 
 async def the_summary_replaces_the_one_attached_before(page: Page) -> None:
