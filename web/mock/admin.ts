@@ -1,53 +1,6 @@
 /** Fictional work of an administrator, for looking at the screens without a server. Development and tests only. */
-import type { Followers, Grants, Peers, UnusualReadings } from '../src/lib/api/types.ts';
+import type { Followers, Grants, UnusualReadings } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
-
-const PRINT = '4f2a 91c7 0be3 d85a 66f1 2c9e 7a40 b3d8';
-
-export const peers = (): Peers => ({
-  ours: PRINT,
-  bodies: [],
-  peers: [
-    {
-      id: 'm1',
-      name: 'Đảng ủy xã Mường Tha',
-      kind: 'committee',
-      body_id: '',
-      url: 'https://hop.danguy.example',
-      key_id: 'khoa-cap-tren',
-      fingerprint: PRINT,
-      confirmed: true,
-      revision: '1',
-      enrolled_at: at('08:00:00'),
-      removed_at: null,
-      proposed: null,
-      contact: '',
-      phone: '',
-      recordings: null,
-      unreachable_since: null,
-      outbox: [],
-    },
-    {
-      id: 'm2',
-      name: 'Chi bộ bản Nậm Sao, xã Mường Tha',
-      kind: 'cell',
-      body_id: '',
-      url: 'https://namsao.example',
-      key_id: 'khoa-khac',
-      fingerprint: PRINT,
-      confirmed: false,
-      revision: '1',
-      enrolled_at: at('09:00:00'),
-      removed_at: null,
-      proposed: null,
-      contact: '',
-      phone: '',
-      recordings: null,
-      unreachable_since: null,
-      outbox: [],
-    },
-  ],
-});
 
 export const followers = (): Followers => ({
   awaits_approval: false,

@@ -1,22 +1,17 @@
 /** What the fictional server answers to each question of the pages. */
 import type { SessionView, Stage } from '../src/lib/api/types.ts';
-import { alarms, followers, grants, health, jobs, peers, readings } from './admin.ts';
-import { bodies, invitationProgress, latestList } from './onboarding.ts';
+import { alarms, followers, grants, health, jobs, readings } from './admin.ts';
 import { cells, detail, listed, members } from './convene.ts';
-import { absences, month } from './month.ts';
-import { draftSources, preparedDrafts } from './drafts-before.ts';
+import { month } from './month.ts';
 import * as told from './notices.ts';
 import { installation, me, notices } from './me.ts';
-import { amendingView, draft, draftVoteView, preparedDrafts as draftsInSession } from './draft.ts';
-import { issued, library, numbers, resolutions } from './issued.ts';
-import { archive, checks, films, keeping } from './archive.ts';
+import { amendingView, draft, draftVoteView, preparedDrafts } from './draft.ts';
+import { issued, library } from './issued.ts';
+import { checks, keeping } from './archive.ts';
 import * as notebook from './member.ts';
 import * as desk from './desk.ts';
-import * as monthly from './monthly.ts';
-import * as register from './register.ts';
-import { rosterAnswers } from './roster.ts';
 import { boxStatus } from './box-console.ts';
-import { board, copy, dossier, rules } from './officer.ts';
+import { board, dossier, rules } from './officer.ts';
 import { brokenVerdict, disputedVerdict, openVerdict, verdict } from './verdicts.ts';
 import { disputedWitnesses, linkedStatement, witnesses } from './witnesses.ts';
 import { attendance } from './attendance.ts';
@@ -37,7 +32,7 @@ import {
   votingView,
   waitingView,
 } from './stages.ts';
-import { calendar, calendars, scoringView } from './course.ts';
+import { scoringView } from './course.ts';
 import {
   discussionView,
   oneRoomView,
@@ -174,23 +169,15 @@ const plain: Record<string, () => unknown> = {
   '/api/me/app': () => ({ push_key: 'mock' }),
   ...notebook.answers,
   ...review.answers,
-  '/api/officer/calendars': calendars,
   '/api/sessions': listed,
-  '/api/search/speech': () => ({ sessions: [], next: null }),
   '/api/cells': () => ({ cells }),
   '/api/decision-kind': () => ({ decision: null, words: '' }),
   '/api/rules': rules,
   '/api/admin/alarms': alarms,
   '/api/admin/jobs': jobs,
-  '/api/admin/peers': peers,
-  '/api/admin/reporting': () => ({ committees: [], bodies: [] }),
-  '/api/admin/bodies': bodies,
-  '/api/admin/list': latestList,
-  '/api/admin/bodies/tinh/invitations': invitationProgress,
+  '/api/admin/peers': () => ({ ours: '', bodies: [], peers: [] }),
   ...desk.answers,
-  ...monthly.answers,
   ...told.answers,
-  ...register.answers,
   '/api/me/privacy': privacyNotices,
   '/api/officer/board': board,
   '/api/officer/grants': grants,
@@ -211,13 +198,11 @@ const verdicts: Record<string, () => unknown> = {
 
 const bySession: Record<string, (id: string) => unknown> = {
   guests: () => ({ guests: [], items: [], mode: 'online', may_invite: true }),
-  drafts: (session: string) =>
-    session.includes('du-thao') ? draftsInSession() : preparedDrafts(session),
+  drafts: preparedDrafts,
   'resolutions/m5/versions/1': () => ({ ...draft(), version: 1 }),
   '': (id) => ({ ...detail(stages[id] ?? 'convened'), i_lead: !id.startsWith('dang-vien') }),
   'task-reports': notebook.taskReports,
-  'draft-sources': draftSources,
-  absences,
+  'draft-sources': () => ({ sources: [] }),
   view: (id) => scenes[id]?.(),
   recording: (id) =>
     id in verdicts
@@ -225,15 +210,13 @@ const bySession: Record<string, (id: string) => unknown> = {
       : { ...recording(), showings: id === 'da-chieu' ? showings : [] },
   attendance,
   chapters,
-  films,
-  archive,
+  films: () => ({ films: [] }),
   verdict: (id) => (verdicts[id] ?? verdict)(),
   answers: () => ({ ...verdict().answers, from_committee: true }),
   explanations: () => ({ threads: [], petitions: [] }),
   witnesses: (id) => (id === 'bao-sai' ? disputedWitnesses() : witnesses()),
-  copy,
   figures: () => desk.history(1),
-  dispatches: desk.threads,
+  dispatches: () => ({ threads: [], petitions: [] }),
   keeping,
   telephone: () => ({
     offered: true,
@@ -243,7 +226,7 @@ const bySession: Record<string, (id: string) => unknown> = {
   'telephone/my-code': () => ({ code: '402 918 7735' }),
   space: () => ({ warning: '' }),
   issued,
-  resolutions,
+  resolutions: () => ({ resolutions: [] }),
   papers: (id) => ({ papers: id === 'da-chieu' ? [{ ...listedPaper, state: 'here' }] : [] }),
   [`papers/${listedPaper.sha256}/text`]: () => paperText(),
   'documents/d1/text': () => paperText(),
@@ -268,10 +251,8 @@ const bySession: Record<string, (id: string) => unknown> = {
 };
 const byCell: Record<string, () => unknown> = {
   members: () => ({ members: members() }),
-  ...rosterAnswers,
+  'roster-changes': () => ({ issuer: '', proposals: [], answered: [] }),
   'members/effects': () => ({ sessions: [] }),
-  numbers: () => numbers,
-  calendar,
   month,
 };
 

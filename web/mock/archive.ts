@@ -1,38 +1,7 @@
-/** What is made of a session to be taken away and kept. */
-import type { Archived, Films, Keeping, StoreChecked } from '../src/lib/api/types.ts';
-
-export function films(): Films {
-  const made = {
-    percent: 100,
-    why: '',
-    left_out: 2,
-    bytes: 181_000_000,
-    sha256: '9f2c'.repeat(16),
-  };
-  return {
-    films: [
-      { ...made, kind: 'video', state: 'done' },
-      { ...made, kind: 'audio', state: 'stopped', percent: 40 },
-    ],
-  };
-}
+/** A check of the archive that found damage, and how long a recording is kept. */
+import type { Keeping, StoreChecked } from '../src/lib/api/types.ts';
 
 const AT = '2026-12-05T02:00:00Z';
-
-export function archive(): Archived {
-  const kept = { until: null, source: '', uncertain: true };
-  return {
-    disposals: [],
-    retention: [
-      { ...kept, kind: 'record', label: 'Nhật ký, biên bản, nghị quyết', words: 'Vĩnh viễn' },
-      { ...kept, kind: 'papers', label: 'Tài liệu họp', words: '10 năm, đến hết năm 2036' },
-    ],
-    filings: [{ place: 'handbook', reference: 'Số 118', by: 'Lò Văn Chung', at: AT }],
-    checked_at: AT,
-    faults: [],
-    transfer_list: '/api/officer/transfer-list',
-  };
-}
 
 export function checks(): StoreChecked {
   const lost = { session_id: 's1', cell_name: 'Chi bộ bản Nà Lúa', starts_at: AT, meets_at: AT };

@@ -1,6 +1,6 @@
-/** Fictional tasks, petitions, a score and a calendar. Development and tests only. */
+/** Fictional tasks, petitions and a score. Development and tests only. */
 import type { SessionView } from '../src/lib/api/types.ts';
-import type { Calendars, CellCalendar, ScoreLine } from '../src/features/session/types.ts';
+import type { ScoreLine } from '../src/features/session/types.ts';
 import { baseView } from './session.ts';
 
 const task = {
@@ -71,33 +71,3 @@ export function scoringView(): SessionView {
     },
   };
 }
-
-export const calendar = (): CellCalendar => ({
-  duties: [
-    {
-      topic: 'month',
-      session_id: null,
-      urgency: 'met',
-      sentence: 'Tháng 12/2026: đã họp ngày 03/12.',
-    },
-    {
-      topic: 'theme',
-      session_id: null,
-      urgency: 'due',
-      sentence: 'Quý 4/2026: đã sinh hoạt chuyên đề 0 lần.',
-    },
-    {
-      topic: 'absence',
-      session_id: null,
-      urgency: 'missed',
-      sentence: 'Đồng chí Giàng A Páo vắng không lý do các tháng 3, 7, 11 năm 2026.',
-    },
-  ],
-  tasks: [{ ...task, member_id: 'm1' }],
-  orphaned: [],
-  petitions: [{ ...answered, made_on: '2026-11-03' }],
-});
-
-export const calendars = (): Calendars => ({
-  cells: [{ peer_id: 'i1', cell_id: 'c1', name: 'Chi bộ bản Nà Lúa', duties: calendar().duties }],
-});

@@ -1,17 +1,11 @@
-/** A fictional cell's history, what was sent to it, and what a search finds. */
-import type {
-  DeskTasks,
-  DispatchShown,
-  History,
-  SearchHits,
-  Threads,
-} from '../src/lib/api/types.ts';
+/** A fictional cell's history, and the officer's inbox. */
+import type { DeskTasks, History } from '../src/lib/api/types.ts';
 
 const name = 'Chi bộ bản Nà Lúa';
 const at = '2026-12-03T12:40:00Z';
 const session = { session_id: 's1', cell_name: name, title: 'Sinh hoạt thường kỳ' };
 
-export const history = (length = 5): History => ({
+export const history = (length: number): History => ({
   name,
   attendance_percent: 85,
   sessions: Array.from({ length }, (_, n) => ({
@@ -44,69 +38,12 @@ export const history = (length = 5): History => ({
   })),
 });
 
-const finding: DispatchShown = {
-  id: 'd1',
-  kind: 'finding',
-  sender: 'above',
-  receiver: 'peer1',
-  cell_id: 'c1',
-  issuer: 'Đảng ủy xã Mường Tha',
-  by: 'Điêu Chính Quyết',
-  at,
-  session_id: 's1',
-  about: '',
-  title: session.title,
-  text: 'Đề nghị chi bộ cho biết vì sao vắng nhiều.',
-  moment: at,
-  number: '',
-  until: null,
-  file: '',
-  report: '',
-  rests_on: {},
-  personal: null,
-  steps: [],
-  personal_key_id: '',
-  key_id: '',
-  intact: true,
-};
-const answer: DispatchShown = {
-  ...finding,
-  id: 'd2',
-  kind: 'answer',
-  issuer: name,
-  by: 'Lò Văn Páo',
-  title: '',
-  text: 'Hôm đó mưa lũ, khu trên mất sóng.',
-};
-
-export const threads = (): Threads => ({
-  threads: [{ dispatch: finding, received_at: at, answers: [answer], concluded: false }],
-  petitions: [{ id: 'k1', text: 'Đề nghị xã hỗ trợ 400 m ống nước.', above: '', waits_at: '' }],
-});
-
 export const answers = {
   '/api/officer/periods/2026-12/figures': () => history(0),
-  '/api/officer/periods/2026/figures': history,
-  '/api/officer/cells/peer1/c1/figures': history,
-  '/api/officer/cells/peer1/c1/dispatches': threads,
-  '/api/officer/cells': () => ({ cells: [{ peer_id: 'peer1', cell_id: 'c1', name }] }),
   '/api/officer/tasks': (): DeskTasks => ({
     tasks: [{ ...session, kind: 'answered', starts_at: at, meets_at: at, count: 1 }],
   }),
   '/api/officer/exchange': () => ({ root: 'root', referrals: [], received: [], undelivered: [] }),
   '/api/admin/searches': () => ({ lines: [], intact: true }),
-  '/api/search': (): SearchHits => ({
-    hits: [
-      {
-        ...session,
-        kind: 'resolution',
-        name: '',
-        at,
-        pieces: ['Ưu tiên ', 'nước sạch', ' cho khu trên.'],
-        link: '/ho-so/s1',
-      },
-    ],
-    more: true,
-    papers_without_text: 0,
-  }),
+  '/api/officer/due-summaries': () => ({ due: [] }),
 };

@@ -1,6 +1,5 @@
 /** A session's documents: minutes that the scribe has signed, and a resolution to be written. */
 import type { IssuedDocuments } from '../src/lib/api/types.ts';
-import { draft } from './draft.ts';
 
 const untouched = {
   about: '',
@@ -52,13 +51,6 @@ export const issued = (): IssuedDocuments => ({
   ],
 });
 
-/** As the officer gets the adopted draft. */
-export function resolutions() {
-  const adopted = { ...draft(), state: 'adopted' };
-  const parts = adopted.parts.filter(({ change }) => change !== 'kept');
-  return { resolutions: [{ draft: adopted, changes: [{ ...adopted, parts, tasks: [] }] }] };
-}
-
 /** Signed documents of two years. */
 const signed = (held_at: string, month: string, name: string, title: string, number: string) => ({
   session_id: name === 'resolution' ? 'da-be-mac' : `da-hop-${month}`,
@@ -78,15 +70,3 @@ export const library = () => ({
     signed('2025-12-03T12:30:00Z', '12', 'minutes', 'Biên bản', 'Số 12-BB/CB'),
   ],
 });
-
-export const numbers = {
-  since_year: 2025,
-  series: [
-    ['minutes', 'Biên bản', 'BB'],
-    ['resolution', 'Nghị quyết', 'NQ'],
-    ['report', 'Báo cáo', 'BC'],
-    ['conclusion', 'Kết luận', 'KL'],
-    ['decision', 'Quyết định', 'QĐ'],
-    ['notice', 'Thông báo', 'TB'],
-  ].map(([kind, name, symbol]) => ({ kind, name, last: 0, next: `Số 01-${symbol}/CB` })),
-};

@@ -1,7 +1,6 @@
-/** A fictional member's home page, tasks and record. Development and tests only. */
+/** A fictional member's home page and tasks. Development and tests only. */
 import type { MemberHome } from '../src/features/session/current-action.ts';
-import type { MemberRecord, Task } from '../src/lib/api/types.ts';
-import { calendar } from './course.ts';
+import type { Task } from '../src/lib/api/types.ts';
 
 const evening = (day: string) => `${day}T19:30:00+07:00`;
 const own: Task = {
@@ -46,68 +45,5 @@ const home = (): MemberHome => ({
   ],
 });
 
-const standing: Partial<MemberRecord['standing']> = {
-  id: 'm4',
-  name: 'Lường Thị Sen',
-  cell_name: 'Chi bộ bản Nà Lúa',
-  phone: '0900000104',
-  email: '',
-  kind: 'official',
-  offices: [],
-  exempt: false,
-  suspended: false,
-  detained: false,
-  temporary: 'none',
-  admitted_on: '1984-02-03',
-  official_on: '1985-02-03',
-  probation_ends: null,
-  left_at: null,
-  left_reason: 'unknown',
-  transferred_to: '',
-};
-
-const record = (): MemberRecord => ({
-  standing: standing as MemberRecord['standing'],
-  history: [{ field: 'membership', title: 'Vào danh sách chi bộ', day: null, previous: null }],
-  attendance: [12, 11, 10].map((month) => ({
-    title: title(month),
-    starts_at: evening(`2026-${month}-03`),
-    meets_at: evening(`2026-${month}-03`),
-    mark: month === 11 ? 'excused' : 'present',
-  })),
-  dues: ['12', '11', '10'].map((month) => ({ month: `2026-${month}`, mark: 'paid' })),
-  tasks: [own],
-  decisions: [
-    {
-      kind: 'commendation',
-      title: 'Huy hiệu 40 năm tuổi Đảng',
-      date: '2024-02-03',
-      source: 'Văn bản số 15-QĐ/TU của Tỉnh ủy. Đồng chí Lò Văn Chung ghi.',
-      entry_id: 'e1',
-    },
-  ],
-  requests: [
-    {
-      id: 'r1',
-      text: 'Ngày vào Đảng của tôi là 02/03/1984.',
-      asked_at: evening('2026-12-01'),
-      due_on: '2026-12-03',
-      due_uncertain: true,
-      overdue: false,
-      answer: '',
-      answered_by: null,
-      answered_at: null,
-    },
-  ],
-  readers: [{ name: 'Lò Văn Chung', own: false, times: 2, last_at: evening('2026-12-02') }],
-  may_change: false,
-});
-
-export const answers = {
-  '/api/me/home': home,
-  '/api/me/tasks': () => ({ tasks: [own], signatures: [] }),
-  '/api/me/record': () => ({ records: [record()] }),
-  '/api/members/m4/record': () => ({ ...record(), readers: [], may_change: true }),
-  '/api/cells/c1/tasks': () => ({ tasks, orphaned: [], petitions: calendar().petitions }),
-};
+export const answers = { '/api/me/home': home };
 export const taskReports = () => ({ tasks });

@@ -1,5 +1,5 @@
 /** A fictional secretary's month, for looking at the screens without a server. Development and tests only. */
-import type { Absences, MonthTask, MonthView } from '../src/lib/api/types.ts';
+import type { MonthTask, MonthView } from '../src/lib/api/types.ts';
 import { at } from './clock.ts';
 
 const PAGE = '/phien/da-trieu-tap';
@@ -79,20 +79,4 @@ export const month = (): MonthView => ({
       urgent: false,
     },
   ],
-});
-
-const asked = { answer: 'none', entered_by: '', counts: true } as const;
-
-export const absences = (): Absences => ({
-  title: 'Sinh hoạt chi bộ thường kỳ tháng 12 năm 2026',
-  starts_at: at('19:30:00'),
-  open: true,
-  requests: [
-    { ...asked, member_id: 'tv4', name: 'Lò Thị Hoan', reason: 'Đưa con đi khám ở tỉnh' },
-    { ...asked, member_id: 'tv5', name: 'Lò Văn Quý', reason: 'Ốm', entered_by: 'Hà Thị Mến' },
-    { ...asked, member_id: 'tv6', name: 'Cầm Bá Lợi', reason: 'Đi công tác', answer: 'accepted' },
-  ],
-  others: [{ member_id: 'tv3', name: 'Lường Thị Sen' }],
-  forecast: { expected: 27, base: 30, needed: 16 },
-  effect,
 });

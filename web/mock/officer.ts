@@ -3,7 +3,6 @@ import type {
   CellBoard,
   CellTile,
   Dossier,
-  RecordingCopy,
   RuleListed,
   RulesInForce,
 } from '../src/lib/api/types.ts';
@@ -289,14 +288,3 @@ export function rules(): RulesInForce {
     ],
   };
 }
-
-/** All sound, and the pictures of whoever presided or spoke. */
-export const copy = (): RecordingCopy => ({
-  destroyed: false,
-  files: 3120,
-  files_here: 1460,
-  bytes: 2_340_000_000,
-  bytes_here: 610_000_000,
-  coming: 0,
-  last_at: at('11:40:00'),
-});
