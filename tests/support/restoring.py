@@ -9,20 +9,19 @@ from unittest.mock import patch
 from server.ops.backup import backup
 from server.ops.backup.restored_copy import confirm_review, take_over
 from server.store.tables.accounts import sign_in
-from tests.support.installations import Installation
+from tests.support.installations import AN_HOUR_AGO, Installation
 
-BEFORE_THE_SESSION = timedelta(hours=2)  # the meetings of these tests began an hour ago
+BEFORE_THE_SESSION = AN_HOUR_AGO - timedelta(hours=1)
 
 
-async def backed_up(
-    site: Installation, ago: timedelta = BEFORE_THE_SESSION, name: str = "backup"
-) -> Path:
-    """Backs up the installation, dated `ago` in the past, and returns the file."""
+async def backed_up(site: Installation, ago: timedelta | None = None, name: str = "backup") -> Path:
+    """Returns a backup of the installation, dated `ago` in the past or else before the session."""
+    shift = datetime.now(UTC) - BEFORE_THE_SESSION if ago is None else ago
 
     class Earlier(datetime):
         @classmethod
         def now(cls, tz: tzinfo | None = None) -> datetime:  # type: ignore[override]
-            return datetime.now(tz) - ago
+            return datetime.now(tz) - shift
 
     target = site.config.data_dir.with_suffix(f".{name}.tar")
     target.unlink(missing_ok=True)
