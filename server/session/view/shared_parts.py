@@ -191,10 +191,21 @@ def _quorum(state: State) -> models.Quorum:
     )
 
 
+def _next_item_expected_at(state: State) -> datetime:
+    """Returns when the last item was left, or when the current item's planned time is used up."""
+    times = [state.opened_at or state.starts_at]
+    for item in (item for item in state.items.values() if item.spans):
+        *earlier, last = item.spans
+        spent = sum(((span.end or span.start) - span.start for span in earlier), timedelta())
+        rest = max(timedelta(minutes=item.line.minutes) - spent, timedelta())
+        times.append(last.end or last.start + rest)
+    return max(times)
+
+
 def _items(state: State) -> list[models.ItemState]:
     """Builds the agenda items' views. They do not depend on the clock: clients count seconds."""
     shown = []
-    expected = state.opened_at or state.starts_at
+    expected = _next_item_expected_at(state)
     for item in state.items.values():
         line = item.line
         begun = item.started_at
@@ -204,8 +215,8 @@ def _items(state: State) -> list[models.ItemState]:
             (end - span.start).total_seconds() for span, end in zip(item.spans, ends, strict=True)
         )
         running = item.stage is ItemStage.CURRENT and state.ended_at is None
-        if item.stage is not ItemStage.POSTPONED:
-            expected = item.ended_at or at + timedelta(minutes=line.minutes)
+        if item.stage is ItemStage.WAITING:
+            expected += timedelta(minutes=line.minutes)
         presenter = state.planned(line.presenter_id)
         agenda = LabelledItem(
             id=line.id,
