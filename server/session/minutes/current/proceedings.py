@@ -64,7 +64,11 @@ class Proceedings:
                 "resumed_at" if again else "begun_at", time=time_in(self.record, section.first.at)
             )
             content[:0] = () if again else self._introduction(item)
-            content += () if key in held[n + 1 :] else self._outcome(item)
+            concluded = section is self._concluded_in(sections, item)
+            if key not in held[n + 1 :]:
+                content += self._outcome(item, concluded)
+            elif concluded:
+                content.append(paragraph(conclusion_sentence(item.conclusion)))
             if content or not again:
                 yield self._heading(item, when)
                 yield from content or [circumstance(text("no_notes"))]
@@ -72,7 +76,21 @@ class Proceedings:
             yield paragraph(say("reports.minutes.agenda_open"))
         for key, item in self.state.items.items():
             if key not in held:
-                yield from (self._heading(item), *self._introduction(item), *self._outcome(item))
+                yield self._heading(item)
+                yield from (*self._introduction(item), *self._outcome(item, concluded=False))
+
+    def _concluded_in(self, sections: list[Section], item: Item) -> Section | None:
+        """The section in which the item got its conclusion. Finishing it again repeats that."""
+        given = None
+        for step in self.record.steps(events.ItemFinished):
+            match step.event:
+                case events.ItemFinished(item.line.id, conclusion):
+                    given = (
+                        (given or step) if conclusion and conclusion == item.conclusion else None
+                    )
+                case _:
+                    pass
+        return given and [section for section in sections if section.first.seq < given.seq][-1]
 
     def _sections(self) -> list[Section]:
         sections: list[Section] = []
@@ -176,7 +194,7 @@ class Proceedings:
         if draft := self.drafts.get(item.line.id):
             yield from drafts.origin_paragraphs(draft)
 
-    def _outcome(self, item: Item) -> Iterator[Block]:
+    def _outcome(self, item: Item, concluded: bool) -> Iterator[Block]:
         if draft := self.drafts.get(item.line.id):
             fate = "withdrawn" if draft.withdrawn else "unadopted"
             key = "group_text_attached" if self.state.convened.round else "text_attached"
@@ -185,7 +203,7 @@ class Proceedings:
         for motion in self.state.motions_on(item.line.id):
             if motion.opened_at is None and not (draft or motion.matter):
                 yield paragraph(text("not_put", text=in_quotes(motion.text)))
-        if item.conclusion:
+        if concluded:
             yield paragraph(conclusion_sentence(item.conclusion))
         if unfinished := unfinished_sentence(self.record, item):
             yield paragraph(unfinished)
