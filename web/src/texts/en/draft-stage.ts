@@ -80,6 +80,7 @@ export const t = {
   since: 'Marked passages differ from version {since}.',
   'cause.circulated': 'Sent by {name} before the session, {time}',
   'cause.edited': 'Edited by {name}, {time}',
+  'cause.proposed': 'Changed at {time}, as {name} proposed',
   'cause.restored': 'Earlier wording restored by {name}, {time}',
   'cause.voted': 'Changed by the result of a separate vote, {time}',
   hash: 'Hash of this version (SHA-256): {hash}',

@@ -87,6 +87,7 @@ export const t = texts({
   since: 'Chỗ đánh dấu là khác với bản số {since}.',
   'cause.circulated': 'Đồng chí {name} gửi trước buổi họp, {time}',
   'cause.edited': 'Đồng chí {name} sửa, {time}',
+  'cause.proposed': 'Sửa lúc {time} theo đề nghị của đồng chí {name}',
   'cause.restored': 'Đồng chí {name} lấy lại lời cũ, {time}',
   'cause.voted': 'Sửa theo kết quả biểu quyết riêng, {time}',
   hash: 'Mã của bản này (SHA-256): {hash}',

@@ -7,7 +7,7 @@ export function originOf({ cause, by, asked_by, at, reason }: DraftVersion): str
   const time = cause === 'circulated' ? `${clock(at)} ${day(at)}` : clock(at);
   const asked = asked_by && (cause === 'edited' || cause === 'amended');
   const words = asked
-    ? t('proposed.change', { name: asked_by, time })
+    ? t('cause.proposed', { name: asked_by, time })
     : t(`cause.${cause === 'amended' ? 'edited' : cause}`, { name: by, time });
   return reason ? `${words}: ${reason}` : words;
 }
