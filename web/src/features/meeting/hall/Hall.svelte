@@ -13,6 +13,7 @@
   import Digits from '$lib/ui/Digits.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Header from '$lib/ui/Header.svelte';
+  import OtherLanguage from '$lib/ui/OtherLanguage.svelte';
   import Tile from '$lib/ui/Tile.svelte';
   import KeepAwake from '$features/session/KeepAwake.svelte';
   import { devices } from '$texts/vi/devices';
@@ -132,7 +133,7 @@
       />
       <Button kind="primary" type="submit" wide busy={device.pairing.busy}>{t('pair')}</Button>
     </form>
-    {#if code}<Preview name={t('title')} />{/if}
+    {#if code}<Preview name={t('title')} />{:else}<OtherLanguage />{/if}
   </main>
 {:else}
   <div class="room on-stage">
