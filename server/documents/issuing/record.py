@@ -24,6 +24,7 @@ from server.documents.signatures.messages import (
     ValidSignature,
 )
 from server.verify.catalogue import phrase
+from server.verify.files.documents import translatable_title
 from server.verify.findings import Finding, finding
 from voting.signing import PrivateKey, from_base64url
 from voting.translatable import join
@@ -173,6 +174,7 @@ def unsigned_file_fields(pdf: bytes) -> dict[str, Any]:
 
 def of_document(title: str, version: int, check: Finding) -> Finding:
     """Prefixes a finding with the document that it is about."""
+    title = translatable_title(title)
     sentence = phrase("issuing.of", title=title, version=version, sentence=check.sentence)
     return finding(f"issuing.{check.code or check.level}", sentence=sentence)
 

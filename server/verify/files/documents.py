@@ -38,6 +38,11 @@ def title_of(file: str) -> str:
     return TITLES.get(re.split("[-.]", file.rpartition("/")[2])[0], "")
 
 
+def translatable_title(title: object) -> str:
+    """Returns a document's own title, with its English if it is a usual one."""
+    return next((usual for usual in TITLES.values() if usual == title), str(title))
+
+
 def wording_faults(
     source: Source, log: Sequence[VerifiedEntry], minutes_hash: str
 ) -> list[Finding]:

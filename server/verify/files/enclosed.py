@@ -10,7 +10,7 @@ from typing import Any
 
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry, read_log
-from server.verify.files.documents import TITLES
+from server.verify.files.documents import TITLES, translatable_title
 from server.verify.files.export import COVERED, EXPORT, Evidence
 from server.verify.files.reports import MANIFEST, PACKAGE, check_report
 from server.verify.findings import Finding, Findings, finding
@@ -359,10 +359,7 @@ class EnclosureChecker:
 
 
 def _title(record: Mapping[str, Any]) -> str:
-    """Returns a document's own title, with its English if it is a usual one."""
-    return next(
-        (title for title in TITLES.values() if title == record["title"]), str(record["title"])
-    )
+    return translatable_title(record["title"])
 
 
 def _signed_by(keys: Iterable[PublicKey], sealed: Mapping[str, Any]) -> bool:

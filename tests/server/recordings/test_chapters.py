@@ -8,6 +8,7 @@ from tests.server.session.law.scripted import after, clock
 from tests.server.verify.answering import ALL, answers, cast, split
 from tests.support.hall import hall
 from tests.support.meeting import Meeting, convened
+from voting.translatable import translate
 
 
 def chapters(meeting: Meeting) -> list[Chapter]:
@@ -43,6 +44,7 @@ def test_recess_is_a_chapter_that_interrupts_its_item() -> None:
     steps = "report, at 19:40, recess, at 19:50, resume, at 20:00, recess, at 20:05, abandon"
     parts = [part for part in chapters(after(steps)) if part.kind == "item"]
     assert [part.title.split(".")[0] for part in parts] == ["1", "Nghỉ giải lao"] * 2
+    assert translate(parts[1].title, "en") == "Recess"
     times = [clock(time) for time in ("19:30", "19:40", "19:50", "20:00", "20:05")]
     assert [part.at for part in parts] == times[:-1]
     assert [part.until for part in parts] == times[1:]

@@ -6,10 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from server.documents.issuing.record import of_document
 from server.verify.chain import read_log
 from server.verify.command import main
 from server.verify.files.bag import SubfolderSource, bag_faults
-from server.verify.findings import Findings
+from server.verify.findings import Findings, finding
 from server.verify.recording.manifest import check_recording
 from server.verify.source import FolderSource
 from tests.server.verify.tampering import lay, line_of, put, rows, whole
@@ -75,3 +76,8 @@ def test_altered_minutes_are_named(tmp_path: Path):
     (tmp_path / "tagmanifest-sha256.txt").write_text(f"{OTHER_HASH}  manifest-sha256.txt\n")
     fault = bag_faults(SubfolderSource(FolderSource(tmp_path), ""))[-1]
     assert translate(fault.sentence, "en") == f"Minutes: {file} is not the file that was sealed."
+
+
+def test_signed_document_is_named_in_english():
+    sentence = of_document("Biên bản", 1, finding("bag.document_altered", file="x", document="y"))
+    assert translate(sentence.sentence, "en").startswith("Minutes, version 1: ")
