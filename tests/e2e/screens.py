@@ -381,3 +381,8 @@ class Screen:
             if size is not NARROWEST:
                 await self.picture(f"{name}-{word}")
         await self.page.set_viewport_size(original_size)
+
+
+def on_top(page: Page) -> Locator:
+    """The open dialog, or else the page: below a dialog nothing can be pressed."""
+    return page.locator("body, dialog[open]").last

@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from playwright.async_api import Browser, Locator, Page, Response, expect
+from playwright.async_api import Browser, Page, Response, expect
 from playwright.async_api import TimeoutError as Unfinished
 
 from server.base.times import VIETNAM
@@ -20,7 +20,7 @@ from tests.e2e.demo_gallery import ADMINISTRATOR, OFFICER, SCREENS, SECRETARY
 from tests.e2e.display_modes import in_every_mode
 from tests.e2e.fictional import PHONE, settled
 from tests.e2e.gallery import AT_ONCE
-from tests.e2e.screens import ARTEFACTS, DESKTOP, PATIENCE, chromium
+from tests.e2e.screens import ARTEFACTS, DESKTOP, PATIENCE, chromium, on_top
 from tests.e2e.translator import assert_translation_is_undone
 from tests.support.stack import Stack
 
@@ -139,10 +139,6 @@ async def start_onboarding(demo: Stack) -> None:
         await admin.post(f"/api/cells/{cell['id']}/members", **member)
         files = {"file": ("Danh sách đảng viên.csv", MEMBER_LIST.encode())}
         await admin.request("POST", "/api/admin/list", files=files)
-
-
-def on_top(page: Page) -> Locator:
-    return page.locator("body, dialog[open]").last
 
 
 async def show(page: Page, path: str, text: str, *steps: str | tuple[str, str]) -> None:

@@ -12,7 +12,7 @@ from tests.e2e.display_modes import DESK, ZOOMED, large, on_a_desk, on_a_phone
 from tests.e2e.eyes import flaws, out_of_reach
 from tests.e2e.fictional import PHONE, fictional_answers, settled, visitor
 from tests.e2e.gallery import AT_ONCE, SCREENS
-from tests.e2e.screens import ARTEFACTS, DRAWN, chromium, picture
+from tests.e2e.screens import ARTEFACTS, DRAWN, chromium, on_top, picture
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=9)]
 
@@ -37,7 +37,7 @@ SHEETS = {
 
 async def opened(page: Page, label: str | re.Pattern[str], sheet: bool) -> None:
     """Presses a button or tab and waits for its lazily loaded panel or dialog."""
-    top = page.locator("body, dialog[open]").last  # below a dialog nothing can be pressed
+    top = on_top(page)
     button = top.get_by_role("button", name=label)
     await button.or_(top.get_by_role("tab", name=label)).first.click()
     if sheet:
