@@ -37,6 +37,7 @@ from server.session.view.context import ViewContext, Viewer
 from server.session.view.models import Head, SessionView
 from server.session.view.shared_parts import SharedViewParts
 from server.session.view.view import view_of
+from server.store.meeting.presence import LEASE
 from voting.rules import RuleValue, rules_at
 from voting.signing import PrivateKey, to_base64url
 
@@ -315,6 +316,13 @@ class Meeting:
             log_events.SYSTEM,
         )
         return self
+
+    def server_down(self, seconds: float) -> "Meeting":
+        """Restarts the application so much later, which disconnects everybody."""
+        heard_at = self.now
+        self.now += timedelta(seconds=seconds)
+        self.append(system.restart_events(self.state, heard_at, LEASE, self.now), log_events.SYSTEM)
+        return self.alive()
 
     # ---- people
 

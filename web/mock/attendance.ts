@@ -55,6 +55,7 @@ export function attendance(id: string): S['AttendanceChart'] {
     lowest: counts[0]!,
     without_quorum: [],
     hall_outages: [],
+    server_outages: [],
     sound: recorded,
     picture: recorded,
     gaps: [{ ...span(40, 40 + 2 / 3), text: 'Máy ghi khởi động lại' }],

@@ -106,6 +106,16 @@ class SessionHub:
         parts = (self._run, self._listen, self._keep_leases)
         self._tasks = [spawn(part()) for part in parts]
 
+    async def record_outages(self) -> None:
+        """Logs the outage of each session that no process has served. Call it before `start`."""
+        unheard, now = await self._database.write(presence.resume, self._instance), self._clock()
+        for session_id, length in unheard.items():
+            decide = partial(_restart_events, now - length)
+            try:
+                await self.log.append(session_id, SYSTEM, None, now, decide)
+            except Exception as error:  # one damaged log must not prevent the start
+                log.error("outage_not_logged", session=session_id, exc_info=error)
+
     async def stop(self) -> None:
         for task in self._tasks:
             task.cancel()
@@ -453,6 +463,10 @@ def _event_deciders(
 
     checkpoints = store.last_checkpoints(conn, session_ids)
     return [partial(decide, last.received_at if last else None) for last in checkpoints]
+
+
+def _restart_events(heard_at: datetime, state: State, now: datetime) -> list[system.Event]:
+    return system.restart_events(state, heard_at, presence.LEASE, now)
 
 
 def _active_sessions(conn: Connection) -> set[str]:

@@ -92,6 +92,7 @@ class SessionService:
         self._said: dict[str, RecorderFacts] = {}  # latest recorder status, even if unstored
 
     async def start(self) -> None:
+        await self.hub.record_outages()
         self.hub.start()
         self.media.start()
 

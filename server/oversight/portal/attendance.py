@@ -81,6 +81,7 @@ class AttendanceChart(Model):
     lowest: ChartHeadcount | None  # before the approval of the minutes
     without_quorum: list[ChartSpan]
     hall_outages: list[ChartSpan]
+    server_outages: list[ChartSpan]
     sound: list[ChartSpan] | None  # None if the log's law does not state it
     picture: list[ChartSpan] | None
     gaps: list[ChartSection]  # the recorder's outages, with their reasons
@@ -110,6 +111,7 @@ def attendance_chart(record: SessionRecord) -> AttendanceChart:
         lowest=ChartHeadcount.from_row(lowest) if lowest else None,
         without_quorum=_spans(record, record.without_quorum),
         hall_outages=_spans(record, record.hall_outages),
+        server_outages=_spans(record, record.outages),
         sound=_spans(record, record.recorded("sound")) if media_logged else None,
         picture=_spans(record, record.recorded("picture")) if media_logged else None,
         gaps=list(_sections(record, gaps)),

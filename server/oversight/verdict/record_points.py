@@ -24,6 +24,7 @@ def record_grounds(record: SessionRecord) -> Iterator[Ground]:
     yield from _absences(record)
     gaps = [Period(gap.start, gap.end or end) for gap in state.recorder.gaps]
     for key, periods in (
+        ("record.server_down", record.outages),
         ("record.no_quorum", record.without_quorum),
         ("record.hall_lost", record.hall_outages),
         ("record.idle", record.idle),

@@ -15,7 +15,7 @@ from server.session.law.requests import Command
 from server.session.log.events import ScoreAgreed, ScoreClaimed
 from server.session.log.stages import Stage
 from server.session.log.state import ItemStage, State
-from server.session.record.periods import duration
+from server.session.record.periods import duration, without
 from server.session.record.record import SessionRecord
 from voting.electorate import not_expected
 from voting.kinds import MONTHLY, least_minutes
@@ -33,10 +33,12 @@ class AgreeScore(Command):
 
 
 def duration_counted_from(state: State, now: datetime) -> datetime:
-    """Returns the opening time plus what does not count: finished recesses and idle hours."""
+    """Returns the opening plus the time not counted: finished recesses, idle hours, outages."""
     pauses = [min(r.end, now) - r.start for r in state.recesses if r.end and r.start <= now]
     if state.opened_at and state.convened.under_law(4):
-        pauses.append(duration(SessionRecord(state).idle_until(now)))
+        record = SessionRecord(state)
+        idle = record.idle_until(now)
+        pauses.append(duration([*idle, *without(record.outages_until(now), idle)]))
     return (state.opened_at or state.starts_at) + sum(pauses, timedelta())
 
 

@@ -2,6 +2,7 @@
 
 from datetime import datetime, timedelta
 
+from server.base.times import to_text
 from server.session.law import box_entries, report
 from server.session.law.case import Events
 from server.session.law.opening import day_has_passed, waiting_opens_at
@@ -9,10 +10,10 @@ from server.session.law.recording import recorder_timeout_events as silence
 from server.session.law.refusal import Unlawful
 from server.session.log import events as log_events
 from server.session.log.events import Event
-from server.session.log.stages import ENDED, Stage
+from server.session.log.stages import ENDED, RUNNING, Stage
 from server.session.log.state import State
 
-__all__ = ["Event", "presence_events", "silence", "system_events"]
+__all__ = ["Event", "presence_events", "restart_events", "silence", "system_events"]
 
 
 def presence_events(state: State, alive: frozenset[str], now: datetime) -> Events:
@@ -36,6 +37,18 @@ def presence_events(state: State, alive: frozenset[str], now: datetime) -> Event
     if state.stage is Stage.CONVENED and events:
         return [log_events.WaitingOpened(), *events]
     return events
+
+
+def restart_events(state: State, heard_at: datetime, least: timedelta, now: datetime) -> Events:
+    """Returns the entry for an outage of at least `least`, given a device's last heartbeat.
+
+    A session in one room goes on without the server.
+    """
+    if state.stage not in RUNNING or state.convened.one_room or not state.convened.under_law(4):
+        return []
+    acts = (step.at for step in state.history.steps if step.actor in state.members)
+    since = max([heard_at, *acts, *(back for _, back in state.history.outages)])
+    return [log_events.ServerRestarted(to_text(since))] if now - since >= least else []
 
 
 WITNESS_EVERY = timedelta(seconds=30)  # the upper committee answers more often than the log needs

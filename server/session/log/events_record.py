@@ -19,6 +19,14 @@ class RecorderChanged:
     since: str = ""
 
 
+@dataclass(frozen=True, slots=True)
+class ServerRestarted:
+    """No application process has served the session from `since` until this entry."""
+
+    TYPE: ClassVar[str] = "server-restarted"
+    since: str
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordingGap:
     """A gap that the recorder reports, counted from 1. Times are its clock's, in ms since 1970."""
@@ -141,6 +149,7 @@ class ReportCorrected:
 
 RecordEvent = (
     RecorderChanged
+    | ServerRestarted
     | RecordingGap
     | Checkpointed
     | HeadWitnessed

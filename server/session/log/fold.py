@@ -268,6 +268,8 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
         case events.RecorderChanged(new, reason, since):
             at = from_text(since) if since else logged.time
             return replace(state, recorder=_recorder(state.recorder, new, reason, at))
+        case events.ServerRestarted():
+            return state  # only the history keeps it
         case events.RecordingGap() as gap:
             return replace(state, recorder=_with_gap(state.recorder, gap))
         case events.Checkpointed(nonce=nonce):

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from datetime import datetime
 
+from server.base.times import from_text
 from server.session.log import events
 from server.session.log.attendance import headcount
 from server.session.log.copying import replace
@@ -24,6 +25,7 @@ _NO_STEP = (
     events.HeadWitnessed,
     events.MessageSaid,
     events.PaperShown,
+    events.ServerRestarted,
 )
 
 
@@ -53,6 +55,8 @@ def history_after(before: State, after: State, logged: LoggedEvent) -> History:
     media = event.media if isinstance(event, events.Checkpointed) else None
     if media is not None and media != history.media_now:
         history = replace(history, media=(*history.media, (now, media)))
+    if isinstance(event, events.ServerRestarted):
+        history = replace(history, outages=(*history.outages, (from_text(event.since), now)))
     moved = after.members is not before.members or not history.counts
     if after.stage in CALLED and (moved or media is not None):
         count = _recount(after, logged)

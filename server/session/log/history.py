@@ -46,6 +46,7 @@ class History:
     counts: tuple[Headcount, ...] = ()
     media: tuple[tuple[datetime, tuple[str, ...]], ...] = ()  # each change of `Checkpointed.media`
     hall_link: tuple[datetime, ...] = ()  # when it was lost and restored, alternately
+    outages: tuple[tuple[datetime, datetime], ...] = ()  # when the server stopped, and was back
 
     @property
     def hall_cut_off(self) -> bool:

@@ -121,9 +121,25 @@ class SessionRecord:
     def idle(self) -> list[Period]:
         return self.idle_until(self.ended_at)
 
+    def outages_until(self, end: datetime) -> list[Period]:
+        """The time outside recesses in which the server was down."""
+        down = (Period(*outage) for outage in self.state.history.outages)
+        recesses = [Period(pause.start, pause.end or end) for pause in self.state.recesses]
+        return without(within(down, [Period(self.opened_at, end)]), recesses)
+
+    @cached_property
+    def outages(self) -> list[Period]:
+        return self.outages_until(self.ended_at)
+
+    def _is_reconnection(self, period: Period) -> bool:
+        """Whether a period ends soon after a restart, which disconnects everybody."""
+        restarts = (back for _, back in self.state.history.outages)
+        return any(back <= period.start and period.end <= back + BRIEF for back in restarts)
+
     @cached_property
     def working(self) -> list[Period]:
-        return without(without([Period(self.opened_at, self.ended_at)], self.recesses), self.idle)
+        held = without([Period(self.opened_at, self.ended_at)], self.recesses)
+        return without(without(held, self.idle), self.outages)
 
     @property
     def minutes(self) -> int:
@@ -172,7 +188,11 @@ class SessionRecord:
         counts, end = self.state.history.counts, self.business_ended_at
         spans = pairwise((*(min(count.at, end) for count in counts), end))
         periods = zip(counts, (Period(*span) for span in spans), strict=True)
-        held = [count for count, period in periods if duration(within([period], self.working))]
+        held = [
+            count
+            for count, period in periods
+            if duration(within([period], self.working)) and not self._is_reconnection(period)
+        ]
         corrected = (self.corrected(count, count.at) for count in held or counts[:1])
         return min(corrected, key=lambda count: count.present - count.needed, default=None)
 
@@ -278,7 +298,8 @@ class SessionRecord:
             return False
         if (lost.lasting and self.running) or duration(within([period], self.working)) >= BRIEF:
             return True
-        return person in self._voters and any(map(period.overlaps, self.without_quorum))
+        cost_quorum = person in self._voters and any(map(period.overlaps, self.without_quorum))
+        return cost_quorum and not self._is_reconnection(period)
 
     @cached_property
     def hall_outages(self) -> list[Period]:

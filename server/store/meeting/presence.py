@@ -112,6 +112,22 @@ def _note_rehearsals(conn: Connection, leases: list[Lease]) -> list[Lease]:
     return [lease for lease in leases if lease.session not in ids - existing]
 
 
+def resume(conn: Connection, instance: str) -> dict[str, timedelta]:
+    """Returns, at a start, the sessions whose leases have all expired, and their time unheard.
+
+    The other sessions' leases are renewed, so that a quick restart disconnects nobody.
+    """
+    now, rows = database_now(conn), conn.execute(select(presence).order_by("expires_at")).all()
+    unheard = {row.session_id: now - row.expires_at + LEASE for row in rows}  # the newest lease's
+    renewed = (
+        Lease(r.session_id, r.person, r.device, r.line, r.microphone, r.camera, timedelta())
+        for r in rows
+        if unheard[r.session_id] < LEASE
+    )
+    renew(conn, instance, renewed)
+    return {session: time for session, time in unheard.items() if time >= LEASE}
+
+
 def drop_person(conn: Connection, session_id: str, person: str) -> None:
     conn.execute(
         delete(presence).where(presence.c.session_id == session_id, presence.c.person == person)

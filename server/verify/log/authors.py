@@ -92,6 +92,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "readmitted": ("chair",),
     "standing-noted": ("chair", "secretary"),
     "recorder-changed": (RECORDER, SYSTEM),
+    "server-restarted": (SYSTEM,),
     "recording-gap": (RECORDER,),
     "checkpointed": (RECORDER,),
     "head-witnessed": (UPPER,),

@@ -258,6 +258,8 @@ class ProcedureChecker:
             case "rescheduled":
                 past = parse_log_time(data["starts_at"]) <= line.time
                 checks = [(past, phrase("course.moved_to_past"))]
+            case "server-restarted":
+                checks = [(parse_log_time(data["since"]) >= line.time, phrase("course.no_outage"))]
             case "adjourned":
                 checks = [
                     (parse_log_time(data["until"]) <= line.time, phrase("course.adjourned_to_past"))

@@ -32,7 +32,7 @@ UNCOUNTED = (tasks.WORK_ENTRY_TYPES | DRAFT_ENTRY_TYPES).union(
     slip-shown slip-hidden item-added absence-explained task-shown guest-invited guest-uninvited
     all-muted hand-lowered guest-asked guest-answered guest-left paper-shown paper-put-away
     message-said recess-begun resumed concluded chair-asked chair-answered chair-taken chair-handed
-    recording-gap checkpointed recording-finished transcript-made""".split()  # noqa: SIM905
+    server-restarted recording-gap checkpointed recording-finished transcript-made""".split()  # noqa: SIM905
 )
 ENDS = ("closed", "adjourned", "abandoned")
 AFTER_END = (

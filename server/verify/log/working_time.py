@@ -1,10 +1,12 @@
 """The verifier's independent measure of how long a cell worked."""
 
 from collections.abc import Container
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from server.verify.chain import VerifiedEntry
+from server.verify.log.vacancy import parse_log_time
 
 IDLE = timedelta(hours=4)  # so long without a step of the proceedings, the room was left open
 _NO_STEP = (
@@ -19,20 +21,28 @@ def is_step(entry: VerifiedEntry, members: Container[str]) -> bool:
 
 @dataclass(slots=True)
 class WorkingTime:
-    """Adds up the time from the opening on, without recesses. Older scores count idle hours."""
+    """Adds up the time from the opening on, without recesses and the server's outages.
+
+    Older scores count idle hours.
+    """
 
     counts_idle: bool = False
     worked: timedelta = timedelta()
     since: datetime | None = None  # the last step; None before the opening and in a recess
+    down: timedelta = timedelta()  # since the last step
 
     def follow(self, entry: VerifiedEntry, members: Container[str]) -> None:
         if entry.type in ("opened", "resumed"):
-            self.since = entry.time
+            self.since, self.down = entry.time, timedelta()
+        elif entry.type == "server-restarted" and self.since and entry.data:
+            with suppress(KeyError, TypeError, ValueError):  # the check of the course reports it
+                self.down += entry.time - parse_log_time(entry.data["since"])
         elif entry.type == "recess-begun":
             self.worked, self.since = self.until(entry.time), None
         elif self.since and is_step(entry, members):
-            self.worked, self.since = self.until(entry.time), entry.time
+            self.worked, self.since, self.down = self.until(entry.time), entry.time, timedelta()
 
     def until(self, now: datetime) -> timedelta:
-        last = now - (self.since or now)
-        return self.worked + last if self.counts_idle or last < IDLE else self.worked
+        if self.since is None or (now - self.since >= IDLE and not self.counts_idle):
+            return self.worked
+        return self.worked + max(now - self.since - self.down, timedelta())

@@ -116,6 +116,8 @@ def corrected() -> Meeting:
     m = at_vote(tasks=BROUGHT).give("p01", "show-task", task="s0:t1")
     m.give("p01", "remove", person="p04", reason="Nhầm")
     m.give("p01", "readmit", person="p04").give("p01", "reopen-item", item="i1")
+    everybody = m.connected()
+    m.server_down(40).alive(*everybody)
     since = m.drop("p05").state.time
     m.give("p03", "explain-absence", person="p05", since=since, cause="permitted")
     return m.give("p01", "add-item", title="Sửa cầu treo", agreed=True)

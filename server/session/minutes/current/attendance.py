@@ -208,6 +208,7 @@ def reconnects_clause(person: Person) -> str:
 
 def interruption_sentences(record: SessionRecord) -> Iterator[str]:
     for key, periods, holds_now in (
+        ("server_down", record.outages, False),
         ("no_quorum", record.without_quorum, record.lacks_quorum_now),
         ("hall_lost", record.hall_outages, record.state.history.hall_cut_off),
         ("idle", record.idle, False),

@@ -2,13 +2,14 @@
 
 import asyncio
 import time
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
 from server.app import build_services
 from server.config import Config
 from server.meeting.live.hub import DeviceHeartbeat
+from server.session.log import events
 from server.store.database import Database
 from server.store.meeting import presence
 from server.store.meeting.presence import Lease
@@ -56,6 +57,28 @@ async def test_member_is_logged_disconnected_once_when_last_device_lease_expires
     assert state.seq == joined + 1
     for services in (dead, other):
         services.database.close()
+
+
+@pytest.mark.parametrize(("unheard", "dropped"), [(12, False), (40, True)])
+async def test_start_logs_a_long_outage_once_and_bridges_a_short_one(config, unheard, dropped):
+    now = datetime.now(UTC)
+    services = build_services(config, clock=lambda: now)
+    hub, log = services.session.hub, services.session.log
+    await hub.record_heartbeat(SESSION, "p02", "one", DeviceHeartbeat(time.monotonic()))
+    await log.append(
+        SESSION, "p01", None, now, lambda s, _: [events.Opened("", 0, "", s.rules.version)]
+    )
+    now += timedelta(minutes=5)
+    leases = [lease("p02", "one", unheard + 4), lease("p03", "two", unheard)]
+    await services.database.write(presence.renew, "dead", leases)
+    for _ in range(2):
+        await hub.record_outages()
+    await hub.reconcile_presence(SESSION)
+    state = await log.state(SESSION)
+    assert state.members["p02"].connected != dropped
+    lengths = [(back - since).total_seconds() for since, back in state.history.outages]
+    assert lengths == [pytest.approx(unheard, abs=3)] * dropped
+    services.database.close()
 
 
 async def test_instance_notifies_subscribers_of_other_instances_writes(config: Config) -> None:

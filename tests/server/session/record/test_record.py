@@ -407,6 +407,75 @@ def test_night_in_an_open_room_earns_no_points(night):
     assert faults(m.entries) == []
 
 
+def reconnect_one_by_one(m: Meeting, people: list[str]) -> Meeting:
+    for person in people:
+        m.wait(2).connect(person)
+    return m
+
+
+def test_server_outage_is_stated_once_and_is_nobodys_absence():
+    m = nine().wait(600)
+    everybody = m.connected()
+    m = reconnect_one_by_one(m.server_down(41), everybody)
+    m = voted(m).to_close()
+    in_both(
+        m,
+        "Máy chủ ngừng hoạt động trong 41 giây lúc 19 giờ 40",
+        "không đủ số lượng có mặt trong 15 giây",  # until the fifth of nine is back
+    )
+    record = SessionRecord(m.state)
+    assert [person.absences for person in record.attendees] == [()] * 9
+    assert record.lowest_count.present == 9
+
+
+def test_member_who_does_not_return_after_a_server_outage_is_named():
+    m = nine().wait(600)
+    *others, last = m.connected()
+    m = reconnect_one_by_one(m.server_down(41), others).wait(300).connect(last)
+    m = voted(m).to_close()
+    in_both(m, "Đồng chí Đảng viên 09 mất kết nối từ 19 giờ 40 đến 19 giờ 46.")
+    assert SessionRecord(m.state).lowest_count.present == 8
+
+
+@pytest.mark.parametrize("in_recess", [False, True])
+def test_server_outage_is_no_working_time(in_recess):
+    m = after("concluded, at 20:00, note p04")
+    everybody = m.connected()
+    if in_recess:
+        m.play("recess").server_down(3600).alive(*everybody).play("resume")
+    else:
+        m.server_down(1800).server_down(1800).alive(*everybody)
+    points = {line.key: 0 for line in score_sheet(m.state, m.now, {}) if not line.whole}
+    _, report = sealed_texts(m.give("p01", "claim-score", points=points).play("abandon"))
+    assert "(30 phút làm việc" in report
+    assert "30 phút, cần 90" in report
+    assert ("Máy chủ ngừng hoạt động từ 20 giờ 00" in report) != in_recess
+    assert faults(m.entries) == []
+
+
+@pytest.mark.parametrize(("again", "under_second_heading"), [("Nhất trí", False), ("Hoãn", True)])
+def test_conclusion_of_a_reopened_item_stands_where_it_was_given(again, under_second_heading):
+    m = nine().item("i1").give("p01", "finish-item", item="i1", conclusion="Nhất trí")
+    m.item("i2").voted(**FIVE).give("p01", "reopen-item", item="i1")
+    m.give("p03", "note", text="Xin nói thêm", person="p04", item="i1")
+    m.give("p01", "finish-item", item="i1", conclusion=again).item("i2")
+    first, second = texts(m.to_close())[0].split("(bàn tiếp từ", 1)
+    conclusion = f"không đưa ra biểu quyết: “{again}"
+    assert (conclusion in first, conclusion in second) == (
+        not under_second_heading,
+        under_second_heading,
+    )
+
+
+def test_waiting_item_is_expected_after_a_postponed_or_reopened_item():
+    m = nine().item("i1").wait(300).give("p01", "finish-item", item="i1").item("i2").wait(3600)
+    m.give("p01", "postpone-item", item="i2", reason="Để sau")
+    assert m.view("p01").items[2].expected_at == m.state.time
+    m.give("p01", "reopen-item", item="i1")  # it has 15 of its 20 minutes left
+    wait = m.view("p01").items[2].expected_at - m.state.time
+    assert wait.total_seconds() == pytest.approx(15 * 60, abs=5)
+
+
 def test_length_comes_with_the_time_that_lacked_the_quorum():
     _, report = sealed_texts(after("items, at 19:40, alive p01, at 21:00, abandon"))
     assert "(90 phút làm việc). Trong đó có 80 phút không đủ số lượng" in report

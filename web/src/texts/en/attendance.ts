@@ -10,6 +10,7 @@ export const t = {
   uncounted: 'Roll call not finished',
   noQuorum: 'No quorum',
   hall: 'Meeting room',
+  serverDown: 'Server down',
   hallLost: 'Meeting room disconnected',
   pause: 'Recess',
   roll: 'Roll call',

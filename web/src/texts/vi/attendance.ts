@@ -13,6 +13,7 @@ export const t = texts({
   uncounted: 'Chưa điểm danh xong',
   noQuorum: 'Không đủ số lượng',
   hall: 'Phòng họp',
+  serverDown: 'Máy chủ ngừng hoạt động',
   hallLost: 'Phòng họp không có kết nối',
   pause: 'Nghỉ',
   roll: 'Điểm danh',

@@ -43,10 +43,11 @@ export function momentAt(chart: Chart, time: number) {
     chart.gaps.find(now),
     chart.pauses.some(now),
   ];
+  const uncounted = chart.server_outages.some(now) ? 'serverDown' : 'uncounted';
   return {
     item: chart.items.find(now)?.text,
     vote,
-    count: count ? t('count', count) : t(paused ? 'pause' : 'uncounted'),
+    count: count ? t('count', count) : t(paused ? 'pause' : uncounted),
     warnings: [
       chart.without_quorum.some(now) && t('noQuorum'),
       chart.hall_outages.some(now) && t('hallLost'),
@@ -74,6 +75,7 @@ export const eventsOf = (chart: Chart): (Span & { text: string })[] =>
     ...chart.pauses.map((span) => ({ ...span, text: t('pause') })),
     ...chart.without_quorum.map((span) => ({ ...span, text: t('noQuorum') })),
     ...chart.hall_outages.map((span) => ({ ...span, text: t('hallLost') })),
+    ...chart.server_outages.map((span) => ({ ...span, text: t('serverDown') })),
     ...chart.gaps.map((gap) => ({ ...gap, text: t('gapWhy', gap) })),
   ].sort((a, b) => a.start_ms - b.start_ms);
 
