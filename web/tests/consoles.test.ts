@@ -185,6 +185,8 @@ describe('the agenda column', () => {
     const end = expectedEnd(view, now);
     expect(end.at.toISOString()).toBe('2026-12-03T14:12:00.000Z'); // 20 + 20 + 10 minutes left
     expect(end.lateMinutes).toBe(5);
+    view.items[6]!.state = 'postponed';
+    expect(expectedEnd(view, now).lateMinutes).toBe(-5);
   });
 
   it('knows from the rules which decisions need two thirds and which are secret', () => {

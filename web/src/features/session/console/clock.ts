@@ -35,7 +35,7 @@ export function expectedEnd(view: SessionView, now: number): Finish {
     view.items.reduce((sum, { item }) => sum + item.minutes, 0) * 60_000;
   let left = 0;
   for (const state of view.items) {
-    if (state.state === 'done') continue;
+    if (state.state === 'done' || state.state === 'postponed') continue;
     const minutes = state.item.minutes * 60;
     left += state.state === 'current' ? Math.max(0, minutes - spent(state, now)) : minutes;
   }
