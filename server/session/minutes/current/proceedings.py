@@ -51,46 +51,54 @@ class Proceedings:
         self.drafts = {ids[draft.item]: draft for draft in drafts.draft_facts(self.state)}
 
     def blocks(self) -> Iterator[Block]:
-        sections = self._sections()
-        held = [section.first.item for section in sections]
+        for heading, content in self._parts():
+            yield from (*heading, *(content or [circumstance(text("no_notes"))]))
+        if self.state.agenda_approved_at is None:
+            yield paragraph(say("reports.minutes.agenda_open"))
+        held = {step.item for step in self.state.history.steps}
+        for key, item in self.state.items.items():
+            if key not in held:
+                yield self._heading(item)
+                yield from (*self._introduction(item), *self._outcome(item, concluded=False))
+
+    def _parts(self) -> list[tuple[list[Block], list[Block]]]:
+        """Returns the heading and the content of each section that has something to tell."""
+        sections, parts = self._sections(), list[tuple[list[Block], list[Block]]]()
+        held, empty_item = [section.first.item for section in sections], None
         for n, (section, key) in enumerate(zip(sections, held, strict=True)):
             content = list(_with_speakers(section.content))
             if key is None:
-                yield from [circumstance(text("between_items"))] if n and content else ()
-                yield from content
+                if content:
+                    parts.append(([circumstance(text("between_items"))] if n else [], content))
+                    empty_item = None
                 continue
             again, item = key in held[:n], self.state.items[key]
-            when = text(
-                "resumed_at" if again else "begun_at", time=time_in(self.record, section.first.at)
-            )
             content[:0] = () if again else self._introduction(item)
             concluded = section is self._concluded_in(sections, item)
             if key not in held[n + 1 :]:
                 content += self._outcome(item, concluded)
             elif concluded:
                 content.append(paragraph(conclusion_sentence(item.conclusion)))
-            if content or not again:
-                yield self._heading(item, when)
-                yield from content or [circumstance(text("no_notes"))]
-        if self.state.agenda_approved_at is None:
-            yield paragraph(say("reports.minutes.agenda_open"))
-        for key, item in self.state.items.items():
-            if key not in held:
-                yield self._heading(item)
-                yield from (*self._introduction(item), *self._outcome(item, concluded=False))
+            if again and not content:
+                continue
+            if key == empty_item:  # a false start needs no second heading
+                parts[-1][1].extend(content)
+            else:
+                time = time_in(self.record, section.first.at)
+                when = text("resumed_at" if again else "begun_at", time=time)
+                parts.append(([self._heading(item, when)], content))
+            empty_item = None if content else key
+        return parts
 
     def _concluded_in(self, sections: list[Section], item: Item) -> Section | None:
         """The section in which the item got its conclusion. Finishing it again repeats that."""
-        given = None
+        given: Step | None = None
         for step in self.record.steps(events.ItemFinished):
-            match step.event:
-                case events.ItemFinished(item.line.id, conclusion):
-                    given = (
-                        (given or step) if conclusion and conclusion == item.conclusion else None
-                    )
-                case _:
-                    pass
-        return given and [section for section in sections if section.first.seq < given.seq][-1]
+            if isinstance(step.event, events.ItemFinished) and step.event.item == item.line.id:
+                given = (given or step) if step.event.conclusion == item.conclusion else None
+        if given is None or not item.conclusion:
+            return None
+        return [section for section in sections if section.first.seq < given.seq][-1]
 
     def _sections(self) -> list[Section]:
         sections: list[Section] = []
