@@ -61,7 +61,7 @@ def chapters_of(
 
 def _items(state: State, end: datetime) -> Iterator[Chapter]:
     for span, item in sections(state):
-        title = short_title(section_title(item)) if item else section_title(None)
+        title = short_title(section_title(item))
         yield Chapter(kind="item", at=span.start, until=span.end or end, title=title)
 
 

@@ -35,7 +35,7 @@ class ChartSpan(Model):
 
 
 class ChartSection(ChartSpan):
-    text: str
+    text: InterfaceText
 
 
 class ChartHeadcount(Model):

@@ -20,6 +20,8 @@ Data = Mapping[str, Any]
 
 def short_title(text: object) -> str:
     line = " ".join(str(text).split())
+    if isinstance(text, str) and text == line:
+        line = text  # a sentence of ours keeps its translation
     return line if len(line) <= TITLE_LENGTH else line[: TITLE_LENGTH - 1].rstrip() + "…"
 
 
