@@ -32,7 +32,9 @@ def record_grounds(record: SessionRecord) -> Iterator[Ground]:
     ):
         for period in periods:
             length = rough_length(duration([period]))
-            yield ground(key, period.start, length=length, votes=_during(record, period))
+            rejoining = key == "record.no_quorum" and record.is_reconnection(period)
+            code = "record.rejoining" if rejoining else key
+            yield ground(code, period.start, length=length, votes=_during(record, period))
     if state.convened.under_law(4) and (lacking := record.unrecorded_votes):
         at = record.votes[lacking[0]].period.start
         yield ground("record.vote_unrecorded", at, votes=vote_names(record, lacking))
@@ -118,7 +120,8 @@ def _summons(record: SessionRecord) -> str:
 def _lowest_count(record: SessionRecord) -> str:
     if (count := record.lowest_count) is None:
         return phrase("facts.no_roll")
-    return phrase("facts.lowest", present=count.present, base=count.base, needed=count.needed)
+    key = "facts.lowest_outside_outages" if record.outages else "facts.lowest"
+    return phrase(key, present=count.present, base=count.base, needed=count.needed)
 
 
 def _sound(record: SessionRecord) -> str:

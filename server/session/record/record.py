@@ -131,7 +131,7 @@ class SessionRecord:
     def outages(self) -> list[Period]:
         return self.outages_until(self.ended_at)
 
-    def _is_reconnection(self, period: Period) -> bool:
+    def is_reconnection(self, period: Period) -> bool:
         """Whether a period ends soon after a restart, which disconnects everybody."""
         restarts = (back for _, back in self.state.history.outages)
         return any(back <= period.start and period.end <= back + BRIEF for back in restarts)
@@ -191,7 +191,7 @@ class SessionRecord:
         held = [
             count
             for count, period in periods
-            if duration(within([period], self.working)) and not self._is_reconnection(period)
+            if duration(within([period], self.working)) and not self.is_reconnection(period)
         ]
         corrected = (self.corrected(count, count.at) for count in held or counts[:1])
         return min(corrected, key=lambda count: count.present - count.needed, default=None)
@@ -299,7 +299,7 @@ class SessionRecord:
         if (lost.lasting and self.running) or duration(within([period], self.working)) >= BRIEF:
             return True
         cost_quorum = person in self._voters and any(map(period.overlaps, self.without_quorum))
-        return cost_quorum and not self._is_reconnection(period)
+        return cost_quorum and not self.is_reconnection(period)
 
     @cached_property
     def hall_outages(self) -> list[Period]:

@@ -217,7 +217,9 @@ def interruption_sentences(record: SessionRecord) -> Iterator[str]:
             begun = {vote.period.start < period.start for vote in record.votes_during(period)}
             earlier = text("vote_begun") if begun == {True} else ""
             when = period_text(record, period, holds_now=holds_now)
-            yield joined(text(key, when=when), during_votes(record, period), earlier)
+            rejoining = key == "no_quorum" and record.is_reconnection(period)
+            stated = text("rejoining" if rejoining else key, when=when)
+            yield joined(stated, during_votes(record, period), earlier)
 
 
 def _places(record: SessionRecord) -> Iterator[str]:

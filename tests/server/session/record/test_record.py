@@ -421,7 +421,7 @@ def test_server_outage_is_stated_once_and_is_nobodys_absence():
     in_both(
         m,
         "Máy chủ ngừng hoạt động trong 41 giây lúc 19 giờ 40",
-        "không đủ số lượng có mặt trong 15 giây",  # until the fifth of nine is back
+        "kết nối lại nên hội nghị chưa đủ số lượng có mặt trong 15 giây",  # five are needed
     )
     record = SessionRecord(m.state)
     assert [person.absences for person in record.attendees] == [()] * 9
@@ -465,6 +465,13 @@ def test_conclusion_of_a_reopened_item_stands_where_it_was_given(again, under_se
         not under_second_heading,
         under_second_heading,
     )
+
+
+def test_item_that_was_begun_too_early_has_one_heading():
+    m = nine().item("i1").give("p01", "finish-item", item="i1").item("i2")
+    m.give("p01", "reopen-item", item="i1").give("p01", "finish-item", item="i1")
+    minutes, _ = texts(m.item("i2").voted(**FIVE).to_close())
+    assert minutes.count("2. Nghị quyết tháng 12") == 1
 
 
 def test_waiting_item_is_expected_after_a_postponed_or_reopened_item():

@@ -5,6 +5,7 @@ export const t = {
   items: 'Items',
   voters: 'Official members present',
   lowest: 'Lowest {present}/{base}',
+  lowestOutside: 'Lowest {present}/{base} outside the outage',
   needed: '{needed} needed',
   count: '{present}/{base} official members present, {needed} needed',
   uncounted: 'Roll call not finished',

@@ -8,6 +8,7 @@ export const t = texts({
   items: 'Mục',
   voters: 'Chính thức có mặt',
   lowest: 'Thấp nhất {present}/{base}',
+  lowestOutside: 'Thấp nhất {present}/{base}, trừ lúc gián đoạn',
   needed: 'Cần {needed}',
   count: '{present}/{base} chính thức có mặt, cần {needed}',
   uncounted: 'Chưa điểm danh xong',

@@ -4,6 +4,7 @@
   import { lengthOf } from '$texts/vi/late-speech';
   import {
     absenceLabel,
+    lowestKey,
     nameOf,
     snapped,
     timeAt,
@@ -109,7 +110,7 @@
           {t('voters')}
           {#if chart.lowest}
             <span class={['lowest', { warn: chart.without_quorum.length }]}
-              >{t('lowest', chart.lowest)}</span
+              >{t(lowestKey(chart), chart.lowest)}</span
             >
           {/if}
         </b>
@@ -155,7 +156,11 @@
     {#each chart.members as member, index (member)}
       {@const absences = listed(member)}
       {@const spans = member.attended
-        ? { present: [whole], pause: chart.pauses, away: member.absences }
+        ? {
+            present: [whole],
+            pause: [...chart.pauses, ...chart.server_outages],
+            away: member.absences,
+          }
         : { absent: [whole] }}
       <div class={['row', { marked: absences.length }]} data-member={index}>
         <span class="name">{nameOf(member)}</span>

@@ -1,7 +1,7 @@
 <!-- The attendance chart for screen readers. -->
 <script lang="ts">
   import { t } from '$texts/vi/attendance';
-  import { absenceText, eventsOf, momentAt, nameOf, timeAt, type Chart } from './chart';
+  import { absenceText, eventsOf, lowestKey, momentAt, nameOf, timeAt, type Chart } from './chart';
 
   let { chart }: { chart: Chart } = $props();
   const members = $derived(
@@ -37,7 +37,7 @@
 {/snippet}
 
 <div class="sr">
-  {#if chart.lowest}<p>{t('voters')}: {t('lowest', chart.lowest)}</p>{/if}
+  {#if chart.lowest}<p>{t('voters')}: {t(lowestKey(chart), chart.lowest)}</p>{/if}
   {@render table(
     t('table.members', { minutes: chart.minutes }),
     [t('name'), t('minutes'), t('absences')],

@@ -31,6 +31,9 @@ export const absenceText = (chart: Chart, member: Member, absence: Absence): str
   (absence.reason && `, “${absence.reason}”`) +
   (absence.missed && `; ${t('missed', { missed: absence.missed })}`);
 
+export const lowestKey = (chart: Chart) =>
+  chart.server_outages.length ? 'lowestOutside' : 'lowest';
+
 export function momentAt(chart: Chart, time: number) {
   const vote =
     chart.votes.find(({ start_ms, end_ms }) => start_ms <= time && time < end_ms) ??
