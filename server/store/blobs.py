@@ -209,6 +209,9 @@ class S3Blobs:
         self.store = _open_bucket(url, {"read_timeout": timedelta(seconds=silence)})
         # The library counts the whole time of sending against `read_timeout`.
         self._uploads = _open_bucket(url, {})
+        # MinIO closes a connection after refusing to overwrite. A write that still took it from a
+        # pool could fail or get no answer, and the library does not retry a conditional write.
+        self._conditional_uploads = _open_bucket(url, {"pool_max_idle_per_host": "0"})
 
     async def put(self, name: str, data: bytes) -> None:
         with translate_s3_errors(validate_name(name)):
@@ -216,22 +219,16 @@ class S3Blobs:
 
     async def put_if_absent(self, name: str, data: bytes) -> None:
         with translate_s3_errors(validate_name(name)), suppress(AlreadyExistsError):
-            try:
-                await self._upload(name, data, "create")
-            except BaseError as error:
-                # MinIO closes a connection after refusing to overwrite. The next write may still
-                # take it from the pool, and the library does not retry a conditional write.
-                if "kind: Interrupted" not in str(error):
-                    raise
-                await self._upload(name, data, "create")
+            await self._upload(name, data, "create")
 
     async def _upload(self, name: str, data: bytes, mode: "PutMode") -> None:
         """Uploads an object, waiting while the bucket answers probes, up to a size-based limit.
 
         The library does not report an upload's progress. Raises TimeoutError.
         """
+        store = self._conditional_uploads if mode == "create" else self._uploads
         upload = asyncio.ensure_future(  # noqa: TID251 (no coroutine; its result is read below)
-            obstore.put_async(self._uploads, name, data, mode=mode, max_concurrency=2)
+            obstore.put_async(store, name, data, mode=mode, max_concurrency=2)
         )
         watch = spawn(self._until_silent())
         try:
