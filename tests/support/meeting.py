@@ -321,7 +321,7 @@ class Meeting:
         """Restarts the application so much later, which disconnects everybody."""
         heard_at = self.now
         self.now += timedelta(seconds=seconds)
-        self.append(system.restart_events(self.state, heard_at, LEASE, self.now), log_events.SYSTEM)
+        self.append(system.restart_events(self.state, self.now, heard_at, LEASE), log_events.SYSTEM)
         return self.alive()
 
     # ---- people

@@ -30,6 +30,7 @@ from server.session.law.chair import question_allowed_at, takeover_allowed_at
 from server.session.law.leaderless import leaderless_deadlines, leaderless_timeout_events
 from server.session.law.opening import may_open_at
 from server.session.log.events import SYSTEM
+from server.session.log.history import BRIEF
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
 from server.session.view.context import ConnectionQuality, ViewContext
@@ -94,6 +95,7 @@ class SessionHub:
         self._event_deciders = partial(_event_deciders, LostCalls())
         self._tasks: list[asyncio.Task[None]] = []
         self._renewed = 0.0  # monotonic
+        self._reap_from = 0.0  # monotonic: until then, expired leases are kept
         self._told = False  # whether other processes' appends are notified
         self._active = asyncio.Event()  # clear while idle
         self._active.set()
@@ -108,9 +110,13 @@ class SessionHub:
 
     async def record_outages(self) -> None:
         """Logs the outage of each session that no process has served. Call it before `start`."""
-        unheard, now = await self._database.write(presence.resume, self._instance), self._clock()
+        unheard, now = await self._database.write(presence.resume), self._clock()
+        if unheard:  # after another crash, the expired leases tell the next start of the outage
+            self._reap_from = time.monotonic() + BRIEF.total_seconds()
         for session_id, length in unheard.items():
-            decide = partial(_restart_events, now - length)
+            if length < presence.LEASE:
+                continue
+            decide = partial(system.restart_events, heard_at=now - length, least=presence.LEASE)
             try:
                 await self.log.append(session_id, SYSTEM, None, now, decide)
             except Exception as error:  # one damaged log must not prevent the start
@@ -293,7 +299,8 @@ class SessionHub:
             await self._gather_all(watched)
         if turn % LEASES_EVERY_TICKS == 0:
             await self._renew_all()
-            if active_ids := await self._database.write(_active_sessions):
+            reap = time.monotonic() >= self._reap_from
+            if active_ids := await self._database.write(_active_sessions, reap):
                 await self._reconcile_all(sorted(active_ids))
             return not active_ids
         return False
@@ -465,12 +472,9 @@ def _event_deciders(
     return [partial(decide, last.received_at if last else None) for last in checkpoints]
 
 
-def _restart_events(heard_at: datetime, state: State, now: datetime) -> list[system.Event]:
-    return system.restart_events(state, heard_at, presence.LEASE, now)
-
-
-def _active_sessions(conn: Connection) -> set[str]:
-    """Returns the ids of sessions that run or have devices connected; deletes expired presence."""
+def _active_sessions(conn: Connection, reap: bool) -> set[str]:
+    """Returns the ids of sessions that run or have leases. `reap` deletes the expired leases."""
     with_leases = presence.sessions_with_leases(conn)
-    presence.reap(conn)
+    if reap:
+        presence.reap(conn)
     return with_leases | set(store.running(conn))

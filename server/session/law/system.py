@@ -39,7 +39,7 @@ def presence_events(state: State, alive: frozenset[str], now: datetime) -> Event
     return events
 
 
-def restart_events(state: State, heard_at: datetime, least: timedelta, now: datetime) -> Events:
+def restart_events(state: State, now: datetime, heard_at: datetime, least: timedelta) -> Events:
     """Returns the entry for an outage of at least `least`, given a device's last heartbeat.
 
     A session in one room goes on without the server.

@@ -56,7 +56,10 @@ def history_after(before: State, after: State, logged: LoggedEvent) -> History:
     if media is not None and media != history.media_now:
         history = replace(history, media=(*history.media, (now, media)))
     if isinstance(event, events.ServerRestarted):
-        history = replace(history, outages=(*history.outages, (from_text(event.since), now)))
+        since, earlier = from_text(event.since), history.outages
+        if earlier and since <= earlier[-1][1]:  # nobody was heard between two starts
+            since, earlier = earlier[-1][0], earlier[:-1]
+        history = replace(history, outages=(*earlier, (since, now)))
     moved = after.members is not before.members or not history.counts
     if after.stage in CALLED and (moved or media is not None):
         count = _recount(after, logged)

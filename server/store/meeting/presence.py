@@ -17,6 +17,7 @@ from server.store.rows import KEYS, fetch_grouped
 from server.store.tables.meeting import presence, reminder
 
 LEASE = timedelta(seconds=15)
+_EXTENDED = "extended"  # the `instance` of a lease that `resume` has made twice as long
 _KEY = ("session_id", "person", "device")
 _UPDATED_COLUMNS = ("instance", "line", "microphone", "camera", "expires_at")
 _UPSERT = {
@@ -112,20 +113,24 @@ def _note_rehearsals(conn: Connection, leases: list[Lease]) -> list[Lease]:
     return [lease for lease in leases if lease.session not in ids - existing]
 
 
-def resume(conn: Connection, instance: str) -> dict[str, timedelta]:
-    """Returns, at a start, the sessions whose leases have all expired, and their time unheard.
+def resume(conn: Connection) -> dict[str, timedelta]:
+    """Returns, at a start, how long ago each session last heard a device.
 
-    The other sessions' leases are renewed, so that a quick restart disconnects nobody.
+    Where that is less than a lease, it extends the leases, so that a quick restart disconnects
+    nobody. It does so only once after a heartbeat, or repeated crashes would hide an outage.
     """
-    now, rows = database_now(conn), conn.execute(select(presence).order_by("expires_at")).all()
-    unheard = {row.session_id: now - row.expires_at + LEASE for row in rows}  # the newest lease's
-    renewed = (
-        Lease(r.session_id, r.person, r.device, r.line, r.microphone, r.camera, timedelta())
-        for r in rows
+    now, rows = database_now(conn), conn.execute(select(presence)).all()
+    ages = [now - r.expires_at + (2 if r.instance == _EXTENDED else 1) * LEASE for r in rows]
+    unheard: dict[str, timedelta] = {}
+    for row, age in zip(rows, ages, strict=True):
+        unheard[row.session_id] = min(age, unheard.get(row.session_id, age))
+    extended = (
+        Lease(r.session_id, r.person, r.device, r.line, r.microphone, r.camera, age - LEASE)
+        for r, age in zip(rows, ages, strict=True)
         if unheard[r.session_id] < LEASE
     )
-    renew(conn, instance, renewed)
-    return {session: time for session, time in unheard.items() if time >= LEASE}
+    renew(conn, _EXTENDED, extended)
+    return unheard
 
 
 def drop_person(conn: Connection, session_id: str, person: str) -> None:

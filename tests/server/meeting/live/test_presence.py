@@ -8,7 +8,7 @@ import pytest
 
 from server.app import build_services
 from server.config import Config
-from server.meeting.live.hub import DeviceHeartbeat
+from server.meeting.live.hub import LEASES_EVERY_TICKS, DeviceHeartbeat
 from server.session.log import events
 from server.store.database import Database
 from server.store.meeting import presence
@@ -59,25 +59,35 @@ async def test_member_is_logged_disconnected_once_when_last_device_lease_expires
         services.database.close()
 
 
-@pytest.mark.parametrize(("unheard", "dropped"), [(12, False), (40, True)])
-async def test_start_logs_a_long_outage_once_and_bridges_a_short_one(config, unheard, dropped):
-    now = datetime.now(UTC)
+@pytest.mark.parametrize(
+    ("starts", "outage"),  # in seconds after the last heartbeat
+    [([10, 10], None), ([40, 40], 40), ([10, 20, 30, 40], 40), ([20, 620], 620)],
+)
+async def test_starts_log_a_long_outage_once_and_bridge_a_short_one(
+    config, monkeypatch, starts, outage
+):
+    now = datetime.now(UTC).replace(microsecond=0)
+    monkeypatch.setattr(presence, "database_now", lambda conn: now)
     services = build_services(config, clock=lambda: now)
     hub, log = services.session.hub, services.session.log
-    await hub.record_heartbeat(SESSION, "p02", "one", DeviceHeartbeat(time.monotonic()))
+    await services.database.write(presence.renew, "dead", [lease("p02", "one", 0)])
+    await hub.reconcile_presence(SESSION)
     await log.append(
         SESSION, "p01", None, now, lambda s, _: [events.Opened("", 0, "", s.rules.version)]
     )
-    now += timedelta(minutes=5)
-    leases = [lease("p02", "one", unheard + 4), lease("p03", "two", unheard)]
+    now = heard_at = now + timedelta(minutes=5)
+    leases = [lease("p02", "one", 4), lease("p03", "two", 0)]
     await services.database.write(presence.renew, "dead", leases)
-    for _ in range(2):
+    for seconds in starts:
+        now = heard_at + timedelta(seconds=seconds)
         await hub.record_outages()
+        await hub._turn(LEASES_EVERY_TICKS)
+    now += timedelta(seconds=14)
     await hub.reconcile_presence(SESSION)
     state = await log.state(SESSION)
-    assert state.members["p02"].connected != dropped
-    lengths = [(back - since).total_seconds() for since, back in state.history.outages]
-    assert lengths == [pytest.approx(unheard, abs=3)] * dropped
+    assert state.members["p02"].connected == (outage is None)
+    expected = [(heard_at, heard_at + timedelta(seconds=outage))] if outage else []
+    assert list(state.history.outages) == expected
     services.database.close()
 
 
