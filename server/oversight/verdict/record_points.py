@@ -25,16 +25,15 @@ def record_grounds(record: SessionRecord) -> Iterator[Ground]:
     gaps = [Period(gap.start, gap.end or end) for gap in state.recorder.gaps]
     for key, periods in (
         ("record.server_down", record.outages),
-        ("record.no_quorum", record.without_quorum),
+        ("record.rejoining", record.rejoining),
+        ("record.no_quorum", record.quorum_lost),
         ("record.hall_lost", record.hall_outages),
         ("record.idle", record.idle),
         ("record.outage", within(gaps, [Period(record.opened_at, end)])),
     ):
         for period in periods:
             length = rough_length(duration([period]))
-            rejoining = key == "record.no_quorum" and record.is_reconnection(period)
-            code = "record.rejoining" if rejoining else key
-            yield ground(code, period.start, length=length, votes=_during(record, period))
+            yield ground(key, period.start, length=length, votes=_during(record, period))
     if state.convened.under_law(4) and (lacking := record.unrecorded_votes):
         at = record.votes[lacking[0]].period.start
         yield ground("record.vote_unrecorded", at, votes=vote_names(record, lacking))

@@ -104,18 +104,20 @@ class SessionRecord:
         """When the minutes were approved; without an approval, the end."""
         return self.approval.at if self.approval else self.ended_at
 
-    @cached_property
-    def recesses(self) -> list[Period]:
-        end = self.ended_at
+    def _recesses_until(self, end: datetime) -> list[Period]:
         begun = (pause for pause in self.state.recesses if pause.start <= end)
         return [Period(pause.start, min(pause.end or end, end)) for pause in begun]
+
+    @cached_property
+    def recesses(self) -> list[Period]:
+        return self._recesses_until(self.ended_at)
 
     def idle_until(self, end: datetime) -> list[Period]:
         """The hours without a step of the proceedings, as in a room left open overnight."""
         acts = (step.at for step in self.state.history.steps if step.actor in self.state.members)
         times = sorted(at for at in {self.opened_at, *acts, end} if self.opened_at <= at <= end)
-        recesses = [Period(pause.start, pause.end or end) for pause in self.state.recesses]
-        return without((Period(a, b) for a, b in pairwise(times) if b - a >= IDLE), recesses)
+        quiet = (Period(a, b) for a, b in pairwise(times) if b - a >= IDLE)
+        return without(quiet, self._recesses_until(end))
 
     @cached_property
     def idle(self) -> list[Period]:
@@ -124,17 +126,24 @@ class SessionRecord:
     def outages_until(self, end: datetime) -> list[Period]:
         """The time outside recesses in which the server was down."""
         down = (Period(*outage) for outage in self.state.history.outages)
-        recesses = [Period(pause.start, pause.end or end) for pause in self.state.recesses]
-        return without(within(down, [Period(self.opened_at, end)]), recesses)
+        return without(within(down, [Period(self.opened_at, end)]), self._recesses_until(end))
 
     @cached_property
     def outages(self) -> list[Period]:
         return self.outages_until(self.ended_at)
 
-    def is_reconnection(self, period: Period) -> bool:
-        """Whether a period ends soon after a restart, which disconnects everybody."""
-        restarts = (back for _, back in self.state.history.outages)
-        return any(back <= period.start and period.end <= back + BRIEF for back in restarts)
+    @cached_property
+    def _reconnections(self) -> list[Period]:
+        """The absences of the voters whom a restart disconnected, and who were soon back."""
+        absences = (
+            absence.period
+            for since, back in self.state.history.outages
+            for person in self._voters
+            for absence in all_absences(self.state, self.state.members[person], self.ended_at)
+            if absence.cause == "disconnected" and not absence.lasting
+            if since <= absence.period.start and absence.period.end <= back + BRIEF
+        )
+        return sorted(absences, key=lambda period: period.start)
 
     @cached_property
     def working(self) -> list[Period]:
@@ -182,17 +191,27 @@ class SessionRecord:
         changes = ((count.at, not self.corrected(count, count.at).quorate) for count in counts)
         return within(while_true(changes, self.business_ended_at), self.working)
 
+    @cached_property
+    def quorum_lost(self) -> list[Period]:
+        """The periods without the quorum that reconnecting after a restart does not explain."""
+        return [period for period in self.without_quorum if without([period], self._reconnections)]
+
+    @property
+    def rejoining(self) -> list[Period]:
+        """The periods without the quorum in which voters were reconnecting after a restart."""
+        return without(self.without_quorum, self.quorum_lost)
+
     @property
     def lowest_count(self) -> Headcount | None:
-        """The fewest voters present at work, from the roll call to the approval of the minutes."""
+        """The fewest voters present at work, from the roll call to the approval of the minutes.
+
+        If the record states an outage, the time for reconnecting is left out too.
+        """
         counts, end = self.state.history.counts, self.business_ended_at
         spans = pairwise((*(min(count.at, end) for count in counts), end))
         periods = zip(counts, (Period(*span) for span in spans), strict=True)
-        held = [
-            count
-            for count, period in periods
-            if duration(within([period], self.working)) and not self.is_reconnection(period)
-        ]
+        counted = without(self.working, self._reconnections) if self.outages else self.working
+        held = [count for count, period in periods if duration(within([period], counted))]
         corrected = (self.corrected(count, count.at) for count in held or counts[:1])
         return min(corrected, key=lambda count: count.present - count.needed, default=None)
 
@@ -299,7 +318,7 @@ class SessionRecord:
         if (lost.lasting and self.running) or duration(within([period], self.working)) >= BRIEF:
             return True
         cost_quorum = person in self._voters and any(map(period.overlaps, self.without_quorum))
-        return cost_quorum and not self.is_reconnection(period)
+        return cost_quorum and period not in self._reconnections
 
     @cached_property
     def hall_outages(self) -> list[Period]:

@@ -209,7 +209,8 @@ def reconnects_clause(person: Person) -> str:
 def interruption_sentences(record: SessionRecord) -> Iterator[str]:
     for key, periods, holds_now in (
         ("server_down", record.outages, False),
-        ("no_quorum", record.without_quorum, record.lacks_quorum_now),
+        ("rejoining", record.rejoining, False),
+        ("no_quorum", record.quorum_lost, record.lacks_quorum_now),
         ("hall_lost", record.hall_outages, record.state.history.hall_cut_off),
         ("idle", record.idle, False),
     ):
@@ -217,9 +218,7 @@ def interruption_sentences(record: SessionRecord) -> Iterator[str]:
             begun = {vote.period.start < period.start for vote in record.votes_during(period)}
             earlier = text("vote_begun") if begun == {True} else ""
             when = period_text(record, period, holds_now=holds_now)
-            rejoining = key == "no_quorum" and record.is_reconnection(period)
-            stated = text("rejoining" if rejoining else key, when=when)
-            yield joined(stated, during_votes(record, period), earlier)
+            yield joined(text(key, when=when), during_votes(record, period), earlier)
 
 
 def _places(record: SessionRecord) -> Iterator[str]:

@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 
 from server.base.times import to_text
+from server.session.law import system
 from server.session.law.case import ROOM, Needs, TrackFact
 from server.session.law.commands import LAWS
 from server.session.law.replay import find_breaches
@@ -13,6 +14,7 @@ from server.session.law.scoring import score_sheet
 from server.session.log import events
 from server.session.minutes.facts import session_facts
 from server.session.record.record import SessionRecord
+from server.store.meeting.presence import LEASE
 from tests.server.session.kinds import reported
 from tests.server.session.law.scripted import (
     Scripted,
@@ -435,6 +437,38 @@ def test_member_who_does_not_return_after_a_server_outage_is_named():
     m = voted(m).to_close()
     in_both(m, "Đồng chí Đảng viên 09 mất kết nối từ 19 giờ 40 đến 19 giờ 46.")
     assert SessionRecord(m.state).lowest_count.present == 8
+
+
+def test_repeated_crashes_are_stated_as_one_outage():
+    m = nine().wait(600)
+    everybody = m.connected()
+    m.server_down(20)
+    heard_at = m.now - timedelta(seconds=21)
+    m.append(system.restart_events(m.wait(19).state, m.now, heard_at, LEASE), events.SYSTEM)
+    m = voted(reconnect_one_by_one(m, everybody)).to_close()
+    in_both(m, "Máy chủ ngừng hoạt động trong 40 giây lúc 19 giờ 40")
+    assert [person.absences for person in SessionRecord(m.state).attendees] == [()] * 9
+    assert faults(m.entries) == []
+
+
+def test_quorum_lost_soon_after_a_server_outage_is_not_blamed_on_it():
+    m = nine().wait(600)
+    everybody = m.connected()
+    reconnect_one_by_one(m.server_down(41), everybody).wait(10)
+    for person in everybody[4:]:
+        m.give(person, "leave")
+    m.wait(30).give("p01", "abandon", reason="Không đủ số lượng")
+    record = SessionRecord(m.state)
+    assert (len(record.rejoining), len(record.quorum_lost)) == (1, 1)
+    assert record.lowest_count.present == 4
+
+
+def test_lowest_count_omits_nothing_after_an_outage_that_is_not_stated():
+    m = nine().wait(600).give("p01", "recess")
+    *others, last = m.connected()
+    reconnect_one_by_one(m.server_down(41), others).give("p01", "resume").wait(30).connect(last)
+    record = SessionRecord(voted(m).to_close().state)
+    assert (record.outages, record.lowest_count.present) == ([], 8)
 
 
 @pytest.mark.parametrize("in_recess", [False, True])
