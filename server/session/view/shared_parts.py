@@ -16,7 +16,7 @@ from server.session.log.attendance import needed_now, quorum_now
 from server.session.log.events import to_data
 from server.session.log.outage_reasons import reason_text
 from server.session.log.stages import ENDED, GATHERING
-from server.session.log.state import Attendance, ItemStage, Member, Motion, State
+from server.session.log.state import Attendance, Item, ItemStage, Member, Motion, State
 from server.session.minutes.minutes import minutes_to_read_out
 from server.session.record.people import with_distinct_names
 from server.session.view import models
@@ -191,14 +191,18 @@ def _quorum(state: State) -> models.Quorum:
     )
 
 
+def _time_spent(state: State, item: Item) -> timedelta:
+    """Returns an item's time so far, without the span that is still running."""
+    spans = ((span.end or state.ended_at or span.start) - span.start for span in item.spans)
+    return sum(spans, timedelta())
+
+
 def _next_item_expected_at(state: State) -> datetime:
     """Returns when the last item was left, or when the current item's planned time is used up."""
     times = [state.opened_at or state.starts_at]
     for item in (item for item in state.items.values() if item.spans):
-        *earlier, last = item.spans
-        spent = sum(((span.end or span.start) - span.start for span in earlier), timedelta())
-        rest = max(timedelta(minutes=item.line.minutes) - spent, timedelta())
-        times.append(last.end or last.start + rest)
+        rest = max(timedelta(minutes=item.line.minutes) - _time_spent(state, item), timedelta())
+        times.append(item.spans[-1].end or item.spans[-1].start + rest)
     return max(times)
 
 
@@ -210,10 +214,6 @@ def _items(state: State) -> list[models.ItemState]:
         line = item.line
         begun = item.started_at
         at = begun if begun and item.stage is not ItemStage.WAITING else expected
-        ends = (span.end or state.ended_at or span.start for span in item.spans)
-        spent = sum(
-            (end - span.start).total_seconds() for span, end in zip(item.spans, ends, strict=True)
-        )
         running = item.stage is ItemStage.CURRENT and state.ended_at is None
         if item.stage is ItemStage.WAITING:
             expected += timedelta(minutes=line.minutes)
@@ -236,7 +236,7 @@ def _items(state: State) -> list[models.ItemState]:
                 item=agenda,
                 state=enum_value(item.stage),
                 started_at=begun,
-                seconds=int(spent),
+                seconds=int(_time_spent(state, item).total_seconds()),
                 current_since=item.spans[-1].start if running else None,
                 expected_at=at,
                 conclusion=item.conclusion,

@@ -73,12 +73,8 @@ class Proceedings:
                     empty_item = None
                 continue
             again, item = key in held[:n], self.state.items[key]
-            content[:0] = () if again else self._introduction(item)
-            concluded = section is self._concluded_in(sections, item)
-            if key not in held[n + 1 :]:
-                content += self._outcome(item, concluded)
-            elif concluded:
-                content.append(paragraph(conclusion_sentence(item.conclusion)))
+            opening = () if again else self._introduction(item)
+            content = [*opening, *content, *self._item_ending(item, section, sections)]
             if again and not content:
                 continue
             if key == empty_item:  # a false start needs no second heading
@@ -89,6 +85,13 @@ class Proceedings:
                 parts.append(([self._heading(item, when)], content))
             empty_item = None if content else key
         return parts
+
+    def _item_ending(self, item: Item, section: Section, sections: list[Section]) -> list[Block]:
+        """Returns an item's outcome in its last section, and its conclusion where it was given."""
+        concluded = section is self._concluded_in(sections, item)
+        if section is [other for other in sections if other.first.item == item.line.id][-1]:
+            return list(self._outcome(item, concluded))
+        return [paragraph(conclusion_sentence(item.conclusion))] if concluded else []
 
     def _concluded_in(self, sections: list[Section], item: Item) -> Section | None:
         """The section in which the item got its conclusion. Finishing it again repeats that."""
