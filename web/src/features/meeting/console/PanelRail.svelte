@@ -27,7 +27,7 @@
   let { controller, writing, unsaved, onwrite }: Props = $props();
   const view = $derived(controller.view);
   const quorum = $derived(view.quorum);
-  const short = $derived(shortfall(view));
+  const short = $derived(shortfall(controller));
   const dropped = $derived(view.people.filter((one) => one.attendance === 'dropped').length);
   const unreviewed = $derived(view.work.reviewed.filter((task) => !task.outcome).length);
 </script>

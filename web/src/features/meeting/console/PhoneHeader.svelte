@@ -20,7 +20,7 @@
   let { controller, media, side }: Props = $props();
   const view = $derived(controller.view);
   const item = $derived(itemAtHand(view));
-  const short = $derived(shortfall(view));
+  const short = $derived(shortfall(controller));
 
   function switchSide() {
     controller.panel = null;

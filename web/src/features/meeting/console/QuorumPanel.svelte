@@ -47,7 +47,7 @@
     {ticks}
     label={t('quorum.meter', { present: quorum.present, base: quorum.base })}
   />
-  <div class="words" role="status">
+  <div class="words" role="status" hidden={controller.lost}>
     {#if controller.view.kind === 'rehearsal'}
       <p>{rehearsal('no.quorum')}</p>
     {:else if both}
@@ -99,7 +99,7 @@
     font-weight: 700;
     line-height: 1.3;
   }
-  .words {
+  .words:not([hidden]) {
     display: flex;
     flex-direction: column;
     gap: 6px;

@@ -72,7 +72,7 @@
   }
 
   function aboutQuorum(): MaybeNotice {
-    const n = shortfall(view);
+    const n = shortfall(controller);
     if (!n || ended || view.stage === 'roll_call' || view.stage === 'recess') return null;
     const { present, base, needed_now: needed } = view.quorum;
     return notice(
