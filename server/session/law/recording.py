@@ -149,7 +149,8 @@ def recorder_timeout_events(state: State, heard: datetime | None, now: datetime)
     since = max((t for t in (heard, state.opened_at) if t is not None), default=now)
     if now - since <= limit:
         return []
-    return [RecorderChanged("stopped", "silent", to_text(since))]
+    restarted = any(since < back for _, back in state.history.outages)
+    return [RecorderChanged("stopped", "server-restart" if restarted else "silent", to_text(since))]
 
 
 def unlogged_outage_reason(state: State, status: RecorderFacts | None, now: datetime) -> str:

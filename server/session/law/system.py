@@ -39,6 +39,9 @@ def presence_events(state: State, alive: frozenset[str], now: datetime) -> Event
     return events
 
 
+FAILED_START = timedelta(seconds=5)  # a crash so soon after an outage continues that outage
+
+
 def restart_events(state: State, now: datetime, heard_at: datetime, least: timedelta) -> Events:
     """Returns the entry for an outage of at least `least`, given a device's last heartbeat.
 
@@ -47,7 +50,10 @@ def restart_events(state: State, now: datetime, heard_at: datetime, least: timed
     if state.stage not in RUNNING or state.convened.one_room or not state.convened.under_law(4):
         return []
     acts = (step.at for step in state.history.steps if step.actor in state.members)
-    since = max([heard_at, *acts, *(back for _, back in state.history.outages)])
+    restarts = [back for _, back in state.history.outages]
+    if restarts and heard_at < restarts[-1] + FAILED_START:
+        heard_at = restarts[-1]
+    since = max([heard_at, *acts])
     return [log_events.ServerRestarted(to_text(since))] if now - since >= least else []
 
 

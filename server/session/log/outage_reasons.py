@@ -5,6 +5,7 @@ from server.base.texts import say
 _REASONS = {
     "silent": "silent",
     "recorder-restart": "restarted",
+    "server-restart": "restarted",
     "disconnected": "cut_off",
     "not joined yet": "not_joined",
     "cut off": "cut_off",
