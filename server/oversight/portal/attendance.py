@@ -198,5 +198,5 @@ def _absences(record: SessionRecord, person: Person) -> Iterator[ChartAbsence]:
         yield ChartAbsence.from_row(absence, **_times(record, absence.period), missed=missed)
     listed = {absence.period for absence in person.absences}
     for absence in all_absences(record.state, member, record.ended_at):
-        if absence.period not in listed:
+        if absence.period not in listed and not record.is_reconnection(absence):
             yield ChartAbsence(**_times(record, absence.period), cause=absence.cause, brief=True)

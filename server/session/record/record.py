@@ -132,18 +132,20 @@ class SessionRecord:
     def outages(self) -> list[Period]:
         return self.outages_until(self.ended_at)
 
+    def is_reconnection(self, absence: Absence) -> bool:
+        """Whether a restart disconnected a member, who was soon back."""
+        away, outages = absence.period, self.state.history.outages
+        soon = any(since <= away.start and away.end <= back + BRIEF for since, back in outages)
+        return soon and absence.cause == "disconnected" and not absence.lasting
+
     @cached_property
     def _reconnections(self) -> list[Period]:
-        """The absences of the voters whom a restart disconnected, and who were soon back."""
-        absences = (
-            absence.period
-            for since, back in self.state.history.outages
-            for person in self._voters
-            for absence in all_absences(self.state, self.state.members[person], self.ended_at)
-            if absence.cause == "disconnected" and not absence.lasting
-            if since <= absence.period.start and absence.period.end <= back + BRIEF
+        """When voters were reconnecting after a restart. The periods may overlap."""
+        voters = (self.state.members[p] for p in self._voters if self.state.history.outages)
+        absences = (a for m in voters for a in all_absences(self.state, m, self.ended_at))
+        return sorted(
+            (a.period for a in absences if self.is_reconnection(a)), key=lambda p: p.start
         )
-        return sorted(absences, key=lambda period: period.start)
 
     @cached_property
     def working(self) -> list[Period]:
@@ -318,7 +320,7 @@ class SessionRecord:
         if (lost.lasting and self.running) or duration(within([period], self.working)) >= BRIEF:
             return True
         cost_quorum = person in self._voters and any(map(period.overlaps, self.without_quorum))
-        return cost_quorum and period not in self._reconnections
+        return cost_quorum and not self.is_reconnection(lost)
 
     @cached_property
     def hall_outages(self) -> list[Period]:
