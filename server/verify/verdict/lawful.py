@@ -195,4 +195,5 @@ def rough_length(length: timedelta) -> Text:
         return phrase("session.days", n=length.days)
     if minutes >= 180:
         return phrase("session.hours", n=minutes // 60)
-    return phrase("session.minutes" if minutes else "session.seconds", n=minutes or length.seconds)
+    seconds = max(length.seconds, 1) if length else 0
+    return phrase("session.minutes" if minutes else "session.seconds", n=minutes or seconds)

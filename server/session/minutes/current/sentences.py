@@ -64,7 +64,8 @@ def time_in(record: SessionRecord, at: datetime) -> str:
 
 
 def length_text(length: timedelta) -> str:
-    minutes, seconds = divmod(int(length.total_seconds()), 60)
+    """Words a length in whole seconds. Less than a second is stated as one."""
+    minutes, seconds = divmod(max(int(length.total_seconds()), 1) if length else 0, 60)
     return joined(
         text("minutes", n=minutes) if minutes else "",
         text("seconds", n=seconds) if seconds or not minutes else "",

@@ -6,15 +6,19 @@ from datetime import timedelta
 import pytest
 
 from server.base.times import to_text
+from server.oversight.portal.attendance import attendance_chart
 from server.session.law import system
 from server.session.law.case import ROOM, Needs, TrackFact
 from server.session.law.commands import LAWS
 from server.session.law.replay import find_breaches
 from server.session.law.scoring import score_sheet
 from server.session.log import events
+from server.session.log.outage_reasons import reason_text
+from server.session.minutes.current.sentences import length_text
 from server.session.minutes.facts import session_facts
 from server.session.record.record import SessionRecord
 from server.store.meeting.presence import LEASE
+from server.verify.verdict.lawful import rough_length
 from tests.server.session.kinds import reported
 from tests.server.session.law.scripted import (
     Scripted,
@@ -428,6 +432,20 @@ def test_server_outage_is_stated_once_and_is_nobodys_absence():
     record = SessionRecord(m.state)
     assert [person.absences for person in record.attendees] == [()] * 9
     assert record.lowest_count.present == 9
+    assert not any(member.absences for member in attendance_chart(record).members)
+
+
+def test_recording_gap_in_a_server_outage_is_not_blamed_on_the_recorder():
+    m = nine()
+    heard_at = m.now
+    (stopped,) = system.silence(m.server_down(300).state, heard_at, m.now)
+    assert reason_text(stopped.reason) == "máy chủ hoặc máy ghi khởi động lại"
+
+
+@pytest.mark.parametrize(("seconds", "stated"), [(0, 0), (0.3, 1), (33.7, 33)])
+def test_only_no_time_at_all_is_stated_as_zero_seconds(seconds, stated):
+    length = timedelta(seconds=seconds)
+    assert length_text(length) == rough_length(length) == f"{stated} giây"
 
 
 def test_member_who_does_not_return_after_a_server_outage_is_named():
@@ -439,12 +457,12 @@ def test_member_who_does_not_return_after_a_server_outage_is_named():
     assert SessionRecord(m.state).lowest_count.present == 8
 
 
-def test_repeated_crashes_are_stated_as_one_outage():
+@pytest.mark.parametrize("heard_ago", [40, 19.6])  # before the first crash, or just after a start
+def test_repeated_crashes_are_stated_as_one_outage(heard_ago):
     m = nine().wait(600)
     everybody = m.connected()
-    m.server_down(20)
-    heard_at = m.now - timedelta(seconds=21)
-    m.append(system.restart_events(m.wait(19).state, m.now, heard_at, LEASE), events.SYSTEM)
+    heard_at = m.server_down(20).wait(19).now - timedelta(seconds=heard_ago)
+    m.append(system.restart_events(m.state, m.now, heard_at, LEASE), events.SYSTEM)
     m = voted(reconnect_one_by_one(m, everybody)).to_close()
     in_both(m, "Máy chủ ngừng hoạt động trong 40 giây lúc 19 giờ 40")
     assert [person.absences for person in SessionRecord(m.state).attendees] == [()] * 9

@@ -56,7 +56,7 @@ export const t = texts({
 
 /** "2 phút 5 giây" */
 export function lengthOf(ms: number): string {
-  const all = Math.max(1, Math.round(ms / 1000));
+  const all = Math.max(1, Math.floor(ms / 1000));
   const [minutes, seconds] = [Math.floor(all / 60), all % 60];
   const parts = [minutes && t('minutes', { minutes }), seconds && t('seconds', { seconds })];
   return parts.filter(Boolean).join(' ');
