@@ -3,6 +3,7 @@ from pathlib import Path
 import pytest
 
 from server.base.keys import Keyring, KeysUnusable, ensure_secret, new_id
+from tests.server.archive.forger import flipped
 
 
 def test_key_files_are_created_once_with_owner_only_permissions(tmp_path: Path) -> None:
@@ -18,7 +19,7 @@ def test_decryption_needs_intact_ciphertext_and_same_context(tmp_path: Path) -> 
     sealed = keys.encrypt(b"secret", "factor/1")
     assert keys.decrypt(sealed, "factor/1") == b"secret"
     assert keys.encrypt(b"secret", "factor/1") != sealed
-    for bad, context in ((sealed, "factor/2"), (sealed[:-1] + b"x", "factor/1"), (b"", "factor/1")):
+    for bad, context in ((sealed, "factor/2"), (flipped(sealed), "factor/1"), (b"", "factor/1")):
         with pytest.raises(KeysUnusable):
             keys.decrypt(bad, context)
 

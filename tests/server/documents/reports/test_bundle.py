@@ -17,6 +17,7 @@ from server.documents.reports.bundle import (
     unpack_report,
     verify_report_package,
 )
+from tests.server.archive.forger import flipped
 from tests.support.meeting import Meeting, at_vote
 from voting.signing import PrivateKey
 
@@ -79,7 +80,7 @@ def test_report_package_includes_minutes_as_read_aloud(closed: Meeting):
 def test_tampered_report_file_is_detected_and_named(closed: Meeting):
     package = build_signed_report("s1", closed.entries, KEY)
     for name, data in package.files.items():
-        spoiled = replace(package, files={**package.files, name: data[:-1] + b"\x00"})
+        spoiled = replace(package, files={**package.files, name: flipped(data)})
         with pytest.raises(PackageUnusable, match=f"file:{name}"):
             verify_report_package(spoiled, [KEY.public])
     renamed = json.loads(json.dumps(package.manifest)) | {"title": "Khác"}

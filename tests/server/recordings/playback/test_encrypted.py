@@ -11,6 +11,7 @@ from recording.verify import verify
 from server import cli
 from server.base.errors import Conflict, NotFound
 from server.config import Config, ConfigError
+from tests.server.archive.forger import flipped
 from tests.server.recordings.playback.player import PATH, served, shown
 from tests.support.desk import Desk
 from tests.support.recorded import SESSION, Recorded
@@ -54,7 +55,7 @@ def sealed(recorded: Recorded, keys: tuple[Path, str], desk: Desk) -> Path:
 def test_encrypted_recording_is_verifiable_without_key(sealed: Path) -> None:
     assert verify(sealed) is None
     file = next((sealed / "segments").glob("*.age"))
-    file.write_bytes(file.read_bytes()[:-1] + b"x")
+    file.write_bytes(flipped(file.read_bytes()))
     assert "was altered" in str(verify(sealed))
 
 
