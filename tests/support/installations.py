@@ -54,6 +54,7 @@ from voting.signing import to_base64url
 
 SESSION = "s1"  # the id that meetings of the session tests have
 AN_HOUR_AGO = datetime.now(UTC) - timedelta(hours=1)  # one for all: two meetings begin alike
+ANSWER_SECONDS = 120  # checking a signature starts a process, which is slow on a busy machine
 
 
 @dataclass
@@ -123,7 +124,7 @@ class Installation:
             base_url=self.url,
             cookies={"chibo": token},
             headers={"origin": self.url, "x-csrf": csrf},
-            timeout=120,  # checking a signature starts a process, which is slow on a busy machine
+            timeout=ANSWER_SECONDS,
         )
 
     async def hold(self, meeting: Meeting) -> None:
@@ -262,7 +263,7 @@ async def signed_post(
     keys = Keyring.open(sender.config.keys_dir)
     to = Keyring.open(receiver.config.keys_dir).installation_id
     headers = signed_headers(keys, to, "POST", path, body, datetime.now(UTC)) | change
-    async with httpx.AsyncClient() as http:
+    async with httpx.AsyncClient(timeout=ANSWER_SECONDS) as http:
         return await http.post(receiver.url + path, content=body, headers=headers)
 
 
