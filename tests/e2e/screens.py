@@ -248,8 +248,13 @@ class Screen:
         )
 
     async def sees(self, text: str | re.Pattern[str]) -> None:
-        await unfold_notices(self.page, self.page.get_by_text(text))
-        await expect(self.page.get_by_text(text).first).to_be_visible()
+        wanted = self.page.get_by_text(text)
+        await unfold_notices(self.page, wanted)
+        with contextlib.suppress(AssertionError):  # a notice that arrives meanwhile folds this one
+            await expect(wanted.first).to_be_visible(timeout=5_000)
+            return
+        await unfold_notices(self.page, wanted)
+        await expect(wanted.first).to_be_visible()
 
     async def press_in_notice(self, name: str) -> None:
         label = self.page.get_by_text(name, exact=True)
