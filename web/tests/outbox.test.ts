@@ -120,3 +120,16 @@ test('leaves commands of another person or session alone', async () => {
   await new Outbox('s2', 'a1', line).resume();
   expect(line.sent).toEqual([]);
 });
+
+test('answers a command that is sent again while its confirmation is being stored', async () => {
+  const answered = vi.fn();
+  // After a reload, both the outbox and the secretary's page send an unconfirmed note.
+  const outbox: Outbox = new Outbox('s1', 'a1', new Line(), async (item) => {
+    void outbox.send(item).then(answered);
+  });
+  const note = outbox.item('note', { text: 'Thu đủ đảng phí.' });
+  await outbox.keep(note);
+  await outbox.resume();
+  await vi.waitFor(() => expect(answered).toHaveBeenCalledWith(ack(note)));
+  expect(outbox.pending).toEqual([]);
+});

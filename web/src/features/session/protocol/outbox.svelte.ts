@@ -136,12 +136,13 @@ export class Outbox {
   }
 
   async #end(item: Item, ack: Ack | null, error?: unknown) {
-    const waiting = this.#waiting.get(item.command_id);
-    this.#waiting.delete(item.command_id);
     await this.ended(item, ack, error instanceof ApiError ? error : undefined).catch(() => {});
     // What stays is sent again after a reload, and answered as it was now.
     await storage.remove('outbox', item.command_id).catch(() => {});
     this.pending = this.pending.filter((other) => other.command_id !== item.command_id);
+    // Read after the awaits, because the same command may have been sent again during them.
+    const waiting = this.#waiting.get(item.command_id);
+    this.#waiting.delete(item.command_id);
     if (ack) waiting?.resolve(ack);
     else waiting?.reject(error);
   }
