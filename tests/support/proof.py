@@ -20,11 +20,21 @@ class Lost(AssertionError):
 
 
 async def exported(chair: Keeper, folder: Path) -> Path:
-    """Downloads the session's export into the folder and returns its path."""
+    """Downloads the closed session's export into the folder and returns its path.
+
+    The recorder reports its last files at its next poll, which may come after the receipt.
+    """
     path = folder / "export.zip"
-    answer = await chair.account.http.get(f"{chair.path}/export", timeout=180)
-    answer.raise_for_status()
-    path.write_bytes(answer.content)
+
+    async def complete() -> bool:
+        answer = await chair.account.http.get(f"{chair.path}/export", timeout=180)
+        path.write_bytes(answer.raise_for_status().content)
+        finished = any(line["type"] == "recording-finished" for line in read_log(path))
+        if not finished:
+            await asyncio.sleep(1)  # the rate limit of exports
+        return finished
+
+    await until(complete, 180, "the recorder did not report its end")
     return path
 
 
