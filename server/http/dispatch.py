@@ -219,8 +219,13 @@ def _field_problem(problem: Any) -> str:
         "string_too_short": "too_short",
         "too_long": "too_many",
     }
-    limit = problem.get("ctx", {}).get("max_length")
-    return say(f"field.{kinds.get(problem['type'], 'wrong')}", field=field, most=limit)
+    limits = problem.get("ctx", {})
+    return say(
+        f"field.{kinds.get(problem['type'], 'wrong')}",
+        field=field,
+        least=limits.get("min_length"),
+        most=limits.get("max_length"),
+    )
 
 
 async def model_response(model: Model, request: Request) -> Response:

@@ -36,6 +36,8 @@ from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation.peers import lock_peer
 
+PURPOSE_MIN = 3  # characters
+
 
 async def list_followers(call: Call) -> Followers:
     return await call.services.database.read(_followers, call.actor)
@@ -179,8 +181,8 @@ def _grant(row: NamedGrant, cell_name: str, today: date, may_decide: bool) -> Gr
 
 
 def _require_purpose(purpose: str) -> str:
-    if len(purpose) < 3:
-        raise BadInput("purpose_missing")
+    if len(purpose) < PURPOSE_MIN:
+        raise BadInput("purpose_missing", least=PURPOSE_MIN)
     return purpose
 
 

@@ -198,7 +198,7 @@ async def settle_dispute(call: Call[models.SettleDisputeBody]) -> models.Witness
     """Closes a member's dispute as upheld or unfounded. Only an upheld one is a fault."""
     body = call.body
     if len(body.note) < NOTE_MIN:
-        raise BadInput("dispute_without_note")
+        raise BadInput("dispute_without_note", least=NOTE_MIN)
 
     def act(conn: Connection, report: ReceivedReport) -> None:
         dispute = _dispute(conn, report.session_id, body.id)

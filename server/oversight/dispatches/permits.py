@@ -50,7 +50,7 @@ def _barring(sender: Sender, earlier: Sequence[Permit], body_id: str, today: dat
 
 def require_reason(reason: str) -> None:
     if len(reason) < REASON_MIN:
-        raise BadInput("permit_reason")
+        raise BadInput("permit_reason", least=REASON_MIN)
 
 
 def revoke(conn: Connection, sender: Sender, to: Addressed, number: str, reason: str) -> None:

@@ -82,7 +82,7 @@ async def review(call: Call[ReviewBody]) -> Dossier:
     if row.state == "accepted":
         raise Conflict("already_accepted")
     if not call.body.accept and len(note) < NOTE_MIN:
-        raise BadInput("return_without_note")
+        raise BadInput("return_without_note", least=NOTE_MIN)
     if call.body.accept:
         seen = call.body.open_disputes
         await call.services.database.read(require_disputes_seen, row.session_id, seen)

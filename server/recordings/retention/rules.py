@@ -96,7 +96,7 @@ def changes_for_action(
     if refused := check_action(state, act, role, record["account"], today):
         raise refused
     if act in ("hold", "release", "ask") and len(record["reason"]) < REASON_MIN:
-        raise BadInput("keeping_without_reason")
+        raise BadInput("keeping_without_reason", least=REASON_MIN)
     unasked = {"asked": None, "approved": None, "waits": ""}
     changes: dict[Act, dict[str, Any]] = {
         "hold": {"hold": record, **unasked},

@@ -21,7 +21,7 @@ export const access = {
   'ask.inspect': 'Planned inspection or supervision',
   'ask.other': 'Other purpose',
   'ask.open': 'Open recording',
-  'ask.missing': 'Please enter a purpose.',
+  'ask.missing': 'Please enter a purpose of at least 3 characters.',
   cancel: 'Cancel',
   'grant.ask': 'Request access',
   'grant.ask.cell': 'Request access to the dossiers of {name}',

@@ -51,7 +51,7 @@ export const chairPeople = {
   'standing.document': 'Document',
   'standing.document.help':
     'Number, date and issuer. The minutes and report state it exactly as entered.',
-  'standing.document.missing': 'Please enter the document.',
+  'standing.document.missing': 'Please enter the document, in at least 3 characters.',
   'line.in_room': 'In the room',
   'roll.in_room': 'Present in the room',
   'roll.absent_reason': 'Absent, excused',

@@ -27,6 +27,7 @@ export const roomSheets = {
   objected: 'Your objection is recorded.',
   reserve: 'Reserve an opinion',
   reserveLabel: 'The opinion that you want reserved in the minutes',
+  opinionTooShort: 'Please write your opinion, in at least 3 characters.',
   reserveSend: 'Send reserved opinion',
   reserved: 'Reserved opinion recorded.',
   objections: 'Objections raised',

@@ -29,7 +29,7 @@ export const access = {
   ...purposes,
   'ask.other': 'Mục đích khác',
   'ask.open': 'Mở bản ghi',
-  'ask.missing': 'Mời đồng chí ghi mục đích.',
+  'ask.missing': 'Mời đồng chí ghi mục đích, ít nhất 3 ký tự.',
   cancel: 'Thôi',
 
   'grant.ask': 'Xin xem',

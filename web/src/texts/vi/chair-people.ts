@@ -52,7 +52,7 @@ export const chairPeople = {
   'standing.since.missing': 'Mời đồng chí ghi ngày bắt đầu theo văn bản.',
   'standing.document': 'Văn bản',
   'standing.document.help': 'Số, ngày và nơi ban hành. Biên bản và báo cáo ghi đúng như vậy.',
-  'standing.document.missing': 'Mời đồng chí ghi văn bản.',
+  'standing.document.missing': 'Mời đồng chí ghi văn bản, ít nhất 3 ký tự.',
   'line.in_room': 'Tại phòng',
 
   'roll.in_room': 'Có mặt tại phòng',

@@ -28,6 +28,7 @@ export const roomSheets = {
   objected: 'Đã ghi nhận đề nghị của đồng chí.',
   reserve: 'Bảo lưu ý kiến',
   reserveLabel: 'Ý kiến đồng chí muốn bảo lưu trong biên bản',
+  opinionTooShort: 'Mời đồng chí ghi ý kiến, ít nhất 3 ký tự.',
   reserveSend: 'Gửi ý kiến bảo lưu',
   reserved: 'Đã ghi nhận ý kiến bảo lưu.',
   objections: 'Đề nghị xem lại đã nêu',

@@ -47,7 +47,7 @@
   async function send(event: SubmitEvent) {
     event.preventDefault();
     if (!secret && text.trim().length < 3) {
-      action.error = writing === 'object' ? s('objectLabel') : s('reserveLabel');
+      action.error = s('opinionTooShort');
       return;
     }
     await action.run(async () => {
