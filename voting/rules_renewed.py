@@ -15,6 +15,10 @@ _INFERENCE, _REPORTED, _SEEN = Confidence.INFERENCE, Confidence.REPORTED, Confid
 _LAW_117 = date(2026, 3, 1)
 _01HD = date(2026, 5, 19)
 _208QD = date(2026, 7, 26)
+_02HD = date(2026, 8, 7)
+_212QD = date(2026, 8, 17)
+_GUIDE = "02-HD/TW (7/8/2026), chưa thấy nguyên văn; trước đó 01-HD/TW (19/5/2026)"
+_DISCIPLINE = "212-QĐ/TW, chưa thấy nguyên văn; trước đó 69-QĐ/TW điều 15"
 _BASE = "208-QĐ/TW, chưa thấy nguyên văn; trước đó 24-QĐ/TW khoản 9.3.2"
 _COUNTED_OVER_B = (
     "ordinary",
@@ -78,6 +82,10 @@ RENEWALS: tuple[Renewal, ...] = (
         _INFERENCE,
     ),
     *(Renewal(f"decision.{kind}.base", _208QD, _BASE, _INFERENCE) for kind in _COUNTED_OVER_B),
+    Renewal("decision.admit_member.threshold", _02HD, f"Điều lệ Đảng điều 4; {_GUIDE}", _INFERENCE),
+    Renewal("decision.strike_probationary.threshold", _02HD, _GUIDE, _INFERENCE),
+    Renewal("decision.discipline.threshold", _212QD, _DISCIPLINE, _INFERENCE),
+    Renewal("decision.expulsion.threshold", _212QD, _DISCIPLINE, _INFERENCE),
 )
 
 
