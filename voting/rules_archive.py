@@ -1,9 +1,15 @@
-"""Rule entries for retention periods of session records. No document that we have seen gives
-one."""
+"""Rule entries for retention periods of session records.
+
+24-HD/VPTW and 06-HD/VPTW were read only in a third party's scan, so their entries are unconfirmed.
+They have keys of their own, because renewing the defaults would end the rulings on those.
+"""
 
 from datetime import date
 
 from voting.ruleset import Confidence, Rule, dated
+
+_06HD_VPTW = date(2026, 5, 29)
+_24HD_VPTW = date(2026, 10, 3)
 
 
 def _cautious(key: str, value: int | bool, note_vi: str) -> Rule:
@@ -31,7 +37,43 @@ ARCHIVE: tuple[Rule, ...] = (
     _cautious(
         "ballots_months",
         12,
-        "Phiếu kín bỏ trên máy được giữ bấy nhiêu tháng để kiểm lại, rồi tự hủy. Kết quả vẫn lưu.",
+        "Phiếu kín bỏ trên máy được giữ ít nhất bấy nhiêu tháng để kiểm lại. Sau đó phiếu xếp loại "
+        "tự hủy; phiếu khác chỉ hủy khi có người đề nghị và người thứ hai duyệt.",
     ),
     _cautious("check_days", 30, "Cứ bấy nhiêu ngày máy chủ đọc lại mọi hồ sơ để tìm tệp hỏng."),
+    dated(
+        "archive.election_ballots_years",
+        10,
+        "24-HD/VPTW phụ lục 2, mục 30, 184; chưa thấy bản gốc",
+        Confidence.INFERENCE,
+        _24HD_VPTW,
+        "Thời hạn lưu phiếu bầu cử. Cấp ủy xác nhận rồi thì không hủy sớm hơn được.",
+        adjustable=True,
+    ),
+    dated(
+        "archive.discipline_ballots_years",
+        5,
+        "24-HD/VPTW phụ lục 2, mục 236; chưa thấy bản gốc",
+        Confidence.INFERENCE,
+        _24HD_VPTW,
+        "Thời hạn lưu phiếu kỷ luật, phiếu tín nhiệm và phiếu biểu quyết kín khác. Cấp ủy xác nhận "
+        "rồi thì không hủy sớm hơn được.",
+        adjustable=True,
+    ),
+    dated(
+        "archive.dossiers_permanent",
+        True,
+        "24-HD/VPTW phụ lục 2, mục 185, 186; chưa thấy bản gốc",
+        Confidence.INFERENCE,
+        _24HD_VPTW,
+        "Trung ương có hướng dẫn lưu vĩnh viễn hồ sơ hội nghị và văn bản do chi bộ ban hành không?",
+    ),
+    dated(
+        "archive.recording_in_dossier",
+        True,
+        "06-HD/VPTW mục VI.2; chưa thấy bản gốc",
+        Confidence.INFERENCE,
+        _06HD_VPTW,
+        "Bản ghi âm, ghi hình có thuộc hồ sơ điện tử của buổi họp không?",
+    ),
 )

@@ -149,9 +149,22 @@ _NOTES = {
         "discipline and elections always stay with the cell."
     ),
     "archive.ballots_months": (
-        "Secret ballots cast on devices are kept this many months for recounts, then destroyed "
-        "automatically. The result is kept."
+        "Secret ballots cast on devices are kept at least this many months for recounts. Then "
+        "those of a classification are destroyed automatically; others only if one person "
+        "requests it and a second approves."
     ),
+    "archive.election_ballots_years": (
+        "Retention of election ballots. Once the committee confirms it, they cannot be destroyed "
+        "earlier."
+    ),
+    "archive.discipline_ballots_years": (
+        "Retention of ballots on discipline, confidence and other secret questions. Once the "
+        "committee confirms it, they cannot be destroyed earlier."
+    ),
+    "archive.dossiers_permanent": (
+        "Does central guidance keep conference dossiers and a cell's documents permanently?"
+    ),
+    "archive.recording_in_dossier": "Does the recording belong to a session's electronic dossier?",
     "archive.check_days": "Days between the server's checks of all dossiers for damaged files.",
     "vote.hears_queue": (
         "If a vote opens while members wait to speak, must the minutes give their names and the "
@@ -371,6 +384,8 @@ _SOURCE_PHRASES = {
     "điều": "art.",
     "khoản": "clause",
     "mục": "section",
+    "phụ lục": "annex",
+    "chưa thấy bản gốc": "original not seen",
     "trước đó": "previously",
     "chữ “số đảng viên”": "the words “number of members”",
     "chữ “tuần đầu của tháng”": "the words “first week of the month”",

@@ -33,7 +33,7 @@ from server.oversight.exports.downloads import record_download, wants_recording
 from server.recordings.keys.session_keys import is_cell
 from server.store import key_values
 from server.store.accounts import assignments
-from server.store.accounts.rulings import RuleBook, rules_of_session, rules_on
+from server.store.accounts.rulings import RuleBook, rules_on
 from server.store.database import Connection
 from server.store.federation.peers import ReceivedReport
 from voting.ruleset import RuleSet
@@ -117,10 +117,9 @@ async def show_archive_status(call: Call) -> Archived:
     if stored is None:
         raise Conflict("archive_not_ended")
     filings = await read(queries.filings, stored.session_id)
-    rules = await read(rules_of_session, stored.session_id, call.actor.today, stored.peer_id)
     owner = "officer" if row else f"cells/{stored.cell_id}"
     return Archived(
-        retention=retention_schedule(rules, stored.starts_at),
+        retention=await read(disposal.periods_of_session, stored, call.actor.today),
         disposals=await read(disposal.of_session, stored.session_id, call.actor),
         filings=[Filing.from_row(filing) for filing in filings],
         checked_at=stored.checked_at,
@@ -143,7 +142,9 @@ async def record_filing(call: Call[FilingBody]) -> Archived:
 
 
 async def dispose(call: Call[disposal.DisposalBody]) -> disposal.Disposal:
-    """Places or lifts a hold on documents, or requests, approves or cancels their disposal."""
+    """Places or lifts a hold on documents, attachments or ballots, or requests, approves or
+    cancels their disposal.
+    """
     await _received_dossier(call)
     arguments = call.path["session_id"], call.body, call.actor, False
     return await call.services.database.write(disposal.apply_disposal_action, *arguments)

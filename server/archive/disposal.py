@@ -1,4 +1,4 @@
-"""Destruction of attachments and secondary documents after their retention period.
+"""Destruction of attachments, secondary documents and ballots after their retention period.
 
 As with a recording, one person requests the destruction and another approves it.
 """
@@ -9,7 +9,9 @@ from datetime import date, timedelta
 from typing import get_args
 
 from server.archive import queries
+from server.archive.ballot_periods import ballot_retention, considerations
 from server.archive.metadata import Retention, retention_schedule
+from server.archive.queries import ArchivedSession
 from server.base.errors import Conflict
 from server.base.interface_text import InterfaceText
 from server.base.texts import say
@@ -17,6 +19,7 @@ from server.base.times import date_vi, from_text
 from server.recordings.retention import status as retention_status
 from server.recordings.retention.rules import RetentionState, changes_for_action
 from server.recordings.retention_models import Keeping, KeepingBody
+from server.secret_ballots.queries import ballots
 from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals as store
 from server.store.archive import holds, retention
@@ -37,10 +40,12 @@ class Disposal(Keeping):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DisposalState(RetentionState):
-    """The retention state of a session's attachments or of its lesser documents."""
+    """The retention state of a session's attachments, lesser documents or ballots."""
 
     kept: Retention
-    recording_held: bool  # a hold on the recording covers the whole session
+    held_with_session: bool  # a hold on another part of the session covers this one
+    awaits_ruling: bool  # the period is only a default, which is no basis for destruction
+    considerations: tuple[str, ...]  # for whoever requests or approves
 
     @property
     def until(self) -> date | None:
@@ -48,11 +53,11 @@ class DisposalState(RetentionState):
         return last + timedelta(days=1) if last and last < date.max else None
 
     def destruction_blocker(self, today: date) -> Conflict | None:
-        if self.hold or self.recording_held:
+        if self.hold or self.held_with_session:
             return Conflict("disposal_held")
         if self.until is None or today < self.until:
             return Conflict("disposal_not_due", term=self.kept.words.lower())
-        if self.kept.uncertain:
+        if self.awaits_ruling:
             return Conflict("disposal_unruled")
         return None if self.accepted else Conflict("disposal_not_accepted")
 
@@ -65,12 +70,18 @@ def load_disposal_state(
     if ended is None:
         raise Conflict("archive_not_ended")
     recording, subject = retention_status.load_retention_state(conn, session_id, today)
-    terms, row = (
-        retention_schedule(
-            rules_of_session(conn, session_id, today, ended.peer_id), ended.starts_at
-        ),
-        store.get_disposal(conn, session_id, kind),
-    )
+    rules = rules_of_session(conn, session_id, today, ended.peer_id)
+    row = store.get_disposal(conn, session_id, kind)
+    if kind == "ballots":
+        forms = ballots.kept_forms(conn, session_id)
+        kept = ballot_retention(rules, forms, ended.starts_at, ended.since)
+        to_consider = tuple(considerations(rules, forms, ended.starts_at))
+        held_with_session = store.is_held(conn, session_id)
+    else:
+        terms = retention_schedule(rules, ended.starts_at)
+        kept = next(term for term in terms if term.kind == kind)
+        to_consider = ()
+        held_with_session = bool(recording.hold)
     state = DisposalState(
         term=recording.term,
         since=ended.since,
@@ -79,10 +90,28 @@ def load_disposal_state(
         asked=row.asked,
         approved=row.approved,
         destroyed=bool(row.destroyed),
-        kept=next(term for term in terms if term.kind == kind),
-        recording_held=bool(recording.hold),
+        kept=kept,
+        held_with_session=held_with_session,
+        awaits_ruling=kept.uncertain and kind != "ballots",
+        considerations=to_consider,
     )
     return state, subject
+
+
+def _has_ballots_to_decide(conn: Connection, session_id: str) -> bool:
+    """Whether the session has ballots that need approval, or a decision about such ballots."""
+    row = store.get_disposal(conn, session_id, "ballots")
+    return bool(row.hold or row.asked or row.destroyed or ballots.kept_forms(conn, session_id))
+
+
+def periods_of_session(conn: Connection, session: ArchivedSession, today: date) -> list[Retention]:
+    """Returns how long each part of a session is kept, including ballots that need approval."""
+    rules = rules_of_session(conn, session.session_id, today, session.peer_id)
+    periods = retention_schedule(rules, session.starts_at)
+    if _has_ballots_to_decide(conn, session.session_id):
+        state, _ = load_disposal_state(conn, session.session_id, "ballots", today)
+        periods.append(state.kept)
+    return periods
 
 
 def apply_disposal_action(
@@ -94,6 +123,8 @@ def apply_disposal_action(
     state, row = load_disposal_state(conn, session_id, body.kind, actor.today)
     if state.destroyed:
         raise Conflict("disposal_done")
+    if body.kind == "ballots" and not _has_ballots_to_decide(conn, session_id):
+        raise Conflict("disposal_without_ballots")
     action = retention_status.build_action_record(conn, actor, body)
     role = retention_status.retention_role(conn, row, actor, admin)
     changes = changes_for_action(state, body.act, role, action, actor.today)
@@ -121,7 +152,9 @@ def describe_disposal(
 def of_session(conn: Connection, session_id: str, actor: Actor) -> list[Disposal]:
     """Lists a session's disposal states, omitting records that are kept permanently."""
     views = (
-        describe_disposal(conn, session_id, kind, actor, False) for kind in get_args(DisposalKind)
+        describe_disposal(conn, session_id, kind, actor, False)
+        for kind in get_args(DisposalKind)
+        if kind != "ballots" or _has_ballots_to_decide(conn, session_id)
     )
     return [view for view in views if view.kept_until or view.state != "kept"]
 
@@ -140,6 +173,7 @@ def _sentences(state: DisposalState, row: DisposalRow, today: date) -> Iterator[
         if not row.wiped_at:
             yield say("archive.disposal.wiping")
         return
+    yield from state.considerations
     yield from retention_status.describe_actions(state)
     if row.waits:
         yield row.waits

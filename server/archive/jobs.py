@@ -1,4 +1,4 @@
-"""Background jobs of the archive: fixity checks, disposals and the destruction of old ballots.
+"""Background jobs of the archive: fixity checks, disposals and the expiry of ballots.
 
 In a disposal, one transaction removes the rows and records which files to delete. Whatever a crash
 leaves behind is no longer served, and the next run deletes it.
@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
+from server.archive.committee_holds import APPROVES_BALLOTS
 from server.archive.disposal import load_disposal_state, subject_of
 from server.archive.fixity_job import CHECK_REQUESTED_KEY, run_due_fixity_checks
 from server.base.errors import Conflict, Refused
@@ -27,7 +28,7 @@ from server.meeting.convening.queries import drafts
 from server.recordings.keys.session_keys import is_cell
 from server.recordings.retention.status import cancel_request
 from server.secret_ballots.queries import ballots, secrets
-from server.store.accounts.rulings import rules_of_session
+from server.secret_ballots.retention import sessions_with_expired_ballots
 from server.store.accounts.security_log import write_audit
 from server.store.archive import disposals, gate, retention
 from server.store.attachment_blobs import attachment_folder
@@ -37,20 +38,23 @@ from server.store.database import Connection
 from server.store.federation import routing
 from server.store.meeting import convening
 from server.store.tables.ops import DisposalKind
-from server.verify.recording.destruction import months_after
 
-TERM_RULE = "archive.ballots_months"
 LEFTOVER_AGE = timedelta(days=2)  # of key parts and ballots of a vote that never came to an end
 RETRY_DELAY = timedelta(seconds=30)
+HOLDS_PATH = f"/api/peer/holdings?{APPROVES_BALLOTS}=1"
 
 
 async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> None:
+    """Destroys what unfinished votes left, and expired ballots of classifications.
+
+    Other counted ballots are a disposal, which two people must agree to.
+    """
     database, now = services.database, services.clock()
     # Never waits: key parts that stay would endanger the secrecy of the vote.
     await secrets.erase_older(database, now - LEFTOVER_AGE)
     with suppress(Conflict):
         await database.write(_drop_uncounted, now)
-        for session_id in await database.read(ballots_past_their_term, now):
+        for session_id in await database.read(sessions_with_expired_ballots, now):
             with suppress(Conflict, PeerUnavailable):
                 await require_no_committee_hold(services, client, session_id)
                 await database.write(_destroy, session_id, now)
@@ -62,23 +66,14 @@ def _drop_uncounted(conn: Connection, now: datetime) -> None:
     ballots.drop_uncounted(conn, now - LEFTOVER_AGE)
 
 
-def ballots_past_their_term(conn: Connection, now: datetime) -> list[str]:
-    today = now.astimezone(VIETNAM).date()
-    return [
-        id_
-        for id_, at in ballots.sessions(conn).items()
-        if months_after(at, rules_of_session(conn, id_, today).number(TERM_RULE)) < today
-    ]
-
-
 def _destroy(conn: Connection, session_id: str, now: datetime) -> None:
     gate.require_open(conn)
-    if not disposals.is_held(conn, session_id) and ballots.drop_session(conn, session_id):
+    if not disposals.is_held(conn, session_id) and ballots.drop_expiring(conn, session_id):
         write_audit(conn, now, None, "disposal.ballots", session_id)
 
 
 async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | None:
-    """Destroys the documents approved for disposal. Returns when to retry any blocked ones."""
+    """Destroys the records approved for disposal. Returns when to retry any blocked ones."""
     database, retry_at = services.database, None
     for row in await database.read(disposals.pending):
         if not row.approved:
@@ -113,9 +108,7 @@ async def require_no_committee_hold(
     if committee is None or not is_cell(services):
         return
     try:
-        holdings = await client.get(
-            PeerAddress(committee.id, committee.url), "/api/peer/holdings", Holdings
-        )
+        holdings = await client.get(PeerAddress(committee.id, committee.url), HOLDS_PATH, Holdings)
     except PeerRefused as refusal:
         if refusal.status == 404:
             return  # the committee's release does not support holds
@@ -129,7 +122,7 @@ async def require_no_committee_hold(
 def _mark_destroyed(
     conn: Connection, session_id: str, kind: DisposalKind, at: datetime
 ) -> dict[str, Any]:
-    """Rechecks retention and approvals, then marks the documents destroyed. Raises Conflict."""
+    """Rechecks retention and approvals, then marks the records destroyed. Raises Conflict."""
     retention.lock_row(conn, session_id)
     gate.require_open(conn)
     today = at.astimezone(VIETNAM).date()
@@ -149,14 +142,19 @@ def _mark_destroyed(
 def mark_disposed(
     conn: Connection, sender: str, session_id: str, kind: DisposalKind, decision: dict[str, Any]
 ) -> dict[str, Any]:
-    """Deletes the database rows of a session's disposed attachments or documents.
+    """Deletes the database rows of a session's disposed attachments, documents or ballots.
 
     Returns the disposal decision, extended with the files still to delete.
     """
-    drop = _drop_attachments if kind == "papers" else _drop_documents
-    done = decision | drop(conn, sender, session_id)
+    drop = {"papers": _drop_attachments, "documents": _drop_documents, "ballots": _drop_ballots}
+    done = decision | drop[kind](conn, sender, session_id)
     disposals.change(conn, session_id, kind, {"destroyed": done, "waits": ""})
     return done
+
+
+def _drop_ballots(conn: Connection, _peer_id: str, session_id: str) -> dict[str, Any]:
+    ballots.drop_session(conn, session_id)
+    return {"blobs": [], "documents": {}}
 
 
 def _drop_attachments(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:

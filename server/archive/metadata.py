@@ -35,15 +35,20 @@ def retention_schedule(rules: RuleSet, ended: datetime) -> list[Retention]:
         rule, until, words = rules.rule(f"archive.{kind}_permanent"), None, say("archive.permanent")
         if not rule.value:
             rule = rules.rule(f"archive.{kind}_years")
-            year = min(ended.astimezone(VIETNAM).year + rules.number(rule.key), date.max.year)
-            until, words = date(year, 12, 31), say("archive.years", n=rule.value, year=year)
-        terms.append(_retention(kind, words, until, rule.source, rule.to_be_confirmed))
+            until = last_day_after_years(ended, rules.number(rule.key))
+            words = say("archive.years", n=rule.value, year=until.year)
+        terms.append(retention_of(kind, words, until, rule.source, rule.to_be_confirmed))
     term = RetentionPeriod.from_rules(rules)
     words = say("archive.months", n=term.months) if term.months else say("archive.until_accepted")
-    return [*terms, _retention("recording", words, None, term.source, term.uncertain)]
+    return [*terms, retention_of("recording", words, None, term.source, term.uncertain)]
 
 
-def _retention(
+def last_day_after_years(ended: datetime, years: int) -> date:
+    """Returns the last day of a period that counts from the end of the year of `ended`."""
+    return date(min(ended.astimezone(VIETNAM).year + years, date.max.year), 12, 31)
+
+
+def retention_of(
     kind: str, words: str, until: date | None, source: str, uncertain: bool
 ) -> Retention:
     label = say(f"archive.kind.{kind}")

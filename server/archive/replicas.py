@@ -6,6 +6,8 @@ its records back and destroys again. Neither side's record destroys the other's 
 """
 
 import json
+from collections.abc import Collection
+from functools import partial
 from typing import Any, get_args
 
 from server.archive.jobs import mark_disposed
@@ -39,11 +41,15 @@ ITEMS: dict[str, tuple[str, DisposalKind | None]] = {
     for side in ("cell", "committee")
     for kind in (None, *get_args(DisposalKind))
 }
+BALLOT_ITEMS = frozenset(item for item, (_, kind) in ITEMS.items() if kind == "ballots")
 
 
-def _held(conn: Connection, scope: Scope) -> Held:
-    yield from holdings.destroyed_by_peer(conn, scope.subjects)
-    for item, (side, kind) in ITEMS.items():
+def _held(items: Collection[str], conn: Connection, scope: Scope) -> Held:
+    for session_id, item in holdings.destroyed_by_peer(conn, scope.subjects):
+        if item in items:
+            yield session_id, item
+    for item in items:
+        side, kind = ITEMS[item]
         if side == scope.services.config.installation_kind:
             destroyed = (
                 holdings.disposed(conn, scope.subjects, kind)
@@ -168,7 +174,12 @@ async def _fetch(link: Link, session_id: str, item: str) -> None:
         raise RetryLater(say("outbox.error.not_ours")) from None
 
 
-DESTRUCTIONS = Replica(
-    "destruction", "polls", _held, _held, send=_send, fetch=_fetch, prerequisite=True
-)
-REPLICAS = [DESTRUCTIONS]
+def _replica(name: str, items: Collection[str]) -> Replica:
+    held = partial(_held, sorted(items))
+    return Replica(name, "polls", held, held, send=_send, fetch=_fetch, prerequisite=True)
+
+
+DESTRUCTIONS = _replica("destruction", ITEMS.keys() - BALLOT_ITEMS)
+# A peer up to release 0.5.0 refuses an item that it does not know, but ignores a whole replica.
+BALLOT_DESTRUCTIONS = _replica("ballot_destruction", BALLOT_ITEMS)
+REPLICAS = [DESTRUCTIONS, BALLOT_DESTRUCTIONS]

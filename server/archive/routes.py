@@ -1,6 +1,6 @@
 """Routes for the archive."""
 
-from server.archive import api, replicas
+from server.archive import api, committee_holds, replicas
 from server.http.rate_limits import HEAVY_RATE, PEER_RATE
 from server.http.routing import Route, StepUp, Who
 
@@ -20,6 +20,7 @@ ROUTES = [
     Route("POST", "/api/admin/archive/{session_id}", Who.ADMINISTRATOR, api.decide_disposal_as_admin, StepUp.RECENT),
     Route("GET", "/api/admin/archive", Who.ADMINISTRATOR, api.show_fixity_status),
     Route("POST", "/api/admin/archive", Who.ADMINISTRATOR, api.request_fixity_check),
+    Route("GET", "/api/peer/holdings", Who.PEER, committee_holds.show_holdings, rate=HEAVY_RATE),
     Route("GET", "/api/peer/destructions/{session_id}/{name}", Who.PEER, replicas.show_record, rate=PEER_RATE),
     Route("POST", "/api/peer/destructions/{session_id}/{name}", Who.PEER, replicas.receive_record, max_body=2 * 1024 * 1024, rate=PEER_RATE),
 ]  # fmt: skip

@@ -11,7 +11,9 @@ from server.base.times import vietnam_day
 from server.federation.cell.tree import sync_tree
 from server.federation.outbox import Kind, Peer, address, poll
 from server.federation.protocol.client import PeerClient, PeerRefused
-from server.federation.replication import Inventory, Link, OlderPeers, Replica, query
+from server.federation.queries import holdings
+from server.federation.queries.holdings import Held
+from server.federation.replication import Inventory, Link, OlderPeers, Replica, Scope, query
 from server.secret_ballots import protocol
 from server.secret_ballots.queries import ballots
 from server.store import key_values
@@ -65,7 +67,10 @@ def _is_lacking(local: dict[str, set[str]], remote: protocol.TrusteeStatus) -> b
 
 
 async def _send_ballots(link: Link, session_id: str, _count: str) -> None:
-    """Resends a session's ballots, unless the committee's retention period for them is over."""
+    """Resends a session's ballots, unless the committee wants none as old.
+
+    A committee up to release 0.5.0 wants none after `archive.ballots_months`.
+    """
     read = link.services.database.read
     voted_at = await read(ballots.last_counted_at, session_id)
     if voted_at and voted_at > (await link.get(RULES_PATH, protocol.TrusteeStatus)).wanted_since:
@@ -84,11 +89,17 @@ async def _list_older(link: Link) -> Inventory:
     }
 
 
+def _held_by_committee(conn: Connection, scope: Scope) -> Held:
+    destroyed = holdings.disposed(conn, scope.subjects, "ballots")
+    yield from holdings.for_each_session(destroyed, holdings.EVERYTHING)
+    yield from ballots.counted_ballots(conn, scope.peer_id, scope.subjects)
+
+
 LOST_BALLOTS = Replica(
     "lost_ballots",
     "documents",
     query(ballots.counted_ballots),
-    query(ballots.counted_ballots),
+    _held_by_committee,
     send=_send_ballots,
     versioned=True,
     older=OlderPeers(_list_older),

@@ -23,6 +23,7 @@ class BoxBallotRow:
     text: str
     received_at: dt.datetime
     counted: bool  # part of a result
+    form: Annotated[str, Sql(20, default="")]  # of a counted ballot's slip; empty if unknown
 
 
 box_ballot = table("box_ballot", BoxBallotRow)

@@ -59,15 +59,19 @@ DOCUMENTS = {
     "03-HD/TW": (date(2022, 12, 27), None),
     "02-HD/BTCTW": (date(2021, 4, 12), None),
     "24-QĐ/TW": (date(2021, 7, 30), date(2025, 1, 19)),
-    "69-QĐ/TW": (date(2022, 7, 6), None),
+    "69-QĐ/TW": (date(2022, 7, 6), date(2026, 8, 16)),
     "190-QĐ/TW": (date(2024, 10, 10), None),
     "294-QĐ/TW": (date(2025, 5, 26), date(2026, 7, 25)),
     "06-HD/TW": (date(2025, 6, 9), date(2026, 5, 18)),
     "50-CT/TW": (date(2025, 7, 23), None),
     "42-HD/BTCTW": (date(2025, 10, 28), None),
     "117/2025/QH15": (date(2026, 3, 1), None),
-    "01-HD/TW": (date(2026, 5, 19), None),
+    "01-HD/TW": (date(2026, 5, 19), date(2026, 8, 6)),
+    "06-HD/VPTW": (date(2026, 5, 29), None),
     "208-QĐ/TW": (date(2026, 7, 26), None),
+    "02-HD/TW": (date(2026, 8, 7), None),
+    "212-QĐ/TW": (date(2026, 8, 17), None),
+    "24-HD/VPTW": (date(2026, 10, 3), None),
 }
 CITED = re.compile(r"\d+(?:-[A-Z]+Đ?/[A-Z]+|/\d{4}/QH\d+)")
 
@@ -81,6 +85,11 @@ def test_current_rules_cite_documents_in_force(rules: RuleSet) -> None:
             if ends is not None or rule.effective_from < begins:
                 wrong.append((rule.key, rule.source))
     assert wrong == []
+
+
+@pytest.mark.parametrize("document", ["212-QĐ/TW", "02-HD/TW", "24-HD/VPTW", "06-HD/VPTW"])
+def test_rules_of_documents_without_a_trusted_text_are_unconfirmed(rules: RuleSet, document: str):
+    assert {rule.to_be_confirmed for rule in rules.entries if document in rule.source} == {True}
 
 
 def test_rule_reissued_by_newer_document_keeps_its_value_without_gap() -> None:

@@ -166,6 +166,7 @@ export function rules(): RulesInForce {
     note: '',
     open_to: null,
     replacement: null,
+    retention_warning: null,
     unit: '',
     choices: [],
     rulings: [],

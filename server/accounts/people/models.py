@@ -250,6 +250,13 @@ class RuleReplacement(Model):
     choices: list[RuleChoice]
 
 
+class RetentionWarning(Model):
+    """What to tell somebody who sets a retention rule to less than its built-in value."""
+
+    below: str  # as RuleListed's `value`; false is less than true
+    text: InterfaceText
+
+
 class RuleListed(Model):
     key: str
     value: str  # as in the rule set: more_than_half, 3, true; several joined by commas
@@ -269,6 +276,7 @@ class RuleListed(Model):
     replacement: RuleReplacement | None = None
     technical: bool = False  # a default of the software, which needs no confirmation
     unconfirmed: bool = False  # a legal rule with neither a documented source nor a ruling
+    retention_warning: RetentionWarning | None = None
 
 
 class RuleQuestion(Model):

@@ -7,6 +7,7 @@ from datetime import date
 from typing import Any
 
 from server.accounts.people.models import (
+    RetentionWarning,
     RuleChoice,
     RuleLimit,
     RuleListed,
@@ -15,6 +16,7 @@ from server.accounts.people.models import (
     RulesInForce,
     RulingListed,
 )
+from server.accounts.people.retention_warnings import shortening_warning
 from server.accounts.people.rule_questions import QUESTIONS, TECHNICAL, USUAL_ANSWERS, USUAL_SHARES
 from server.base.texts import UnknownText, say
 from server.base.tree import Tree
@@ -66,6 +68,7 @@ def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> R
             replacement=_replacement(built_in[rule.key], rule.value) if replaceable else None,
             technical=rule.key in TECHNICAL,
             unconfirmed=rule.to_be_confirmed and rule.key not in TECHNICAL,
+            retention_warning=_retention_warning(built_in[rule.key], day),
         )
 
     below = tree.children(own) or any(
@@ -87,6 +90,11 @@ def may_replace_guidance(conn: Connection, tree: Tree) -> bool:
     """
     paired = [peer for peer in peers.peers(conn) if not peer.removed_at]
     return any(peer.kind != "committee" for peer in paired) if paired else len(tree.bodies) > 1
+
+
+def _retention_warning(built_in: Rule, day: date) -> RetentionWarning | None:
+    text = shortening_warning(built_in, rules_at(day))
+    return RetentionWarning(below=serialise_value(built_in.value), text=text) if text else None
 
 
 def _replacement(built_in: Rule, current: RuleValue) -> RuleReplacement:

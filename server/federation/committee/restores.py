@@ -131,7 +131,7 @@ async def return_file(call: Call) -> Response:
     )
 
 
-async def show_holdings(call: Call) -> Holdings:
+async def list_holdings(call: Call) -> Holdings:
     read, peer_id = call.services.database.read, call.principal.peer_id or ""
     documents = [row.sha256 for row in await read(issuing.delivered, peer_id)]
     paused, on_hold = await read(

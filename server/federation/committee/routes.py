@@ -23,7 +23,6 @@ ROUTES = [
     Route("POST", "/api/peer/running", Who.PEER, api.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE, urgent=True),
     Route("GET", "/api/peer/parcels/{sha256}", Who.PEER_BELOW, chunks.list_chunks, rate=PEER_RATE),
     Route("POST", "/api/peer/parcels/{sha256}/{place}", Who.PEER_BELOW, chunks.receive_chunk, max_body=CHUNK_BYTES, rate=PEER_RATE),
-    Route("GET", "/api/peer/holdings", Who.PEER, restores.show_holdings, rate=HEAVY_RATE),
     Route("POST", "/api/peer/holdings", Who.PEER, restores.restore_signed_statements, max_body=256 * 1024, rate=PEER_RATE),
     Route("POST", "/api/peer/restores", Who.PEER, restores.receive_restores, rate=HEAVY_RATE),
     Route("GET", "/api/peer/restores/{session_id}/{sha256}", Who.PEER, restores.return_file, rate=PEER_RATE),

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from server.archive.ballot_periods import DISCIPLINE_RULE, ELECTION_RULE
 from server.archive.metadata import KINDS
 from server.base.texts import say
 from server.config import Config
@@ -38,6 +39,12 @@ def _periods(rules: RuleSet) -> Iterator[str]:
     rule = rules.rule("archive.ballots_months")
     words = say("description.kept.then_destroyed", n=rule.value)
     yield _period("description.kept.ballots", words, rule.source, rule.to_be_confirmed)
+    words = say("archive.months", n=rule.value)
+    yield _period("description.kept.other_ballots", words, rule.source, rule.to_be_confirmed)
+    for rule in rules.entries:
+        if rule.key in (ELECTION_RULE, DISCIPLINE_RULE) and not rule.to_be_confirmed:
+            label = f"description.kept.{rule.key.removeprefix('archive.')}"
+            yield _period(label, say("description.kept.years", n=rule.value), rule.source, False)
 
 
 def _period(label_code: str, words: str, source: str, uncertain: bool) -> str:

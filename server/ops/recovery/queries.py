@@ -217,6 +217,7 @@ REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Ou
     "recording_hold": partial(restrictions.hold, "recording"),
     "papers_hold": partial(restrictions.hold, "papers"),
     "documents_hold": partial(restrictions.hold, "documents"),
+    "ballots_hold": partial(restrictions.hold, "ballots"),
     "suspended": partial(restrictions.suspension, "suspended"),
     "detained": partial(restrictions.suspension, "detained"),
     "assignment": restrictions.assignment,

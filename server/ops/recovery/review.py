@@ -6,7 +6,6 @@ It gives a session's title only where the audit log or a notice shows it to admi
 from collections.abc import Iterator
 from datetime import datetime
 
-from server.archive.jobs import ballots_past_their_term
 from server.archive.queries import damaged, get_session
 from server.base.errors import Conflict
 from server.base.interface_text import InterfaceText
@@ -18,6 +17,7 @@ from server.http.call import Call
 from server.ops.recovery import outcomes
 from server.ops.recovery.declarations import Effect, topics
 from server.ops.recovery.queries import leader_names, sessions_returned_since
+from server.secret_ballots.retention import sessions_with_expired_ballots
 from server.store import revocations
 from server.store.accounts import assignments
 from server.store.accounts.security_log import write_audit
@@ -156,7 +156,7 @@ def _to_destroy(conn: Connection, kind: str, now: datetime) -> Iterator[str]:
             approved.append((files.kind, files.session_id))
     for what, session_id in approved:
         yield say("restore_review.approved", name=outcomes.of_session(conn, what, session_id))
-    for session_id in ballots_past_their_term(conn, now):
+    for session_id in sessions_with_expired_ballots(conn, now):
         if not disposals.is_held(conn, session_id):
             yield say("restore_review.ballots", name=_untitled(conn, session_id))
     if kind == "committee":

@@ -139,7 +139,8 @@ class CellTrustee:
         current, at = self.current, self.current.address
         tally, answer = await self._add_up(), await self.committee.count()
         counted = [digest for _, digest in current.box.counted]
-        await self.services.database.write(ballots.keep_counted, at.box, counted)
+        form = current.box.slip.form
+        await self.services.database.write(ballots.keep_counted, at.box, counted, form)
         digest, trustee = belenios.digest(tally), COMMITTEE_TRUSTEE
         statement = at.share_statement(digest, answer.share, trustee, answer.device)
         await self._verify_committee(statement, answer.device, answer.signature)

@@ -169,7 +169,7 @@ async def count(call: Call[protocol.BoxEntries]) -> protocol.BoxCount:
             _part(conn, keys, locked)
             stored = {"answer": answer.model_dump_json(), "counted_at": call.now}
             committee_boxes.change(conn, row.id, stage="counted", **stored)
-            ballots.keep_counted(conn, row.id, counted)
+            ballots.keep_counted(conn, row.id, counted, row.read_slip().form)
             secrets.drop(conn, row.id)
             return _own_box(conn, call)
 

@@ -1,12 +1,13 @@
 """Committee handlers that report secret ballot status to a cell and accept resent ballots."""
 
 from collections.abc import Iterator
-from datetime import datetime, timedelta
+from dataclasses import dataclass
+from datetime import UTC, datetime
 
 from server.base.errors import BadInput, NotFound
 from server.base.model import Done
 from server.base.threads import in_thread_pool
-from server.base.times import VIETNAM
+from server.base.times import VIETNAM, vietnam_day
 from server.documents.reports.bundle import ReportPackage
 from server.federation.committee.document_check import entries_of
 from server.federation.committee.inbox import load_received_package
@@ -14,15 +15,25 @@ from server.http.call import Call
 from server.secret_ballots import protocol
 from server.secret_ballots.committee.api import MALFORMED
 from server.secret_ballots.queries import ballots, committee_boxes
+from server.secret_ballots.retention import has_expired
 from server.session.log.events import BoxClosed, BoxRequested
 from server.store.accounts.rulings import RuleBook
+from server.store.archive import disposals, retention
 from server.store.bodies.history import cell_periods, period_on
 from server.store.bodies.tree import body_of_cell
 from server.store.database import Connection
 from server.store.federation import peers, verdicts
 from voting import belenios
 
-SHORTEST_MONTH = timedelta(days=28)
+# Ballots of any age are wanted, since most kinds stay until their destruction is approved.
+WANTED_SINCE = datetime(2000, 1, 1, tzinfo=UTC)
+
+
+@dataclass(frozen=True, slots=True)
+class _ClosedBox:
+    id: str
+    form: str
+    closed_at: datetime
 
 
 async def show_status(call: Call) -> protocol.TrusteeStatus:
@@ -38,7 +49,6 @@ def _status(conn: Connection, peer_id: str, now: datetime, counts: bool) -> prot
     paired = body_of_cell(conn, (peer_id, ""), today)
     rules = {body_id: book.of_body(body_id, today) for body_id in {paired, *placed.values()}}
     allowed = {body_id: protocol.allowed_kinds(ruleset) for body_id, ruleset in rules.items()}
-    months = min(ruleset.number("archive.ballots_months") for ruleset in rules.values())
     return protocol.TrusteeStatus(
         allowed=allowed[paired],
         allowed_by_cell={
@@ -47,12 +57,14 @@ def _status(conn: Connection, peer_id: str, now: datetime, counts: bool) -> prot
             if allowed[body_id] != allowed[paired]
         },
         ballots=committee_boxes.ballots_by_report(conn, peer_id) if counts else {},
-        wanted_since=now - months * SHORTEST_MONTH,
+        wanted_since=WANTED_SINCE,
     )
 
 
 async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
-    """Stores counted ballots that a cell resends for its report. Retention runs from the vote."""
+    """Stores counted ballots that a cell resends for its report, unless they were destroyed here
+    or have expired. Retention runs from the vote.
+    """
     peer_id, session_id = call.principal.peer_id or "", call.body.session_id
     row = await call.services.database.read(peers.inbox_row, peer_id, session_id)
     if row is None:
@@ -66,12 +78,24 @@ async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
     if unknown := texts.keys() - counted.keys():
         raise BadInput("box_ballot_invalid", ballot=min(unknown))
 
+    def is_wanted(conn: Connection, box: _ClosedBox) -> bool:
+        if box.form != ballots.EXPIRING_FORM:
+            return True
+        return not has_expired(conn, session_id, box.closed_at, vietnam_day(call.now))
+
     def write(conn: Connection) -> None:
-        for digest, text in texts.items():
-            box, at = counted[digest]
-            ballots.add(conn, session_id, box, digest, text, min(at, call.now))
-            ballots.keep_counted(conn, box, [digest])
-        verdicts.mark_stale(conn, peer_id, session_id)
+        retention.lock_row(conn, session_id)
+        if disposals.destroyed(conn, session_id, "ballots"):
+            return
+        boxes = {box for box in set(counted.values()) if is_wanted(conn, box)}
+        wanted = [digest for digest in texts if counted[digest] in boxes]
+        for digest in wanted:
+            box = counted[digest]
+            voted_at = min(box.closed_at, call.now)
+            ballots.add(conn, session_id, box.id, digest, texts[digest], voted_at)
+            ballots.keep_counted(conn, box.id, [digest], box.form)
+        if wanted:
+            verdicts.mark_stale(conn, peer_id, session_id)
 
     await call.services.database.write(write)
     return Done()
@@ -79,15 +103,16 @@ async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
 
 def _counted(
     package: ReportPackage, peer_id: str, session_id: str
-) -> Iterator[tuple[str, tuple[str, datetime]]]:
-    """Yields the hash of each ballot in a closed box of that session, with the box and its time."""
-    boxes = set()
+) -> Iterator[tuple[str, _ClosedBox]]:
+    """Yields the hash of each ballot in a closed box of that session, with the box."""
+    forms: dict[str, str] = {}
     for entry in entries_of(package):
         if entry.type not in ("box-requested", "box-closed"):
             continue
         logged = entry.logged()
         match logged.event:
-            case BoxRequested(motion=motion, attempt=attempt):
-                boxes.add(belenios.box_id(peer_id, session_id, motion, attempt))
-            case BoxClosed(box=box, counted=counted) if box in boxes:
-                yield from ((digest, (box, logged.time)) for _, digest in counted)
+            case BoxRequested(motion=motion, attempt=attempt, slip=slip):
+                forms[belenios.box_id(peer_id, session_id, motion, attempt)] = slip.form
+            case BoxClosed(box=box, counted=counted) if box in forms:
+                closed = _ClosedBox(box, forms[box], logged.time)
+                yield from ((digest, closed) for _, digest in counted)

@@ -9,8 +9,14 @@ from server.federation.queries.holdings import Held, Ids
 from server.secret_ballots.tables import box_ballot
 from server.store.rows import insert_if_absent, one_of
 from server.store.tables.meeting import cell_box
+from server.store.tables.oversight import inbox
 
 c = box_ballot.c
+# Only ballots of this form, a classification of members, are destroyed without approval. Any
+# question may be one of discipline or confidence.
+EXPIRING_FORM = "classes"
+_EXPIRING = c.counted & (c.form == EXPIRING_FORM)
+_KEPT = c.counted & (c.form != EXPIRING_FORM)
 
 
 def add(conn: Connection, session_id: str, box: str, digest: str, text: str, now: datetime) -> None:
@@ -30,7 +36,7 @@ def of_box(conn: Connection, box: str, only: Collection[str] | None = None) -> d
 
 
 def of_session(conn: Connection, session_id: str) -> dict[str, str]:
-    """Returns a session's counted ballots by hash; empty after their retention period."""
+    """Returns a session's counted ballots by hash; empty after their destruction."""
     return _texts(conn, c.session_id == session_id, c.counted)
 
 
@@ -44,9 +50,10 @@ def hashes(conn: Connection, box: str) -> set[str]:
     return set(conn.scalars(select(c.hash).where(c.box == box)))
 
 
-def keep_counted(conn: Connection, box: str, counted: Collection[str]) -> None:
-    """Marks these ballots as counted, and deletes the box's uncounted ones."""
-    conn.execute(update(box_ballot).where(c.box == box, c.hash.in_(counted)).values(counted=True))
+def keep_counted(conn: Connection, box: str, counted: Collection[str], form: str = "") -> None:
+    """Marks these ballots as counted, with their slip's form, and deletes the box's other ones."""
+    marking = update(box_ballot).where(c.box == box, c.hash.in_(counted))
+    conn.execute(marking.values(counted=True, form=form))
     drop_box(conn, box)
 
 
@@ -65,6 +72,29 @@ def sessions(conn: Connection) -> dict[str, datetime]:
     """Returns the sessions that have counted ballots, each with the time of its last one."""
     query = select(c.session_id, func.max(c.received_at)).where(c.counted).group_by(c.session_id)
     return {row[0]: row[1] for row in conn.execute(query)}
+
+
+def expiring_sessions(conn: Connection) -> dict[str, datetime]:
+    """Returns the sessions that have ballots of a classification, with the time of the last."""
+    query = select(c.session_id, func.max(c.received_at)).where(_EXPIRING).group_by(c.session_id)
+    return {row[0]: row[1] for row in conn.execute(query)}
+
+
+def drop_expiring(conn: Connection, session_id: str) -> int:
+    """Deletes a session's ballots, except those whose destruction needs an approval."""
+    return conn.execute(delete(box_ballot).where(c.session_id == session_id, ~_KEPT)).rowcount
+
+
+def kept_forms(conn: Connection, session_id: str) -> set[str]:
+    """Returns the forms of the session's ballots whose destruction needs an approval."""
+    return set(conn.scalars(select(c.form).where(c.session_id == session_id, _KEPT).distinct()))
+
+
+def reported_with_kept(conn: Connection, peer_id: str) -> list[str]:
+    """Returns the peer's reported sessions with ballots whose destruction needs an approval."""
+    reported = select(inbox.c.session_id).filter_by(peer_id=peer_id)
+    query = select(c.session_id).where(_KEPT, c.session_id.in_(reported))
+    return list(conn.scalars(query.distinct()))
 
 
 def drop_session(conn: Connection, session_id: str) -> int:

@@ -1,4 +1,4 @@
-"""Queries for legal holds on, and destruction of, attachments and non-permanent documents."""
+"""Queries for legal holds on, and destruction of, attachments, lesser documents and ballots."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any

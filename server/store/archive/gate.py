@@ -26,6 +26,7 @@ REASONS = (RESTORE, CLOCK, RETENTION, BACKUP)
 LARGE_JUMP = timedelta(days=7)
 RETENTION_RULES = (
     *("recording.kept_months", "recording.kept_for_term", "archive.ballots_months"),
+    *("archive.election_ballots_years", "archive.discipline_ballots_years"),
     *("archive.documents_permanent", "archive.documents_years"),
     *("archive.papers_permanent", "archive.papers_years"),
 )

@@ -18,6 +18,7 @@ KINDS: dict[Holdable, StateKind] = {
     "recording": "recording_hold",
     "papers": "papers_hold",
     "documents": "documents_hold",
+    "ballots": "ballots_hold",
 }
 
 

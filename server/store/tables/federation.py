@@ -13,6 +13,7 @@ StateKind = Literal[
     "recording_hold",
     "papers_hold",
     "documents_hold",
+    "ballots_hold",
     "suspended",
     "detained",
     "assignment",

@@ -8,7 +8,7 @@ from sqlalchemy import JSON
 
 from server.store.columns import Key, Sql, table
 
-DisposalKind = Literal["documents", "papers"]
+DisposalKind = Literal["documents", "papers", "ballots"]
 
 
 # Which process holds each lease; expires in database time.

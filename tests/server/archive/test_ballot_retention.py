@@ -1,4 +1,4 @@
-"""Retention of encrypted ballots, legal holds, and cleanup after unfinished votes."""
+"""Expiry of a classification's ballots, legal holds, and cleanup after unfinished votes."""
 
 from contextlib import AsyncExitStack
 from dataclasses import replace
@@ -24,7 +24,7 @@ async def stocked(site: Installation) -> None:
     def write(conn: Connection) -> None:
         for box in ("counted", "forgotten", "under way"):
             ballots.add(conn, "s1", box, "hash", "ballot", CAST)
-        ballots.keep_counted(conn, "counted", ["hash"])
+        ballots.keep_counted(conn, "counted", ["hash"], "classes")
         cell_boxes.add(conn, "s1", "under way")
         secrets.put(conn, site.services.keys, "s1", "forgotten", "part", "1", CAST)
 
@@ -44,7 +44,7 @@ async def left(site: Installation, days: int) -> set[str]:
     return await services.database.read(read)
 
 
-async def test_counted_ballots_are_kept_for_retention_period_and_legal_hold(tmp_path: Path):
+async def test_classification_ballots_are_kept_for_retention_period_and_legal_hold(tmp_path: Path):
     cell = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ bản Thử", "installation1")
     committee = Installation.prepare(tmp_path / "committee", "committee", "Đảng ủy xã Thử")
     async with AsyncExitStack() as leaving:

@@ -93,7 +93,7 @@ def paused_sides(pair: Pair, side: str) -> list[Installation]:
 
 
 @pytest.mark.parametrize("item", ITEMS)
-async def test_no_cause_lets_recordings_or_documents_be_destroyed(pair: Pair, item: str):
+async def test_no_cause_lets_recordings_documents_or_ballots_be_destroyed(pair: Pair, item: str):
     side, kind = ITEMS[item]
     site = paused_sides(pair, side)[0]
     await CREATE[kind](pair)
@@ -115,12 +115,12 @@ async def test_no_cause_lets_recordings_or_documents_be_destroyed(pair: Pair, it
     assert await files(site, kind) == []
 
 
-async def test_no_cause_lets_ballots_be_destroyed(pair: Pair):
+async def test_no_cause_lets_classification_ballots_be_destroyed(pair: Pair):
     await reported(pair)
     for site in pair:
         write, cast = site.services.database.write_blocking, site.services.clock() - 400 * DAY
         write(ballots.add, SESSION, "box", "counted", "ballot", cast)
-        write(ballots.keep_counted, "box", ["counted"])
+        write(ballots.keep_counted, "box", ["counted"], "classes")
         write(ballots.add, SESSION, "box", "uncounted", "ballot", cast)
         async with peer_client(site) as client:
             for paused in paused_sides(pair, site.config.installation_kind):

@@ -1,7 +1,12 @@
 """Creates each kind of destructible data, and approves its destruction."""
 
+from datetime import UTC, datetime, timedelta
+
 from server.archive.jobs import dispose_due
 from server.recordings.retention.destruction import RecordingDestroyer
+from server.secret_ballots.queries import ballots
+from server.store.tables.meeting import session
+from server.store.tables.oversight import inbox
 from tests.server.archive.disposals import KINDS, aged, do
 from tests.server.archive.paths import CHECKS
 from tests.server.federation import replicated
@@ -14,16 +19,26 @@ CREATE = {
     None: retention.reported,
     "papers": replicated.attachment,
     "documents": replicated.document,
+    "ballots": replicated.secret_vote,
 }
 
 
 async def files(side: Installation, kind: str | None) -> list[str]:
     if kind is None:
         return retention.holding(side, destruction.SEALED)
+    if kind == "ballots":
+        return list(await side.services.database.read(ballots.of_session, SESSION))
     listed = side.services.blobs.list_folder
     if kind == "papers":
         return [*await listed("document"), *await listed("paper")]
     return await replicated.signed_notices(side)
+
+
+async def ended_days_ago(pair: Pair, days: int) -> None:
+    then = datetime.now(UTC) - timedelta(days=days)
+    changes = session.update().values(closed_at=then), inbox.update().values(received_at=then)
+    for side, change in zip(pair, changes, strict=True):
+        await side.services.database.write(lambda conn, query: conn.execute(query), change)
 
 
 async def run_jobs(pair: Pair) -> None:
@@ -44,6 +59,8 @@ async def approve_destruction(pair: Pair, site: Installation, kind: str | None) 
         await destruction.ruled(side, "5", *(f"archive.{name}_years" for name in KINDS))
     asker, base = await replicated.reader_of(site)
     async with asker, await site.officer("administrator") as administrator:
+        if kind == "ballots":
+            await ended_days_ago(pair, 400)
         if kind:
             await aged(*pair)
             assert await do(asker.request, base, "ask", kind) == "asked"

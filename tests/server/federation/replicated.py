@@ -172,7 +172,9 @@ async def secret_vote(pair: Pair) -> None:
         vote = both.vote.log(VoteVoided(MOTION, "Lỗi đường truyền"))
         vote.m.give("p01", "abandon", reason="Mất điện")
         await both.trustee()
-        await cell.services.database.write(ballots.keep_counted, vote.id, list(vote.texts))
+        await cell.services.database.write(
+            ballots.keep_counted, vote.id, list(vote.texts), "election"
+        )
     await cell.start()
 
 
@@ -276,6 +278,7 @@ CASES = {
 TESTED_ELSEWHERE = {
     "damaged_files": "test_damaged_backup.py",
     "destruction": "test_destructions.py",
+    "ballot_destruction": "test_destructions.py",
     "tree": "test_tree.py",
 }
 # Kinds that only ask, or whose next message replaces the last.

@@ -29,8 +29,9 @@ async def decide(site: Installation, kind: str | None, act: str, reason: str = "
     [
         ("cell-recording", "hold", "không cho hủy: bản ghi của buổi “Sinh hoạt"),
         ("committee-papers", "withdraw", "Đã rút đề nghị hủy: tài liệu của buổi “Sinh hoạt"),
+        ("committee-ballots", "hold", "không cho hủy: phiếu kín của buổi “Sinh hoạt"),
     ],
-    ids=["hold", "withdrawal"],
+    ids=["hold", "withdrawal", "hold on ballots"],
 )
 async def test_review_waits_for_the_peer_that_returns_what_stops_a_destruction(
     pair: Pair, item: str, act: str, sentence: str
@@ -66,7 +67,7 @@ async def test_holds_apply_before_their_session_is_back_and_keep_their_reason(pa
     empty, reason = await backed_up(committee), "ệ" * 500
     await replicated.attachment(pair)
     await settle(cell)
-    for kind in CREATE:
+    for kind in (None, "papers", "documents"):
         await decide(committee, kind, "hold", reason)
     await decide(committee, "papers", "release")
     await settle(cell)

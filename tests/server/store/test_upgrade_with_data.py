@@ -214,3 +214,36 @@ async def test_migration_withdraws_reminders_of_what_a_group_cannot_sign(bare_da
         "/phien/group/van-ban": "biên bản, kết luận",
         "/phien/monthly/ky": "thông báo",
     }
+
+
+async def test_migration_finds_the_form_of_stored_ballots(bare_database: Database) -> None:
+    def fill_ballots(conn: Connection) -> None:
+        put(conn, "cell", id="c", created_at=NOW)
+        session = {"cell_id": "c", "stage": "closed", "head_seq": 2, "mode": "online"}
+        put(conn, "session", id="s", starts_at=NOW, created_at=NOW, **session)
+        request = '{"data": {"box": "at-cell", "slip": {"form": "classes"}}}'
+        for seq, body in enumerate((request, "damaged"), 1):
+            header = dict.fromkeys(("prev", "time", "actor", "payload_hash", "hash"), "")
+            put(conn, "event", session_id="s", seq=seq, type="box-requested", **header)
+            put(conn, "event_payload", session_id="s", seq=seq, salt="", body=body)
+        box = {"peer_id": "below", "session_id": "s", "stage": "counted", "created_at": NOW}
+        put(conn, "committee_box", id="at-committee", slip='{"form": "election"}', **box)
+        for name in ("at-cell", "at-committee", "unknown"):
+            put(
+                conn,
+                "box_ballot",
+                box=name,
+                hash="h",
+                session_id="s",
+                received_at=NOW,
+                counted=True,
+            )
+
+    upgrade(bare_database, "0079")
+    await bare_database.write(fill_ballots)
+    upgrade(bare_database)
+    query = select(*whole_schema().tables["box_ballot"].c["box", "form"])
+    forms = await bare_database.read(
+        lambda conn: {row.box: row.form for row in conn.execute(query)}
+    )
+    assert forms == {"at-cell": "classes", "at-committee": "election", "unknown": ""}

@@ -34,3 +34,9 @@ export const disposal = {
     'This part’s files on this server will be deleted and cannot be recovered. The log, minutes, report, resolutions and decisions remain.',
   'about.withdraw': 'This part stays stored. Destroying it needs a new request and approval.',
 };
+
+export const ballots = {
+  'state.due': 'Stored; destroyed only if two people agree',
+  'about.approve':
+    'The ballots on this server will be deleted, and can be neither recovered nor added up again. The log keeps the result, and who voted.',
+};

@@ -36,3 +36,10 @@ export const disposal = {
     'Các tệp của phần này ở máy này sẽ bị xóa, không lấy lại được. Nhật ký, biên bản, báo cáo, nghị quyết và quyết định vẫn còn.',
   'about.withdraw': 'Phần này được lưu tiếp. Muốn hủy thì phải đề nghị và duyệt lại.',
 } as const;
+
+/** Where the words differ again for ballots. */
+export const ballots = {
+  'state.due': 'Đang lưu; chỉ hủy khi hai người đồng ý',
+  'about.approve':
+    'Các phiếu ở máy này sẽ bị xóa, không lấy lại được, và không cộng lại được nữa. Kết quả và tên người đã bỏ phiếu vẫn còn trong nhật ký.',
+} as const;

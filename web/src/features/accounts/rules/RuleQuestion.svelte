@@ -9,6 +9,7 @@
   import { admin } from '$texts/vi/admin';
   import { t } from '$texts/vi/rulings';
   import { answerInWords, itemsOf, withItems, type Question } from './questions';
+  import { retentionWarning } from './retention-warning';
 
   interface Props {
     question: Question;
@@ -21,6 +22,7 @@
   const { rule, text, choices } = $derived(question);
   const changed = $derived(value !== rule.value);
   const coming = $derived(rule.rulings.findLast((ruling) => ruling.coming));
+  const warning = $derived(retentionWarning(rule, value));
   let choosing = $state(false);
 </script>
 
@@ -43,6 +45,7 @@
       {/if}
       {#if rule.limit}{t('limit', { body: rule.limit.body_name, value: rule.limit.words })}{/if}
     </p>
+    {#if warning}<p role="status"><strong>{warning}</strong></p>{/if}
   </div>
   {#if rule.open_to === 'confirmation'}
     <p class="answer fixed"><Lock size={18} />{t('question.fixed', { value: rule.words })}</p>

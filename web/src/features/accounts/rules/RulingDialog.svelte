@@ -5,6 +5,7 @@
   import type { RuleListed, RulesInForce, RulingBody, RulingListed } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
+  import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
@@ -15,6 +16,7 @@
   import StepUp from '../identity/StepUp.svelte';
   import PaperFields from './PaperFields.svelte';
   import { citation, type Paper } from './questions';
+  import { retentionWarning } from './retention-warning';
   import { enterRuling, withdrawRuling } from './ruling-routes';
   import { barSettings, liftedBy } from './secret-ruling';
   import SecretRuling from './SecretRuling.svelte';
@@ -58,6 +60,7 @@
   const own = (of: RuleListed) => of.rulings.filter((one) => !one.inherited);
   let below = $state(untrack(() => (own(rule).at(-1)?.binding ? ['binding'] : [])));
   const binding = $derived(below.length > 0 || Boolean(rule.replacement));
+  const warning = $derived(retentionWarning(rule, value));
   let also = $state<string[]>([]);
   const choices = $derived(rule.choices.map((one) => ({ value: one.value, label: one.words })));
   const others = $derived(
@@ -194,6 +197,7 @@
     {:else}
       <Checkboxes label={t('ruling.choice')} options={choices} bind:chosen={ticked} />
     {/if}
+    {#if warning}<Banner title={warning} />{/if}
     <PaperFields bind:paper {tried} />
     {#if rule.replacement}
       <p>{inTree('replacement')}</p>

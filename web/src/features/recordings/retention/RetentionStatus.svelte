@@ -1,4 +1,4 @@
-<!-- The retention state of a recording or of documents, with the actions open to the user. -->
+<!-- The retention state of a recording, documents or ballots, with the actions open to the user. -->
 <script lang="ts">
   import { Action } from '$lib/state/action.svelte';
   import { post } from '$lib/api/client';
@@ -8,7 +8,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
-  import { disposal, retention } from '$texts/vi/retention';
+  import { ballots, disposal, retention } from '$texts/vi/retention';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
 
   type Act = Keeping['acts'][number];
@@ -21,7 +21,8 @@
   }
   let { kept, url, onchanged }: Props = $props();
   const of = $derived('kind' in kept ? kept : null);
-  const t = $derived(texts({ ...retention, ...(of && disposal) }));
+  const ofBallots = $derived(of?.kind === 'ballots');
+  const t = $derived(texts({ ...retention, ...(of && disposal), ...(ofBallots && ballots) }));
   const action = new Action({ stepUp: true });
   let act = $state<Act | null>(null);
   let reason = $state('');
@@ -58,6 +59,9 @@
     onclose={() => (act = null)}
   >
     <p><b>{kept.cell_name}, {kept.title}{of ? `: ${of.label}` : ''}</b></p>
+    {#if ofBallots && (act === 'ask' || act === 'approve')}
+      {#each kept.sentences as sentence, i (i)}<p>{sentence}</p>{/each}
+    {/if}
     <p>{t(`about.${act}`)}</p>
     {#if act !== 'approve' && act !== 'withdraw'}
       <Field label={t('reason')} bind:value={reason} rows={3} maxlength={500} />
