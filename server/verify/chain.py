@@ -1,21 +1,24 @@
-"""Verifies the log's hash chain: links, payload hashes and order in time."""
+"""The one parser of received logs. It verifies each entry's form, links, hashes and time."""
 
 import hashlib
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import datetime, timedelta, timezone
+from datetime import datetime
 from typing import Any
 
 from server.verify.catalogue import phrase
+from server.verify.entry_shapes import ENTRY_SHAPES, LATEST_LAW
 from server.verify.findings import Finding, Findings, finding
+from server.verify.malformed import DATA_ERRORS
 from server.verify.schema import LINE, PAYLOAD, shape_mismatch
-from voting.errors import MalformedStatement
+from server.verify.source import Unreadable
+from server.verify.values import VIETNAM as VIETNAM
+from server.verify.values import is_usable_time, parse_log_time
 from voting.signing import canonical_bytes, statement_hash
 
-VIETNAM = timezone(timedelta(hours=7))
 FIRST_PREV = "0" * 64
 _KEYS = frozenset(
     ("session", "seq", "prev", "type", "time", "actor", "payload_hash", "hash", "salt", "body")
@@ -39,30 +42,32 @@ class VerifiedEntry:
 def read_log(lines: Sequence[bytes], findings: Findings) -> list[VerifiedEntry]:
     """Parses a log up to its first invalid entry, which it reports in `findings`."""
     log: list[VerifiedEntry] = []
-    prev, destroyed = FIRST_PREV, 0
     for number, raw in enumerate(lines, 1):
-        fault, line = _verify_entry(raw, number, prev, log[0].session if log else None)
-        if line is None:
-            findings.found.append(_altered(raw, number, fault, log))
+        try:
+            entry = _verify_entry(raw, log)
+        except Unreadable as error:
+            findings.found.append(_altered(raw, number, error.sentence, log))
             return log
-        if log and line.time < log[-1].time:
+        if log and entry.time < log[-1].time:
             findings.add("chain.time_reversed", seq=number)
             return log
-        destroyed += line.data is None
-        log.append(line)
-        prev = line.hash
+        field = malformed_field(entry.type, entry.data)
+        if field is not None and not _of_later_law(log[0] if log else entry):
+            findings.add("chain.malformed", number, seq=number, type=entry.type, field=field)
+            return log
+        log.append(entry)
     if not log or log[0].type != "convened":
         findings.add("chain.no_summons")
         return []
     findings.add("chain.intact", count=len(log))
-    if destroyed:
+    if destroyed := sum(entry.data is None for entry in log):
         findings.add("chain.erased", count=destroyed)
     return log
 
 
 def _altered(raw: bytes, number: int, fault: str, log: Sequence[VerifiedEntry]) -> Finding:
     """Reports an invalid entry, and what it claims to be if it stands in its own place."""
-    with suppress(ValueError, LookupError, TypeError, OverflowError, RecursionError):
+    with suppress(*DATA_ERRORS):
         row = json.loads(raw)
         kind, at = row["type"], datetime.fromisoformat(row["time"]).astimezone(VIETNAM)
         if row["prev"] == log[-1].hash and re.fullmatch("[a-z-]{1,40}", kind):
@@ -82,39 +87,67 @@ def _altered(raw: bytes, number: int, fault: str, log: Sequence[VerifiedEntry]) 
     return finding("chain.altered", seq=number, why=fault)
 
 
-def _verify_entry(
-    raw: bytes, number: int, prev: str, session: str | None
-) -> tuple[str, VerifiedEntry | None]:
+def _of_later_law(first: VerifiedEntry) -> bool:
+    law = (first.data or {}).get("law")
+    return type(law) is int and law > LATEST_LAW
+
+
+def _verify_entry(raw: bytes, before: Sequence[VerifiedEntry]) -> VerifiedEntry:
+    """Parses the entry that follows these. Raises Unreadable."""
+    row = parse_line(raw)
+    if row["seq"] != len(before) + 1 or (before and row["session"] != before[0].session):
+        raise Unreadable(phrase("chain.wrong_number"))
+    if row["prev"] != (before[-1].hash if before else FIRST_PREV):
+        raise Unreadable(phrase("chain.wrong_link"))
+    if statement_hash({name: row[name] for name in _COVERED}) != row["hash"]:
+        raise Unreadable(phrase("chain.wrong_hash"))
+    data = parse_content(row)
+    if data is not None and _payload_hash(row) != row["payload_hash"]:
+        raise Unreadable(phrase("chain.content_differs"))
+    time = parse_log_time(row["time"])
+    return VerifiedEntry(
+        row["seq"], row["type"], time, row["actor"], row["hash"], row["session"], data
+    )
+
+
+def _payload_hash(row: Mapping[str, Any]) -> str:
+    return hashlib.sha256(bytes.fromhex(row["salt"]) + row["body"].encode()).hexdigest()
+
+
+def parse_line(raw: bytes) -> dict[str, Any]:
+    """Parses a line of a log into its header, salt and body. Raises Unreadable."""
     try:
-        row = json.loads(raw)
-        if shape_mismatch(row, LINE) is not None:
-            return phrase("chain.not_canonical"), None
-        header = {name: row[name] for name in _COVERED}
-        time = datetime.strptime(row["time"], "%Y-%m-%dT%H:%M:%S.%f%z")
-        digest = statement_hash(header)
+        row: dict[str, Any] = json.loads(raw)
+        fits = shape_mismatch(row, LINE) is None
+        usable = not fits or is_usable_time(parse_log_time(row["time"]))
         # One spelling only: else a renamed "body" would pass for content that was destroyed.
-        if row.keys() != _KEYS or canonical_bytes(row) != raw:
-            return phrase("chain.not_canonical"), None
-    except (ValueError, RecursionError, MalformedStatement):
-        return phrase("chain.unreadable"), None
-    if row["seq"] != number or session not in (None, row["session"]):
-        return phrase("chain.wrong_number"), None
-    if row["prev"] != prev:
-        return phrase("chain.wrong_link"), None
-    if digest != row["hash"]:
-        return phrase("chain.wrong_hash"), None
-    body, data = row["body"], None
-    if body:
-        try:
-            payload = bytes.fromhex(row["salt"]) + body.encode()
-            record = json.loads(body)
-        except (ValueError, RecursionError):
-            return phrase("chain.content_unreadable"), None
-        # An entry without data would be mistaken for a destroyed one.
-        if shape_mismatch(record, PAYLOAD) is not None:
-            return phrase("chain.content_malformed"), None
-        data = record["data"]
-        if hashlib.sha256(payload).hexdigest() != row["payload_hash"]:
-            return phrase("chain.content_differs"), None
-    line = VerifiedEntry(number, row["type"], time, row["actor"], row["hash"], row["session"], data)
-    return "", line
+        canonical = fits and row.keys() == _KEYS and canonical_bytes(row) == raw
+    except DATA_ERRORS:
+        raise Unreadable(phrase("chain.unreadable")) from None
+    if not usable:
+        raise Unreadable(phrase("chain.unreadable"))
+    if not canonical:
+        raise Unreadable(phrase("chain.not_canonical"))
+    return row
+
+
+def parse_content(row: Mapping[str, Any]) -> dict[str, Any] | None:
+    """Parses the data in a line's body; None if it was destroyed. Raises Unreadable."""
+    if not row["body"]:
+        return None
+    try:
+        bytes.fromhex(row["salt"])
+        payload = json.loads(row["body"])
+        canonical_bytes(payload)  # refuses lone surrogates, NaN and integers beyond 53 bits
+    except DATA_ERRORS:
+        raise Unreadable(phrase("chain.content_unreadable")) from None
+    # An entry without data would be mistaken for a destroyed one.
+    if shape_mismatch(payload, PAYLOAD) is not None:
+        raise Unreadable(phrase("chain.content_malformed"))
+    data: dict[str, Any] = payload["data"]
+    return data
+
+
+def malformed_field(entry_type: str, data: Mapping[str, Any] | None) -> str | None:
+    """Returns the path of a field that no honest entry of this type holds, or None."""
+    return None if data is None else shape_mismatch(data, ENTRY_SHAPES.get(entry_type, {}))

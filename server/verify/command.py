@@ -16,8 +16,9 @@ from server.verify.files.dossier import DossierVerdict, Means, check_dossier, un
 from server.verify.files.enclosed import SignatureVerifier
 from server.verify.files.export import Judge, answers_of, check_export
 from server.verify.findings import MARK, Findings, finding
+from server.verify.guard import attempting, checking
 from server.verify.source import DAMAGE, LOG, Unreadable, ZipSource, open_source
-from server.verify.verdict.answering import QUESTIONS, vote_sentences
+from server.verify.verdict.answering import QUESTIONS, own_failures, vote_sentences
 from voting.translatable import join, translate
 
 UNSIGNED = phrase("command.consistent")
@@ -31,17 +32,14 @@ def verify(path: Path, judge: Judge | None = None) -> Findings:
     `judge` replays an intact log under the rules of procedure, which this package does not know.
     """
     findings, evidence = Findings(), None
-    try:
-        with open_source(path) as source:
-            evidence = check_export(source, findings)
-            if judge is not None and not findings.first_break:
+    with checking("files", findings), open_source(path) as source:
+        evidence = check_export(source, findings)
+        if judge is not None and not findings.first_break:
+            with attempting("law", findings):
                 findings.found += judge(source.read(LOG))
-    except Unreadable as error:
-        findings.add("source.unreadable", why=error.sentence)
-    except (ValueError, KeyError, TypeError, OSError, *DAMAGE) as error:
-        findings.add("command.malformed", error=type(error).__name__)
     unsigned = [finding("command.unsigned")] if findings.unsigned else []
     findings.answers = answers_of(evidence, [*findings.found, *unsigned])
+    findings.found += own_failures(findings.answers)
     return findings
 
 

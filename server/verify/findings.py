@@ -11,6 +11,7 @@ from voting.signing import PublicKey
 # Codes that the answers look for.
 LAW_REPLAYED, SIGNATURE_PASSED, SPEECH_LOST = "law", "signature_passed", "speech_lost"
 FILES_SAMPLED = "files_sampled"  # the files that stay at the cell were checked by a sample
+CHECK_FAILED = "check_failed"  # our machine or code failed
 MARK = {
     "ok": phrase("terms.ok"),
     "note": phrase("terms.note"),

@@ -9,9 +9,10 @@ import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any, Protocol
+from typing import Any, BinaryIO, Protocol
 
 from server.verify.catalogue import phrase
+from server.verify.malformed import DATA_ERRORS, Malformed
 from server.verify.schema import FILES, Shape, shape_mismatch
 
 LOG = "log.jsonl"
@@ -23,7 +24,7 @@ BOUNDED_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)  # zipfile unpacks 
 _BLOCK = 1024 * 1024
 
 
-class Unreadable(Exception):
+class Unreadable(Malformed):
     """The file or folder is no export; the message is a sentence of the catalogue."""
 
     def __init__(self, sentence: str) -> None:
@@ -141,8 +142,16 @@ class ZipSource:
         info = self.file.getinfo(name)
         if self._too_large:
             raise Unreadable(phrase("source.unpacks_too_large"))
+        if info.header_offset < 0:  # seeking there would raise OSError, as a failing disk does
+            raise zipfile.BadZipFile(f"Bad offset for file {name!r}")
+        try:
+            yield from self._unpacked_blocks(info)
+        except (*DAMAGE, ValueError, OverflowError) as error:
+            raise zipfile.BadZipFile(str(error)) from error
+
+    def _unpacked_blocks(self, info: zipfile.ZipInfo) -> Iterator[bytes]:
         if info.compress_type in BOUNDED_METHODS:
-            with self.file.open(name) as file:
+            with self.file.open(info.filename) as file:
                 while block := file.read(_BLOCK):
                     yield block
         elif info.compress_type in (zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA):
@@ -165,6 +174,14 @@ class BareLogSource:
         return hashlib.sha256(self.read(name)).hexdigest()
 
 
+def open_zip(file: Path | BinaryIO) -> zipfile.ZipFile:
+    """Opens a ZIP file. Raises BadZipFile for every kind of damage to its directory."""
+    try:
+        return zipfile.ZipFile(file)
+    except (*DAMAGE, ValueError, OverflowError) as error:
+        raise zipfile.BadZipFile(str(error)) from error
+
+
 @contextmanager
 def open_source(path: Path) -> Iterator[Source]:
     """Opens a folder, ZIP file or bare log as evidence. Raises Unreadable."""
@@ -172,7 +189,7 @@ def open_source(path: Path) -> Iterator[Source]:
         if path.is_dir():
             yield FolderSource(path)
         elif zipfile.is_zipfile(path):
-            with zipfile.ZipFile(path) as file:
+            with open_zip(path) as file:
                 yield ZipSource(file)
         elif path.is_file():
             yield BareLogSource(path)
@@ -186,9 +203,10 @@ def read_json(source: Source, name: str, shape: Shape | None = None) -> Any:
     """Parses and schema-checks a JSON file; None only if it is absent. Raises Unreadable."""
     if name not in source.names():
         return None
+    data = source.read(name)
     try:
-        value = json.loads(source.read(name))
-    except (ValueError, RecursionError):
+        value = json.loads(data)
+    except DATA_ERRORS:
         raise Unreadable(phrase("source.not_json", file=name)) from None
     at = shape_mismatch(value, shape or FILES[name])
     if at is not None:
@@ -198,4 +216,9 @@ def read_json(source: Source, name: str, shape: Shape | None = None) -> Any:
 
 
 def read_lines(source: Source, name: str) -> list[bytes]:
-    return source.read(name).split(b"\n")[:-1] if name in source.names() else []
+    return lines_of(source.read(name)) if name in source.names() else []
+
+
+def lines_of(data: bytes) -> list[bytes]:
+    """Returns the complete lines of a JSON Lines file."""
+    return data.split(b"\n")[:-1]

@@ -5,9 +5,9 @@ import hashlib
 from server.base.texts import in_wording
 from server.documents.issuing.drafting import draft_document
 from server.documents.issuing.kinds import IN_SEALED_REPORT, fold_history, issuable_names
-from server.documents.issuing.log_check import parse_log_entries
 from server.documents.render.html import render_html
 from server.documents.reports.bundle import report_contents
+from server.session.log.received import parse_log_entries
 from tests.server.documents.issuing.voted import version_of
 
 

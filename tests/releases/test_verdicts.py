@@ -11,13 +11,13 @@ import pytest
 from server.base import texts
 from server.documents.issuing.drafting import VersionInput, draft_document
 from server.documents.issuing.kinds import fold_history, signers_of
-from server.documents.issuing.log_check import parse_log_entries
 from server.documents.reports.bundle import LOG, report_contents, unpack_report
 from server.session.law.case import CommandContext
 from server.session.law.commands import LAWS
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import replay_findings
 from server.session.log import events
+from server.session.log.received import parse_log_entries
 from tests.releases.digests import digests_of
 from tests.releases.sessions import RELEASES, current_levels, recorded_levels
 from tests.releases.wording import recorded_sentences, sentences_of

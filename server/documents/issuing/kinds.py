@@ -8,14 +8,13 @@ from typing import Concatenate, ParamSpec, TypeVar
 from server.base.texts import in_wording, say, stored_text
 from server.documents.signatures.messages import Signer
 from server.session.log.chain import Entry
-from server.session.log.fold import BrokenLog, fold
+from server.session.log.fold import fold
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.session.minutes.facts import NotEnded, SessionFacts, fold_ended_entries
 from server.session.minutes.phrases import on_behalf
 from server.session.minutes.vote_facts import VoteFacts
 from voting.decision import DecisionKind
-from voting.errors import VotingError
 
 IN_SEALED_REPORT = ("minutes", "report", "addendum")  # signed as they stand in the sealed report
 REQUIRED_DOCUMENTS = (
@@ -32,17 +31,6 @@ DISPOSABLE_DOCUMENTS = (
 FOR_MEMBERS = ("resolution", "conclusion", "notice", "summons")  # read by all, once signed
 OFFICES = ("Bí thư", "Phó Bí thư")  # who may sign for the cell, as rosters name them
 _NO_DECISION = (DecisionKind.RESOLUTION, DecisionKind.ELECT_PRESIDIUM, DecisionKind.ELECT_COMMITTEE)
-# What folding or drafting raises for a log that another server or release wrote wrongly.
-UNUSABLE_LOG_ERRORS = (
-    ValueError,
-    LookupError,
-    TypeError,
-    AttributeError,
-    RuntimeError,
-    NotEnded,
-    BrokenLog,
-    VotingError,
-)
 P = ParamSpec("P")
 T = TypeVar("T")
 

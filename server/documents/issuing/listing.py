@@ -9,7 +9,6 @@ from server.documents.issuing.corrections import Correction
 from server.documents.issuing.drafting import later_texts, sets_apart
 from server.documents.issuing.kinds import (
     REQUIRED_DOCUMENTS,
-    UNUSABLE_LOG_ERRORS,
     SessionHistory,
     decisions,
     kind_of,
@@ -32,6 +31,7 @@ from server.documents.issuing.stored_findings import stored_finding
 from server.session.log.resolution_difference import word_runs
 from server.session.minutes.numbers import SYMBOLS, format_document_number
 from server.verify.catalogue import row_of
+from server.verify.malformed import DATA_ERRORS
 
 
 def document_listing(
@@ -87,7 +87,7 @@ def _finding(stored: Mapping[str, Any]) -> IssuedFinding:
 
 def _after_the_session(course: SessionHistory, record: Record) -> dict[str, object]:
     """Returns a version's corrections and later additions; empty if the log is unusable."""
-    with suppress(*UNUSABLE_LOG_ERRORS):
+    with suppress(*DATA_ERRORS):
         later = later_texts(course, record.name, record.texts)
         return {
             "corrections": list(map(_correction, declared_corrections(record, course))),

@@ -1,10 +1,8 @@
 """Verifies a signed document against the session log: its signers and its text."""
 
-import json
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
-from functools import lru_cache
 from pathlib import Path
 
 from server.base.texts import in_wording
@@ -23,7 +21,6 @@ from server.documents.issuing.drafting import (
 from server.documents.issuing.kinds import (
     IN_SEALED_REPORT,
     OFFICES,
-    UNUSABLE_LOG_ERRORS,
     SessionHistory,
     fold_history,
     in_session_wording,
@@ -44,32 +41,16 @@ from server.documents.signatures import isolation
 from server.documents.signatures.messages import SignatureFault, VisibleText
 from server.session.log import events
 from server.session.log.chain import Entry
-from server.session.log.events import Convened
+from server.session.log.received import convened_of, parse_log_entries
 from server.session.minutes.document import Document
 from server.verify.catalogue import phrase
 from server.verify.files.documents import quoted
 from server.verify.findings import Finding, finding
+from server.verify.malformed import DATA_ERRORS
 from voting.translatable import join
 
 MAX_QUOTED = 200  # characters of each passage that was added
 MAX_RECIPIENTS = 600  # maximum characters in a document's list of recipients
-
-
-def parse_log_entries(log: bytes) -> list[Entry]:
-    return list(_parsed_entries(log))
-
-
-@lru_cache(maxsize=2)  # several checks of one report need them
-def _parsed_entries(log: bytes) -> tuple[Entry, ...]:
-    return tuple(Entry(**json.loads(raw)) for raw in log.split(b"\n")[:-1])
-
-
-def convened_of(log: bytes) -> Convened:
-    """Parses the log's first entry, Convened. Raises ValueError, KeyError or TypeError."""
-    event = Entry(**json.loads(log.partition(b"\n")[0])).logged().event
-    if not isinstance(event, Convened):
-        raise ValueError(event.TYPE)
-    return event
 
 
 def verify_dossier_document(
@@ -99,7 +80,7 @@ def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "
             mislabelled = check.level == "ok" and record.title != title_of(record.name)
     except SignatureFault as fault:
         return finding("issuing.unchecked", sentence=fault.sentence)
-    except UNUSABLE_LOG_ERRORS:
+    except DATA_ERRORS:
         return finding("issuing.not_drafted")
     return finding("issuing.not_drafted") if mislabelled else check
 

@@ -9,7 +9,6 @@ from server.documents.issuing.drafting import document_of, sealed_document
 from server.documents.issuing.kinds import (
     FOR_MEMBERS,
     IN_SEALED_REPORT,
-    UNUSABLE_LOG_ERRORS,
     SessionHistory,
     issuable_names,
     kind_of,
@@ -21,6 +20,7 @@ from server.documents.search import queries as search_index
 from server.session.minutes.document import Aside, Document, Heading, Paragraph, Table, plain
 from server.session.minutes.numbers import SYMBOLS, format_document_number
 from server.store.database import Connection
+from server.verify.malformed import DATA_ERRORS
 
 
 def index_issued(
@@ -71,7 +71,7 @@ def document_passages(
 
 
 def _sealed_lines(name: str, course: SessionHistory) -> list[str]:
-    with suppress(*UNUSABLE_LOG_ERRORS), in_wording(course.state.convened.wording):
+    with suppress(*DATA_ERRORS), in_wording(course.state.convened.wording):
         return list(lines_of(sealed_document(name, course)))
     return []
 
@@ -79,7 +79,7 @@ def _sealed_lines(name: str, course: SessionHistory) -> list[str]:
 def _lines(record: Record, course: SessionHistory | None) -> list[str]:
     """Returns a document's lines to index, from its record alone if the log is unusable."""
     if course:
-        with suppress(*UNUSABLE_LOG_ERRORS), in_wording(course.state.convened.wording):
+        with suppress(*DATA_ERRORS), in_wording(course.state.convened.wording):
             return list(lines_of(document_of(record, course)))
     kind, number = kind_of(record.name), record.number
     numbered = format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else ""

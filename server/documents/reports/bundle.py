@@ -28,9 +28,11 @@ from server.documents.render.html import render_html
 from server.documents.render.pdf import page_count, render_pdf
 from server.documents.reports.addendum import CorrectionFacts, addendum_document, correction_facts
 from server.session.log.chain import Entry
+from server.session.log.received import convened_of
 from server.session.minutes.facts import FoldedLog, SessionFacts, fold_ended_entries
 from server.session.minutes.minutes import minutes_document, report_document
 from server.session.minutes.numbers import format_document_number
+from server.verify.malformed import DATA_ERRORS, Malformed
 from server.verify.source import BOUNDED_METHODS, read_member
 from voting.signing import PrivateKey, PublicKey, canonical_bytes, statement_hash, to_base64url
 from voting.succession import Rotation
@@ -64,7 +66,7 @@ _ZIP_ERRORS = (
 )
 
 
-class PackageUnusable(Exception):
+class PackageUnusable(Malformed):
     """Raised for an invalid report package.
 
     `reason` is a stable code: not_zip, names, too_large, manifest, seal, or file:<name>.
@@ -258,7 +260,8 @@ def unpack_report(data: bytes) -> ReportPackage:
     try:
         manifest, signature = json.loads(files.pop(MANIFEST)), json.loads(files.pop(SIGNATURE))
         key_id, signed = str(signature["key_id"]), str(signature["signature"])
-    except (KeyError, TypeError, ValueError, RecursionError):
+        canonical_bytes(manifest)  # or it could be neither hashed nor verified
+    except DATA_ERRORS:
         raise PackageUnusable("manifest") from None
     if not isinstance(manifest, dict):
         raise PackageUnusable("manifest")
@@ -288,7 +291,7 @@ def verify_report_package(package: ReportPackage, keys: Iterable[PublicKey]) -> 
     try:
         listed = {file["name"]: file["sha256"] for file in package.manifest["files"]}
         purpose = package.manifest["purpose"]
-    except (KeyError, TypeError):
+    except DATA_ERRORS:
         raise PackageUnusable("manifest") from None
     if purpose != PURPOSE or set(listed) != set(package.files):
         raise PackageUnusable("manifest")
@@ -301,7 +304,6 @@ def verify_report_package(package: ReportPackage, keys: Iterable[PublicKey]) -> 
 def states_round(package: ReportPackage) -> bool:
     """Returns whether the log says that the session is part of a round of party groups."""
     try:
-        first = json.loads(package.files[LOG].partition(b"\n")[0])
-        return "round" in json.loads(first["body"])["data"]
-    except (KeyError, TypeError, ValueError, RecursionError):  # the verdict reports it
+        return convened_of(package.files[LOG]).round is not None
+    except DATA_ERRORS:  # the verdict reports it
         return False

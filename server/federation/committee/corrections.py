@@ -19,7 +19,7 @@ def version_of(manifest: Mapping[str, Any]) -> int:
 def require_displayable(package: ReportPackage) -> None:
     """Checks that officers will be able to open the report once it is accepted for storage.
 
-    Raises ValueError, KeyError, TypeError or RecursionError for a malformed package.
+    Raises one of `DATA_ERRORS` for a malformed package.
     """
     if not 1 <= version_of(package.manifest) <= MAX_VERSIONS:
         raise ValueError("version")

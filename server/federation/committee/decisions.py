@@ -15,7 +15,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers, verdicts
 from server.store.tables.oversight import InboxRow, ReviewState
-from voting.errors import VotingError
+from server.verify.malformed import DATA_ERRORS
 
 Report = TypeVar("Report", bound=InboxRow)
 
@@ -72,7 +72,7 @@ def signed_decision(conn: Connection, keys: Keyring, row: InboxRow) -> Decision 
         record = json.loads(stored.body)
         about = record["purpose"], record["session"], record["sha256"]
         signed = key.verify(record, stored.signature)
-    except (ValueError, KeyError, TypeError, VotingError):
+    except DATA_ERRORS:
         return Decision()
     if not signed or about != ("report-decision", row.session_id, row.sha256):
         return Decision()

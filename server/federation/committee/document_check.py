@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from server.base.times import VIETNAM
 from server.documents.issuing import offline_check
-from server.documents.issuing.log_check import compare_with_log, parse_log_entries
+from server.documents.issuing.log_check import compare_with_log
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record, sha256_of
 from server.documents.issuing.signature_status import SERVER_KEY, update_signature_summary
@@ -17,6 +17,7 @@ from server.documents.signatures.isolation import signing_queue
 from server.federation.committee.corrections import version_of
 from server.federation.committee.inbox import load_received_package
 from server.session.log.chain import Entry
+from server.session.log.received import parse_log_entries
 from server.store.accounts.rulings import rules_of_session
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
@@ -69,7 +70,7 @@ async def _report(services: CoreServices, row: IssuedDocumentRow) -> ReportPacka
     return await load_received_package(services, newest.blob)
 
 
-def entries_of(package: ReportPackage) -> list[Entry]:
+def entries_of(package: ReportPackage) -> tuple[Entry, ...]:
     return parse_log_entries(package.files[LOG])
 
 

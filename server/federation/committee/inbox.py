@@ -43,12 +43,29 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peer_keys, verdicts
 from server.store.federation import peers as store
+from server.verify.malformed import DATA_ERRORS
+from server.verify.schema import Format, Shape, one_of, shape_mismatch
+from server.verify.values import TIME, is_usable_time
 from voting.signing import PublicKey
 
 ENDED = ("closed", "adjourned", "abandoned")
 FEW_HEADERS = 10  # checking these costs less than handing them to a thread
 # A session further away than this is a mistake of the sender.
 MAX_SCHEDULE_AHEAD = timedelta(days=400)
+_NAME = Format(str, lambda text: len(text) <= 500 and "\0" not in text)
+# What the inbox stores of a report's manifest. The verdict checks the rest.
+_MANIFEST: Shape = {
+    "installation": str,
+    "session": Format(str, lambda text: len(text) <= 40 and text.isascii() and text.isalnum()),
+    "cell_id": Format(str, lambda text: len(text) <= 40 and "\0" not in text),
+    "cell_name": _NAME,
+    "title": _NAME,
+    "stage": one_of(*ENDED),
+    "starts_at": TIME,
+    "opened_at": TIME,
+    "ended_at": TIME,
+    "votes": [{"text": str, "sentence": str}],
+}
 
 
 async def store_schedule(
@@ -75,11 +92,11 @@ async def store_schedule(
 
 
 def _require_sensible(starts_at: datetime, now: datetime) -> None:
-    """Raises BadInput if a session's start time has no time zone or is too far ahead.
+    """Raises BadInput if a session's start time has no time zone or is too far away.
 
     Such a time would break the committee's dashboard for all cells.
     """
-    if starts_at.tzinfo is None or starts_at > now + MAX_SCHEDULE_AHEAD:
+    if not is_usable_time(starts_at) or starts_at > now + MAX_SCHEDULE_AHEAD:
         raise BadInput("peer_schedule")
 
 
@@ -272,23 +289,15 @@ def _verify_package(
         package = unpack_report(data)
         verify_report_package(package, keys)
         manifest = package.manifest
-        shaped = manifest["installation"] == peer_id and _plain_id(manifest["session"])
-        times = [from_text(manifest[key]) for key in ("starts_at", "opened_at", "ended_at")]
-        names = [manifest[key] for key in ("cell_name", "title", "stage")]
-        named = all(isinstance(name, str) and len(name) <= 500 for name in names)
-        complete = named and _identifies(manifest["cell_id"]) and bool(times)
-        if (
-            not shaped
-            or not complete
-            or manifest["stage"] not in ENDED
-            or times[0] > now + MAX_SCHEDULE_AHEAD
-        ):
+        if shape_mismatch(manifest, _MANIFEST) is not None or manifest["installation"] != peer_id:
+            raise PackageUnusable("manifest")
+        if from_text(manifest["starts_at"]) > now + MAX_SCHEDULE_AHEAD:
             raise PackageUnusable("manifest")
         require_displayable(package)
-    except (KeyError, TypeError, ValueError, AttributeError, RecursionError):
-        raise BadInput("report_unusable", reason="manifest") from None
     except PackageUnusable as error:
         raise BadInput("report_unusable", reason=error.reason) from None
+    except DATA_ERRORS:
+        raise BadInput("report_unusable", reason="manifest") from None
     return package
 
 
@@ -307,14 +316,6 @@ def _sign_with_current_key(services: CoreServices, receipt: ReportReceipt) -> Re
     return receipt.model_copy(
         update={"key_id": signing_key.key_id, "signature": signing_key.sign(statement)}
     )
-
-
-def _identifies(value: object) -> bool:
-    return isinstance(value, str) and len(value) <= 40
-
-
-def _plain_id(value: object) -> bool:
-    return isinstance(value, str) and _identifies(value) and value.isascii() and value.isalnum()
 
 
 def _receive(

@@ -16,6 +16,7 @@ from server.session.log.chain import hash_payload
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
 from server.verify.log.amendments import names_of
+from server.verify.malformed import DATA_ERRORS
 
 
 class BadKeys(Exception):
@@ -50,7 +51,7 @@ def reported_keys(body: RunningBody) -> list[DeviceKeyEvent]:
         try:
             data = _verified_payload(header, payloads.get(header["seq"]))
             reported.append(_parse_key_event(header["seq"], header["type"], data))
-        except (ValueError, KeyError, TypeError):
+        except DATA_ERRORS:
             raise BadKeys(header["seq"]) from None
     return reported
 
@@ -65,7 +66,7 @@ def reported_recording_head(body: RunningBody) -> str | None:
         if header["type"] == FINISHED and header["seq"] in payloads:
             try:
                 return str(_verified_payload(header, payloads[header["seq"]])["head"])[:64]
-            except (ValueError, KeyError, TypeError):
+            except DATA_ERRORS:
                 raise BadKeys(header["seq"]) from None
     return None
 

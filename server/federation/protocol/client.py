@@ -26,6 +26,7 @@ from server.base.threads import in_thread_pool
 from server.federation.protocol.bandwidth import Pacer, current_rate
 from server.federation.protocol.models import KeyRotations, PiecesHeld
 from server.http.peer_signatures import signed_headers
+from server.verify.malformed import DATA_ERRORS
 from signaling.shared.tls import client_context
 
 REQUEST_TIMEOUT, CONNECT_TIMEOUT = 30.0, 5.0
@@ -273,7 +274,7 @@ def parse_response(response: httpx.Response, answer: type[M]) -> M:
     try:
         problem = json.loads(response.content)
         code, params = str(problem["code"]), dict(problem.get("params") or {})
-    except (ValueError, KeyError, TypeError):
+    except DATA_ERRORS:
         raise PeerUnavailable(f"status {response.status_code}") from None
     if response.status_code == 429:
         raise PeerBusy(code, params.get("retry_after"))

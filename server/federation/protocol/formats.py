@@ -1,6 +1,5 @@
 """The data format versions that a release can verify, and those that a log needs. Pure."""
 
-import json
 from typing import Annotated
 
 from pydantic import Field
@@ -9,6 +8,8 @@ from server.base.model import Model
 from server.base.release import VERSION
 from server.session.log import events
 from server.session.log.chain import Entry
+from server.verify.chain import parse_line
+from server.verify.source import lines_of
 
 Name = Annotated[str, Field(pattern=r"^[a-z0-9_.-]{1,60}$")]
 
@@ -85,7 +86,8 @@ def own_formats() -> Formats:
 
 def formats_of_log(log: bytes) -> Formats:
     """Returns the formats that a committee must support to verify a report with this log."""
-    entries = [Entry(**json.loads(line)) for line in log.splitlines()]
+    # Only the lines are parsed: a log with a faulty entry must still reach the committee.
+    entries = [Entry(**parse_line(line)) for line in lines_of(log)]
     convened = entries[0].logged().event
     assert isinstance(convened, events.Convened)
     versions = {"law": convened.law, "wording": convened.wording}

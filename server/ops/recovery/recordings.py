@@ -26,7 +26,6 @@ from server.federation.replication import LONGEST_RETRY_DELAY, Link, Replica, Sc
 from server.ops.recovery import queries
 from server.recordings.cell.key_escrow import deposit
 from server.recordings.committee.assessment import segment_basename
-from server.recordings.committee.evidence import lines_of
 from server.recordings.committee.handover import HeldRecording
 from server.recordings.queries import status
 from server.recordings.retention_models import RecorderStatement
@@ -41,6 +40,7 @@ from server.store.federation import restores
 from server.store.meeting import convening, sessions
 from server.verify.recording import supplement
 from server.verify.recording.manifest import read_manifest
+from server.verify.source import lines_of
 from voting.signing import PublicKey
 
 PATH = "/api/peer/lost-recordings"

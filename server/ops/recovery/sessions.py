@@ -16,12 +16,10 @@ from server.documents.issuing.drafting import document_of
 from server.documents.issuing.kinds import (
     DISPOSABLE_DOCUMENTS,
     IN_SEALED_REPORT,
-    UNUSABLE_LOG_ERRORS,
     SessionHistory,
     fold_history,
     kind_of,
 )
-from server.documents.issuing.log_check import parse_log_entries
 from server.documents.issuing.offline_check import verify_signatures
 from server.documents.issuing.queries import issuing, register
 from server.documents.issuing.record import Record, Sealed
@@ -43,6 +41,7 @@ from server.federation.protocol.recovery_models import HeldSession
 from server.ops.recovery import queries
 from server.session.log import events as log_events
 from server.session.log.chain import Entry
+from server.session.log.received import parse_log_entries
 from server.session.minutes.numbers import register_years
 from server.store.accounts.rulings import rules_of_cell
 from server.store.archive import disposals
@@ -51,6 +50,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import outbox, restores
 from server.store.meeting import convening, events
+from server.verify.malformed import DATA_ERRORS
 from voting.errors import VotingError
 
 Fetch = Callable[[str], Awaitable[bytes]]  # a file of the session, by its SHA-256
@@ -239,7 +239,7 @@ async def _other_forms(
 def _render(course: SessionHistory, record: Record) -> dict[str, bytes]:
     from server.documents.render.docx import render_docx
 
-    with suppress(*UNUSABLE_LOG_ERRORS), in_wording(course.state.convened.wording):
+    with suppress(*DATA_ERRORS), in_wording(course.state.convened.wording):
         document = document_of(record, course)
         return {"html": render_html(document), "docx": render_docx(document, record.issued_at)}
     return {}

@@ -3,7 +3,6 @@
 It also backfills older sessions.
 """
 
-import json
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -32,6 +31,7 @@ from server.oversight.desk import queries
 from server.oversight.desk.figures import compute_figures
 from server.oversight.desk.queries import UnsummarisedSession
 from server.session.log.chain import Entry
+from server.session.log.received import iter_log_entries
 from server.session.minutes.facts import fold_ended_entries
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
@@ -122,8 +122,7 @@ def store_index_entry(conn: Connection, row: UnsummarisedSession, entry: IndexEn
 
 
 def index_report(session_id: str, package: ReportPackage) -> IndexEntry:
-    lines = package.files.get(LOG, b"").splitlines()
-    return _build_index_entry(session_id, (Entry(**json.loads(line)) for line in lines))
+    return _build_index_entry(session_id, iter_log_entries(package.files.get(LOG, b"")))
 
 
 def _build_index_entry(session_id: str, entries: Iterable[Entry]) -> IndexEntry:

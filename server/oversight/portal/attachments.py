@@ -18,7 +18,6 @@ from server.federation.protocol.models import PapersHeld
 from server.federation.queries import attachments, chunks
 from server.http.call import Call
 from server.meeting.convening.attachments import MAX_DOCUMENTS, download_headers
-from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS, lines_of
 from server.recordings.storage import committee_copies
 from server.store.archive import disposals
 from server.store.blobs import BlobMissing
@@ -28,7 +27,8 @@ from server.store.tables.oversight import InboxRow
 from server.verify.chain import read_log
 from server.verify.files.enclosed import attachments_of
 from server.verify.findings import Findings
-from server.verify.source import LOG
+from server.verify.malformed import DATA_ERRORS
+from server.verify.source import LOG, lines_of
 
 
 class ReportedPaper(Model):
@@ -141,5 +141,5 @@ async def _logged_attachments(services: CoreServices, report: InboxRow) -> list[
             )
             for paper in list(papers)[:MAX_DOCUMENTS]
         ]
-    except MALFORMED_DATA_ERRORS:
+    except DATA_ERRORS:
         return []

@@ -8,10 +8,9 @@ from server.federation.committee.document_check import entries_of
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
 from server.oversight.portal.attendance import AttendanceChart, attendance_chart
-from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
 from server.session.record.record import SessionRecord
 from server.store.meeting import events
-from voting.errors import VotingError
+from server.verify.malformed import DATA_ERRORS
 
 
 async def show_reported_attendance(call: Call) -> AttendanceChart:
@@ -20,7 +19,7 @@ async def show_reported_attendance(call: Call) -> AttendanceChart:
     package = await load_received_package(call.services, report.blob)
     try:
         return await in_thread_pool(lambda: _chart(fold_history(entries_of(package))))
-    except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
+    except DATA_ERRORS:
         raise Conflict("chapters_unreadable") from None
 
 

@@ -34,7 +34,6 @@ from server.federation.committee.corrections import version_of
 from server.federation.committee.document_check import entries_of, verify_received_document
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
-from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
 from server.oversight.verdict.stored import current_verdict
 from server.recordings.chapters import Chapters, chapters_of
 from server.session.log.state import State
@@ -48,8 +47,8 @@ from server.store.federation.peers import ReceivedReport
 from server.store.tables.documents import IssuedDocumentRow
 from server.store.tables.oversight import InboxRow
 from server.verify.counting.recount import recount_lines
-from server.verify.source import LOG, Unreadable
-from voting.errors import VotingError
+from server.verify.malformed import DATA_ERRORS
+from server.verify.source import LOG, Unreadable, lines_of
 from voting.signing import PublicKey
 
 MAX_RECORD_BYTES, MAX_FILES = 512 << 10, 300  # bytes; of one session, renewed ones included
@@ -113,7 +112,7 @@ def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime
         )
         record.signature_expectations(now, None)
         known = bool(title_of(record.name)) and abs(record.issued_at.year - now.year) < 200
-    except (ValueError, KeyError, VotingError):
+    except DATA_ERRORS:
         raise BadInput("issued_unusable") from None
     short = len(sealed) <= MAX_RECORD_BYTES and all(
         within_limits(*field) for field in record.texts.items()
@@ -140,7 +139,7 @@ async def received_history(call: Call, report: InboxRow | ReceivedReport) -> Ses
     package = await load_received_package(call.services, report.blob)
     try:
         return await in_thread_pool(lambda: fold_history(entries_of(package)))
-    except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
+    except DATA_ERRORS:
         raise Conflict("issued_no_log") from None
 
 
@@ -153,7 +152,7 @@ async def list_chapters(call: Call) -> Chapters:
     try:
         log = await in_thread_pool(lambda: [entry.logged() for entry in entries_of(package)])
         return Chapters(chapters=await in_thread_pool(chapters_of, report.session_id, log, points))
-    except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
+    except DATA_ERRORS:
         raise Conflict("chapters_unreadable") from None
 
 
@@ -216,7 +215,10 @@ class ReceivedResolutions(Model):
 
 async def list_resolutions(call: Call) -> ReceivedResolutions:
     course = await received_history(call, await dossiers.access_dossier(call))
-    return await in_thread_pool(_resolutions, course.state)
+    try:
+        return await in_thread_pool(_resolutions, course.state)
+    except DATA_ERRORS:
+        raise Conflict("issued_no_log") from None
 
 
 def _resolutions(state: State) -> ReceivedResolutions:
@@ -251,9 +253,9 @@ async def list_sheets(call: Call) -> TallySheets:
     if b"sheet-photographed" not in log:
         return TallySheets(sheets=[])
     try:
-        results = await in_thread_pool(recount_lines, log.split(b"\n")[:-1])
+        results = await in_thread_pool(recount_lines, lines_of(log))
     except Unreadable as error:
-        raise Conflict("tally_sheets_unreadable", why=str(error)) from None
+        raise Conflict("tally_sheets_unreadable", why=error.sentence) from None
     await audit_log.log_access_once(call, "read", about="tally-sheets")
     return TallySheets(
         sheets=[

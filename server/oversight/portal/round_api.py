@@ -6,7 +6,7 @@ from server.accounts.access.audit_log import log_access_once
 from server.base.errors import Conflict, Forbidden, NotFound
 from server.base.threads import in_thread_pool
 from server.documents.issuing.kinds import fold_history
-from server.documents.reports.bundle import PackageUnusable, verify_report_package
+from server.documents.reports.bundle import verify_report_package
 from server.federation.committee import dossiers
 from server.federation.committee.document_check import entries_of
 from server.federation.committee.inbox import load_received_package
@@ -17,10 +17,9 @@ from server.meeting.rounds.groups import round_sessions
 from server.meeting.rounds.models import RoundSummary
 from server.meeting.rounds.summary import GroupSession, summarise_round
 from server.oversight.desk.queries import group_reports_near
-from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
 from server.store.federation import peer_keys
 from server.store.tables.oversight import InboxRow
-from voting.errors import VotingError
+from server.verify.malformed import DATA_ERRORS
 from voting.signing import PublicKey
 
 
@@ -70,7 +69,7 @@ async def _signed_session(call: Call, report: InboxRow) -> GroupSession:
     try:
         await in_thread_pool(verify_report_package, package, map(PublicKey.from_text, keys))
         history = await in_thread_pool(lambda: fold_history(entries_of(package)))
-    except (*MALFORMED_LOG_ERRORS, IndexError, VotingError, PackageUnusable):
+    except DATA_ERRORS:
         raise Conflict("round_unreadable") from None
     if (package.sha256, history.state.session) != (report.sha256, report.session_id):
         raise Conflict("round_unreadable")

@@ -33,7 +33,7 @@ from server.store.federation.permits import Permit, same_number
 from server.verify.answers import Ground, Outside, ground
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
-from voting.errors import VotingError
+from server.verify.malformed import DATA_ERRORS
 from voting.kinds import least_minutes
 from voting.rules import Confidence, Rule, RuleSet
 from voting.rules_english import rule_title
@@ -42,7 +42,6 @@ from voting.signing import PublicKey
 
 RECENT_DAYS = "register.recent_days"
 REPORT_MARGIN = timedelta(days=1)  # a change that waited with a report arrives within this time
-UNREADABLE = (AttributeError, LookupError, OverflowError, TypeError, ValueError, VotingError)
 MINUTE = timedelta(minutes=1)
 SAME_MOMENT = timedelta(minutes=1)  # the chair's action and the revocation may be concurrent
 NO_EFFECT_ON_SESSIONS = frozenset(rule.key for rule in OUTSIDE_SESSIONS)
@@ -60,7 +59,7 @@ async def register_grounds(
     """
     try:
         session, names = await in_thread_pool(read_claims, log), earlier_names(earlier)
-    except UNREADABLE:
+    except DATA_ERRORS:
         return Outside(
             grounds=[ground("committee_register.register_unreadable")] if log[0].data else []
         )

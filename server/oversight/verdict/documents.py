@@ -12,25 +12,15 @@ from itertools import zip_longest
 from typing import Any
 
 from server.base.texts import in_wording
-from server.documents.issuing.log_check import convened_of, parse_log_entries, pdf_matches_log
+from server.documents.issuing.log_check import pdf_matches_log
 from server.documents.reports.bundle import LOG, MANIFEST, ReportPackage, report_contents
 from server.documents.signatures.messages import SignatureFault
-from server.session.log.fold import BrokenLog
-from server.session.minutes.facts import NotEnded
+from server.session.log.received import convened_of, parse_log_entries
 from server.verify.chain import VerifiedEntry
 from server.verify.files.documents import CONCLUSION, logged_remarks, quoted
 from server.verify.findings import Finding, finding
-from voting.errors import VotingError
+from server.verify.malformed import DATA_ERRORS
 
-MALFORMED_LOG_ERRORS = (
-    ValueError,
-    KeyError,
-    TypeError,
-    AttributeError,
-    RecursionError,
-    NotEnded,
-    BrokenLog,
-)
 _MARKUP = re.compile(r"<[^<>]*>")  # matches in linear time
 
 
@@ -52,7 +42,7 @@ def check_documents_against_log(
                 same = set(differing) - set(_differing(package, before))
                 files = files | {name: before[name] for name in same}
         faults = list(_faults(package, manifest, files))
-    except (*MALFORMED_LOG_ERRORS, VotingError):
+    except DATA_ERRORS:
         yield finding("committee_minutes.not_made")
         return
     yield from faults or [finding("committee_minutes.same")]

@@ -1,7 +1,6 @@
 """Collects the committee's own evidence about a session, beyond its report, for the verdict."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from datetime import datetime
 
 from server.base.threads import in_long_task_pool
@@ -11,7 +10,6 @@ from server.oversight.confirmations.witnesses import members_statements
 from server.oversight.desk.anomalies import AnomalyThresholds, figure_grounds
 from server.oversight.desk.figures import StoredFigures, compute_figures
 from server.oversight.register.grounds import register_grounds
-from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
 from server.oversight.verdict.own_records import own_record_grounds
 from server.oversight.verdict.record_points import record_facts, record_grounds
 from server.oversight.verdict.restores import restore_grounds
@@ -26,7 +24,8 @@ from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
 from server.verify.answers import Ground, Outside, ground
 from server.verify.chain import VerifiedEntry
-from voting.errors import VotingError
+from server.verify.findings import Findings
+from server.verify.guard import attempting
 
 
 async def gather_outside(
@@ -36,18 +35,29 @@ async def gather_outside(
     log: Sequence[VerifiedEntry],
     recording: RecordingEvidence,
     now: datetime,
-    earlier: Sequence[Sequence[VerifiedEntry]] = (),
+    earlier: Sequence[Sequence[VerifiedEntry]],
+    findings: Findings,
 ) -> Outside:
-    """Combines the committee's own evidence about a session. `log` is non-empty but untrusted."""
-    evidence = await register_grounds(services, row, log, earlier)
-    evidence |= await recorded_presence(services, row, log, recording)
+    """Combines the committee's own evidence about a session. `log` is non-empty but untrusted.
+
+    What cannot be gathered is added to `findings`.
+    """
+    evidence = Outside()
+    with attempting("register", findings):
+        evidence |= await register_grounds(services, row, log, earlier)
+    with attempting("recording", findings):
+        evidence |= await recorded_presence(services, row, log, recording)
     evidence |= note_reconnections(log)
-    evidence |= await members_statements(services, row)
-    evidence |= await restore_grounds(services, row)
-    evidence |= await own_record_grounds(services, row)
-    evidence |= await count_grounds(services, row, log)
+    with attempting("witnesses", findings):
+        evidence |= await members_statements(services, row)
+    with attempting("own_records", findings):
+        evidence |= await restore_grounds(services, row)
+    with attempting("own_records", findings):
+        evidence |= await own_record_grounds(services, row)
+    with attempting("secret_votes", findings):
+        evidence |= await count_grounds(services, row, log)
     if history:
-        with suppress(*MALFORMED_LOG_ERRORS, IndexError, VotingError):  # the checks report it
+        with attempting("session", findings):
             evidence |= await _from_record(services, row, history, now)
     return evidence
 

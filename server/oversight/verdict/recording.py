@@ -15,7 +15,6 @@ from server.recordings.committee.assessment import (
     was_recorded,
 )
 from server.recordings.committee.evidence import (
-    MALFORMED_DATA_ERRORS,
     load_recording_evidence,
     refresh_manifest,
     reload_recording_evidence,
@@ -25,6 +24,7 @@ from server.store.core import CoreServices
 from server.store.federation import verdicts
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry
+from server.verify.malformed import DATA_ERRORS
 from server.verify.recording.manifest import logged_heads
 
 # Who asked for a verdict: the job, an officer who opens the dossier, or one who wants a full check.
@@ -98,5 +98,5 @@ async def examine_recording(
 def _has_recording(log: Sequence[VerifiedEntry], evidence: RecordingEvidence) -> bool:
     try:
         return bool(evidence.copies or evidence.last_head or logged_heads(log) or was_recorded(log))
-    except MALFORMED_DATA_ERRORS:  # the checks of the log report it
+    except DATA_ERRORS:  # the checks of the log report it
         return True

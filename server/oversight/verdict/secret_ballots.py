@@ -5,7 +5,6 @@ from contextlib import suppress
 
 from server.base.texts import say
 from server.base.times import stamp_vi
-from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.secret_ballots.protocol import BoxCount
 from server.secret_ballots.queries import committee_boxes
 from server.secret_ballots.tables import CommitteeBox
@@ -14,6 +13,7 @@ from server.store.tables.oversight import InboxRow
 from server.verify.answers import Ground, Outside, ground
 from server.verify.chain import VerifiedEntry
 from server.verify.log.amendments import listed_names
+from server.verify.malformed import DATA_ERRORS
 from voting import belenios
 from voting.translatable import join, transform
 
@@ -57,7 +57,7 @@ def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) 
 
 def _figures(log: Sequence[VerifiedEntry], box: CommitteeBox, result: str) -> str:
     slip, names = box.read_slip(), {}
-    with suppress(*MALFORMED_DATA_ERRORS):  # other checks report malformed data
+    with suppress(*DATA_ERRORS):  # other checks report malformed data
         names = listed_names(log)
     columns = [transform(say(f"ballots.column.{column}"), str.lower) for column in slip.columns]
     rows = [

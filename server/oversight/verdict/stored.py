@@ -15,7 +15,8 @@ from server.http.web_bundle import Bundle
 from server.oversight.desk.indexing import RECEIPT_PRIORITY
 from server.oversight.verdict.own_records import check_own_records
 from server.oversight.verdict.recording import ASK_INTERVAL, Trigger, collect_recording
-from server.oversight.verdict.verdict import log_of_package, verify_received_report
+from server.oversight.verdict.verdict import log_of_package, verdict_of, verify_received_report
+from server.recordings.committee.assessment import RecordingEvidence
 from server.recordings.committee.evidence import LONGEST_WAIT
 from server.recordings.models import CheckProgress, Verdict
 from server.recordings.queries import file_checks
@@ -26,8 +27,11 @@ from server.store.federation import peers
 from server.store.federation import verdicts as store
 from server.store.federation.peers import ReceivedReport
 from server.store.meeting import sessions
+from server.verify.chain import VerifiedEntry
+from server.verify.findings import CHECK_FAILED, Findings
+from server.verify.guard import attempting, not_checked
 
-RETRY_DELAY = timedelta(minutes=10)  # after a check that did not end
+RETRY_DELAY = timedelta(minutes=10)  # after a check that failed or did not end
 LEAST_INTERVAL = timedelta(minutes=1)
 AGE_FACTOR = 4  # recheck at growing intervals, as deadlines pass and copies can be damaged
 PAUSE_FACTOR = 2  # times a check's processor time, while a session runs on this installation
@@ -44,9 +48,13 @@ async def current_verdict(services: CoreServices, row: ReceivedReport, pages: st
 
     An old verdict is then renewed in the background.
     """
-    await check_own_records(services, row)
     database, now = services.database, services.clock()
-    stored, data = await database.read(store.get, row), await _package(services, row)
+    try:
+        await check_own_records(services, row)
+        data = await _package(services, row)
+    except Exception:  # the new check repeats both steps, and reports what fails
+        return await check_and_store(services, row, pages, "opened")
+    stored = await database.read(store.get, row)
     if stored is None or stored.mac != _mac(services, row, data, pages, stored.verdict):
         return await check_and_store(services, row, pages, "opened")
     parsed = StoredVerdict.model_validate_json(stored.verdict)
@@ -63,16 +71,40 @@ async def current_verdict(services: CoreServices, row: ReceivedReport, pages: st
 async def check_and_store(
     services: CoreServices, row: ReceivedReport, pages: str, trigger: Trigger
 ) -> Verdict:
-    """Computes the verdict anew and stores it."""
-    data = await _package(services, row)
-    log = await in_thread_pool(log_of_package, data) if data else []
-    recording, more = await collect_recording(services, row, log, trigger)
+    """Computes the verdict anew and stores it.
+
+    What fails is stored as "not checked". It is tried again soon, but only once: after that it is
+    renewed at the growing intervals of any verdict.
+    """
+    data: bytes | None = None
+    log: list[VerifiedEntry] = []
+    recording = RecordingEvidence()
+    more = False
+    steps = Findings()
+    with attempting("report", steps):
+        data = await _package(services, row)
+        log = await in_thread_pool(log_of_package, data) if data else []
+    unread = next(iter(steps.found), None)
+    with attempting("recording", steps):
+        recording, more = await collect_recording(services, row, log, trigger)
     now = services.clock()
     retry = now + RETRY_DELAY
+    before = await services.database.read(store.get, row)
     revision = await services.database.write(store.schedule, row, retry)
-    verdict = await verify_received_report(services, row, data, log, recording, now, pages)
+    try:
+        if unread:
+            verdict = verdict_of(unread, now)
+        else:
+            verdict = await verify_received_report(
+                services, row, data, log, recording, now, pages, steps
+            )
+        text = _as_json(verdict)
+    except Exception as error:
+        verdict = verdict_of(not_checked("report", error), now)
+        text = _as_json(verdict)
     due = now if more else _next_check(row.received_at, now)
-    text = StoredVerdict.from_row(verdict, english=extract_english(verdict)).model_dump_json()
+    if _has_failed_check(text) and not (before and _has_failed_check(before.verdict)):
+        due = min(due, retry)
     mac = _mac(services, row, data, pages, text)
 
     def write(conn: Connection) -> None:
@@ -83,6 +115,15 @@ async def check_and_store(
 
     await services.database.write(write)
     return await _with_progress(services, row, verdict)
+
+
+def _as_json(verdict: Verdict) -> str:
+    return StoredVerdict.from_row(verdict, english=extract_english(verdict)).model_dump_json()
+
+
+def _has_failed_check(verdict_json: str) -> bool:
+    """Searches the text, because a verdict that another release stored may not parse."""
+    return f'"code":"{CHECK_FAILED}"' in verdict_json
 
 
 def _next_check(received_at: datetime, now: datetime) -> datetime:

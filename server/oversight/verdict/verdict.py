@@ -14,7 +14,6 @@ from server.base.threads import in_long_task_pool, in_thread_pool
 from server.documents.issuing.kinds import SessionHistory, fold_history
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.signature_status import (
-    RequiredDocuments,
     awaited_notes,
     correction_notes,
     document_faults,
@@ -36,7 +35,7 @@ from server.oversight.confirmations import queries as confirmations
 from server.oversight.desk.queries import group_reports_near
 from server.oversight.verdict import other_sessions, permits
 from server.oversight.verdict.arrivals import check_arrival_times, classify_arrivals
-from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS, check_documents_against_log
+from server.oversight.verdict.documents import check_documents_against_log
 from server.oversight.verdict.other_sessions import (
     RelatedSessions,
     SameDaySession,
@@ -52,11 +51,7 @@ from server.recordings.committee.assessment import (
     trusted_manifest,
     trusted_segments,
 )
-from server.recordings.committee.evidence import (
-    LONGEST_WAIT,
-    MALFORMED_DATA_ERRORS,
-    RECORDING_FINISH_DELAY,
-)
+from server.recordings.committee.evidence import LONGEST_WAIT, RECORDING_FINISH_DELAY
 from server.recordings.models import CheckProgress, Verdict
 from server.secret_ballots.queries import ballots
 from server.session.law.replay import replay_findings
@@ -75,11 +70,12 @@ from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.box_proofs import BoxEvidence, check_boxes
 from server.verify.files.reports import SIGNATURE, check_report
 from server.verify.findings import Finding, Findings, Level, finding
+from server.verify.guard import attempting, checking
 from server.verify.log.session import check_witness, read_session
+from server.verify.malformed import DATA_ERRORS
 from server.verify.recording.manifest import Manifest
 from server.verify.source import Source, ZipSource, read_json
-from server.verify.verdict.answering import answer
-from voting.errors import VotingError
+from server.verify.verdict.answering import answer, own_failures
 from voting.kinds import REGULAR
 from voting.signing import PublicKey
 from voting.succession import Rotation, successors
@@ -122,15 +118,17 @@ async def verify_received_report(
     recording: RecordingEvidence,
     now: datetime,
     pages: str,
+    steps: Findings,
 ) -> Verdict:
     """Runs every check on a report's package `data`, from what is stored here.
 
-    `pages` is the hash of the web bundle that we serve.
+    `pages` is the hash of the web bundle that we serve. `steps` has the findings of earlier steps.
     """
     if data is None:
-        missing = [finding("committee_report.package_missing")]
-        return build_verdict(missing, answer((), missing), now)
+        return verdict_of(finding("committee_report.package_missing"), now)
     read, session = services.database.read, (row.peer_id, row.session_id)
+    with attempting("recording", steps):
+        recording = await examine_recording(services, row, log, recording)
     keys = await read(directory.keys_of, *session)
     # A key arrived in the same message as its entry.
     times: dict[int, datetime | None] = {key.seq: key.told_at for key in keys}
@@ -140,7 +138,12 @@ async def verify_received_report(
     senders = await read(peer_keys.keys_of, row.peer_id)
     sent = await read(lambda conn: dispatches.find(conn, peer_id=row.peer_id, kind="permit"))
     notes = {old.sha256: old.review_note for old in await read(store.returned_reports, *session)}
-    same_round, own_round = await _round_logs(services, row, log), other_sessions.round_of(log)
+    earlier: list[list[VerifiedEntry]] = []
+    same_round: list[list[VerifiedEntry]] = []
+    with attempting("other_sessions", steps):
+        earlier = await _earlier_logs(services, *session)
+        same_round = await _round_logs(services, row, log)
+    own_round = other_sessions.round_of(log)
     other_groups = {
         old[0].session for old in same_round if other_sessions.round_of(old) != own_round
     }
@@ -150,14 +153,11 @@ async def verify_received_report(
         [_key_event(key) for key in keys],
         await read(directory.reused_key_ids, *session),
         [PublicKey.from_text(spki) for spki in senders],
-        replace(
-            await examine_recording(services, row, log, recording),
-            earlier=None in arrivals.values(),
-        ),
+        replace(recording, earlier=None in arrivals.values()),
         notes | {row.sha256: row.review_note},
         await read(store.reported_live_results, *session),
         await read(_same_day_sessions, row, other_groups),
-        await _earlier_logs(services, *session),
+        earlier,
         pages,
         [dispatch_envelopes.parse_dispatch(envelope) for envelope in sent],
         same_round=same_round,
@@ -174,18 +174,32 @@ async def verify_received_report(
     checks = await in_long_task_pool(package_checks, data, row, known, own_keys)
     if now > row.received_at + LONGEST_WAIT:
         checks = list(map(_overdue, checks))
+    results = Findings([*checks, *steps.found])
     issued = await read(issuing.versions, *session)
-    history, required = await in_long_task_pool(_fold, data)
-    late = overdue_findings(required, issued, now)
-    signed = (*document_faults(issued), *correction_notes(issued), *late)
-    checks += signed
-    outside = (
-        await gather_outside(services, row, history, log, known.recording, now, known.earlier)
-        if log
-        else Outside()
-    )
-    findings = [*checks, *passed_signatures(issued), *awaited_notes(required, issued)]
+    history = required = None
+    late: list[Finding] = []
+    notes_on_documents: list[Finding] = []
+    with attempting("documents", results):
+        results.found += [*document_faults(issued), *correction_notes(issued)]
+        notes_on_documents += passed_signatures(issued)
+        if log and all(entry.data is not None for entry in log):
+            history = await in_long_task_pool(_fold, data)
+            required = await in_long_task_pool(required_documents, history)
+        late += overdue_findings(required, issued, now)
+        results.found += late
+        notes_on_documents += awaited_notes(required, issued)
+    outside = Outside()
+    if log:
+        outside = await gather_outside(
+            services, row, history, log, known.recording, now, known.earlier, results
+        )
+    progress = None
+    with attempting("recording", results):
+        progress = await in_thread_pool(_progress, log, known.recording)
+    checks = results.found
+    findings = [*checks, *notes_on_documents]
     answers = await in_long_task_pool(_answers, log, findings, outside, known.recording)
+    checks += own_failures(answers)
     deadlines = [required.due] if required else []
     if any(_overdue(check) is not check for check in checks):
         deadlines.append(row.received_at + LONGEST_WAIT)
@@ -195,10 +209,15 @@ async def verify_received_report(
         deadlines += {since + LONGEST_WAIT for since in known.recording.queued.values()}
     more = {
         "unsigned": bool(late),
-        "progress": await in_thread_pool(_progress, log, known.recording),
+        "progress": progress,
         "expires_at": min((time for time in deadlines if time >= now), default=None),
     }
     return build_verdict(checks, answers, now).model_copy(update=more)
+
+
+def verdict_of(only: Finding, now: datetime) -> Verdict:
+    """Returns the verdict on a report of which nothing else could be checked."""
+    return build_verdict([only], answer((), [only]), now)
 
 
 def _same_day_sessions(
@@ -240,26 +259,15 @@ def _answers(
     recording: RecordingEvidence,
 ) -> Answers:
     records: Sequence[Mapping[str, Any]] = ()
-    with suppress(*MALFORMED_DATA_ERRORS):  # already reported by the checks
+    with suppress(*DATA_ERRORS):  # already reported by the checks
         copy = trusted_manifest(log, recording)
         if copy and isinstance(manifest := copy.parsed, Manifest):
             records = manifest.records
     return answer(log, findings, outside, records)
 
 
-def _fold(data: bytes) -> tuple[SessionHistory | None, RequiredDocuments | None]:
-    """Returns a report's session and the signed documents that it requires, if it is readable."""
-    try:
-        history = fold_history(entries_of(unpack_report(data)))
-        return history, required_documents(history)
-    except (
-        *MALFORMED_DATA_ERRORS,
-        *MALFORMED_LOG_ERRORS,
-        IndexError,
-        VotingError,
-        PackageUnusable,
-    ):
-        return None, None
+def _fold(data: bytes) -> SessionHistory:
+    return fold_history(entries_of(unpack_report(data)))
 
 
 async def _earlier_logs(
@@ -350,27 +358,27 @@ def package_checks(
     ]
     if package.sha256 != row.sha256:
         checks.append(finding("committee_report.other_report"))
-    findings = Findings()
+    findings = Findings(checks)
     with zipfile.ZipFile(io.BytesIO(data)) as file:
         later = {key.key_id for key in known.senders}
         log = verify_source(ZipSource(file), findings, own_keys, later)
-    checks += findings.found
-    if log:
-        more = Findings()
-        more.found += check_documents_against_log(package, log)
-        more.found += replay_findings(package.files[LOG])
-        check_boxes(log, known.boxes, more)
-        try:
-            _compare(log, known, own_keys, row.received_at, more)
-            more.found += check_against_other_sessions(
-                log, RelatedSessions(known.others, known.earlier, known.same_round)
-            )
-            more.found += other_sessions.check_carried_tasks(log, known.earlier)
-            more.found += permits.check_permit(log, known.permits)
-        except MALFORMED_DATA_ERRORS as error:
-            more.add("committee_report.odd", error=type(error).__name__)
-        checks += more.found
-    return checks
+    if not log:
+        return findings.found
+    with attempting("documents", findings):
+        findings.found += check_documents_against_log(package, log)
+    with attempting("law", findings):
+        findings.found += replay_findings(package.files[LOG])
+    with checking("secret_votes", findings):
+        check_boxes(log, known.boxes, findings)
+    _compare(log, known, own_keys, row.received_at, findings)
+    with attempting("other_sessions", findings):
+        related = RelatedSessions(known.others, known.earlier, known.same_round)
+        findings.found += check_against_other_sessions(log, related)
+    with attempting("other_sessions", findings):
+        findings.found += other_sessions.check_carried_tasks(log, known.earlier)
+    with attempting("permit", findings):
+        findings.found += permits.check_permit(log, known.permits)
+    return findings.found
 
 
 def _compare(
@@ -381,43 +389,46 @@ def _compare(
     findings: Findings,
 ) -> None:
     """Compares the reported log with the entries, keys and recording that arrived separately."""
-    arrival_times = {seq: known.times.get(seq) for seq in known.hashes}
-    arrivals = classify_arrivals(log, arrival_times, own_keys, received_at, known.downtimes)
     differs = next(_differences(log, known.hashes), None)
     if differs is not None:
         findings.add("committee_report.history_differs", differs, line=differs)
-    else:
-        findings.found += check_arrival_times(arrivals)
+    arrivals = None
+    with attempting("arrivals", findings):
+        arrival_times = {seq: known.times.get(seq) for seq in known.hashes}
+        arrivals = classify_arrivals(log, arrival_times, own_keys, received_at, known.downtimes)
+        if differs is None:
+            findings.found += check_arrival_times(arrivals)
     if known.results:
         findings.add("committee_report.told_otherwise", told="; ".join(known.results))
     served = (log[0].data or {}).get("web_bundle", known.pages)
     if known.pages and served != known.pages:
         findings.add("committee_report.other_pages")
-    findings.found += check_device_keys(
-        log, known.keys, known.keys_elsewhere, arrivals.behind, arrivals.afterwards
-    )
-    findings.found += check_returned_reports(log, known.notes, own_keys)
-    recording = replace(known.recording, excused=arrivals.excused)
-    findings.found += check_recording_evidence(log, recording, arrivals.times)
+    if arrivals is not None:  # without them, the next check would miss what excuses a delay
+        with attempting("device_keys", findings):
+            findings.found += check_device_keys(
+                log, known.keys, known.keys_elsewhere, arrivals.behind, arrivals.afterwards
+            )
+    with attempting("report", findings):
+        findings.found += check_returned_reports(log, known.notes, own_keys)
+    if arrivals is not None:
+        with attempting("recording", findings):
+            recording = replace(known.recording, excused=arrivals.excused)
+            findings.found += check_recording_evidence(log, recording, arrivals.times)
 
 
 def verify_source(
     source: Source, findings: Findings, own_keys: Sequence[PublicKey], later: Collection[str]
 ) -> list[VerifiedEntry]:
     """Runs the independent verifier on a report and returns the log entries that verify."""
-    data = source.read(LOG)
-    try:
-        entries, of_chain = _read_chain(data)
-        findings.found += of_chain
-        if not (log := list(entries)):
-            return []
-        account = read_session(log, findings)
-        check_report(source, log, account, findings, _successor_key_ids(source, log, later))
-        check_witness(log, own_keys, findings)
-    except (ValueError, KeyError, TypeError, VotingError) as error:
-        # It was signed by the sender; what it says is still only what the sender says.
-        findings.add("committee_report.odd", error=type(error).__name__)
+    entries, of_chain = _read_chain(source.read(LOG) if LOG in source.names() else b"")
+    findings.found += of_chain
+    if not (log := list(entries)):
         return []
+    account = read_session(log, findings)
+    with checking("report", findings):
+        check_report(source, log, account, findings, _successor_key_ids(source, log, later))
+    with checking("signatures", findings):
+        check_witness(log, own_keys, findings)
     return log
 
 

@@ -28,6 +28,7 @@ from server.verify.answers import Answers
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.box_proofs import BoxEvidence, check_boxes
 from server.verify.findings import Findings
+from server.verify.guard import checking
 from server.verify.log.session import check_witness, read_session
 from server.verify.recording.manifest import (
     DESTRUCTION,
@@ -40,7 +41,7 @@ from server.verify.recording.manifest import (
     read_manifest,
 )
 from server.verify.source import LOG, FolderSource, read_lines
-from server.verify.verdict.answering import answer
+from server.verify.verdict.answering import answer, own_failures
 from voting.signing import PublicKey, canonical_bytes
 
 
@@ -68,6 +69,8 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
     texts = await database.read(ballots.of_session, session_id)
     boxes = BoxEvidence(texts, services.keys.public_keys, signers, now, proved_on_arrival=True)
     findings = await in_long_task_pool(verify_evidence, evidence, head, key, signers, boxes)
+    answers = await in_long_task_pool(_answers, evidence, findings)
+    findings.found += own_failures(answers)
     return Verdict(
         intact=findings.intact,
         erased=any(finding.level == "erased" for finding in findings.found)
@@ -79,7 +82,7 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
             for f in findings.found
         ],
         checked_at=now,
-        answers=await in_long_task_pool(_answers, evidence, findings),
+        answers=answers,
     )
 
 
@@ -160,13 +163,15 @@ def verify_evidence(
 ) -> Findings:
     """Verifies a session's log, stored `head`, ballots and recording. Blocks on file reads."""
     findings = Findings()
-    log = read_log(evidence.read(LOG).split(b"\n")[:-1], findings)
+    log = read_log(read_lines(evidence, LOG), findings)
     if log:
         if head != (log[-1].seq, log[-1].hash):
             findings.add("stored_session.head_differs")
         read_session(log, findings)
-        check_witness(log, committees, findings)
-        check_boxes(log, boxes or BoxEvidence(), findings)
+        with checking("signatures", findings):
+            check_witness(log, committees, findings)
+        with checking("secret_votes", findings):
+            check_boxes(log, boxes or BoxEvidence(), findings)
     if any(entry.type in ("checkpointed", "recording-finished") for entry in log):
         if MANIFEST not in evidence.names():
             findings.add("stored_session.recording_missing")

@@ -19,6 +19,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
 from server.verify.log.session_times import session_timeline
+from server.verify.malformed import DATA_ERRORS
 from server.verify.recording import coverage
 from server.verify.recording.contradictions import find_contradictions
 from server.verify.recording.destruction import Certificate, check_certificate
@@ -120,7 +121,7 @@ def trusted_segments(log: Sequence[VerifiedEntry], received: RecordingEvidence) 
     """Returns the segments of the trusted manifest; none if it or the log is unreadable."""
     try:
         copy = trusted_manifest(log, received) if log else None
-    except (KeyError, TypeError):  # the checks of the log report it
+    except DATA_ERRORS:  # the checks of the log report it
         return []
     return list(copy.parsed.segments) if copy and isinstance(copy.parsed, Manifest) else []
 

@@ -31,23 +31,16 @@ from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
 from server.store.meeting.sessions import GOING_ON
 from server.store.tables.recordings import HandedFileRow, ReceivedFileRow
+from server.verify.malformed import DATA_ERRORS
 from server.verify.recording import supplement
 from server.verify.recording.manifest import read_manifest
+from server.verify.source import lines_of
 
 MAX_MANIFEST_COPIES = 20  # of one manifest: a recording is finished soon after its report comes
 COLLECTION_PERIOD = timedelta(days=2)  # the cell may be unreachable for a while after its report
 RECORDING_FINISH_DELAY = timedelta(minutes=10)  # a recording is finished by then
 LONGEST_WAIT = timedelta(days=1)  # for requested files, before the verdict calls them unchecked
 LONGEST_SILENCE = timedelta(hours=2)  # of a running session: one in a room writes little
-MALFORMED_DATA_ERRORS = (
-    ValueError,
-    KeyError,
-    TypeError,
-    AttributeError,
-    AssertionError,
-    OverflowError,
-    OSError,
-)
 
 
 async def refresh_manifest(
@@ -144,13 +137,12 @@ def _usable(data: bytes) -> bool:
         if isinstance(manifest, int):
             return manifest > 1  # a chain that breaks later is stored, and reported
         for record in manifest.segments:
-            datetime.fromtimestamp(record["start_utc_ms"] / 1000)
-            if len(record["file"]) > 200 or not isinstance(record["bytes"], int):
+            if len(record["file"]) > 200:
                 return False
             if len(bytes.fromhex(record["sha256"])) != 32:
                 return False
         return len(playback.timeline_of(manifest.records).tracks) >= 0
-    except MALFORMED_DATA_ERRORS:
+    except DATA_ERRORS:
         return False
 
 
@@ -256,7 +248,3 @@ def evidence_path(session_id: str, name: str) -> str:
 
 def _blob(session_id: str, digest: str) -> str:
     return f"manifest/{session_id}-{digest}.jsonl"
-
-
-def lines_of(data: bytes) -> list[bytes]:
-    return data.split(b"\n")[:-1]

@@ -25,7 +25,6 @@ from server.recordings.committee.assessment import (
     was_received,
 )
 from server.recordings.committee.evidence import (
-    MALFORMED_DATA_ERRORS,
     RECORDING_FINISH_DELAY,
     evidence_path,
     store_file_hashes,
@@ -37,6 +36,7 @@ from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry
+from server.verify.malformed import DATA_ERRORS
 from signaling.shared.tasks import spawn
 
 CONCURRENT_READS = 4
@@ -58,7 +58,7 @@ async def find_optional_files(
 
     try:
         return await in_thread_pool(find)
-    except MALFORMED_DATA_ERRORS:  # other checks report them
+    except DATA_ERRORS:  # other checks report them
         return frozenset()
 
 

@@ -23,7 +23,6 @@ from server.http.services import Services
 from server.recordings.committee.assessment import segment_basename
 from server.recordings.committee.evidence import (
     last_head,
-    lines_of,
     load_manifest_copies,
     load_recording_evidence,
     load_supplement_copy,
@@ -47,6 +46,7 @@ from server.store.federation import peers, restores
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import read_log
 from server.verify.findings import Findings
+from server.verify.source import lines_of
 
 BATCH_SIZE = 500  # file names per response
 RETRY_DELAY = timedelta(days=1)  # a file that did not match is requested again: a disk may be back

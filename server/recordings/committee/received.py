@@ -1,7 +1,6 @@
 """The committee's cached index of a received recording, and access to its verified segments."""
 
 import asyncio
-import json
 from collections import OrderedDict
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -17,7 +16,6 @@ from recording.manifest import NAME as MANIFEST
 from recording.playback import Timeline
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.threads import in_thread_pool
-from server.documents.issuing.kinds import UNUSABLE_LOG_ERRORS
 from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
@@ -29,10 +27,8 @@ from server.recordings.committee.assessment import (
     trusted_manifest,
 )
 from server.recordings.committee.evidence import (
-    MALFORMED_DATA_ERRORS,
     evidence_path,
     last_head,
-    lines_of,
     load_manifest_copies,
     load_supplement_copy,
     store_file_hashes,
@@ -48,8 +44,8 @@ from server.recordings.queries.received_files import File
 from server.recordings.storage import committee_copies
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 from server.recordings.timeline import segment_name
-from server.session.log.chain import Entry
-from server.session.log.fold import BrokenLog, apply, initial_state
+from server.session.log.fold import apply, initial_state
+from server.session.log.received import iter_log_entries, parse_log_entries
 from server.session.log.state import State
 from server.session.minutes.facts import fold_ended_entries
 from server.store.archive import retention
@@ -57,9 +53,10 @@ from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
+from server.verify.malformed import DATA_ERRORS
 from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import late_segments
-from voting.errors import VotingError
+from server.verify.source import lines_of
 
 CACHE_SIZE = 8  # recordings whose manifest is in memory
 log = structlog.get_logger()
@@ -136,7 +133,7 @@ def _build_index(
     log = entries or read_log(lines_of(data), Findings())
     copy = trusted_manifest(log, received) if log else None
     manifest = copy.parsed if copy else 0
-    state = _fold_readable_log(session_id, lines_of(data))
+    state = _fold_readable_log(session_id, data)
     if isinstance(manifest, int) or state is None:
         return None
     late = late_segments(read_supplement(late_lines).pieces, manifest.records)
@@ -146,19 +143,15 @@ def _build_index(
     return RecordingIndex(state, timeline, records, speaker_intervals(log), whole)
 
 
-def _fold_readable_log(session_id: str, lines: list[bytes]) -> State | None:
+def _fold_readable_log(session_id: str, log: bytes) -> State | None:
     """Replays the log up to its first unreadable entry and returns the session's state."""
-    with suppress(*UNUSABLE_LOG_ERRORS, *MALFORMED_DATA_ERRORS):  # cached for the verdict's checks
-        return fold_ended_entries(
-            session_id, tuple(Entry(**json.loads(raw)) for raw in lines)
-        ).whole
+    with suppress(*DATA_ERRORS):  # cached for the verdict's checks
+        return fold_ended_entries(session_id, parse_log_entries(log)).whole
     state: State | None = None
-    for raw in lines:
-        try:
-            logged = Entry(**json.loads(raw)).logged()
+    with suppress(*DATA_ERRORS):
+        for entry in iter_log_entries(log):
+            logged = entry.logged()
             state = initial_state(session_id, logged) if state is None else apply(state, logged)
-        except (*MALFORMED_DATA_ERRORS, BrokenLog, VotingError):
-            break
     return state
 
 

@@ -14,11 +14,7 @@ from server.base.threads import in_thread_pool
 from server.documents.reports.bundle import LOG
 from server.federation.committee.inbox import load_received_package
 from server.recordings.committee.assessment import Record, segment_basename, trusted_manifest
-from server.recordings.committee.evidence import (
-    lines_of,
-    load_recording_evidence,
-    load_supplement_copy,
-)
+from server.recordings.committee.evidence import load_recording_evidence, load_supplement_copy
 from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
 from server.recordings.queries import received_files
@@ -38,6 +34,7 @@ from server.verify.recording.manifest import (
     read_manifest,
     read_supplement,
 )
+from server.verify.source import lines_of
 from voting.signing import canonical_bytes
 
 

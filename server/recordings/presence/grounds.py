@@ -5,7 +5,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from server.base.threads import in_thread_pool
 from server.recordings.committee.assessment import Record, RecordingEvidence, trusted_manifest
-from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.recordings.committee.selection import ROOM
 from server.recordings.queries import samples
 from server.store.core import CoreServices
@@ -34,10 +33,7 @@ async def recorded_presence(
     recording: RecordingEvidence,
 ) -> Outside:
     results = await services.database.read(samples.results, row.peer_id, row.session_id)
-    try:
-        return await in_thread_pool(_from_evidence, log, recording, results)
-    except MALFORMED_DATA_ERRORS:  # reported by the log and manifest checks
-        return Outside()
+    return await in_thread_pool(_from_evidence, log, recording, results)
 
 
 def _from_evidence(

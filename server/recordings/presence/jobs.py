@@ -17,7 +17,6 @@ from server.base.scratch import scratch_folder
 from server.base.threads import in_thread_pool
 from server.jobs.scheduler import Job
 from server.recordings.committee.assessment import Record, segment_basename
-from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS
 from server.recordings.committee.received import load_recording_index
 from server.recordings.committee.selection import SpeakerInterval, in_view
 from server.recordings.keys import session_keys
@@ -26,6 +25,7 @@ from server.recordings.storage import committee_copies
 from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
+from server.verify.malformed import DATA_ERRORS
 from server.verify.recording.manifest import person_of
 from server.verify.recording.supplement import is_late
 
@@ -83,13 +83,13 @@ async def sample_next_recording(services: CoreServices) -> datetime | None:
         runner.NoIsolation,
         runner.LimitExceeded,
         runner.MachineFault,
-        ValidationError,
-        IndexError,
-        ZeroDivisionError,
-        *MALFORMED_DATA_ERRORS,
+        OSError,
+        ValidationError,  # of the decoder's answer
     ) as error:
         log.warning("recording_not_sampled", session=due.session_id, reason=repr(error))
         retry_at = now + FAILED_DELAY
+    except DATA_ERRORS as error:  # the same data would raise it again
+        log.warning("recording_not_sampled", session=due.session_id, reason=repr(error))
     await services.database.write(samples.put, due, results, retry_at)
     return services.clock()
 

@@ -23,7 +23,6 @@ from server.federation.cell.progress import committee_for
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.recordings.cell.key_escrow import PATH, deposit
 from server.recordings.committee.assessment import segment_basename
-from server.recordings.committee.evidence import lines_of
 from server.recordings.keys import session_keys
 from server.recordings.playback.export import manifest_of
 from server.recordings.queries import received_files
@@ -40,6 +39,7 @@ from server.store.database import Connection
 from server.store.federation import handovers, peers
 from server.verify.recording.destruction import PURPOSE, Certificate, certificate_fault
 from server.verify.recording.manifest import Manifest, read_manifest
+from server.verify.source import lines_of
 from voting.signing import to_base64url
 
 FIRST_RETRY_DELAY, MAX_RETRY_DELAY = (

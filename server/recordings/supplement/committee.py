@@ -39,6 +39,7 @@ from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Finding, Findings, finding
 from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import MAX_PIECES, NAME, Piece, PieceRule, check_pieces
+from server.verify.source import lines_of
 
 MAX_SUPPLEMENT_BYTES = MAX_PIECES * 1024
 
@@ -74,7 +75,7 @@ def _continues(data: bytes, digests: Sequence[str]) -> bool:
 
 def _valid_pieces(data: bytes, log: bytes) -> Sequence[Piece]:
     parsed = read_supplement(data)
-    rule = PieceRule(read_log(evidence.lines_of(log), Findings()))
+    rule = PieceRule(read_log(lines_of(log), Findings()))
     if parsed.broken_line or any(rule.faults(parsed.pieces)):
         raise BadInput("supplement_unusable")
     return parsed.pieces
@@ -112,13 +113,10 @@ async def check_lost_speech(
     received: RecordingEvidence,
 ) -> list[Finding]:
     """Returns a verdict note with the total speech lost in dropouts and never uploaded."""
-    try:
-        index = await load_recording_index(services, row, log, received.copies)
-        if index is None or not index.whole:
-            return []
-        lost = await in_thread_pool(lambda: list(lost_marks(index.timeline, index.state)))
-    except evidence.MALFORMED_DATA_ERRORS:  # the checks of the manifest report it
+    index = await load_recording_index(services, row, log, received.copies)
+    if index is None or not index.whole:
         return []
+    lost = await in_thread_pool(lambda: list(lost_marks(index.timeline, index.state)))
     seconds = sum(round((mark.end_ms - mark.at_ms) / 1000) for mark in lost if mark.end_ms)
     note = finding("committee_recording.speech_lost", seconds=seconds, count=len(lost))
     return [note] if lost else []

@@ -27,6 +27,7 @@ from server.store.accounts.rulings import rules_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
+from server.verify.malformed import DATA_ERRORS
 from voting import belenios
 from voting.errors import BoxInvalid, VotingError
 from voting.rules import RuleSet
@@ -35,7 +36,6 @@ from voting.signing import PublicKey
 PART = COMMITTEE_TRUSTEE  # also the name of our key part among a box's secrets
 MAX_BOXES = 300  # in one session
 UNWITNESSED_BALLOTS = 600  # ballots accepted before their log entries are countersigned
-MALFORMED = (AttributeError, LookupError, TypeError, ValueError, RecursionError, VotingError)
 logger = structlog.get_logger()
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -280,7 +280,7 @@ async def _judged(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
     """Runs a check in a thread, converting errors from a malformed log to BadInput."""
     try:
         return await in_thread_pool(work, *args, **kwargs)
-    except MALFORMED as error:
+    except DATA_ERRORS as error:
         logger.warning("box_log_unusable", error=type(error).__name__)
         raise BadInput("box_log_unusable") from None
 

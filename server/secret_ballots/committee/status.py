@@ -13,7 +13,6 @@ from server.federation.committee.document_check import entries_of
 from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
 from server.secret_ballots import protocol
-from server.secret_ballots.committee.api import MALFORMED
 from server.secret_ballots.queries import ballots, committee_boxes
 from server.secret_ballots.retention import has_expired
 from server.session.log.events import BoxClosed, BoxRequested
@@ -23,6 +22,7 @@ from server.store.bodies.history import cell_periods, period_on
 from server.store.bodies.tree import body_of_cell
 from server.store.database import Connection
 from server.store.federation import peers, verdicts
+from server.verify.malformed import DATA_ERRORS
 from voting import belenios
 
 # Ballots of any age are wanted, since most kinds stay until their destruction is approved.
@@ -72,7 +72,7 @@ async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
     package = await load_received_package(call.services, row.blob)
     try:
         counted = await in_thread_pool(lambda: dict(_counted(package, peer_id, session_id)))
-    except MALFORMED:
+    except DATA_ERRORS:
         raise BadInput("box_log_unusable") from None
     texts = {belenios.digest(text): text for text in call.body.ballots}
     if unknown := texts.keys() - counted.keys():

@@ -6,7 +6,6 @@ the recorder's last statement, the meeting room's code) are assumed valid here: 
 log's own checks cover them.
 """
 
-import json
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
@@ -29,30 +28,20 @@ from server.session.law.refusal import Unlawful
 from server.session.law.requests import minimum_lengths
 from server.session.law.secrets import secret_item_of
 from server.session.log import events as log_events
-from server.session.log.chain import Entry
 from server.session.log.decided import board_of
 from server.session.log.events import Event, LoggedEvent
-from server.session.log.fold import BrokenLog, apply, initial_state
-from server.session.log.stages import IllegalTransition
+from server.session.log.fold import apply, initial_state
+from server.session.log.received import parse_log_entries
 from server.session.log.state import State
 from server.session.minutes.earlier.law0 import first_version_minutes
 from server.session.minutes.minutes import text_hash
 from server.verify.catalogue import phrase
 from server.verify.findings import Finding, finding
+from server.verify.malformed import DATA_ERRORS, Malformed
 from voting.eligibility import MemberCircumstance, eligibility
-from voting.errors import VotingError
 
 P = ParamSpec("P")
 MAX_NAMED = 5
-_ODD = (
-    ValueError,
-    KeyError,
-    TypeError,
-    AttributeError,
-    RecursionError,
-    BrokenLog,
-    IllegalTransition,
-)
 _ROOM_FOR_ANYTHING = 1 << 50  # bytes
 # Events that come from their own routes instead of commands. The verifier checks them.
 _NO_COMMAND = (
@@ -83,21 +72,22 @@ def replay_findings(log: bytes) -> tuple[Finding, ...]:
 
 
 def _findings(log: bytes) -> Iterator[Finding]:
-    entries = [Entry(**json.loads(raw)) for raw in log.splitlines()]
-    if not all(entry.body for entry in entries):
-        return
     try:
+        entries = parse_log_entries(log)
+        if not all(entry.body for entry in entries):
+            return
         lines = [entry.logged() for entry in entries]
         first = lines[0].event
-        breaches = list(islice(find_breaches(entries[0].session, lines), MAX_NAMED))
-    except (*_ODD, VotingError):
+        certain = isinstance(first, log_events.Convened) and _is_conclusive(first)
+        key = "law_replay.breach" if certain else "law_replay.other_version"
+        lawful = True
+        for breach in islice(find_breaches(entries[0].session, lines), MAX_NAMED):
+            lawful = False
+            yield finding(key, breach.seq, line=breach.seq, type=breach.type, why=breach.why)
+    except DATA_ERRORS:
         yield finding("law_replay.unreadable")
         return
-    certain = isinstance(first, log_events.Convened) and _is_conclusive(first)
-    key = "law_replay.breach" if certain else "law_replay.other_version"
-    for breach in breaches:
-        yield finding(key, breach.seq, line=breach.seq, type=breach.type, why=breach.why)
-    if not breaches:
+    if lawful:
         yield finding("law_replay.lawful")
 
 
@@ -191,7 +181,7 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
                     expected = decide(name, case)
     except Unlawful as refused:
         return refused.reason
-    except (ValidationError, ValueError, KeyError):
+    except (ValidationError, Malformed):
         return phrase("law_replay.malformed")
     if not state.convened.under_law(1) and name == "read-minutes" and expected != events:
         text = first_version_minutes(state)  # unless the server was upgraded before the reading
@@ -256,7 +246,7 @@ def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -
     ):
         if command := part(state, actor, now, events):
             return command
-    raise KeyError(last.TYPE)
+    raise Malformed(f"no command writes {last.TYPE}")
 
 
 def _about_people(

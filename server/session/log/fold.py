@@ -38,11 +38,12 @@ from server.session.log.state import (
     State,
 )
 from server.session.log.typists import TextKey, Typist, text_key
+from server.verify.malformed import Malformed
 from voting.kinds import held_under
 from voting.rules import RuleSet, rules_of_log
 
 
-class BrokenLog(Exception):
+class BrokenLog(Malformed):
     """Raised when a log cannot be folded: a wrong first event, sequence or rule version."""
 
 

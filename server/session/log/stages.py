@@ -5,6 +5,8 @@ A session that is not yet convened has no log and therefore no stage here.
 
 from enum import StrEnum
 
+from server.verify.malformed import Malformed
+
 
 class Stage(StrEnum):
     CONVENED = "convened"
@@ -49,7 +51,7 @@ COUNTED = RUNNING - {Stage.OPEN}  # roll call begun: attendance is kept
 CALLED = COUNTED - {Stage.ROLL_CALL}  # the roll was called: who has not answered is not here
 
 
-class IllegalTransition(Exception):
+class IllegalTransition(Malformed):
     """Raised for a stage change that TRANSITIONS lacks; a fault, never a user's mistake."""
 
 

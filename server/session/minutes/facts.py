@@ -40,10 +40,11 @@ from server.session.minutes.vote_facts import VoteFacts as VoteFacts
 from server.session.minutes.vote_facts import in_order_held, vote_facts
 from server.session.record import people
 from server.session.record.record import SessionRecord
+from server.verify.malformed import Malformed
 from voting.decision import DecisionKind
 
 
-class NotEnded(Exception):
+class NotEnded(Malformed):
     """The log has no end yet, so there is nothing to report."""
 
 

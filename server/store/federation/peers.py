@@ -41,6 +41,7 @@ from server.store.tables.oversight import (
     inbox,
     inbox_former,
 )
+from server.verify.malformed import DATA_ERRORS
 
 _SENDER = (
     peer.c.name.label("peer_name"),
@@ -316,7 +317,7 @@ def opening_time(conn: Connection, session: FollowedRow) -> datetime:
         peer_id=session.peer_id, session_id=session.session_id
     )
     header = conn.scalar(query.where(followed_header.c.header.contains('"type": "opened"')))
-    with suppress(ValueError, KeyError, TypeError):  # the cell wrote it
+    with suppress(*DATA_ERRORS):  # the cell wrote it
         time = from_text(json.loads(header or "{}")["time"])
         if abs(time.year - session.starts_at.year) <= 1:
             return time

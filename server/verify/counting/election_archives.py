@@ -9,10 +9,11 @@ from server.verify.chain import VerifiedEntry
 from server.verify.counting.recount import failure_reason, intact_log, print_sanitised
 from server.verify.files.box_proofs import BoxEvidence, proof_findings
 from server.verify.files.dossier import export_in
+from server.verify.guard import not_checked
 from server.verify.log.box_reader import BALLOTS, LoggedBox, ballot_file, ballots_in, logged_boxes
+from server.verify.malformed import DATA_ERRORS, REFUSALS
 from server.verify.source import DAMAGE, LOG, Unreadable, open_source, read_lines
 from voting import belenios
-from voting.errors import VotingError
 from voting.translatable import Language, translate
 
 _MALFORMED = phrase("counting.malformed")
@@ -33,8 +34,10 @@ def main(path: Path, folder: Path, language: Language = "vi") -> int:
             ]
     except (Unreadable, OSError, *DAMAGE) as error:
         return _fail(failure_reason(error), language)
-    except (AttributeError, LookupError, TypeError, ValueError, VotingError):
+    except REFUSALS:
         return _fail(_MALFORMED, language)
+    except DATA_ERRORS as error:
+        return _fail(not_checked("secret_votes", error).sentence, language)
     if any(written):
         print_sanitised(phrase("counting.export_scope"), language)
     return int(not all(written))

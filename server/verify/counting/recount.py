@@ -20,11 +20,12 @@ from server.verify.counting import independent_count
 from server.verify.files.box_proofs import BoxEvidence, proof_findings
 from server.verify.files.dossier import export_in
 from server.verify.findings import Findings, finding
+from server.verify.guard import not_checked
 from server.verify.log.amendments import AMENDED, listed_names
 from server.verify.log.box_reader import LoggedBox, ballots_in, logged_boxes
 from server.verify.log.paper_ballots import VERDICT_WORDS
+from server.verify.malformed import DATA_ERRORS, REFUSALS
 from server.verify.source import DAMAGE, LOG, Unreadable, open_source, read_lines
-from voting.errors import VotingError
 from voting.texts import logged_text
 from voting.translatable import Language, join, translate
 
@@ -201,8 +202,10 @@ def recount_lines(
         raise Unreadable(phrase("counting.erased", seq=gone.seq))
     try:
         return list(recount(log, ballots))
-    except (AttributeError, LookupError, TypeError, ValueError, VotingError):
+    except REFUSALS:
         raise Unreadable(phrase("counting.malformed")) from None
+    except DATA_ERRORS as error:
+        raise Unreadable(not_checked("secret_votes", error).sentence) from None
 
 
 def failure_reason(error: BaseException) -> str:

@@ -17,14 +17,14 @@ from server.verify.log.box_reader import CELL, COMMITTEE, LoggedBox, logged_boxe
 from server.verify.log.paper_ballots import sheet_of
 from server.verify.log.session import VIETNAM
 from server.verify.log.vote_history import short_title
+from server.verify.malformed import REFUSALS
 from server.verify.recording.destruction import months_after
 from voting import belenios
-from voting.errors import BoxInvalid, VotingError
+from voting.errors import BoxInvalid
 from voting.rules import rules_of_log
 from voting.signing import PublicKey
 
 MAX_REMEMBERED = 10_000
-_MALFORMED = (LookupError, TypeError, ValueError, AttributeError, VotingError)
 _WHOSE = {CELL: phrase("box_proofs.cell"), COMMITTEE: phrase("box_proofs.committee")}
 _WITHOUT_BALLOTS = phrase("box_proofs.without_ballots")
 # Digests of the ballots that were found to give their sum. A verdict is computed at every view.
@@ -54,7 +54,7 @@ def check_boxes(log: Sequence[VerifiedEntry], evidence: BoxEvidence, findings: F
         for box in logged_boxes(log):
             if box.keyed:
                 findings.found += _findings(log, box, evidence)
-    except _MALFORMED:
+    except REFUSALS:
         findings.add("box_proofs.malformed")
 
 

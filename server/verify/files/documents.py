@@ -16,6 +16,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
 from server.verify.log.amendments import last_summons
 from server.verify.log.drafts import adoptions
+from server.verify.malformed import DATA_ERRORS
 from server.verify.source import Source
 
 TITLES = {
@@ -61,9 +62,10 @@ def wording_faults(
         for seq, what, words in _written(log, kind):
             if _plain(words).rstrip(". ") not in page:
                 faults.setdefault(seq, _fault(title, seq, what, words))
+        facts = source.read(f"{kind}.json")
         try:
-            values = set(_values(json.loads(source.read(f"{kind}.json"))))
-        except (ValueError, RecursionError):
+            values = set(_values(json.loads(facts)))
+        except DATA_ERRORS:
             return [finding("quotations.unreadable", kind=kind)]
         for seq, what, words in _data(log):
             if _plain(words) not in values:

@@ -3,8 +3,7 @@
 The result is one of five verdicts. docs/specifications/dossier-format.md specifies the checks.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, Literal
@@ -36,13 +35,21 @@ from server.verify.files.fingerprints import (
     with_successors,
 )
 from server.verify.findings import Finding, Findings, finding, fingerprint
+from server.verify.guard import attempting, checking
 from server.verify.log.session import VIETNAM
-from server.verify.source import DAMAGE, LOG, Source, Unreadable, read_json
-from voting.errors import VotingError
+from server.verify.schema import Shape, shape_mismatch
+from server.verify.source import LOG, Source, Unreadable, read_json
+from server.verify.values import ISO_TIME
+from server.verify.verdict.answering import own_failures
 from voting.signing import PublicKey
 from voting.succession import Rotation, successors
 
 FORMAT = "chibo-dossier/1"
+_RECORD: Shape = {
+    **dict.fromkeys(("purpose", "session", "keeper", "installation"), str),
+    "made_at": ISO_TIME,
+    "absent": list,
+}
 VerdictCode = Literal["complete", "gaps", "destroyed", "altered", "unknown"]
 VERDICT_HEADLINES: Mapping[VerdictCode, str] = {
     "complete": phrase("dossier.complete"),
@@ -133,14 +140,17 @@ def check_dossier(source: Source, means: Means) -> DossierVerdict:
         return unknown_verdict(phrase("dossier.several", count=len(folders)))
     bag, verdict = SubfolderSource(source, folders[0]), DossierVerdict()
     findings, seal = verdict.findings, None
-    with _report_format_errors(findings):
+    with checking("files", findings):
         findings.add_result(bag_faults(bag), finding("dossier.files_match", count=len(bag.names())))
         seal = _seal(bag, findings)
     if seal and seal["record"]["format"] != FORMAT:
         other = seal["record"]["format"]
         return unknown_verdict(phrase("dossier.other_format", format=other, known=FORMAT))
-    with _report_format_errors(findings):
+    with checking("files", findings):
+        if seal and shape_mismatch(seal["record"], _RECORD) is not None:
+            findings.add("dossier.malformed")
         _contents(SubfolderSource(bag, PAYLOAD), seal, means, verdict)
+    findings.found += own_failures(verdict.answers)
     return verdict
 
 
@@ -150,24 +160,6 @@ def export_in(source: Source) -> Source:
     if len(folders) > 1:
         raise Unreadable(phrase("dossier.choose_one", count=len(folders)))
     return SubfolderSource(source, folders[0] + PAYLOAD + EVIDENCE) if folders else source
-
-
-@contextmanager
-def _report_format_errors(findings: Findings) -> Iterator[None]:
-    try:
-        yield
-    except Unreadable as error:
-        findings.add("source.unreadable", why=error.sentence)
-    except (
-        ValueError,
-        LookupError,
-        TypeError,
-        AttributeError,
-        OverflowError,
-        VotingError,
-        *DAMAGE,
-    ):
-        findings.add("dossier.malformed")
 
 
 def _seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
@@ -210,14 +202,16 @@ def _contents(
     absent = {row["part"]: row for row in seal["record"]["absent"]}
     made_at = min(datetime.fromisoformat(seal["record"]["made_at"]), means.now)
     enclosed = EnclosureChecker(data, evidence, absent, made_at, findings)
-    enclosed.check(means.signatures or skip_signatures)
+    with checking("documents", findings):
+        enclosed.check(means.signatures or skip_signatures)
     emptied = any(entry.data is None for entry in evidence.log)
     if not enclosed.whole_log:
         verdict.skipped.append(_NO_WORDING)
     if means.judge is None or emptied:
         verdict.skipped.append(_NO_LAW)
     else:
-        findings.found += means.judge(export.read(LOG))
+        with attempting("law", findings):
+            findings.found += means.judge(export.read(LOG))
     rotations = (
         *seal["rotations"],
         *(read_json(export, KEYS) or {}).get("committee_rotations", ()),

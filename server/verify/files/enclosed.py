@@ -2,7 +2,6 @@
 
 import hashlib
 import io
-import zipfile
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -19,7 +18,7 @@ from server.verify.log.session import ENDS
 from server.verify.recording.destruction import retention_violation
 from server.verify.recording.manifest import FOLDER
 from server.verify.schema import ISSUED
-from server.verify.source import LOG, Source, ZipSource, read_json, read_lines
+from server.verify.source import LOG, Source, ZipSource, open_zip, read_json, read_lines
 from voting.signing import PublicKey, statement_hash
 from voting.translatable import join
 
@@ -85,7 +84,7 @@ def readable_copies(report: Source) -> Iterator[tuple[str, str]]:
 
 
 def unzipped(data: bytes) -> Source:
-    return ZipSource(zipfile.ZipFile(io.BytesIO(data)))
+    return ZipSource(open_zip(io.BytesIO(data)))
 
 
 @dataclass

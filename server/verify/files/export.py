@@ -15,6 +15,7 @@ from server.verify.chain import VerifiedEntry, read_log
 from server.verify.files.box_proofs import BoxEvidence, check_boxes
 from server.verify.files.reports import PACKAGE, SIGNATURE, check_report, sealed_seq
 from server.verify.findings import Finding, Findings, fingerprint
+from server.verify.guard import checking
 from server.verify.log.box_reader import ballot_files, ballots_in
 from server.verify.log.session import RecomputedSession, check_witness, read_session
 from server.verify.recording.manifest import FOLDER, STATEMENTS, check_recording, check_unlisted
@@ -58,26 +59,32 @@ def check_export(
     if not log:
         return None
     account = read_session(log, findings)
-    _check_names(source, ballot_files(log), findings)
+    with checking("files", findings):
+        _check_names(source, ballot_files(log), findings)
     keys = read_json(source, KEYS) or {}
     later = _later_keys(log, _rotations(source, keys), findings)
-    _check_head(source, log, keys, later, findings)
     committees = [_key(row["spki"]) for row in keys.get("committees", ())]
+    with checking("signatures", findings):
+        _check_head(source, log, keys, later, findings)
     manifest = None
     if keys:
-        check_witness(log, committees, findings, unknown="unchecked")
-        recorder = keys["recorder"]
-        key = _key(recorder["spki"]) if recorder else None
-        part = EXPORT not in source.names()  # the upper committee's: the cell kept some files
-        manifest = check_recording(source, log, key, findings, part)
-        check_unlisted(source, manifest, findings)
+        with checking("signatures", findings):
+            check_witness(log, committees, findings, unknown="unchecked")
+        with checking("recording", findings):
+            recorder = keys["recorder"]
+            key = _key(recorder["spki"]) if recorder else None
+            part = EXPORT not in source.names()  # the upper committee's: the cell kept some files
+            manifest = check_recording(source, log, key, findings, part)
+            check_unlisted(source, manifest, findings)
     elif _exported(source):
         findings.add("export.no_keys", file=KEYS)
-    check_report(source, log, account, findings, {key.key_id for key in later}, words=True)
+    with checking("report", findings):
+        check_report(source, log, account, findings, {key.key_id for key in later}, words=True)
     first = log[0].data
     cell = (_key(first["seal_spki"]), *later) if first else ()
-    beside = BoxEvidence(ballots_in(source), cell, committees, now or datetime.now(UTC))
-    check_boxes(log, beside, findings)
+    with checking("secret_votes", findings):
+        beside = BoxEvidence(ballots_in(source), cell, committees, now or datetime.now(UTC))
+        check_boxes(log, beside, findings)
     return Evidence(log, account, cell, committees, manifest.records if manifest else ())
 
 

@@ -10,7 +10,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.files.documents import agreed_minutes, title_of, wording_faults
 from server.verify.findings import Finding, Findings, finding
 from server.verify.log.session import ENDS, RecomputedSession
-from server.verify.source import LOG, Source, Unreadable, ZipSource, read_json
+from server.verify.source import LOG, Source, Unreadable, ZipSource, open_zip, read_json
 from voting.errors import VotingError
 from voting.signing import PublicKey, statement_hash
 
@@ -33,9 +33,9 @@ def check_report(
     """
     if PACKAGE in source.names():
         try:
-            with zipfile.ZipFile(io.BytesIO(source.read(PACKAGE))) as file:
+            with open_zip(io.BytesIO(source.read(PACKAGE))) as file:
                 _check(ZipSource(file), log, account, findings, later, words)
-        except (zipfile.BadZipFile, ValueError, KeyError):
+        except zipfile.BadZipFile:
             findings.add("sealed_report.damaged")
     elif SIGNATURE in source.names():
         _check(source, log, account, findings, later, words)
@@ -48,9 +48,9 @@ def check_report(
 def sealed_seq(source: Source) -> int:
     """Returns the last log entry number that `report.zip` covers; 0 if it is unreadable."""
     try:
-        with zipfile.ZipFile(io.BytesIO(source.read(PACKAGE))) as file:
+        with open_zip(io.BytesIO(source.read(PACKAGE))) as file:
             manifest = read_json(ZipSource(file), MANIFEST)
-    except (zipfile.BadZipFile, ValueError, KeyError, Unreadable):
+    except (zipfile.BadZipFile, Unreadable):
         return 0
     return int(manifest["head"]["seq"]) if manifest else 0
 
@@ -160,7 +160,10 @@ def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> li
 def _figure_faults(manifest: Mapping[str, Any], account: RecomputedSession) -> list[Finding]:
     faults = [
         finding(
-            "sealed_report.wrong_figure", figure=name, stated=number, actual=account.counts[name]
+            "sealed_report.wrong_figure",
+            figure=name,
+            stated=number,
+            actual=account.counts.get(name, 0),
         )
         for name, number in manifest["counts"].items()
         if account.counts.get(name) != number

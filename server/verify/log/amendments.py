@@ -9,6 +9,7 @@ from server.verify.catalogue import Text, phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
 from server.verify.log.guests import guest_names
+from server.verify.malformed import Known
 from voting.translatable import join
 
 AMENDED = "summons-amended"
@@ -94,7 +95,7 @@ def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> Fin
         },
         phrase("summons.circumstance"): differing("circumstance"),
         phrase("summons.title"): differing("title", "honour"),
-        phrase("summons.chair"): [now[data["chair"]]["name"]]
+        phrase("summons.chair"): [Known(now)[data["chair"]]["name"]]
         if data["chair"] != before["chair"]
         else [],
     }

@@ -7,6 +7,7 @@ from typing import Any
 
 from server.verify.chain import VerifiedEntry
 from server.verify.log.paper_ballots import slip_of
+from server.verify.malformed import DATA_ERRORS, Known
 from server.verify.source import Source
 from voting import belenios
 from voting.paper import Slip
@@ -58,7 +59,8 @@ class LoggedBox:
     @property
     def shares(self) -> dict[int, str]:
         """The decryption shares by trustee number, counted from 1."""
-        return {self.trustees.index(row["trustee"]) + 1: row["share"] for row in self.opened_by}
+        numbers = Known({trustee: number for number, trustee in enumerate(self.trustees, 1)})
+        return {numbers[row["trustee"]]: row["share"] for row in self.opened_by}
 
     def read(self) -> belenios.Box:
         """Parses the encrypted vote, checking its key proofs and questions. Raises BoxInvalid."""
@@ -88,8 +90,10 @@ class LoggedBox:
 
 
 def logged_boxes(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
-    """Reads a log's ballot boxes. Raises LookupError, TypeError or ValueError if malformed."""
-    boxes, newest, proposals = list[LoggedBox](), dict[str, LoggedBox](), dict[str, Data]()
+    """Reads a log's ballot boxes. Raises Malformed if an entry names an unknown one."""
+    boxes: list[LoggedBox] = []
+    newest = Known[LoggedBox]()
+    proposals = Known[Data]()
     for entry in log:
         if (data := entry.data) is None:
             continue
@@ -131,7 +135,7 @@ def ballot_files(log: Sequence[VerifiedEntry]) -> set[str]:
     try:
         counted = [box for box in logged_boxes(log) if box.count]
         return {ballot_file(digest) for box in counted for _, digest in box.counted}
-    except (LookupError, TypeError, ValueError):  # which the checks of the boxes report
+    except DATA_ERRORS:  # which the checks of the boxes report
         return set()
 
 

@@ -12,7 +12,8 @@ from server.verify.log.box_reader import CELL, COMMITTEE
 from server.verify.log.drafts import DraftChecker
 from server.verify.log.guests import SPEECH_ENTRY_TYPES, GuestList
 from server.verify.log.people import AttendanceChecker
-from server.verify.log.vacancy import BEFORE_OPENING, ChairVacancyChecker, parse_log_time
+from server.verify.log.vacancy import BEFORE_OPENING, ChairVacancyChecker
+from server.verify.values import parse_log_time
 from voting.kinds import ONE_ROOM
 
 _RECESS_FROM = ("agenda", "items", "concluding", "minutes")

@@ -9,6 +9,7 @@ from typing import Any
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.log.draft_tree import changed_besides, is_well_formed
+from server.verify.malformed import DATA_ERRORS, Known
 from voting.signing import statement_hash
 from voting.translatable import join
 
@@ -61,7 +62,7 @@ def adoptions(log: Sequence[VerifiedEntry]) -> list[Adoption]:
     """Returns the resolutions that the log shows as adopted, skipping unreadable entries."""
     checker = DraftChecker(log[0].data or {"items": ()})
     for entry in log:
-        with suppress(KeyError, TypeError):  # the pass over the log names such an entry
+        with suppress(*DATA_ERRORS):  # the pass over the log names such an entry
             checker.follow(entry, entry.data or {})
     return list(checker.adopted.values())
 
@@ -76,7 +77,7 @@ class DraftChecker:
         self.in_round = "round" in first  # a party group's vote adopts no resolution
         self.versions: dict[str, Version] = {}  # the last one, by item
         self.withdrawn: set[str] = set()
-        self.amendments: dict[str, Data] = {}
+        self.amendments = Known[Data]()
         self.open: set[str] = set()  # of the amendments
         self.comments: dict[str, str] = {}  # the item of each that is not yet an amendment
         self.motions: dict[str, Data] = {}  # those that are about a draft
@@ -125,7 +126,7 @@ class DraftChecker:
         if name is not None and name not in self.amendments:
             return phrase("drafts.amendment_unknown")
         amendment = self.amendments.get(name or "", {})
-        item = data.get("item") or amendment["item"]
+        item = data.get("item") or amendment.get("item", "")
         if item not in self.items:
             return phrase("drafts.not_allowed")
         if item in self.adopted or item == self.voting:
@@ -179,7 +180,7 @@ class DraftChecker:
 
     def _revised(self, data: Data) -> Version:
         before = self.versions[data["item"]].text if data["item"] in self.versions else _NO_TEXT
-        parts = {part["id"]: part for part in (*before["parts"], *data["parts"])}
+        parts = Known({part["id"]: part for part in (*before["parts"], *data["parts"])})
         text = {
             "title": data["title"],
             "parts": [parts[name] for name in data["order"]],

@@ -113,8 +113,12 @@ def announcement_fault(count: PaperResult, announced: Mapping[str, Any]) -> str:
 
 
 def slip_of(fields: Mapping[str, Any]) -> Slip:
-    return Slip(**{**fields, "names": tuple(fields["names"])})
+    return Slip(**_fields_of(Slip, fields) | {"names": tuple(fields["names"])})
 
 
 def sheet_of(figures: Mapping[str, Any]) -> Sheet:
-    return Sheet(**{**figures, "marks": tuple(map(tuple, figures["marks"]))})
+    return Sheet(**_fields_of(Sheet, figures) | {"marks": tuple(map(tuple, figures["marks"]))})
+
+
+def _fields_of(kind: type[Slip | Sheet], data: Mapping[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in data.items() if name in kind.__dataclass_fields__}

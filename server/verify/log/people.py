@@ -10,6 +10,7 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
 from server.verify.log.telephone import CallChecker
+from server.verify.malformed import Known, Malformed
 from voting.attendance import Attendee
 from voting.electorate import Category, MemberStanding, barred_from_attending
 from voting.errors import VotingError
@@ -60,8 +61,10 @@ class AttendanceChecker:
     """Checks every entry about attendance, and collects its faults."""
 
     def __init__(self, first: Mapping[str, Any]) -> None:
+        if len({row["id"] for row in first["roster"]}) < len(first["roster"]):
+            raise Malformed("a roster that lists somebody twice")
         self.installation = str(first["installation"])
-        self.people = {row["id"]: _person(row) for row in first["roster"]}
+        self.people: dict[str, Person] = Known({row["id"]: _person(row) for row in first["roster"]})
         self.convened = {name: person.standing for name, person in self.people.items()}
         self.member_ids = {row["id"]: row["member_id"] for row in first["roster"]}
         self.former: dict[str, Person] = {}  # whom an amendment took off the roster
@@ -160,7 +163,9 @@ class AttendanceChecker:
         once = len(listed) == len(rows) and len(set(ids.values())) == len(ids)
         if not once or not listed.items() <= ids.items():
             self.faults.append(finding("check_ins.roster_invalid", line.seq, seq=line.seq))
-        self.member_ids, known, self.people = ids, self.former | self.people, {}
+        known = self.former | self.people
+        self.member_ids = ids
+        self.people = Known()
         for row in rows:
             fresh = _person(row)
             person = self.people[row["id"]] = known.pop(row["id"], fresh)

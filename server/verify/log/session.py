@@ -10,6 +10,7 @@ from server.verify.catalogue import phrase
 from server.verify.chain import VIETNAM as VIETNAM
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Findings, Level, finding, fingerprint
+from server.verify.guard import checking, not_checked
 from server.verify.log import tasks
 from server.verify.log.amendments import AMENDED, amendment_note
 from server.verify.log.course import ProcedureChecker
@@ -18,8 +19,8 @@ from server.verify.log.people import AttendanceChecker, report_passkey_alone, re
 from server.verify.log.rules import note_decision_mismatches, note_rule_differences
 from server.verify.log.telephone import HOLD_ENTRY_TYPES
 from server.verify.log.votes import VoteChecker
+from server.verify.malformed import REFUSALS, Malformed
 from voting.electorate import quorum, voting_base
-from voting.errors import VotingError
 from voting.kinds import ONE_ROOM, PARTIAL, held_under
 from voting.rules import RuleSet, rules_of_log
 from voting.signing import PublicKey
@@ -68,7 +69,14 @@ def uncounted_types(log: Sequence[VerifiedEntry]) -> frozenset[str]:
 
 
 def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
-    """Recomputes attendance and votes from the log; None if its first entry is unusable."""
+    """Recomputes attendance and votes from the log; None if that is not possible."""
+    session = None
+    with checking("session", findings):
+        session = _recompute(log, findings)
+    return session
+
+
+def _recompute(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
     first = log[0].data
     if first is None:
         findings.add("log.summons_erased", 1)
@@ -79,12 +87,17 @@ def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> Recomputed
         return None
     reader, uncounted = SessionChecker(log, rules), uncounted_types(log)
     for entry in log:
-        if entry.data is not None:
-            reader.read(entry)
+        if entry.data is None:
+            reader.course.note_erased(entry.type)
+            if entry.type not in uncounted:
+                reader.note_erased(entry)
             continue
-        reader.course.note_erased(entry.type)
-        if entry.type not in uncounted:
-            reader.note_erased(entry)
+        try:
+            reader.read(entry)
+        except Exception as error:
+            # The checkers have missed this entry, so what they found after it would be unfounded.
+            reader.report_interruption(error, findings)
+            return None
     reader.count.end()
     return reader.report_findings(findings)
 
@@ -129,8 +142,15 @@ class SessionChecker:
                 self.roll.read(line, self.heads)
             self.count.read(line)
             self._read(line, data)
-        except (KeyError, TypeError, ValueError, VotingError):
+        except REFUSALS:
             self.faults.append(finding("log.malformed", line.seq, seq=line.seq))
+
+    def report_interruption(self, error: Exception, findings: Findings) -> None:
+        """Reports the faults that were found before a checker raised, and that it stopped."""
+        for faults in filter(None, self._faults()):
+            self._report_faults(findings, faults)
+        explained = bool(self.erased) or any(self._faults())
+        findings.found.append(not_checked("session", error, explained))
 
     def note_erased(self, line: VerifiedEntry) -> None:
         """Notes an erased entry, so that later mismatches are not reported as tampering."""
@@ -144,12 +164,15 @@ class SessionChecker:
         return self.roll.faults, self.count.faults, self.faults, self.course.faults
 
     def _verdict(self, findings: Findings, faults: list[Finding], fine: Finding) -> None:
+        self._report_faults(findings, faults)
+        if not faults:
+            findings.found.append(fine)
+
+    def _report_faults(self, findings: Findings, faults: list[Finding]) -> None:
         certain = self.faults_before.get(id(faults), len(faults))
         findings.found += faults[:certain]
         for fault in faults[certain:]:
             findings.add("log.after_erasure", fault.moment, seq=self.erased[0], what=fault.sentence)
-        if not faults:
-            findings.found.append(fine)
 
     def _read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         match line.type:
@@ -183,7 +206,8 @@ class SessionChecker:
             case "vote-announced" | "count-announced":
                 self._must_record(line, phrase("log.announcing"))
             case "head-witnessed":
-                if self.heads[data["seq"] - 1] != data["head"]:
+                earlier = 1 <= data["seq"] < line.seq
+                if not earlier or self.heads[data["seq"] - 1] != data["head"]:
                     self.faults.append(finding("log.other_head", line.seq, seq=line.seq))
             case "report-sealed":
                 self.sealed.append(data["sha256"])
@@ -209,6 +233,8 @@ class SessionChecker:
                 finding("log.reinstated", line.seq, seq=line.seq, person=name, document=document)
             )
             return
+        if data["since"] is None:
+            raise Malformed("a suspension without a date")
         voted = sum(
             person in put.ballots or (motion, person) in self.count.ledger.counting
             for motion, put in self.count.motions.items()

@@ -9,8 +9,9 @@ from typing import Any
 from server.verify.catalogue import phrase
 from server.verify.chain import VIETNAM, VerifiedEntry
 from server.verify.log.people import AttendanceChecker
-from server.verify.log.vacancy import ChairVacancyChecker, parse_log_time
+from server.verify.log.vacancy import ChairVacancyChecker
 from server.verify.log.working_time import WorkingTime
+from server.verify.values import parse_log_time
 from voting.electorate import not_expected
 from voting.kinds import least_minutes
 from voting.score import Measure, grade, score_lines

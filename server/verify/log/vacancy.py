@@ -10,6 +10,7 @@ from typing import Any
 from server.verify.chain import VerifiedEntry
 from server.verify.log.authors import SYSTEM
 from server.verify.log.people import AttendanceChecker
+from server.verify.values import parse_log_time
 from voting.electorate import barred_from_attending
 from voting.errors import RuleMissing
 from voting.rules import rules_of_log
@@ -111,7 +112,3 @@ class ChairVacancyChecker:
         except RuleMissing:
             return False
         return line.time - since >= timedelta(minutes=minutes)
-
-
-def parse_log_time(text: str) -> datetime:
-    return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%f%z")

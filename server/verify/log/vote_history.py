@@ -192,7 +192,7 @@ class History:
 def read_history(log: Sequence[VerifiedEntry]) -> History:
     """Reads attendance and votes from a log, without checking them.
 
-    Raises LookupError, TypeError, ValueError or VotingError if an entry is malformed.
+    Raises one of `DATA_ERRORS` if the entries contradict each other.
     """
     first = log[0].data or {}
     history = History(log, AttendanceChecker(first), dict(first))

@@ -12,6 +12,7 @@ from server.verify.log.box_reader import LoggedBox
 from server.verify.log.box_votes import BOX_ENTRY_TYPES, BoxVoteChecker
 from server.verify.log.paper_ballots import PAPER_ENTRY_TYPES, PaperVoteChecker, slip_of
 from server.verify.log.people import AttendanceChecker
+from server.verify.malformed import Known
 from voting.ballot import (
     Ballot,
     Choice,
@@ -80,7 +81,7 @@ class VoteChecker:
         self.roll = roll
         self.session = session
         self.ledger = RecountLedger(heads)
-        self.motions: dict[str, MotionState] = {}
+        self.motions = Known[MotionState]()
         self.faults: list[Finding] = []
         self.ballots = 0
         self.announced = 0

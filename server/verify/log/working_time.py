@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from server.verify.chain import VerifiedEntry
-from server.verify.log.vacancy import parse_log_time
+from server.verify.malformed import DATA_ERRORS
+from server.verify.values import parse_log_time
 
 IDLE = timedelta(hours=4)  # so long without a step of the proceedings, the room was left open
 _NO_STEP = (
@@ -35,7 +36,7 @@ class WorkingTime:
         if entry.type in ("opened", "resumed"):
             self.since, self.down = entry.time, timedelta()
         elif entry.type == "server-restarted" and self.since and entry.data:
-            with suppress(KeyError, TypeError, ValueError):  # the check of the course reports it
+            with suppress(*DATA_ERRORS):  # the check of the course reports it
                 self.down += entry.time - parse_log_time(entry.data["since"])
         elif entry.type == "recess-begun":
             self.worked, self.since = self.until(entry.time), None

@@ -17,6 +17,7 @@ from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings, fingerprint
 from server.verify.log.session import ENDS, VIETNAM
+from server.verify.malformed import DATA_ERRORS
 from server.verify.schema import Shape, shape_mismatch
 from voting.errors import VotingError
 from voting.signing import PublicKey
@@ -191,7 +192,7 @@ def _is_committee_key(
             for former, of in formers
             if former.key_id == first
         )
-    except (VotingError, TypeError):
+    except DATA_ERRORS:
         return False
 
 

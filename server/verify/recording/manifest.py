@@ -14,10 +14,12 @@ from server.verify.findings import Finding, Findings, finding
 from server.verify.log.amendments import names_of
 from server.verify.log.session import ENDS
 from server.verify.log.session_times import format_clock, moment_at, span_of
+from server.verify.malformed import DATA_ERRORS
 from server.verify.recording import supplement
 from server.verify.recording.destruction import abbreviate_list, check_certificate
-from server.verify.schema import SAID, STATEMENT, shape_mismatch
+from server.verify.schema import SAID, STATEMENT, Format, Shape, shape_mismatch
 from server.verify.source import Source, read_json, read_lines
+from server.verify.values import MILLISECONDS, NUMBER
 from voting.signing import PublicKey
 
 STATEMENTS = "statements.jsonl"
@@ -27,6 +29,17 @@ SUPPLEMENT = FOLDER + supplement.NAME
 DESTRUCTION = FOLDER + "destruction.json"
 _NAMED = {"checkpointed": "manifest_head", "recording-finished": "head"}
 _SILENT = ("resume", "pause", "end")  # allowed after the final report: these hold no media
+_TIME: Shape = (MILLISECONDS, Format(float, MILLISECONDS.accepts))
+# The fields that the checks read, in whichever type of record has them.
+_RECORD: Shape = {
+    **dict.fromkeys(("type", "prev"), str),
+    **dict.fromkeys(("track?", "kind?", "source?", "participant?", "reason?"), str),
+    **dict.fromkeys(("start_utc_ms?", "from_ms?", "to_ms?", "duration_ms?"), _TIME),
+    "seq": int,
+    "bytes?": int,
+    "index?": NUMBER,
+}
+_SEGMENT: Shape = {"file": str, "sha256": str, "clear_sha256?": str}
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,24 +100,27 @@ def recording_continues(records: Sequence[Mapping[str, Any]]) -> bool:
 
 
 def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
-    """Parses the recording's manifest; returns a line number if its hash chain breaks there."""
+    """Parses the recording's manifest; returns a line number if that line is bad."""
     records: list[dict[str, Any]] = []
     heads: dict[str, int] = {}
     prev = FIRST_PREV
     for number, raw in enumerate(lines):
         try:
             record = json.loads(raw)
-            linked = (record["seq"], record["prev"]) == (number, prev)
-            if record["type"] == "segment":
-                linked = linked and type(record["file"]) is type(record["sha256"]) is str
-        except (ValueError, KeyError, TypeError, RecursionError):
+        except DATA_ERRORS:
             return number + 1
-        if not linked:
+        if not _is_record(record) or (record["seq"], record["prev"]) != (number, prev):
             return number + 1
         prev = hashlib.sha256(raw).hexdigest()
         heads[prev] = number + 1
         records.append(record)
     return Manifest(records, heads)
+
+
+def _is_record(record: Any) -> bool:
+    if shape_mismatch(record, _RECORD) is not None:
+        return False
+    return record["type"] != "segment" or shape_mismatch(record, _SEGMENT) is None
 
 
 def read_supplement(data: bytes) -> Supplement:
@@ -264,7 +280,7 @@ def _read(raw: bytes) -> tuple[Any, Any]:
         if shape_mismatch(row, STATEMENT) is not None:
             return None, None
         statement = json.loads(row["body"])
-    except (ValueError, RecursionError):
+    except DATA_ERRORS:
         return None, None
     return row, statement if shape_mismatch(statement, SAID) is None else None
 
@@ -355,7 +371,7 @@ def _altered(form: str, record: Mapping[str, Any], log: Sequence[VerifiedEntry])
             begin=format_clock(begin),
             end=format_clock(end),
         )
-    except (LookupError, TypeError, ValueError, OverflowError, OSError):
+    except DATA_ERRORS:
         return finding("manifest.file_altered", file=form)
 
 

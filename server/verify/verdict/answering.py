@@ -23,15 +23,19 @@ from server.verify.answers import (
 from server.verify.catalogue import WEIGHTS, Part, Question, Text, phrase, row_of
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import (
+    CHECK_FAILED,
     FILES_SAMPLED,
     LAW_REPLAYED,
     SIGNATURE_PASSED,
     SPEECH_LOST,
     Finding,
     box_code,
+    finding,
 )
+from server.verify.guard import not_checked
 from server.verify.log.session import uncounted_types
 from server.verify.log.vote_history import History, read_history
+from server.verify.malformed import DATA_ERRORS, REFUSALS
 from server.verify.verdict.box_grounds import paper_count, secret_vote
 from server.verify.verdict.corrections import correction_grounds
 from server.verify.verdict.lawful import attendance, session_grounds
@@ -39,15 +43,14 @@ from server.verify.verdict.lawful_votes import vote_grounds
 from server.verify.verdict.points import is_pending, with_points
 from server.verify.verdict.vote_witnesses import Recorded
 from server.verify.verdict.witnesses import alarmed, disputes, witnesses_answer
-from voting.errors import VotingError
 from voting.kinds import ONE_ROOM
 from voting.translatable import join, translate
 
 QUESTIONS: Mapping[Question, str] = {name: phrase(f"answers.{name}") for name in get_args(Question)}
-_MALFORMED = (LookupError, TypeError, ValueError, AttributeError, OverflowError, VotingError)
 _UNKNOWN = phrase("answers.unknown")
 _UNREADABLE, _ERASED = ground("answers.unreadable"), ground("answers.erased")
 _ALTERED, _NO_LAW = ground("answers.altered"), ground("answers.law_unchecked")
+_INCOMPLETE = ground("answers.incomplete")
 
 
 def answer(
@@ -63,6 +66,11 @@ def answer(
     checks, known = list(findings), outside or Outside()
     grounds = [*map(_as_ground, checks), *known.grounds]
     intact = _intact(_of(grounds, "intact"))
+    if any(row.code == CHECK_FAILED for row in grounds):  # it may have concerned any answer
+        grounds += [replace(_INCOMPLETE, question=name) for name in ("lawful", "witnesses")]
+    broken = intact.tone == "bad" or any(check.level == "broken" for check in checks)
+    if not log:
+        return with_points(_without_history(_UNREADABLE, grounds, intact, outside), log)
     if {entry.type for entry in log if entry.data is None} - uncounted_types(log):
         return with_points(_without_history(_ERASED, grounds, intact, outside), log)
     try:
@@ -73,13 +81,30 @@ def answer(
         more = _of([*grounds, *own], "witnesses")
         third, votes = witnesses_answer(history, _recorded(manifest, known), outside, more)
         votes = tuple(_with_box(history, vote, intact) for vote in votes)
-    except _MALFORMED:
+    except REFUSALS:
         return with_points(_without_history(_UNREADABLE, grounds, intact, outside), log)
-    broken = intact.tone == "bad" or any(check.level == "broken" for check in checks)
+    except Exception as error:
+        why = _UNREADABLE
+        if (failure := not_checked("answers", error, broken)).code == CHECK_FAILED:
+            why = _as_ground(failure)
+            intact = _intact([*_of(grounds, "intact"), why])
+        return with_points(_without_history(why, grounds, intact, outside), log)
+    if third.tone == "good" and any(row.code == CHECK_FAILED for row in grounds):
+        third = replace(third, tone="open", headline=_UNKNOWN, sentence=_INCOMPLETE.sentence)
     if third.tone == "good" and broken:
         reasons = (_ALTERED, *third.grounds)
         third = replace(third, tone="open", sentence=_ALTERED.sentence, grounds=reasons)
     return with_points(Answers(replace(first, facts=tuple(known.facts)), intact, third, votes), log)
+
+
+def own_failures(answers: Answers) -> list[Finding]:
+    """Returns the finding that `answer` itself failed, if it did, to add to those of the checks."""
+    subject = phrase("checks.answers")
+    return [
+        finding("checks.failed", subject=subject, error=row.params["error"])
+        for row in answers.intact.grounds
+        if row.code == CHECK_FAILED and row.params["subject"] == subject
+    ]
 
 
 def _as_ground(check: Finding) -> Ground:
@@ -130,7 +155,7 @@ def vote_sentence(vote: VoteWitnesses) -> str:
 def _recorded(manifest: Sequence[Mapping[str, Any]], known: Outside) -> Recorded:
     try:
         return Recorded(manifest, known.presence)
-    except _MALFORMED:  # the checks of the recording say so
+    except DATA_ERRORS:  # the checks of the recording say so
         return Recorded((), known.presence)
 
 
@@ -195,7 +220,7 @@ def _permit_state(history: History, grounds: Sequence[Ground]) -> str:
 
 def _not_plainly_lawful(grounds: tuple[Ground, ...]) -> Answer:
     first = grounds[0]
-    if first in (_ALTERED, _ERASED, _UNREADABLE):
+    if first in (_ALTERED, _ERASED, _UNREADABLE) or first.code == CHECK_FAILED:
         return Answer("open", _UNKNOWN, first.sentence, grounds)
     usual = {"bad": "answers.unlawful", "doubt": "answers.look"}.get(first.tone, "answers.in_part")
     try:

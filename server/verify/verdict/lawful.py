@@ -60,7 +60,7 @@ def _starts_at(history: History) -> datetime:
 
 def _permit(history: History, rules: RuleSet) -> Ground:
     permit = history.terms["authorisation"]
-    if not permit["number"]:
+    if not (permit["number"] and permit["valid_until"]):
         required = rules.flag("online.authorisation_required")
         return ground("session.permit_missing" if required else "session.permit_optional", 1)
     opened, until = history.first("opened"), date.fromisoformat(permit["valid_until"])

@@ -12,10 +12,10 @@ from pyhanko.pdf_utils.reader import PdfFileReader
 
 from server.documents.issuing.drafting import document_of
 from server.documents.issuing.kinds import fold_history
-from server.documents.issuing.log_check import parse_log_entries
 from server.documents.issuing.record import Record
 from server.documents.signatures import validation
 from server.documents.signatures.signing import add_archive_timestamp, add_signature
+from server.session.log.received import parse_log_entries
 from tests.server.archive.forger import LOG, MINUTES, RESOLUTION, Forger, flipped, redacted
 from tests.server.documents.issuing.authorities import in_years
 from tests.server.documents.issuing.samples import OTHER_LAYOUT, set_otherwise

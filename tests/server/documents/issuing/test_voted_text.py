@@ -16,7 +16,7 @@ from server.documents.issuing.drafting import (
     sealed_document,
 )
 from server.documents.issuing.kinds import fold_history, issuable_names
-from server.documents.issuing.log_check import compare_with_log, parse_log_entries
+from server.documents.issuing.log_check import compare_with_log
 from server.documents.issuing.record import Record
 from server.documents.issuing.search_passages import lines_of
 from server.documents.render.docx import render_docx
@@ -26,6 +26,7 @@ from server.documents.reports.bundle import LOG, unpack_report
 from server.documents.signatures import isolation, visible_text
 from server.session.law.drafts import circulate
 from server.session.log import events
+from server.session.log.received import parse_log_entries
 from server.session.log.resolution import Part, text_hash, with_part
 from server.session.minutes.document import Aside, Table
 from server.session.minutes.minutes import minutes_document

@@ -11,7 +11,6 @@ from sqlalchemy import update
 from server.base.keys import Keyring
 from server.base.texts import in_wording
 from server.documents.issuing.kinds import fold_history
-from server.documents.issuing.log_check import parse_log_entries
 from server.documents.reports.bundle import (
     LOG,
     ReportPackage,
@@ -23,6 +22,7 @@ from server.documents.reports.bundle import (
 from server.oversight.verdict.documents import check_documents_against_log
 from server.session.log.chain import Entry
 from server.session.log.events import LAW
+from server.session.log.received import parse_log_entries
 from server.session.minutes.minutes import report_document
 from server.store.tables.oversight import followed_header
 from server.verify.chain import read_log

@@ -19,6 +19,7 @@ from server.store.federation.restores import Restore
 from server.store.tables.oversight import followed
 from server.verify.chain import read_log
 from server.verify.findings import Findings
+from server.verify.source import lines_of
 from tests.support.handover import (
     OFFICER,
     SILENT,
@@ -95,7 +96,7 @@ async def test_recording_files_lost_in_restore_are_not_treated_as_tampering(pair
     services = pair[1].services
     row = await services.database.read(peers.received, SESSION)
     package = await load_received_package(services, row.blob)
-    log = read_log(evidence.lines_of(package.files[LOG]), Findings())
+    log = read_log(lines_of(package.files[LOG]), Findings())
     known = await evidence.load_recording_evidence(services, row, "gone")
     assert "broken" in {row.level for row in check_recording_evidence(log, known, {})}
     restore = Restore(log[0].time - timedelta(days=1), services.clock() + timedelta(days=9))

@@ -94,8 +94,7 @@ async def test_check_is_retried_after_a_storage_fault(pair: Pair):
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(committee_copies, "read_replica", fail)
-        with pytest.raises(Unavailable):
-            await run_job(pair, timedelta(hours=10))
+        await run_job(pair, timedelta(hours=10))
     await run_job(pair, timedelta(hours=10, minutes=11))
     assert (await get_verdict(pair[1]))["progress"] is None
 
