@@ -79,7 +79,9 @@ async def test_members_confirm_and_dispute_session_from_emailed_links(
         await own.sees("Đã xác nhận")
         await own.look("confirm-done")
 
-        other = await phone(browser, links["4"])
+        other = await phone(browser, links["4"].replace("#", "/"))  # as release 0.5.0 sent it
+        await other.sees("Đồng chí đã biểu quyết")
+        await other.page.goto(links["4"])
         await other.sees("Đồng chí đã biểu quyết")
         await expect(other.page.get_by_text(re.compile("tán thành|Đã xác nhận"))).to_have_count(0)
         await other.look("confirm-link")

@@ -227,9 +227,10 @@ export const laterPages: readonly Page[] = [
   },
   {
     path: '/xac-nhan',
-    load: () => import('$features/oversight/confirmations/Confirm.svelte'),
+    load: () => import('$features/oversight/confirmations/ConfirmLink.svelte'),
     open: true,
   },
+  // The form of the links that releases up to 0.5.0 sent.
   {
     path: '/xac-nhan/:token',
     load: () => import('$features/oversight/confirmations/Confirm.svelte'),

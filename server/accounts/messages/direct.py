@@ -34,8 +34,9 @@ def token_of(keys: Keyring, message_id: str) -> str:
 
 
 def link_of(services: CoreServices, message_id: str, kind: str = "confirm") -> str:
-    page = "/xac-nhan/" if kind == "confirm" else "/gop-y#"
-    return f"{services.config.public_url}{page}{token_of(services.keys, message_id)}"
+    """The token follows `#`, which browsers do not send, so no proxy can log it."""
+    page = "/xac-nhan" if kind == "confirm" else "/gop-y"
+    return f"{services.config.public_url}{page}#{token_of(services.keys, message_id)}"
 
 
 def enqueue(

@@ -68,7 +68,7 @@ async def mailed(committee: Installation, office: PostOffice, hour: int = 12) ->
     before = len(office.taken)
     await send_due(replace(committee.services, clock=lambda: tomorrow_at(hour)), "email")
     return {
-        mail["To"].partition("@")[0]: re.findall(r"/xac-nhan/(\w+)", mail.get_content())[0]
+        mail["To"].partition("@")[0]: re.findall(r"/xac-nhan#(\w+)", mail.get_content())[0]
         for mail in office.taken[before:]
         if "Đã cấp mã" not in mail["Subject"]
     }

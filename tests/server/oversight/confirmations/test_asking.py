@@ -193,7 +193,7 @@ async def test_members_confirmation_link_is_shown_to_officer_only_in_demo(pair: 
     committee.config = replace(committee.config, demo=True)
     await committee.start()
     async with await committee.officer() as officer, visitor(committee) as http:
-        token = (await listed(officer))[4]["demo_link"].rpartition("/")[2]
+        token = (await listed(officer))[4]["demo_link"].rpartition("#")[2]
         assert (await opened(http, token))["statement"]["name"] == "Đảng viên 04"
 
 
