@@ -12,7 +12,7 @@ from server.store import key_values
 from server.store.core import CoreServices
 
 PRINTED = "security_log/printed"  # key: the last entry that went to the collector
-PRINTED_AT_ONCE = 500  # every two seconds; journald drops more than 10,000 lines in 30
+PRINTED_AT_ONCE = 500  # every two seconds; the systemd units lift journald's rate limit
 LARGE = 50_000  # rows, above which the log is checked daily instead of hourly
 log = structlog.get_logger()
 

@@ -17,6 +17,11 @@ def test_packaging_scripts_are_valid_posix_shell(script: Path) -> None:
     subprocess.run(["sh", "-n", script], check=True)
 
 
+def test_unit_lifts_journalds_rate_limit() -> None:
+    """journald's default of 10,000 lines in 30 s counts requests and the security log together."""
+    assert "\nLogRateLimitIntervalSec=1s\nLogRateLimitBurst=1000000\n" in UNIT
+
+
 def test_installer_creates_every_path_in_systemd_unit() -> None:
     script = (PACKAGING / "install.sh").read_text("utf-8").replace("$base", "/opt/chibo")
     created = {
