@@ -29,9 +29,10 @@ Token = str | Callable[[], str | Awaitable[str]]
 class HeadlessClient:
     """A room client that rejoins by itself. Use it only on the loop that called `start`.
 
-    `token` is a JWT, or a (coroutine) function that returns a fresh one at each join; if it raises,
-    the client retries. With `on_batch`, the client asks an engine on this machine for the direct
-    feed, and packets go there if it has one; otherwise they go to the handler's `on_rtp`.
+    `token` is a JWT or a guest's ticket, or a (coroutine) function that returns a fresh one at each
+    join; if it raises, the client retries. With `on_batch`, the client asks an engine on this
+    machine for the direct feed, and packets go there if it has one; otherwise they go to the
+    handler's `on_rtp`.
     """
 
     def __init__(

@@ -20,6 +20,7 @@ from livekit.protocol.rtc import (
 )
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import InvalidHandshake, WebSocketException
+from websockets.typing import Origin
 
 from signaling.client.errors import ClientError, ConnectionLost, Expelled
 from signaling.client.interface import BatchSink, ClientHandler
@@ -37,6 +38,13 @@ PING_EVERY = 3
 SILENT_AFTER = 9.0  # three pings without any message
 SENDER_REPORT_EVERY = 2
 FINAL_REASONS = {DisconnectReason.DUPLICATE_IDENTITY, DisconnectReason.PARTICIPANT_REMOVED}
+
+
+def _own_origin(address: str) -> Origin:
+    """Returns the origin of a page on the same server as this WebSocket address."""
+    parts = urlsplit(address)
+    scheme = "https" if parts.scheme == "wss" else "http"
+    return Origin(f"{scheme}://{parts.netloc.rpartition('@')[2]}")
 
 
 class Connection:
@@ -60,6 +68,7 @@ class Connection:
         self._lost: asyncio.Future[str] = asyncio.get_running_loop().create_future()
         self._heard = 0.0
         self.joined = False
+        self.join_response = JoinResponse()  # empty until `joined`
         self.subscriber: Subscriber | None = None
         self.publisher: Publisher | None = None
 
@@ -69,6 +78,7 @@ class Connection:
             async with connect(
                 address,
                 ssl=tls_context(address) if address.startswith("wss") else None,
+                origin=_own_origin(address),  # the guests' relay requires one
                 additional_headers={"Authorization": f"Bearer {token}"},
                 ping_interval=None,
                 max_size=8 << 20,
@@ -141,6 +151,7 @@ class Connection:
         self._roster.update(join.other_participants)
         self.subscriber = Subscriber(host, self._handler, self._roster, send, self.fail)
         self.publisher = Publisher(host, self._epoch_ns, send, self.fail)
+        self.join_response = join
         self.joined = True
         self._handler.on_connected(join.room.sid)
         self._handler.on_participants(self._roster.participants())

@@ -7,12 +7,16 @@ A guest gets a ticket instead, which is checked against the log. Media still flo
 import asyncio
 import hmac
 from contextlib import suppress
+from http import HTTPStatus
 
 import aiohttp
 from livekit.protocol.rtc import SignalResponse
+from starlette.requests import HTTPConnection
 from starlette.responses import Response
 from starlette.websockets import WebSocket
 
+from server.base.errors import Forbidden, NotFound, Unavailable
+from server.base.model import Done
 from server.http.call import Call
 from server.http.services import Services
 from server.meeting.live.media import ENGINE_TIMEOUT, engine_client, guest_token
@@ -55,19 +59,63 @@ async def _admission(services: Services, ticket: str) -> tuple[State, str] | Non
     return await services.session.state(session_id), identity
 
 
+def _presented_ticket(request: HTTPConnection) -> str:
+    """Browsers put the ticket into the address; other clients may send it as a bearer token."""
+    bearer = request.headers.get("authorization", "").removeprefix("Bearer ")
+    return request.query_params.get("access_token", bearer)
+
+
+def _engine_url(call: Call) -> str:
+    base = call.services.config.livekit_internal_url
+    return base.rstrip("/") + call.route.path.removeprefix(PREFIX)
+
+
+def _passed_params(request: HTTPConnection) -> dict[str, str]:
+    return {name: value for name, value in request.query_params.items() if name in _PASSED}
+
+
+async def validate(call: Call) -> Done:
+    """Tells a guest's client why its socket was refused: 403 for the ticket, 503 for the engine.
+
+    On 404, livekit-client tries the older path at once, and repeats that without limit. So 404 is
+    the answer only if the engine lacks the newer path.
+    """
+    services = call.services
+    admission = await _admission(services, _presented_ticket(call.request))
+    if admission is None:
+        raise Forbidden
+    url = _engine_url(call)
+    params = _passed_params(call.request)
+    headers = {"Authorization": f"Bearer {guest_token(services.config, *admission)}"}
+    try:
+        async with (
+            asyncio.timeout(ENGINE_TIMEOUT),
+            engine_client(url) as http,
+            http.get(url, params=params, headers=headers) as answer,
+        ):
+            status = answer.status
+    except (aiohttp.ClientError, TimeoutError):
+        raise Unavailable("media_away") from None
+    if status == HTTPStatus.NOT_FOUND and url.endswith("/v1/validate"):
+        raise NotFound
+    if status != HTTPStatus.OK:
+        raise Unavailable("media_away")
+    return Done()
+
+
 async def relay(call: Call, socket: WebSocket) -> None:
-    services, base = call.services, call.services.config.livekit_internal_url
-    ticket = socket.query_params.get("access_token", "")
+    services = call.services
+    ticket = _presented_ticket(socket)
     if (admission := await _admission(services, ticket)) is None:
         await socket.send_denial_response(Response(status_code=403))
         return
-    url = base.rstrip("/") + call.route.path.removeprefix(PREFIX)
-    params = {name: value for name, value in socket.query_params.items() if name in _PASSED}
+    url = _engine_url(call)
+    params = _passed_params(socket)
     headers = {
         "Authorization": f"Bearer {guest_token(services.config, *admission)}",
         "User-Agent": socket.headers.get("user-agent", ""),
     }
-    async with engine_client(base) as http:
+    async with engine_client(url) as http:
         try:
             async with asyncio.timeout(ENGINE_TIMEOUT):
                 engine = await http.ws_connect(url, params=params, headers=headers)

@@ -52,6 +52,8 @@ ROUTES = [
     Route("GET", "/api/media-admission", Who.ANYONE, media_admission.check_admission),
     Route("WS", "/api/guest/rtc", Who.ANYONE, guest_signalling.relay, max_body=guest_signalling.MAX_MESSAGE),
     Route("WS", "/api/guest/rtc/v1", Who.ANYONE, guest_signalling.relay, max_body=guest_signalling.MAX_MESSAGE),
+    Route("GET", "/api/guest/rtc/validate", Who.ANYONE, guest_signalling.validate),
+    Route("GET", "/api/guest/rtc/v1/validate", Who.ANYONE, guest_signalling.validate),
     *starmap(command_route, LAWS.items()),
     Route("POST", "/api/worker/notes", Who.WORKER, api.receive_worker_event, max_body=MAX_BALLOT_BODY),
 ]  # fmt: skip
