@@ -218,8 +218,27 @@ class S3Blobs:
             await self._upload(name, data, "overwrite")
 
     async def put_if_absent(self, name: str, data: bytes) -> None:
+        """Looks before it writes, because some stores ignore the condition `If-None-Match`."""
         with translate_s3_errors(validate_name(name)), suppress(AlreadyExistsError):
-            await self._upload(name, data, "create")
+            if not await self._exists(name):
+                await self._upload(name, data, "create")
+
+    async def _exists(self, name: str) -> bool:
+        try:
+            await obstore.head_async(self.store, name)
+        except FileNotFoundError:
+            return False
+        return True
+
+    async def refuses_overwrite(self) -> bool:
+        """Writes an object twice, and returns whether the bucket honoured `If-None-Match`."""
+        with translate_s3_errors(PROBE):
+            await self._upload(PROBE, b"\n", "overwrite")
+            try:
+                await self._upload(PROBE, b"\n", "create")
+            except AlreadyExistsError:
+                return True
+        return False
 
     async def _upload(self, name: str, data: bytes, mode: "PutMode") -> None:
         """Uploads an object, waiting while the bucket answers probes, up to a size-based limit.
