@@ -41,6 +41,8 @@ services:
     environment:
       POSTGRES_USER: chibo
       POSTGRES_PASSWORD: ${DATABASE_PASSWORD}
+      # Without this, the image trusts 127.0.0.1, which here is every account of the machine.
+      POSTGRES_INITDB_ARGS: --auth-host=scram-sha-256
     healthcheck:
       test: [CMD, pg_isready, --username=chibo, --host=127.0.0.1]
       interval: 5s
@@ -51,6 +53,8 @@ services:
   caddy:
     <<: *service
     image: caddy:2
+    environment:
+      ADMIN_API: "off"
     entrypoint: [sh, -c, "sed 's/^hop.example.vn/${DOMAIN}/' /example > /etc/caddy/Caddyfile && exec caddy run --config /etc/caddy/Caddyfile"]
     volumes:
       - ./Caddyfile:/example:ro

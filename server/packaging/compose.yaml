@@ -49,6 +49,8 @@ services:
     environment:
       POSTGRES_USER: chibo
       POSTGRES_PASSWORD: ${DATABASE_PASSWORD:-${SECRET}}
+      # Without this, the image trusts 127.0.0.1, which here is every account of the machine.
+      POSTGRES_INITDB_ARGS: --auth-host=scram-sha-256
     healthcheck:
       test: [CMD, pg_isready, --username=chibo, --host=127.0.0.1]
       interval: 5s
@@ -72,7 +74,7 @@ services:
             - { host: "${DOMAIN}", port: 3478, protocol: udp, secret: "${TURN_SECRET:-${SECRET}}" }
             - { host: "${DOMAIN}", port: 3478, protocol: tcp, secret: "${TURN_SECRET:-${SECRET}}" }
         room:
-          enabled_codecs: [{ mime: video/vp8 }, { mime: audio/opus }]
+          enabled_codecs: [{ mime: video/vp8 }, { mime: video/rtx }, { mime: audio/opus }, { mime: audio/red }]
 
   coturn:
     <<: *service
@@ -96,6 +98,8 @@ services:
   caddy:
     <<: *service
     image: caddy:2
+    environment:
+      ADMIN_API: "off"
     entrypoint: [sh, -c, "sed 's/^hop.example.vn/${DOMAIN}/' /example > /etc/caddy/Caddyfile && exec caddy run --config /etc/caddy/Caddyfile"]
     volumes:
       - ./Caddyfile:/example:ro

@@ -32,8 +32,6 @@ def _livekit(folder: Path) -> Iterator[tuple[Process, int]]:
     settings["rtc"]["udp_port"] = free_port()
     # As a full ICE agent it would find a way around the relay.
     settings["rtc"]["use_ice_lite"] = True
-    # Else it would agree to no redundant sound, which it does by default.
-    settings["room"]["enabled_codecs"].append({"mime": "audio/red"})
     config.write_text(json.dumps(settings))
     with running(process):
         yield process, settings["rtc"]["udp_port"]

@@ -7,7 +7,8 @@ All of it ends with this process, and so does the network.
 
 import os
 import re
-import shutil
+import select
+import socket
 import subprocess
 import sys
 from pathlib import Path
@@ -17,28 +18,11 @@ import yaml
 from tests.install.machine import BUILD, PATIENCE
 from tests.support.authority import Authority
 from tests.support.postgres import program
+from tests.support.postgres_image import ImageCluster
+from tests.support.shipped import PACKAGING, SECRETS, VALUES, interpolate
 from tests.support.waiting import until_blocking
 
-PACKAGING = BUILD.parent / "server/packaging"
-SECRETS = {
-    "DATABASE_PASSWORD": "1d" * 32,
-    "LIVEKIT_SECRET": "2c" * 32,
-    "TURN_SECRET": "3b" * 32,
-    "BACKUP_PASSPHRASE": "4a" * 32,
-}
-VALUES = {"DOMAIN": "hop.example.vn", "ADDRESS": "10.77.0.1", **SECRETS}
 CONTAINER_PATHS = re.compile(r"/tmp/turn\.conf|/etc/chibo/passphrase|/var/backups")
-INNERMOST_VARIABLE = re.compile(r"\$\{(\w+)(?::([-+?])([^{}]*))?\}")
-
-
-def interpolate(text: str, values: dict[str, str]) -> str:
-    def replace(match: re.Match[str]) -> str:
-        value = values.get(match[1], "")
-        return {"-": value or match[3], "+": value and match[3]}.get(match[2], value)
-
-    while INNERMOST_VARIABLE.search(text):
-        text = INNERMOST_VARIABLE.sub(replace, text)
-    return text.replace("$$", "$")
 
 
 def main(file: str, folder: Path) -> None:
@@ -46,28 +30,31 @@ def main(file: str, folder: Path) -> None:
     text = CONTAINER_PATHS.sub(lambda match: str(folder / Path(match[0]).name), text)
     values = VALUES | {"BLOB_URL": (folder / "chibo/blobs").as_uri()}
     services = yaml.safe_load(interpolate(text, values))["services"]
+    for name in list(os.environ):
+        if name.startswith(("CHIBO_", "LIVEKIT_")):  # a container inherits no settings
+            del os.environ[name]
     os.environ["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
     os.environ["PATH"] += f":{BUILD}:{Path(program('postgres')).parent}"
     os.environ["HOME"] = str(folder)
     make_network(folder)
+    name_server = silent_name_server(folder)
 
-    def start(name: str, command: list[str], user: str | None = None) -> None:
+    def start(name: str, command: list[str]) -> None:
         env = os.environ | services[name].get("environment", {})
         with (folder / f"{name}.log").open("wb") as log:
-            subprocess.Popen(command, cwd=folder, env=env, user=user, stdout=log, stderr=log)
+            subprocess.Popen(command, cwd=folder, env=env, stdout=log, stderr=log)
 
     def healthy(name: str) -> bool:
         test = services[name]["healthcheck"]["test"][1:]
         return subprocess.run(test, capture_output=True).returncode == 0
 
-    data = make_database(folder)
-    start("postgres", [*services["postgres"]["command"], "-D", data, "-k", data], "postgres")
+    database = ImageCluster(services["postgres"], 5432)
+    database.start()
     if "livekit" in services:
         start("livekit", ["livekit-server"])
         start("coturn", services["coturn"]["entrypoint"] + services["coturn"]["command"])
     start("caddy", ["sh", "-c", with_certificate(services["caddy"]["entrypoint"][-1], folder)])
     until_blocking(lambda: healthy("postgres"), PATIENCE, pause=0.5)
-    subprocess.run(["createdb", "--host", data, "--username=chibo", "chibo"], check=True)
     services["chibo"]["environment"] |= {"CHIBO_DATA": str(folder / "chibo"), "CHIBO_SETTINGS": ""}
     start("chibo", services["chibo"]["entrypoint"] + services["chibo"]["command"])
     until_blocking(lambda: healthy("chibo"), PATIENCE, pause=0.5)
@@ -89,10 +76,16 @@ def main(file: str, folder: Path) -> None:
             VALUES["TURN_SECRET"],
         ]
         subprocess.run([*relay, "-e", VALUES["ADDRESS"], VALUES["ADDRESS"]])
+    print(f"TCP ports: {listening_tcp_ports()}")
+    database.stop()
+    database.remove()
+    has_query = select.select([name_server], [], [], 0)[0]
+    assert not has_query, f"a service looked up an outside host: {name_server.recv(512)!r}"
 
 
 def make_network(folder: Path) -> None:
-    (folder / "hosts").write_text(f"127.0.0.1 localhost\n{VALUES['ADDRESS']} {VALUES['DOMAIN']}\n")
+    hosts = f"127.0.0.1 localhost {socket.gethostname()}\n{VALUES['ADDRESS']} {VALUES['DOMAIN']}\n"
+    (folder / "hosts").write_text(hosts)
     for command in (
         "ip link set lo up",
         "ip link add inside type veth peer name outside",
@@ -104,15 +97,18 @@ def make_network(folder: Path) -> None:
         subprocess.run(command.split(), check=True)
 
 
-def make_database(folder: Path) -> str:
-    """Initialises a PostgreSQL data folder as its container image does. Returns the path."""
-    data, password = folder / "postgres", folder / "password"
-    data.mkdir()
-    shutil.chown(data, "postgres")
-    password.write_text(VALUES["DATABASE_PASSWORD"])
-    own = ["initdb", "-D", str(data), "--username=chibo", f"--pwfile={password}"]
-    subprocess.run([*own, "--auth-host=scram-sha-256"], cwd=data, user="postgres", check=True)
-    return str(data)
+def silent_name_server(folder: Path) -> socket.socket:
+    """Makes this namespace send its DNS queries to the returned socket, where they stay."""
+    (folder / "resolv.conf").write_text("nameserver 127.0.0.1\noptions timeout:1 attempts:1\n")
+    subprocess.run(["mount", "--bind", folder / "resolv.conf", "/etc/resolv.conf"], check=True)
+    server = socket.socket(type=socket.SOCK_DGRAM)
+    server.bind(("127.0.0.1", 53))
+    return server
+
+
+def listening_tcp_ports() -> list[int]:
+    lines = subprocess.check_output(["ss", "-Hltn"], text=True).splitlines()
+    return sorted({int(line.split()[3].rpartition(":")[2]) for line in lines})
 
 
 def with_certificate(command: str, folder: Path) -> str:

@@ -33,11 +33,11 @@ def test_built_image_serves_pages_and_sound(tmp_path: Path) -> None:
 
 def run_services(file: str) -> str:
     with tempfile.TemporaryDirectory() as folder:
-        Path(folder).chmod(0o755)  # PostgreSQL is a user of its own
         command = [*APART, sys.executable, "-m", "tests.install.services", file, folder]
         done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
         assert done.returncode == 0, done.stdout + done.stderr
         assert list(Path(folder).glob("backups/chibo/*.tar"))
+    assert "✗" not in done.stdout  # of `chibo check`
     return done.stdout
 
 
@@ -45,7 +45,8 @@ def test_compose_services_form_working_installation() -> None:
     output = run_services("compose.yaml")
     assert "nghe lại được tiếng của mình qua wss://hop.example.vn." in output
     assert "Total lost packets 0 " in output  # through the TURN server
+    assert "TCP ports: [80, 443, 3478, 5432, 7880, 7881, 8000]" in output
 
 
 def test_committees_compose_services_become_ready_and_back_up() -> None:
-    run_services("compose.committee.yaml")
+    assert "TCP ports: [80, 443, 5432, 8000]" in run_services("compose.committee.yaml")

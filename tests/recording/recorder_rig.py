@@ -23,6 +23,7 @@ import pytest
 from tests.support import media_engine
 from tests.support.media_engine import KEY, SECRET
 from tests.support.ports import free_port
+from tests.support.shipped import livekit_settings
 from tests.support.waiting import until_blocking
 
 ROOT = Path(__file__).parents[2]
@@ -105,28 +106,28 @@ def redis_server(folder: Path) -> Process:
     return Process(command, f"redis://127.0.0.1:{port}", folder / "redis.log")
 
 
-def livekit_server(folder: Path, redis: str = "") -> Process:
+def livekit_server(folder: Path, redis: str = "", shipped: str = "hosts/livekit.yaml") -> Process:
     """Returns an unstarted LiveKit server, from LIVEKIT_SERVER or build/livekit-server.
 
-    Servers with the same `redis` form one cluster.
+    It has the settings of the file `shipped`, moved to loopback. Servers with the same `redis`
+    form one cluster.
     """
     if "FAKETIME" in os.environ:
         pytest.skip("LiveKit ignores faketime, so it refuses every token as not valid yet")
     binary = os.environ.get("LIVEKIT_SERVER", str(ROOT / "build" / "livekit-server"))
     assert Path(binary).exists(), "set LIVEKIT_SERVER to a livekit-server 1.13 binary"
     port = free_port()
-    settings = {
-        "port": port,
-        "bind_addresses": ["127.0.0.1"],
-        "keys": {KEY: SECRET},
-        "rtc": {
-            "udp_port": free_port(),
-            "tcp_port": free_port(),
-            "enable_loopback_candidate": True,
-            "interfaces": {"includes": ["lo"]},
-        },
-        "room": {"enabled_codecs": [{"mime": "video/vp8"}, {"mime": "audio/opus"}]},
+    settings = livekit_settings("127.0.0.1")[shipped]
+    settings |= {"port": port, "bind_addresses": ["127.0.0.1"], "keys": {KEY: SECRET}}
+    settings["rtc"] |= {
+        "udp_port": free_port(),
+        "tcp_port": free_port(),
+        "enable_loopback_candidate": True,
+        "interfaces": {"includes": ["lo"]},
     }
+    if stun_servers := settings["rtc"].get("stun_servers"):
+        stun_servers[0] = stun_servers[0].replace(":3478", f":{free_port()}")
+    settings.pop("redis", None)
     if redis:
         settings["redis"] = {"address": urlsplit(redis).netloc}
     config = folder / "livekit.yaml"

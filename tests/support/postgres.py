@@ -62,9 +62,12 @@ class Cluster:
         self._other = pwd.getpwnam("postgres") if os.geteuid() == 0 else None
         if self._other:
             os.chown(self.folder, self._other.pw_uid, self._other.pw_gid)
+        self._initialise()
+        self._template = ""
+
+    def _initialise(self) -> None:
         init = ("-U", "chibo", "-A", "trust", "--no-sync", "-E", "UTF8")
         self._run(program("initdb"), "-D", self._data, *init)
-        self._template = ""
 
     @property
     def _data(self) -> str:

@@ -1,6 +1,7 @@
 """The example nginx and Caddy configurations, each in front of a running installation."""
 
 import os
+import re
 import signal
 import ssl
 import subprocess
@@ -16,6 +17,7 @@ from server.cli import main
 from server.ops.supervisor import bind_errno
 from tests.server.ops.serving import ROOT, SOON, serve
 from tests.support.authority import Authority
+from tests.support.cluster import confine_caddyfile
 from tests.support.ports import free_port
 from tests.support.waiting import until_blocking
 
@@ -98,6 +100,7 @@ def running(site: Site, *command: str, **env: str) -> Iterator[None]:
 def nginx(site: Site) -> AbstractContextManager[None]:
     changes = {
         "listen 80;": f"listen 127.0.0.1:{site.plain};",
+        "/var/log/nginx": str(site.folder),
         "listen [::]:80;": "",
         "listen 443 ssl": f"listen 127.0.0.1:{site.front} ssl",
         "listen [::]:443 ssl http2;": "",
@@ -125,7 +128,7 @@ def caddy(site: Site) -> AbstractContextManager[None]:
     plain = f"http://localhost:{site.plain} {{\n\tbind 127.0.0.1"
     changes = {"hop.example.vn { # yours": own, "hop.example.vn:80 {": plain}
     example = site.adapted("Caddyfile", changes)
-    example.write_text("{\n\tadmin off\n\tauto_https off\n}\n" + example.read_text())
+    example.write_text(confine_caddyfile(example.read_text(), site.folder))
     home = {name: str(site.folder) for name in ("HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME")}
     return running(site, "caddy", "run", "--adapter", "caddyfile", "--config", str(example), **home)
 
@@ -145,6 +148,11 @@ def test_example_proxy_configs_pass_media_and_uploads_and_hide_metrics(
         output = capsys.readouterr().out
         assert f"nghe lại được tiếng của mình qua wss://localhost:{site.front}" in output
         assert "Chứng thư còn 89 ngày" in output
+        patch.setenv("CHIBO_LANG", "en")
+        assert main(["check", "--settings", str(site.settings)]) == 0
+        output = capsys.readouterr().out
+        assert f"Ready: {site.url}\n  A test joined a session" in output
+        assert not re.search("[À-ưẠ-ỹ]", output), output
         trusted = ssl.create_default_context(cafile=site.folder / "root.pem")
         with httpx.Client(base_url=site.url, verify=trusted, timeout=SOON) as browser:
             # The application, not the proxy, refuses an oversized upload, with a readable message.
