@@ -11,14 +11,16 @@ from server.base.errors import Unavailable
 from server.config import Config
 from server.ops.copy_blobs import copy_blobs
 from server.ops.launch import CannotStart, check_storage
+from server.ops.setup.outside_services import check_conditional_writes
 from server.session.log.events import Event, Opened, WaitingOpened
-from server.store.blobs import open_blobs
+from server.store.blobs import S3Blobs, open_blobs
 from server.store.core import Blobs
 from tests.interop.minio_rig import Minio, minio
 from tests.server.meeting.convening.over_http import a_cell, a_draft, send
 from tests.server.store.blob_contract import CONTRACT, NAME
 from tests.support.convening import pdf
 from tests.support.recorded import Recorded, media
+from tests.support.settings import settings
 from tests.support.site import Site
 
 __all__ = ["media", "minio", "pdf"]
@@ -36,12 +38,17 @@ async def test_s3_bucket_meets_blob_store_contract(holds: Callable[[Blobs], Awai
     await holds(open_blobs(BUCKET))
 
 
+def test_check_accepts_a_bucket_with_conditional_writes(tmp_path: Path) -> None:
+    config = Config.load(settings(tmp_path, CHIBO_BLOB_URL=BUCKET))
+    assert list(check_conditional_writes(config)) == []
+
+
 async def test_write_after_refused_overwrite_is_not_lost() -> None:
     """MinIO closes the connection on which it refused to overwrite."""
-    blobs = open_blobs(BUCKET)
+    blobs = S3Blobs(BUCKET)
     for n in range(150):
         await blobs.put_if_absent(f"again/{n}", b"first")
-        await blobs.put_if_absent(f"again/{n}", b"second")
+        assert await blobs.refuses_overwrite()
     assert len(await blobs.list_folder("again")) == 150
 
 

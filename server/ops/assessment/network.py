@@ -52,6 +52,8 @@ def flows(config: Config, media: MediaConfig | None, peers: Iterable[PeerRow]) -
     if config.installation_kind == "cell":
         public, internal = _origin(config.livekit_url), _origin(config.livekit_internal_url)
         yield say("description.flow.media", to=public, internal=internal)
+        if media is None:
+            yield say("description.flow.other_media")
     for peer in peers:
         if not peer.removed_at:
             kind = "witness" if peer.witness and peer.kind != "lower_committee" else "summaries"

@@ -41,6 +41,7 @@ from server.ops.setting_names import SECRETS
 from server.ops.settings_file import BadSettings, decode_text, override_warnings, parse_entries
 from server.ops.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault, good, note
 from server.ops.setup.media_check import describe_test, probe_installation, ready_message
+from server.ops.setup.outside_services import check_livekit_settings
 from server.ops.setup.stored_state import read_stored_status
 from server.ops.setup.timeouts import run_with_timeout
 from server.ops.tls import certificates
@@ -51,7 +52,7 @@ from server.session.law.recording import MIN_DISK_FREE
 from server.store.blobs import BlobMissing, S3Blobs, local_folder, translate_s3_errors
 from signaling.client.localhost import local_address
 from signaling.config import SOCKET_BUFFER
-from voting.translatable import join
+from voting.translatable import join, transform
 
 CAMERAS = 25  # the session size that the operating manual and DISK_LOW assume
 # Alarms of the running server about what `check_machine` has already checked.
@@ -250,18 +251,18 @@ def _check_served_certificate(config: Config) -> Iterator[CheckResult]:
         yield note("renewed", until=certificates.last_day(own))
 
 
-def check_media_room(config: Config, readiness: dict[str, Any]) -> CheckResult:
+def check_media_room(config: Config, readiness: dict[str, Any]) -> Iterator[CheckResult]:
     """Tests that a client can join a room and receive audio, as a browser would."""
     try:
         probe_result = asyncio.run(probe_installation(config))
-        message = (
-            describe_test(config, probe_result)
-            if readiness.get("why")
-            else ready_message(config, probe_result)
-        )
-        return CheckResult(FAULT if probe_result.unguarded else GOOD, message.replace("\n", "\n  "))
     except Unreachable as problem:
-        return CheckResult(FAULT, error_text(problem))
+        yield CheckResult(FAULT, error_text(problem))
+        return
+    if probe_result.joined is not None and not config.own_engine:
+        yield from check_livekit_settings(probe_result.joined)
+    describe = describe_test if readiness.get("why") else ready_message
+    message = transform(describe(config, probe_result), lambda text: text.replace("\n", "\n  "))
+    yield CheckResult(FAULT if probe_result.unguarded else GOOD, message)
 
 
 def check_backups(config: Config) -> Iterator[CheckResult]:

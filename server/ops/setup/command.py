@@ -29,7 +29,7 @@ from server.ops.settings_file import (
     parse_assignments,
     parse_entries,
 )
-from server.ops.setup import checks, peers, send_check
+from server.ops.setup import checks, outside_services, peers, send_check
 from server.ops.setup.confinement import check_confinement
 from server.ops.setup.finding import FAULT, NOTE, CheckResult, fault, good, note
 from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_only
@@ -100,6 +100,8 @@ def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     """The checks that need no running server."""
     yield from checks.check_machine(config)
     yield from check_database(config)
+    yield from outside_services.check_conditional_writes(config)
+    yield from outside_services.check_caddy_admin(config)
     yield from check_speech_model(config)
     yield from checks.check_papers()
     yield from check_confinement(config)
@@ -208,10 +210,8 @@ def check(environ: Mapping[str, str], file: Path | None) -> int:
         return 1
     ok = print_findings(checks.check_components(config, readiness)) and ok
     (config.keys_dir / "installation.id").read_bytes()  # fail here rather than create new keys
-    ok = (
-        print_findings([checks.check_media_room(plan_from_environment(environ).config, readiness)])
-        and ok
-    )
+    serving_config = plan_from_environment(environ).config
+    ok = print_findings(checks.check_media_room(serving_config, readiness)) and ok
     return 0 if ok else 1
 
 

@@ -9,6 +9,7 @@ import secrets
 from dataclasses import dataclass
 
 import httpx
+from livekit.protocol.rtc import JoinResponse
 
 from server.base.error_causes import error_text
 from server.base.terminal import show
@@ -45,6 +46,7 @@ class EchoTestResult:
     url: str = ""
     instead_of: str = ""
     unguarded: bool = False  # a removed member could connect to `url` again
+    joined: JoinResponse | None = None  # what the media server told the test client
 
 
 async def retry_until_success(config: Config) -> None:
@@ -98,15 +100,15 @@ async def probe_installation(config: Config) -> EchoTestResult:
     if config.installation_kind != "cell":
         return EchoTestResult(here if instead else config.public_url, instead)
     try:
-        await run_echo_test(config, config.livekit_url)
+        joined = await run_echo_test(config, config.livekit_url)
         unguarded = not config.own_engine and await accepts_refused_token(config)
-        return EchoTestResult(config.livekit_url, instead, unguarded)
+        return EchoTestResult(config.livekit_url, instead, unguarded, joined)
     except Unreachable as problem:
         if not problem.only_here:
             raise
         instead = error_text(problem)
-    await run_echo_test(config, config.livekit_internal_url)
-    return EchoTestResult(config.livekit_internal_url, instead)
+    joined = await run_echo_test(config, config.livekit_internal_url)
+    return EchoTestResult(config.livekit_internal_url, instead, joined=joined)
 
 
 async def accepts_refused_token(config: Config) -> bool:
@@ -140,8 +142,11 @@ def _unexpected_page_error(number: int, url: str) -> Unreachable:
     return problem if problem.code == "proxy_alone" else Unreachable("other_pages", url)
 
 
-async def run_echo_test(config: Config, url: str) -> None:
-    """Publishes sound in a room of its own and waits until it comes back. Raises Unreachable."""
+async def run_echo_test(config: Config, url: str) -> JoinResponse:
+    """Publishes sound in a room of its own and waits until it comes back. Raises Unreachable.
+
+    Returns the server's answer to the join.
+    """
     room = f"chibo-check-{secrets.token_hex(8)}"
     sound = Asset("audio", CLOCK, FRAMES * FRAME, 0, 0, tuple(_noise()))
     receiver = _EchoReceiver({frame.data for frame in sound.frames})
@@ -162,7 +167,7 @@ async def run_echo_test(config: Config, url: str) -> None:
             [audio_received, *joined], timeout=TIMEOUT_SECONDS, return_when=asyncio.FIRST_COMPLETED
         )
         if audio_received in done:
-            return
+            return listener.join_response
         for task in done:
             await task
         raise Unreachable("no_sound", url)

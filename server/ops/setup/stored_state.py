@@ -65,6 +65,7 @@ def check_database(config: Config) -> Iterator[CheckResult]:
         place = database.url.render_as_string(hide_password=True)
         try:
             version = run_with_timeout(ANSWERS, partial(_schema_version, database))
+            is_open = run_with_timeout(ANSWERS, partial(_asks_no_password, database))
         except Exception as error:  # whatever the driver raises is the finding
             reason = str(getattr(error, "orig", error)).strip().partition("\n")[0] or "timeout"
             if database.sqlite:
@@ -72,6 +73,8 @@ def check_database(config: Config) -> Iterator[CheckResult]:
             else:
                 yield CheckResult(FAULT, say("serve.database_away", place=place, reason=reason))
             return
+    if is_open:
+        yield fault("database_no_password", place=place)
     if version in (None, schema.head()):
         yield good("database", place=place)
     elif version and version > schema.head():
@@ -95,6 +98,19 @@ def _wrong_database(config: Config) -> str:
 def _schema_version(database: Database) -> str | None:
     with database.engine.connect() as conn:
         return schema.current(conn)
+
+
+def _asks_no_password(database: Database) -> bool:
+    """Whether PostgreSQL admits us over TCP without a password, and so would take a wrong one.
+
+    A Unix socket or a client certificate identifies the caller by itself.
+    """
+    if database.sqlite or "sslcert" in database.url.query:
+        return False
+    with database.engine.connect() as conn:
+        driver = conn.connection.driver_connection
+        assert driver is not None
+        return bool(driver.pgconn.hostaddr) and not driver.pgconn.used_password
 
 
 def is_missing_file(url: str) -> bool:

@@ -10,7 +10,15 @@ from unittest.mock import patch
 import pytest
 
 from server.base import machine
+from server.ops.setup import outside_services
 from tests.server.ops.setup.administrator import Administrator
+from tests.support.ports import free_port
+
+
+@pytest.fixture(autouse=True)
+def no_other_caddy(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Keeps the checks away from a Caddy that runs on the developer's machine."""
+    monkeypatch.setattr(outside_services, "CADDY_ADMIN", f"127.0.0.1:{free_port()}")
 
 
 @pytest.fixture

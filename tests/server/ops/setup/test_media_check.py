@@ -136,8 +136,8 @@ def test_check_does_not_report_ready_when_readyz_fails(monkeypatch: pytest.Monke
         return EchoTestResult(f"wss://{NAME}")
 
     monkeypatch.setattr(checks, "probe_installation", heard)
-    assert "Sẵn sàng" in str(checks.check_media_room(config(), {"why": []}))
-    output = str(checks.check_media_room(config(), {"why": ["certificate_other_name"]}))
+    assert "Sẵn sàng" in str(*checks.check_media_room(config(), {"why": []}))
+    output = str(*checks.check_media_room(config(), {"why": ["certificate_other_name"]}))
     assert "Sẵn sàng" not in output
     assert "nghe lại được tiếng" in output
 
