@@ -13,13 +13,13 @@ from typing import Any
 
 from server.archive.dossier import load_dossier_source
 from server.base.errors import Conflict, NotFound
-from server.base.names import fold_for_matching
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM, stamp_vi
-from server.documents.issuing.files import read_version_file
+from server.documents.issuing.files import read_version_file, signatures_of
 from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import load_session_documents
+from server.http.files import download_name
 from server.http.services import Services
 from server.oversight.desk.sheets import Rows, Value, as_xlsx
 from server.session.minutes.numbers import format_document_number
@@ -36,11 +36,12 @@ async def build_filing_package(services: Services, session_id: str, now: datetim
     metadata = await (await load_dossier_source(services, session_id, None, now)).metadata()
     files, records = dict[str, bytes](), dict[str, Record]()
     for number, (*_, version) in enumerate(filter(None, folder.versions.values()), 1):
-        stem = "-".join([f"{number:02}", *fold_for_matching(version.record.title).split()])
-        records[f"{stem}.pdf"] = version.record
-        files[f"{stem}.pdf"] = await read_version_file(services, folder.course, version, "pdf")
+        title = f"{number:02} {version.record.title}"
+        pdf_name = download_name(title, "pdf", signatures_of(version.record))
+        records[pdf_name] = version.record
+        files[pdf_name] = await read_version_file(services, folder.course, version, "pdf")
         with suppress(Conflict):  # sealed in a wording that this release no longer has
-            files[f"{stem}.docx"] = await read_version_file(
+            files[download_name(title, "docx")] = await read_version_file(
                 services, folder.course, version, "docx"
             )
     rows = [*_session_rows(metadata, SessionRecord(folder.course.state))]

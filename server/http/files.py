@@ -5,7 +5,7 @@ import os
 import re
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from functools import partial
-from typing import BinaryIO
+from typing import BinaryIO, Literal
 from urllib.parse import quote
 
 from starlette.requests import Request
@@ -30,6 +30,7 @@ TYPES = {
     "jsonl": "application/x-ndjson",
     "txt": "text/plain; charset=utf-8",
 }
+Signatures = Literal["none", "some", "all"]
 _REPORT_DOCUMENTS = ("minutes", "report", "addendum")
 _ONE = re.compile(r"bytes=(\d*)-(\d*)")  # several ranges at once are answered with the whole file
 
@@ -68,18 +69,35 @@ def file_stem(title: str) -> str:
     return "-".join(fold_for_matching(title).encode("ascii", "ignore").decode().split())
 
 
+def download_name(title: str, form: str, signatures: Signatures = "none") -> str:
+    """Names a document's file. Every PDF or Word file says so unless it has all its signatures.
+
+    `signatures` are those of the document's PDF; a Word file never has any.
+    """
+    if form == "docx":
+        signatures = "none"
+    stem = file_stem(title)
+    if form in ("pdf", "docx") and signatures != "all":
+        stem += "-" + file_stem(say(f"download.signatures.{signatures}"))
+    return f"{stem}.{form}"
+
+
 async def session_file_stem(call: Call, content: str) -> str:
     """Names a download by its content, cell and day: bien-ban-chi-bo-ban-thu-2026-12-03."""
+    return file_stem(await _session_title(call, content))
+
+
+async def _session_title(call: Call, content: str) -> str:
     session = await call.services.database.read(_cell_and_day, call.path["session_id"])
-    return file_stem(f"{say(f'download.{content}')} {session}")
+    return f"{say(f'download.{content}')} {session}"
 
 
 async def report_file_name(call: Call, name: str) -> str:
-    """Returns a descriptive download name for a report's documents; other files keep theirs."""
+    """Returns a descriptive download name for a report's unsigned documents; others keep theirs."""
     content, _, form = name.partition(".")
     if content not in _REPORT_DOCUMENTS:
         return name
-    return f"{await session_file_stem(call, content)}.{form}"
+    return download_name(await _session_title(call, content), form)
 
 
 def _cell_and_day(conn: Connection, session_id: str) -> str:

@@ -115,7 +115,7 @@ async def test_report_reaches_commune_and_monthly_summary_reaches_province(
         await above.sees(CELL)
         await above.look("monthly-commune")
         async with above.page.expect_download() as download:
-            await above.press("Tải PDF")
+            await above.press("Tải PDF đã ký")
         words = text_of((await (await download.value).path()).read_bytes())
         assert all(
             text in words for text in (ASSESSMENT, "3/3 lượt", "giao thông: 1", "Lò Thị Mai")

@@ -32,6 +32,7 @@ export const issued = (): IssuedDocuments => ({
           sha256: 'a'.repeat(64),
           url: '/api/sessions/da-be-mac/reports/minutes',
           waits_for: 'Lò Văn Chung',
+          signatures: 1,
           mine: true,
           mine_later: false,
           findings: [

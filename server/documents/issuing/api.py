@@ -52,9 +52,8 @@ async def show_draft(call: Call) -> Response:
     """Returns an HTML preview of the document's current draft."""
     folder = await _require_writer(call)
     issue = writing.next_version_input(folder, call.path["name"], call.now)
-    return files.issued_file_response(
-        issue.name, "html", render_html(await in_thread_pool(draft_document, folder.course, issue))
-    )
+    page = render_html(await in_thread_pool(draft_document, folder.course, issue))
+    return files.issued_file_response(f"{issue.name}.html", page)
 
 
 async def fix_version(call: Call[IssueBody]) -> IssuedDocuments:
@@ -71,7 +70,7 @@ async def read_issued(call: Call) -> Response:
         await audit_log.log_access_once(
             call, "read", about=f"{kind_of(version.record.name)}.{form}"
         )
-    return files.issued_file_response(files.download_title(version.record), form, data)
+    return files.issued_file_response(files.version_file_name(version.record, form), data)
 
 
 async def sign_here(call: Call[SignBody]) -> IssuedDocuments:

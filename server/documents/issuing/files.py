@@ -13,7 +13,7 @@ from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import DocumentVersion
 from server.documents.render.html import render_html
 from server.documents.reports.addendum import addendum_document, correction_facts
-from server.http.files import file_stem
+from server.http.files import Signatures, download_name
 from server.session.minutes.minutes import minutes_document, report_document
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
@@ -68,16 +68,24 @@ def _sealed_as_docx(course: SessionHistory, record: Record, page: bytes) -> byte
     raise Conflict("issue_other_words")
 
 
-def issued_file_response(title: str, form: str, data: bytes) -> Response:
-    """Returns the file under a readable download name, such as bien-ban-05-ban-1.pdf."""
-    disposition = f'inline; filename="{file_stem(title)}.{form}"'
+def issued_file_response(name: str, data: bytes) -> Response:
+    form = name.rpartition(".")[2]
+    disposition = f'inline; filename="{name}"'
     return Response(
         data, 200, {"Content-Disposition": disposition, "Cache-Control": "no-store"}, TYPES[form]
     )
 
 
-def download_title(record: Record) -> str:
-    return f"{record.title} {record.number or ''} v{record.version}"
+def version_file_name(record: Record, form: str) -> str:
+    """Returns a readable download name, such as bien-ban-5-v1-chua-ky.pdf."""
+    title = f"{record.title} {record.number or ''} v{record.version}"
+    return download_name(title, form, signatures_of(record))
+
+
+def signatures_of(record: Record) -> Signatures:
+    if record.next_signer is None:
+        return "all"
+    return "some" if record.signed else "none"
 
 
 async def issued_files(services: CoreServices, session_id: str) -> dict[str, bytes]:

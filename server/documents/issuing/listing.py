@@ -69,6 +69,7 @@ def _version(
         sha256=record.sha256,
         url=f"{base}/issued/{record.name}/{record.version}",
         waits_for=signer.name if signer else "",
+        signatures=record.signed,
         mine=signer is not None and signer.person == reader,
         mine_later=any(later.person == reader for later in record.unsigned[1:]),
         findings=list(map(_finding, row.findings)) if row else [],

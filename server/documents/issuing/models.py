@@ -58,6 +58,7 @@ class IssuedVersion(Model):
     sha256: str
     url: str  # of its files, without .pdf, .docx or .html
     waits_for: str  # who signs next; empty when all have
+    signatures: int = 0  # how many have signed
     mine: bool  # it is the reader's turn
     mine_later: bool = False  # the reader signs after `waits_for`
     findings: list[IssuedFinding]

@@ -12,6 +12,7 @@ from server.base.times import VIETNAM
 from server.documents.issuing.files import TYPES
 from server.documents.render.pdf import render_pdf
 from server.http.call import Call
+from server.http.files import download_name
 from server.notebook.record.queries import log_reading
 from server.notebook.review import assessments, models, queries, summary
 from server.notebook.review.figures import YearFigures, load_figures
@@ -181,7 +182,8 @@ async def download_summary(call: Call) -> Response:
         raise NotFound
     document = await call.services.database.read(_document, call, today)
     data = await in_thread_pool(_RENDERERS[form], document, today)
-    disposition = f'attachment; filename="tong-ket-{call.path["year"]}.{form}"'
+    name = download_name(f"tong ket {call.path['year']}", form)
+    disposition = f'attachment; filename="{name}"'
     headers = {"Content-Disposition": disposition, "Cache-Control": "no-store"}
     return Response(data, headers=headers, media_type=TYPES[form])
 

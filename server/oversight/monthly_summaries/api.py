@@ -84,7 +84,9 @@ async def read_draft(call: Call) -> Response:
     content, form = (await _draft(call, call.path["sha256"])).content, call.path["form"]
     data = await in_thread_pool(files.render, content, form)
     await _log_reading(call, content.body_name, content.month)
-    return files.file_response(content.body_name, content.month, content.version, form, data)
+    return files.file_response(
+        content.body_name, content.month, content.version, form, data, "none"
+    )
 
 
 async def sign_here(call: Call[SummarySignature]) -> Done:
@@ -116,7 +118,7 @@ async def read_summary(call: Call) -> Response:
     data = await files.read_file(call.services, row.id, form)
     name = (await read(tree_on, call.actor.today)).bodies[row.body_id].name
     await _log_reading(call, name, row.month)
-    return files.file_response(name, row.month, row.version, form, data)
+    return files.file_response(name, row.month, row.version, form, data, "all")
 
 
 async def list_topics(call: Call) -> PetitionTopics:

@@ -15,7 +15,7 @@ from server.base.user_text import one_line
 from server.documents.issuing.files import TYPES, read_issued_blob
 from server.documents.render.html import render_html
 from server.documents.signatures.messages import SignatureExpectations, Signer
-from server.http.files import file_stem
+from server.http.files import Signatures, download_name
 from server.oversight.desk.sheets import SHEET_FORMATS, Sheet, Value, as_workbook
 from server.oversight.monthly_summaries.document import (
     session_note,
@@ -123,9 +123,11 @@ async def read_file(services: CoreServices, summary_id: str, form: str) -> bytes
     return data
 
 
-def file_response(body_name: str, month: str, version: int, form: str, data: bytes) -> Response:
+def file_response(
+    body_name: str, month: str, version: int, form: str, data: bytes, signatures: Signatures
+) -> Response:
     title = say("monthly.file", name=body_name[:120], month=month, version=version)
-    disposition = f'inline; filename="{file_stem(title)}.{form}"'
+    disposition = f'inline; filename="{download_name(title, form, signatures)}"'
     headers = {"Content-Disposition": disposition, "Cache-Control": "no-store"}
     return Response(data, headers=headers, media_type=STORED_TYPES[form])
 

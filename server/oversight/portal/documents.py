@@ -201,7 +201,7 @@ async def read_received(call: Call) -> Response:
     if not record.matches_pdf(data):
         raise Unavailable("issued_missing")
     await audit_log.log_access_once(call, "read", about=f"{kind_of(record.name)}.pdf")
-    return files.issued_file_response(files.download_title(record), "pdf", data)
+    return files.issued_file_response(files.version_file_name(record, "pdf"), data)
 
 
 class ReceivedResolution(Model):

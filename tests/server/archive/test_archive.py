@@ -45,9 +45,11 @@ async def test_document_transfer_to_outside_archive_is_packaged_and_recorded(pai
     _, (chair, *_) = await held(pair[0])
     package = zipfile.ZipFile(io.BytesIO((await chair("GET", f"{OURS}/package")).content))
     minutes = await chair("GET", f"{OURS}/reports/minutes.pdf")
-    assert package.read("01-bien-ban.pdf") == minutes.content
-    assert {"01-bien-ban.docx", "02-bao-cao.pdf", "02-bao-cao.docx"} < set(package.namelist())
-    assert "chưa đủ chữ ký: 01-bien-ban.pdf" in package.read("viec-can-lam.txt").decode()
+    assert package.read("01-bien-ban-chua-ky.pdf") == minutes.content
+    assert {"01-bien-ban-chua-ky.docx", "02-bao-cao-chua-ky.pdf", "02-bao-cao-chua-ky.docx"} < set(
+        package.namelist()
+    )
+    assert "chưa đủ chữ ký: 01-bien-ban-chua-ky.pdf" in package.read("viec-can-lam.txt").decode()
     assert ["Số, ký hiệu", "Số 01-BB/CB"] in rows_of(package.read("phieu-thong-tin.xlsx"))
 
     empty = await chair("POST", f"{OURS}/filings", json={"place": "archive", "reference": " "})

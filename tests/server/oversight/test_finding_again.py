@@ -29,8 +29,8 @@ async def test_download_names_hold_cell_and_date_and_lists_use_vietnamese_order(
     session = f"chi-bo-ban-thu-{AN_HOUR_AGO.astimezone(VIETNAM):%Y-%m-%d}"
     dossier = f"/api/officer/sessions/{SESSION}"
     names = {
-        f"{dossier}/documents/minutes.pdf": f"bien-ban-{session}.pdf",
-        f"{dossier}/documents/report.pdf": f"bao-cao-{session}.pdf",
+        f"{dossier}/documents/minutes.pdf": f"bien-ban-{session}-chua-ky.pdf",
+        f"{dossier}/documents/report.pdf": f"bao-cao-{session}-chua-ky.pdf",
         f"{dossier}/export": f"chung-cu-{session}.zip",
         "/api/officer/cells/installation1/cell1/figures.csv": "so-lieu-chi-bo-ban-thu.csv",
     }

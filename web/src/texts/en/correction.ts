@@ -13,5 +13,5 @@ export const correction = {
   former: 'Returned versions',
   formerLine: 'Received at {time}, {day}, receipt {number}. Returned: {note}',
   difference: 'Differences from version {version}',
-  open: 'Open {name}',
+  open: 'Open {name} (unsigned)',
 };

@@ -41,7 +41,7 @@ export const t = {
   'summary.empty': 'The cell’s committee writes this part.',
   'summary.changed': 'Edited by hand, so the figures do not update by themselves.',
   'summary.restore': 'Fetch figures again',
-  'summary.word': 'Download Word file',
+  'summary.word': 'Download Word file (unsigned)',
   'summary.attach': 'Use as session attachment',
   'summary.late': 'Reason for sending the attachment so close to the session',
   'own.title': 'Self-assessment {year}',

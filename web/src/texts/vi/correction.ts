@@ -14,5 +14,5 @@ export const correction = {
   former: 'Các bản đã trả lại',
   formerLine: 'Nhận lúc {time}, {day}, biên nhận {number}. Trả lại: {note}',
   difference: 'Khác với bản số {version}',
-  open: 'Mở {name}',
+  open: 'Mở {name} (chưa ký)',
 } as const;

@@ -36,8 +36,11 @@ export const issuing = {
   version: 'Bản số {n}, {day}',
   why: 'Lý do sửa: {reason}',
   former: 'Các bản trước',
-  pdf: 'Tải PDF',
-  docx: 'Tải bản Word',
+  'pdf.signed': 'Tải PDF đã ký',
+  'pdf.signed.earlier': 'Tải PDF đã ký (bản số {n})',
+  'pdf.partly': 'Tải PDF (chưa đủ chữ ký)',
+  'pdf.unsigned': 'Tải PDF (chưa ký)',
+  docx: 'Tải bản Word (chưa ký)',
   correct: 'Sửa thành bản mới',
   cancel: 'Thôi',
 
@@ -98,7 +101,6 @@ export const issuing = {
   'voted.version': 'Bản số {n}.',
   'voted.hash': 'Mã của dự thảo bản số {n}: {hash}',
 
-  'officer.title': 'Văn bản đã ký',
   'officer.help': 'Máy chủ này tự kiểm tra chữ ký và đối chiếu nội dung với nhật ký.',
   'officer.missing': 'Chưa nhận được bản đã ký',
   'officer.version': 'Bản số {n}, nhận lúc {time}, {day}',

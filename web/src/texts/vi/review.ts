@@ -44,7 +44,7 @@ export const t = texts({
   'summary.empty': 'Chi ủy viết phần này.',
   'summary.changed': 'Đã sửa tay nên không tự cập nhật số liệu.',
   'summary.restore': 'Lấy lại số liệu',
-  'summary.word': 'Tải bản Word',
+  'summary.word': 'Tải bản Word (chưa ký)',
   'summary.attach': 'Dùng làm tài liệu họp',
   'summary.late': 'Lý do gửi tài liệu sát ngày họp',
   'own.title': 'Tự kiểm điểm năm {year}',

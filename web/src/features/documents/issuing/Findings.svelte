@@ -1,11 +1,13 @@
 <!-- The results of a signed document's verification. Those on certificates are folded. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { IssuedVersion } from '$lib/api/types';
   import Technical from '$lib/ui/Technical.svelte';
   import { shortHash } from '$lib/ui/fingerprint';
   import { t } from './issued';
 
-  let { version }: { version: IssuedVersion } = $props();
+  /** `children` are further technical details. */
+  let { version, children }: { version: IssuedVersion; children?: Snippet } = $props();
   const folded = $derived(version.findings.filter(({ about }) => about === 'certificate'));
   const shown = $derived(version.findings.filter((one) => !folded.includes(one)));
   const noted = $derived(folded.some(({ level }) => level !== 'ok'));
@@ -27,6 +29,7 @@
 <Technical>
   {@render list(folded)}
   <p>{t('hash', { hash: shortHash(version.sha256) })}</p>
+  {@render children?.()}
 </Technical>
 
 <style>

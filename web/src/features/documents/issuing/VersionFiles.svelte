@@ -7,6 +7,7 @@
   import Changes from './Changes.svelte';
   import Findings from './Findings.svelte';
   import { t } from './issued';
+  import PdfLinks from './PdfLinks.svelte';
 
   let { versions }: { versions: IssuedVersion[] } = $props();
   const [last, ...former] = $derived(versions);
@@ -17,8 +18,8 @@
   {#if of.error}<Banner title={of.error} />{/if}
   {#if of !== last}<Changes version={of} />{/if}
   <div class="files">
-    <Button small href="{of.url}.pdf" download="">{t('pdf')}</Button>
-    <Button small href="{of.url}.docx" download="">{t('docx')}</Button>
+    <PdfLinks versions={of === last ? versions : [of]} />
+    <Button small kind="quiet" href="{of.url}.docx" download="">{t('docx')}</Button>
   </div>
   <Findings version={of} />
 {/snippet}

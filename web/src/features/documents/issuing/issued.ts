@@ -1,5 +1,5 @@
 /** The state of an issued document in words, and whether it is lacking. */
-import type { IssuedDocument } from '$lib/api/types';
+import type { IssuedDocument, IssuedVersion } from '$lib/api/types';
 import { texts } from '$lib/i18n';
 import { issuing } from '$texts/vi/issuing';
 
@@ -25,4 +25,12 @@ export function standing(one: IssuedDocument): { kind: 'ok' | 'warn' | 'quiet'; 
 export function lacks({ owed, versions: [last] }: IssuedDocument): boolean {
   if (!last) return owed;
   return !last.findings.length || last.findings.some(({ level }) => !/^(ok|note)$/.test(level));
+}
+
+export const isSigned = (version: Pick<IssuedVersion, 'waits_for'>) => !version.waits_for;
+
+/** The label of a version's PDF, which says whether the file has its signatures. */
+export function pdfLabel(version: Pick<IssuedVersion, 'waits_for' | 'signatures'>): string {
+  if (isSigned(version)) return t('pdf.signed');
+  return t(version.signatures ? 'pdf.partly' : 'pdf.unsigned');
 }

@@ -10,9 +10,13 @@
   import ZoomIn from '@lucide/svelte/icons/zoom-in';
   import ZoomOut from '@lucide/svelte/icons/zoom-out';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
+  import { get } from '$lib/api/client';
   import { lookUp, texts } from '$lib/i18n';
   import { clock, clockSeconds, day } from '$lib/i18n/format';
   import { self } from '$lib/state/me.svelte';
+  import { resource } from '$lib/state/resource.svelte';
+  import { t as issuing } from '$features/documents/issuing/issued';
+  import PdfLinks from '$features/documents/issuing/PdfLinks.svelte';
   import KeyChange from '$features/session/KeyChange.svelte';
   import { acquireSession } from '$features/session/protocol/connections.svelte';
   import { reactiveNow } from '$lib/state/clock.svelte';
@@ -37,12 +41,16 @@
   const { live, leave } = acquireSession(session, self.me?.account_id ?? '');
   $effect(() => leave);
 
+  const issued = resource(() => get(`/api/sessions/${session}/issued`));
+  issued.poll(() => (issued.value?.sealing ? 2000 : 10_000));
+
   let chosen = $state('minutes');
   let large = $state(false);
   const view = $derived(live.view);
   const delivery = $derived(view?.delivery);
   const kinds = $derived(delivery?.documents ?? []);
   const shown = $derived(kinds.includes(chosen) ? chosen : (kinds[0] ?? ''));
+  const versions = $derived(issued.value?.documents.find(({ name }) => name === shown)?.versions);
   const receipt = $derived(delivery?.receipt ?? null);
   const left = $derived.by(() => {
     if (!delivery?.minutes_due_at || receipt) return null;
@@ -157,10 +165,18 @@
                     />{/if}{/snippet}
                 {large ? t('after.smaller') : t('after.zoom')}
               </Button>
-              <Button small kind="quiet" href="/api/sessions/{id}/reports/{shown}.pdf" download="">
-                {#snippet icon()}<Download size={20} />{/snippet}
-                {t('after.pdf')}
-              </Button>
+              {#if versions?.length}
+                <PdfLinks {versions} />
+              {:else if issued.value || issued.error}
+                <Button
+                  small
+                  kind="quiet"
+                  href="/api/sessions/{id}/reports/{shown}.pdf"
+                  download=""
+                >
+                  {issuing('pdf.unsigned')}
+                </Button>
+              {/if}
             </div>
           </header>
           <DocumentView
@@ -215,7 +231,7 @@
         {/if}
       </section>
     </main>
-    <AfterStep {id} {delivery} />
+    <AfterStep {id} {delivery} issued={issued.value} />
   </div>
 {/if}
 

@@ -1,24 +1,25 @@
 <!-- The bar of a closed session's page: what is still to be written, signed or delivered. -->
 <script lang="ts">
-  import { get } from '$lib/api/client';
-  import type { SessionView } from '$lib/api/types';
+  import type { IssuedDocuments, SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
-  import { resource } from '$lib/state/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { desk } from '$texts/vi/desk';
   import { signingStep } from '$features/documents/issuing/signing-step';
 
-  let { id, delivery }: { id: string; delivery: SessionView['delivery'] } = $props();
+  interface Props {
+    id: string;
+    delivery: SessionView['delivery'];
+    issued: IssuedDocuments | null;
+  }
+  let { id, delivery, issued }: Props = $props();
   const t = texts(desk);
-  const issued = resource(() => get(`/api/sessions/${id}/issued`));
-  const owed = $derived(signingStep(issued.value));
-  issued.poll(() => (issued.value?.sealing ? 2000 : 10_000));
+  const owed = $derived(signingStep(issued));
   const list = $derived(`/phien/${id}/van-ban`);
   const { title, detail, refused } = $derived.by(() => {
     const plain = (title: string, detail: string) => ({ title, detail, refused: false });
-    const due = issued.value?.due_at;
+    const due = issued?.due_at;
     if (delivery.review?.asks) return plain(t('after.step.correct'), t('after.step.correct.line'));
     if (delivery.error && !delivery.receipt)
       return { title: t('after.step.retry'), detail: t('after.receipt.none'), refused: true };

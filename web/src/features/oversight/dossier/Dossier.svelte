@@ -19,7 +19,7 @@
   import { answers as words } from '$texts/vi/answers';
   import { desk } from '$texts/vi/desk';
   import Attachments from '$features/archive/Attachments.svelte';
-  import Signed from '$features/documents/issuing/Signed.svelte';
+  import VotedText from '$features/documents/issuing/VotedText.svelte';
   import AccessRequest from '$features/accounts/access/AccessRequest.svelte';
   import Findings from '../portal/Findings.svelte';
   import Contents from '$features/recordings/playback/Contents.svelte';
@@ -134,7 +134,7 @@
     { value: 'ban-ghi', label: t(unrecorded ? 'dossier.session' : 'dossier.recording') },
     { value: 'co-mat', label: say('attendance') },
     { value: 'bieu-quyet', label: t('dossier.votes', { n: answers?.votes.length ?? '' }) },
-    { value: 'van-ban', label: t('dossier.documents', { n: documents.length }) },
+    { value: 'van-ban', label: t('dossier.documents') },
     { value: 'nhan-xet', label: t('dossier.findings') },
     ...(dossier?.in_round ? [{ value: 'cac-to', label: round('groups') } as const] : []),
     { value: 'viec-khac', label: t('dossier.other') },
@@ -303,16 +303,6 @@
               reminder={step.act !== 'remind' || dossier.state !== 'received'}
             />
           </div>
-        {:else if tab === 'van-ban'}
-          <div class="documents">
-            <ReportDocuments
-              documents={dossier.documents}
-              onread={(document, name) => (reading = { url: document.url, name })}
-            />
-            <Versions {dossier} />
-            <TallySheets {base} />
-          </div>
-          <Attachments {base} />
         {:else if tab === 'cac-to'}
           <RoundSummary {id} officer />
         {:else if tab === 'viec-khac'}
@@ -320,9 +310,22 @@
         {/if}
         <!-- The bar and the review read from these two, whichever tab is shown. -->
         {#if tab === 'van-ban' || reviewing === 'accept'}
-          <div hidden={tab !== 'van-ban'}>
-            <Signed {base} inRound={!!dossier?.in_round} bind:lacking />
+          <div class="documents" hidden={tab !== 'van-ban'}>
+            <ReportDocuments
+              {base}
+              {dossier}
+              bind:lacking
+              onread={(document, name) => (reading = { url: document.url, name })}
+            />
           </div>
+        {/if}
+        {#if tab === 'van-ban'}
+          <div class="documents">
+            <Versions {dossier} />
+            <TallySheets {base} />
+          </div>
+          <Attachments {base} />
+          <VotedText {base} inRound={!!dossier.in_round} />
         {/if}
         {#if drawn || tab === 'nhan-xet'}
           <div hidden={tab !== 'nhan-xet'}>

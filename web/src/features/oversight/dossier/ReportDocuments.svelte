@@ -1,74 +1,64 @@
-<!-- The documents of a report, with the way to open each format; their hashes are folded. -->
+<!-- A dossier's documents, one row for each, with what the cell still owes. -->
 <script lang="ts">
-  import type { DossierDocument } from '$lib/api/types';
-  import { lookUp, texts } from '$lib/i18n';
-  import Button from '$lib/ui/Button.svelte';
-  import { shortHash } from '$lib/ui/fingerprint';
-  import Technical from '$lib/ui/Technical.svelte';
-  import { desk } from '$texts/vi/desk';
-  import { numberOf } from '$features/documents/issuing/issued';
-  import { formOf, groupDocuments } from './documents';
+  import { get, post } from '$lib/api/client';
+  import type { DossierUrl } from '$lib/api/routes';
+  import type { Dossier, DossierDocument } from '$lib/api/types';
+  import { resource } from '$lib/state/resource.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import { Action } from '$lib/state/action.svelte';
+  import Due from '$features/documents/issuing/Due.svelte';
+  import { lacks, t } from '$features/documents/issuing/issued';
+  import DocumentRow from './DocumentRow.svelte';
+  import { listDocuments } from './documents';
 
   interface Props {
-    documents: readonly DossierDocument[];
+    base: DossierUrl;
+    dossier: Dossier;
+    /** A sentence for who is about to accept; empty when all is signed and passed its check. */
+    lacking: string;
     onread: (document: DossierDocument, name: string) => void;
   }
-  let { documents, onread }: Props = $props();
-  const t = texts(desk);
-  const nameOf = (kind: string) => lookUp(desk, `after.kind.${kind}`) ?? kind;
-  const form = (document: DossierDocument) =>
-    formOf(document) === 'pdf' ? t('dossier.pdf') : t('dossier.data');
-  const seal = (document: DossierDocument) =>
-    t('dossier.seal', { hash: shortHash(document.sha256) });
+  let { base, dossier, lacking = $bindable(), onread }: Props = $props();
+  const CHECKING_POLL_MS = 5000;
+  const LACKING_POLL_MS = 10_000;
+  const issued = resource(() => get(`${base}/issued`));
+  const action = new Action();
+  const issuedDocuments = $derived(issued.value?.documents ?? []);
+  const entries = $derived(listDocuments(dossier.documents, issuedDocuments, dossier.version));
+  const checking = $derived(
+    issuedDocuments.some((one) => one.versions.some(({ findings }) => !findings.length)),
+  );
+
+  function recheck(name: string, version: number) {
+    const url = `${base}/issued/${name}/${version}/check` as const;
+    void action.run(async () => (issued.value = await post(url)), `${name}/${version}`);
+  }
+
+  // What is lacking may come while the dossier is read.
+  issued.poll(() => (checking ? CHECKING_POLL_MS : !!lacking && LACKING_POLL_MS));
+  $effect(() => {
+    const titles = issuedDocuments.filter(lacks).map(({ title }) => title);
+    lacking = titles.length ? t('officer.lacks', { titles: titles.join(', ') }) : '';
+  });
 </script>
 
-<ul>
-  {#each groupDocuments(documents) as paper (paper.kind)}
-    {@const name = nameOf(paper.kind)}
-    <li>
-      <div>
-        <b
-          >{name}{#if paper.number}, {numberOf(paper.number)}{/if}</b
-        >
-      </div>
-      {#if paper.page}
-        {@const page = paper.page}
-        <Button small onclick={() => onread(page, name)}>
-          {t('dossier.read')}<span class="sr"> {name}</span>
-        </Button>
-      {/if}
-      {#each paper.files as file (file.url)}
-        <Button small kind="quiet" href={file.url} target="_blank">
-          {form(file)}<span class="sr"> {name}</span>
-        </Button>
-      {/each}
-    </li>
-  {/each}
-</ul>
-<Technical>
-  {#each groupDocuments(documents) as paper (paper.kind)}
-    <p><b>{nameOf(paper.kind)}</b></p>
-    {#if paper.page}<p>{t('dossier.page')}: {seal(paper.page)}</p>{/if}
-    {#each paper.files as file (file.url)}
-      <p>
-        {form(file)}{#if file.pages}, {t('dossier.pages', { n: file.pages })}{/if}: {seal(file)}
-      </p>
+<!-- The sealed files stay within reach if the signed ones cannot be listed. -->
+{#if issued.value || issued.error}
+  <ul>
+    {#each entries as entry (entry.kind)}
+      <DocumentRow {entry} rechecking={action.running} {onread} onrecheck={recheck} />
     {/each}
-  {/each}
-</Technical>
+  </ul>
+  <p class="second">{t('officer.help')}</p>
+{/if}
+<Loaded of={issued}>
+  {#snippet children(value)}<Due of={value} />{/snippet}
+</Loaded>
+<ErrorText text={action.error} />
 
 <style>
-  li {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 8px;
+  p {
     padding: 12px 0;
-    border-bottom: 1px solid var(--line);
-  }
-  div {
-    flex: 1 1 240px;
-    display: flex;
-    flex-direction: column;
   }
 </style>

@@ -1,5 +1,5 @@
-/** Groups a report's files into documents, each with its formats. */
-import type { DossierDocument } from '$lib/api/types';
+/** Groups a report's files into documents, each with its formats and signed versions. */
+import type { DossierDocument, IssuedDocument, IssuedVersion } from '$lib/api/types';
 
 interface ReportDocument {
   kind: string;
@@ -11,9 +11,25 @@ interface ReportDocument {
   files: DossierDocument[];
 }
 
-const ORDER = ['addendum', 'minutes', 'report', 'minutes-read', 'log'];
-/** A kind that this page does not know comes last. */
-const place = (kind: string) => (ORDER.includes(kind) ? ORDER.indexOf(kind) : ORDER.length);
+/** One row of the officer's list. */
+export interface DocumentEntry {
+  kind: string;
+  /** Its files in the sealed report, which bear no signatures. */
+  sealed?: ReportDocument;
+  issued?: IssuedDocument;
+  /** The newest signed version that has arrived. */
+  signed?: IssuedVersion;
+  /** The sealed PDF, unless a signed file has the same text. */
+  unsigned?: DossierDocument;
+}
+
+const FIRST = ['addendum', 'minutes', 'report'];
+const LAST = ['minutes-read', 'log'];
+
+function place(kind: string): number {
+  if (FIRST.includes(kind)) return FIRST.indexOf(kind);
+  return FIRST.length + 1 + LAST.indexOf(kind);
+}
 
 export const formOf = (document: DossierDocument) => document.name.split('.').at(-1) ?? '';
 
@@ -30,4 +46,28 @@ export function groupDocuments(documents: readonly DossierDocument[]): ReportDoc
     paper.files.sort((a, b) => Number(formOf(b) === 'pdf') - Number(formOf(a) === 'pdf'));
   }
   return [...found.values()].sort((a, b) => place(a.kind) - place(b.kind));
+}
+
+/** Merges a report's files and the signed documents into one entry for each document. */
+export function listDocuments(
+  documents: readonly DossierDocument[],
+  issuedDocuments: readonly IssuedDocument[],
+  reportVersion: number,
+): DocumentEntry[] {
+  const sealedDocuments = groupDocuments(documents);
+  const kinds = new Set([
+    ...sealedDocuments.map(({ kind }) => kind),
+    ...issuedDocuments.map(({ name }) => name),
+  ]);
+  return [...kinds]
+    .sort((a, b) => place(a) - place(b))
+    .map((kind) => {
+      const sealed = sealedDocuments.find((one) => one.kind === kind);
+      const issued = issuedDocuments.find(({ name }) => name === kind);
+      const signed = issued?.versions[0];
+      // Each version of a report has a new addendum, which is signed after it is sent.
+      const isCurrent = signed && (kind !== 'addendum' || signed.version >= reportVersion);
+      const pdf = sealed?.files.find((file) => formOf(file) === 'pdf');
+      return { kind, sealed, issued, signed, unsigned: isCurrent ? undefined : pdf };
+    });
 }
