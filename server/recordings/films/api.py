@@ -32,6 +32,7 @@ class Film(Model):
     percent: int = 0
     why: Annotated[InterfaceText, stored("refused.")] = ""  # the error that stopped the rendering
     left_out: int = 0  # the number of segments that were unavailable
+    faulty_decoder: bool = False  # the sound may be garbled, and rendering again mends it
     bytes: int = 0
     sha256: str = ""
 
@@ -127,6 +128,7 @@ def _film(row: FilmRow) -> Film:
         percent=100 if record else 95 * row.parts_done // max(row.parts, 1),
         why=row.why,
         left_out=len(row.left_out),
+        faulty_decoder=queries.has_faulty_decoder(row),
         bytes=record.get("bytes", 0),
         sha256=record.get("sha256", ""),
     )

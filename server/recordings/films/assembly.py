@@ -54,7 +54,9 @@ class FilmRenderJob:
 
     async def _make(self) -> None:
         footage, done = await load_footage(self.services, self.session), 0
-        source, parts = footage.manifest_line["hash"], footage.script.parts
+        parts = footage.script.parts
+        # Parts that were stored from another manifest, or by another decoder, are made again.
+        source = f"{footage.manifest_line['hash']} {films.AUDIO_DECODER}"
         if source == self.row.source:
             done, self.left_out = self.row.parts_done, set(self.row.left_out)
         for number in range(done, parts):
@@ -100,6 +102,7 @@ class FilmRenderJob:
             "log": {"seq": footage.state.seq, "hash": footage.state.head},
             "manifest": footage.manifest_line,
             "left_out": sorted(self.left_out),
+            "audio_decoder": films.AUDIO_DECODER,
             "asked_by": self.row.asked_by,
             "made_at": to_text(self.services.clock()),
         }

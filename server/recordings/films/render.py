@@ -23,16 +23,18 @@ from server.base.texts import say
 from server.base.threads import to_thread_uninterrupted
 from server.documents.render.glyphs import FONTS
 from server.recordings.films.script import FRAME_MS, PART_MS, Clip, EditList, Part, Shot
+from server.recordings.queries.films import AUDIO_DECODER
 
 FPS, RATE = 1000 // FRAME_MS, 24_000
 FFMPEG_TIMEOUT = 3600  # seconds for one run, which gets little time on a busy machine
 STALL_TIMEOUT = 300.0  # seconds in which a run must write something more
 _PROGRESS = (b"frame=", b"total_size=", b"out_time_us=")  # lines of `-progress`
+_LACKS_FEATURE = (b"Unknown encoder", b"Unknown decoder", b"Unrecognized option")
 # The input format is fixed, because at the committee the files come from an untrusted server.
 _WEBM = {"f": "matroska", "protocol_whitelist": "file", "threads": 1}
 _READ_AS = {
     "v": _WEBM | {"vcodec": "vp8", "codec_whitelist": "vp8", "max_pixels": 4096 * 4096},
-    "a": _WEBM | {"acodec": "opus", "codec_whitelist": "opus"},
+    "a": _WEBM | {"acodec": AUDIO_DECODER, "codec_whitelist": AUDIO_DECODER},
 }
 _H264 = {"vcodec": "libx264", "preset": "veryfast", "crf": 27, "bf": 0, "g": 5 * FPS, "r": FPS}
 log = structlog.get_logger()
@@ -161,7 +163,7 @@ async def _run(graph: Any, folder: Path) -> None:
     stderr = finished.errors
     if b"No space left" in stderr:  # some ffmpeg versions report this only on stderr
         raise Unavailable("disk_full")
-    if b"Unknown encoder" in stderr or b"Unrecognized option" in stderr:
+    if any(complaint in stderr for complaint in _LACKS_FEATURE):
         raise Unavailable("film_no_ffmpeg")
     if finished.status:
         log.warning("ffmpeg_failed", reason=stderr[-500:].decode(errors="replace"))

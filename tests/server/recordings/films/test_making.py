@@ -2,6 +2,7 @@
 
 import asyncio
 import hashlib
+import json
 import shutil
 from pathlib import Path
 from typing import Any
@@ -100,3 +101,24 @@ async def test_audio_only_export_omits_altered_segments(finished: Pair, tmp_path
         assert ok(await secretary.post(url))["films"][1]["state"] == "making"
     assert "video" not in {row["codec_type"] for row in probed(tmp_path / "sound.m4a")["streams"]}
     assert [round(at, -2) for at in beeps(tmp_path / "sound.m4a")] == [0, 30_000, 40_000]
+
+
+@pytest.mark.needs("ffmpeg")
+async def test_film_of_an_earlier_release_is_offered_again(finished: Pair):
+    services = finished[0].services
+    listing = f"/api/sessions/{SESSION}/films"
+    async with await leader(finished[0]) as secretary:
+        ok(await secretary.post(f"{listing}/audio"))
+        await render_next_film(services)
+        row = (await services.database.read(films.films_by_kind, SESSION))["audio"]
+        assert not ok(await secretary.get(listing))["films"][1]["faulty_decoder"]
+
+        provenance = json.loads(row.parentage)
+        del provenance["record"]["audio_decoder"]
+        earlier = {"parentage": json.dumps(provenance), "left_out": []}
+        await services.database.write(films.change, row, earlier)
+        assert ok(await secretary.get(listing))["films"][1]["faulty_decoder"]
+        assert ok(await secretary.post(f"{listing}/audio"))["films"][1]["state"] == "making"
+        await render_next_film(services)
+        again = ok(await secretary.get(listing))["films"][1]
+    assert (again["state"], again["faulty_decoder"]) == ("done", False)

@@ -15,6 +15,8 @@ export const film = {
   download: 'Download ({size})',
   left_out:
     'Video or audio segments missing: {n}. This server does not have them, or they are damaged.',
+  faulty_decoder:
+    'An earlier release made this file: speakers on a poor line may be garbled in it, although the recording is good. Press Make again.',
   hash: 'SHA-256 hash: {hash}',
   parentage: 'Download provenance sheet',
 };

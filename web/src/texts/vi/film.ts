@@ -15,6 +15,8 @@ export const film = {
   'play.audio': 'Nghe tệp tiếng',
   download: 'Tải về ({size})',
   left_out: 'Thiếu {n} đoạn hình hoặc tiếng: máy chủ này không có, hoặc đoạn đó đã hỏng.',
+  faulty_decoder:
+    'Tệp này do phiên bản cũ dựng: tiếng của người có đường truyền yếu có thể bị rè, dù bản ghi vẫn tốt. Mời đồng chí bấm Làm lại.',
   hash: 'Mã SHA-256: {hash}',
   parentage: 'Tải phiếu nguồn gốc',
 } as const;

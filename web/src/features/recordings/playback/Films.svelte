@@ -47,6 +47,7 @@
         <Button small onclick={() => ask(url)}>{t('resume')}</Button>
       {:else if film.state === 'done'}
         {#if film.left_out}<p class="warn">{t('left_out', { n: film.left_out })}</p>{/if}
+        {#if film.faulty_decoder}<p class="warn">{t('faulty_decoder')}</p>{/if}
         {#if playing === 'video' && kind === 'video'}
           <!-- svelte-ignore a11y_media_has_caption -->
           <video src={url} controls autoplay playsinline {onplay}></video>
@@ -62,7 +63,9 @@
           <Button small onclick={() => use(url, () => startDownload(url))}>
             {t('download', { size: bytes(film.bytes) })}
           </Button>
-          {#if film.left_out}<Button small onclick={() => ask(url)}>{t('again')}</Button>{/if}
+          {#if film.left_out || film.faulty_decoder}<Button small onclick={() => ask(url)}
+              >{t('again')}</Button
+            >{/if}
           <Button small kind="quiet" href="{url}/parentage" download="">{t('parentage')}</Button>
         </div>
         <p class="meta">{t('hash', { hash: film.sha256 })}</p>
