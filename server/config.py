@@ -13,6 +13,8 @@ from urllib.parse import quote, unquote, urlsplit
 from server.base.confined.paths import keep_private
 from server.base.error_causes import error_text
 from server.base.settings.gateway import GatewaySettings
+from server.base.settings.key_folder import settings_reader as settings_reader
+from server.base.settings.key_folder import with_key_folder
 from server.base.settings.messages import (
     BadGateway,
     BadMailServer,
@@ -136,7 +138,9 @@ class Config:
         """Reads CHIBO_* and LIVEKIT_*; raises ConfigError that names every problem at once.
 
         Without `at_work`, e.g. for a backup, secrets shared with other processes may be missing.
+        A secret that is not set is taken from the key folder, if `chibo serve` has left it there.
         """
+        env = with_key_folder(env)
         read = settings_reader(env)
         data = read.path("CHIBO_DATA", Path("data"))
         host = read.text("CHIBO_HOST", "127.0.0.1")
@@ -358,10 +362,6 @@ def names_own_engine(env: Mapping[str, str]) -> bool:
 
 def web_folder(read: SettingsReader) -> Path:
     return read.path("CHIBO_WEB_DIST", Path(__file__).parent.parent / "web" / "dist")
-
-
-def settings_reader(env: Mapping[str, str]) -> SettingsReader:
-    return SettingsReader(env, unreadable=partial(say, "config.secret_file"))
 
 
 def sqlite_url(file: Path) -> str:

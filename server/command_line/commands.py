@@ -12,14 +12,32 @@ import signal
 import sys
 from contextlib import suppress
 
+from server.base.settings.key_folder import with_key_folder
 from server.base.terminal import output_language, show, show_error
 from server.base.texts import say
 from server.config import Config, ConfigError
-from server.ops.process_settings import recorder_settings, with_key_folder
+from server.ops.process_settings import recorder_settings
 
 
 def settings(*, at_work: bool = True) -> Config:
-    return Config.load(with_key_folder(os.environ), at_work=at_work)
+    return Config.load(os.environ, at_work=at_work)
+
+
+def installed_settings() -> Config:
+    """Returns the settings for a command that needs an installation, and refuses without one."""
+    from server.store.installation_keys import require_installation
+
+    config = settings(at_work=False)
+    require_installation(config)
+    return config
+
+
+def _require_database_file(config: Config) -> None:
+    """Refuses a process without an installation. PostgreSQL is not asked: it may still be down."""
+    from server.store.installation_keys import require_installation
+
+    if config.database_url.startswith("sqlite:"):
+        require_installation(config)
 
 
 def app(_options: argparse.Namespace) -> int:

@@ -27,12 +27,12 @@ from server.base import machine
 from server.base.child_processes import child_command
 from server.base.errors import Unavailable
 from server.base.keys import ensure_secret, write_secret
+from server.base.settings.key_folder import API_KEY, RECORDER_FILES, SECRET_FILES
 from server.base.terminal import show
 from server.base.texts import say
 from server.config import Config, is_here, names_own_engine, settings_reader
 from server.ops.backup.restored_copy import require_original
 from server.ops.forking import Forker
-from server.ops.process_settings import API_KEY, RECORDER_FILES, SECRET_FILES
 from server.ops.supervisor import (
     CHIBO,
     NotHealthy,

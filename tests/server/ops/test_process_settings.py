@@ -3,9 +3,10 @@
 from pathlib import Path
 
 from recording.config import RecorderConfig
+from server.base.settings.key_folder import with_key_folder
 from server.config import Config
 from server.ops.launch import with_secrets
-from server.ops.process_settings import recorder_settings, with_key_folder
+from server.ops.process_settings import recorder_settings
 from signaling.config import MediaConfig
 
 
@@ -13,7 +14,7 @@ def test_second_host_needs_only_the_key_folder(tmp_path: Path) -> None:
     with_secrets({"CHIBO_DATA": str(tmp_path / "first")})
     keys = (tmp_path / "first/keys").rename(tmp_path / "copied")
     env = {"CHIBO_DATA": str(tmp_path / "second"), "CHIBO_KEYS": str(keys), "CHIBO_PORT": "8123"}
-    app, media = Config.load(with_key_folder(env)), MediaConfig.from_env(with_key_folder(env))
+    app, media = Config.load(env), MediaConfig.from_env(with_key_folder(env))
     recorder = RecorderConfig.from_env(recorder_settings(env))
     service_key = (keys / "service.key").read_text()
     assert app.recorder_service_key.value == recorder.service_key == service_key
