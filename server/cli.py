@@ -25,6 +25,7 @@ WITHOUT_INSTALLATION = ("demo", "verify", "recount", "export-election", "openapi
 # `move-database` writes its own entry, into the new database.
 LOGGED = (
     *("setup", "migrate", "model fetch", "voice fetch", "import-list", "invite"),
+    "reset-administrator",
     *("pair code", "pair join", "pair confirm"),
     *("rotate-key", "rotate-recording-key", "replace-lost-keys"),
     *("backup", "restore", "copy-blobs", "take-over"),

@@ -47,6 +47,7 @@ def parser(argv: Sequence[str] = ()) -> ArgumentParser:
     _pair(add("pair", commands.pair), common)
     _import_list(add("import-list", commands.import_list))
     _invite(add("invite", commands.invite))
+    _reset_administrator(add("reset-administrator", commands.reset_administrator))
     add("openapi", commands.openapi)
     add("rotate-key", commands.rotate_key)
     add("rotate-recording-key", commands.rotate_recording_key)
@@ -152,6 +153,10 @@ def _invite(command: ArgumentParser) -> None:
     command.add_argument("--absent", type=Path, metavar="file")
     _switches(command, "--apply")
     command.add_argument("--as", dest="phone", metavar="number")
+
+
+def _reset_administrator(command: ArgumentParser) -> None:
+    command.add_argument("number", nargs="?", metavar="number")
 
 
 def _verify(command: ArgumentParser) -> None:

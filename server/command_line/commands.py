@@ -306,7 +306,15 @@ def invite(options: argparse.Namespace) -> int:
     """Counts the people to invite. With `--apply`, invites those without a working link."""
     from server.ops.onboarding.commands import invite_command
 
-    return invite_command(settings(at_work=False), options)
+    return invite_command(installed_settings(), options)
+
+
+def reset_administrator(options: argparse.Namespace) -> int:
+    """Ends an administrator's password and second factors, and prints a link to set new ones."""
+    from server.ops.administrator_reset import issue_link
+
+    show(issue_link(installed_settings(), options.number))
+    return 0
 
 
 def openapi(_options: argparse.Namespace) -> int:

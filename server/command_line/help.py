@@ -17,7 +17,7 @@ from voting.translatable import Language
 
 GROUPS = {
     "start": ("demo", "setup", "serve", "check"),
-    "people": ("import-list", "invite", "pair"),
+    "people": ("import-list", "invite", "reset-administrator", "pair"),
     "evidence": ("verify", "recount", "export-election"),
     "backups": ("backup", "restore", "take-over"),
     "upgrades": ("migrate", "move-database", "copy-blobs"),

@@ -63,6 +63,23 @@ def require_live_database(config: Config, database: Database) -> None:
         require_unused_keys(config)
 
 
+def require_installation(config: Config) -> None:
+    """Raises WrongDatabase if the database is missing or has no tables. Creates no file."""
+    with closing(Database(config.database_url)) as database:
+        database.require_not_moved()
+        if has_schema(database):
+            return
+    require_unused_keys(config)  # which knows more about a database that is lost or misnamed
+    raise WrongDatabase(say("move.no_installation", place=without_password(database.url)))
+
+
+def has_schema(database: Database) -> bool:
+    if not _database_may_exist(database):
+        return False
+    with database.translate_errors(writing=False), database.engine.connect() as conn:
+        return current(conn) is not None
+
+
 def require_unused_keys(config: Config) -> None:
     """Raises WrongDatabase unless the keys may begin an installation in an empty database."""
     if config.demo or not (ours := _read_id(config.keys_dir / "installation.id")):

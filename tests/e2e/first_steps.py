@@ -15,7 +15,7 @@ from server.store.database import Database
 from server.store.schema import upgrade
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.screens import NARROWEST, PATIENCE, picture
-from tests.e2e.signing_in import LOCK, UNLOCK
+from tests.e2e.signing_in import UNLOCK, add_lock
 from tests.support.live_session import application
 from tests.support.settings import settings
 from tests.support.stack import ROOT
@@ -38,13 +38,25 @@ async def empty(folder: Path, **env: str) -> AsyncIterator[tuple[str, str]]:
         yield f"http://localhost:{address.rsplit(':', 1)[1]}", link.partition("/mot-lan")[2]
 
 
-async def enter(browser: Browser, origin: str, link: str, name: str, phone: str) -> Page:
-    """Follows a one-time link, sets the password and signs in with a virtual passkey."""
+async def new_device(browser: Browser) -> Page:
     page = await browser.new_page(viewport=DESK)
     page.set_default_timeout(PATIENCE)
-    device = await page.context.new_cdp_session(page)
-    await device.send("WebAuthn.enable")
-    await device.send("WebAuthn.addVirtualAuthenticator", {"options": LOCK})
+    await add_lock(page)
+    return page
+
+
+async def enter(browser: Browser, origin: str, link: str, name: str, phone: str) -> Page:
+    """Follows a one-time link and signs in. Staff pass their recovery codes on the way."""
+    page = await set_up_account(browser, origin, link, name, phone)
+    await page.wait_for_url(lambda url: "/dang-nhap" not in url.partition("?")[0])
+    if "/ma-du-phong" in page.url:
+        await press(page, "Tôi đã chép xong")
+    return page
+
+
+async def set_up_account(browser: Browser, origin: str, link: str, name: str, phone: str) -> Page:
+    """Follows a one-time link, sets the password and registers a virtual passkey."""
+    page = await new_device(browser)
     await page.goto(f"{origin}/mot-lan{link}")
     if "dau-tien" in link:
         await page.get_by_label("Họ và tên").fill(name)

@@ -48,6 +48,7 @@ export const me = (): Me => ({
   ],
   has_bodies: false,
   locks_when_idle: false,
+  recovery_codes_due: false,
   factor_at: at('19:20:00'),
   factor_fresh_until: at('20:40:00'),
   stepped_up_until: null,

@@ -34,6 +34,10 @@ export const laterPages: readonly Page[] = [
   { path: '/trinh-dien', load: () => import('$features/demo/StartPage.svelte'), open: true },
   { path: '/thu-sua-ho-so', load: () => import('$features/demo/Alter.svelte'), open: true },
   { path: '/trinh-dien/:phone', load: () => import('$features/demo/Enter.svelte'), open: true },
+  {
+    path: '/ma-du-phong',
+    load: () => import('$features/accounts/identity/RecoveryCodesPage.svelte'),
+  },
   { path: '/tai-khoan', load: () => import('$features/home/Account.svelte'), place: 'any' },
   {
     path: '/hop-thu',

@@ -107,6 +107,9 @@ AUTHENTICATOR = PrivilegeGrant("authenticator", ENROLLING, SELF, "a second facto
 PASSKEY = PrivilegeGrant(
     "passkey", "POST /api/sign-in/new-passkey", SELF, "a second factor", power="own"
 )
+RECOVERY_CODES = PrivilegeGrant(
+    "recovery_codes", "POST /api/me/recovery-codes", SELF, "a second factor", power="own"
+)
 OUTSIDE_IDENTITY = PrivilegeGrant(
     "outside_identity",
     "POST /api/me/sso/callback",
@@ -129,6 +132,7 @@ PEER_BODY = PrivilegeGrant(
 PRIVILEGE_GRANTS = (
     LIST_INVITATIONS,
     TELEPHONE_CODE,
+    RECOVERY_CODES,
     *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),
     *STAFF_GRANTS,
     *(PASSKEY, OUTSIDE_IDENTITY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS, PEER_BODY),

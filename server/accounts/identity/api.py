@@ -4,7 +4,15 @@ from typing import Annotated
 
 from starlette.responses import Response
 
-from server.accounts.identity import access_grants, codes, models, passwords, sign_in, throttling
+from server.accounts.identity import (
+    access_grants,
+    codes,
+    models,
+    passwords,
+    recovery_codes,
+    sign_in,
+    throttling,
+)
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.factor_steps import (
     account_of,
@@ -107,17 +115,34 @@ async def confirm_totp(call: Call[models.CodeBody]) -> Annotated[Response, model
     if factor_id is None:
         raise NotSignedIn("wrong_code").with_message(await _wrong_code_reason(call))
     await database.write(throttling.record_success, throttle_keys(call), call.now)
-    texts = [(new_id(), code) for code in codes.new_recovery_codes()]
-    await database.write(sign_in.add_recovery, keys, account_id, new_id(), texts, call.now)
+    new_codes = await database.write(recovery_codes.replace, keys, account_id, call.now)
     await database.write(call.actor.audit, "factor.totp")
     if call.principal.complete:  # an additional factor, not the first
         await _end_other_devices(call)
         await database.write(
             access_grants.prepare_grant, access_grants.AUTHENTICATOR, call.actor, account_id
         )
-    return await complete_sign_in(
-        call, "totp", models.RecoveryCodes(codes=[code for _, code in texts])
-    )
+    return await complete_sign_in(call, "totp", models.RecoveryCodes(codes=new_codes))
+
+
+async def create_recovery_codes(call: Call) -> models.RecoveryCodes:
+    """Replaces the caller's recovery codes, and shows the new ones this once."""
+    account_id = account_of(call)
+
+    def write(conn: Connection) -> list[str]:
+        access_grants.prepare_grant(conn, access_grants.RECOVERY_CODES, call.actor, account_id)
+        if not factors.confirmed(conn, account_id):
+            raise Conflict("recovery_codes_alone")
+        call.actor.audit(conn, "factor.recovery")
+        return recovery_codes.replace(conn, call.services.keys, account_id, call.now)
+
+    return models.RecoveryCodes(codes=await call.services.database.write(write))
+
+
+async def decline_recovery_codes(call: Call) -> Done:
+    """Records that the caller wants no recovery codes now, so that no sign-in asks again."""
+    await call.services.database.write(recovery_codes.decline, account_of(call), call.now)
+    return Done()
 
 
 async def sign_out(call: Call) -> Annotated[Response, Done]:
@@ -259,6 +284,8 @@ def _remove(conn: Connection, call: Call) -> None:
     if row.kind != "recovery" and not usable - {factor_id}:
         raise Conflict("last_way_in")
     factors.revoke_one(conn, factor_id, call.now)
+    if row.kind == "recovery":
+        recovery_codes.decline(conn, account_id, call.now)
     words = {"device": row.label}
     access_grants.notify_accounts(conn, f"removed_{row.kind}", [account_id], words, call.now)
     call.actor.audit(conn, "factor.remove", row.label or row.kind)

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from starlette.requests import HTTPConnection
 from starlette.responses import Response
 
-from server.accounts.identity import models
+from server.accounts.identity import models, recovery_codes
 from server.accounts.identity.installation import (
     Countersigner,
     countersigner_of,
@@ -42,6 +42,7 @@ class AccountFacts:
     staff_roles: list[models.RoleHeld]
     has_bodies: bool
     passkey_alone: bool
+    recovery_codes_due: bool
 
 
 def load_account_facts(conn: Connection, principal: Principal, now: datetime) -> AccountFacts:
@@ -53,17 +54,18 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
     cell_name = cells.get(principal.cell_id or "")
     staff_roles = _staff_roles(conn, principal, now)
     return AccountFacts(
-        account.name,
-        account.phone,
-        cell_name,
-        cells,
-        countersigner_of(conn, vietnam_day(now), principal.cell_id),
-        factor_lifetime(conn, now),
-        step_up_lifetime(conn, now),
-        factor_choices(conn, principal.account_id or ""),
-        staff_roles,
-        bool(staff_roles) and administration.has_bodies(conn),
-        rulings.is_allowed_anywhere(conn, PASSKEY_ALONE),
+        name=account.name,
+        phone=account.phone,
+        cell_name=cell_name,
+        cells=cells,
+        witness=countersigner_of(conn, vietnam_day(now), principal.cell_id),
+        factor_lasts=factor_lifetime(conn, now),
+        step_up_lasts=step_up_lifetime(conn, now),
+        factors=factor_choices(conn, account.id),
+        staff_roles=staff_roles,
+        has_bodies=bool(staff_roles) and administration.has_bodies(conn),
+        passkey_alone=rulings.is_allowed_anywhere(conn, PASSKEY_ALONE),
+        recovery_codes_due=bool(staff_roles) and recovery_codes.are_due(conn, account.id),
     )
 
 
@@ -105,6 +107,7 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
         factor_fresh_until=proven + facts.factor_lasts if proven else None,
         stepped_up_until=stepped_up + facts.step_up_lasts if stepped_up else None,
         factors=facts.factors,
+        recovery_codes_due=facts.recovery_codes_due,
         csrf=csrf_token(services.keys, principal.sign_in_id or ""),
         installation=describe_installation(services, facts.witness, facts.passkey_alone),
     )

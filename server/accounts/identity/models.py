@@ -88,6 +88,7 @@ class FactorStep(Model):
     name: str
     factors: list[FactorChoice]
     enrol: bool
+    administrator: bool = False  # so that the page can name the way back in from the host
 
 
 class CodeBody(Model):
@@ -148,6 +149,7 @@ class Me(Model):
     factor_fresh_until: datetime | None
     stepped_up_until: datetime | None
     factors: list[FactorChoice]  # second factors available for a step-up
+    recovery_codes_due: bool = False  # for staff only: the pages are to offer recovery codes
     csrf: str
     installation: Installation
 

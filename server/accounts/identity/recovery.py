@@ -31,9 +31,10 @@ from server.store.accounts.accounts import NamedReset
 from server.store.bodies import administration
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.tables.accounts import AccountRow
+from server.store.tables.accounts import AccountRow, OneTimeLinkRow
 
 RESET_LINK_LASTS = timedelta(days=1)
+HOST_RESET = "host_reset"  # the purpose of a link from `chibo reset-administrator`
 
 
 async def use_one_time_link(call: Call[models.OneTimeLinkBody]) -> Done:
@@ -46,14 +47,16 @@ async def use_one_time_link(call: Call[models.OneTimeLinkBody]) -> Done:
     passwords.check_password_policy(body.new_password, phone)
     hashed = await passwords.hash_password(body.new_password)
     name = normalise_name(body.name or "") or ""
-    await database.write(_use_link, call, hashed, name, phone)
+    link = await database.write(_use_link, call, hashed, name, phone)
+    if link.purpose == HOST_RESET and link.account_id:  # a command cannot write to a session's log
+        await revoke_device_keys(call.services, link.account_id, "reset", call.now)
     await database.write(throttling.record_success, tries, call.now)
     return Done()
 
 
 def _use_link(
     conn: Connection, call: Call[models.OneTimeLinkBody], hashed: str, name: str, phone: str
-) -> None:
+) -> OneTimeLinkRow:
     body, now = call.body, call.now
     used = accounts.use_link(conn, token_hash(body.token), now)
     if used is None:
@@ -78,6 +81,7 @@ def _use_link(
     if issuer_id:
         consent.after_link(conn, Actor(issuer_id, now, new_id), account_id, agreed)
     call.acting_as(account_id).audit(conn, f"link.{used.purpose}")
+    return used
 
 
 def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> str:
@@ -121,7 +125,7 @@ def _invite(
         remedy = control.refusal(conn, "vouch", account.id, giver.today).message
         raise Conflict("has_password", remedy=remedy).with_message("has_password_elsewhere")
     access_grants.prepare_grant(conn, access_grants.INVITATION, giver, account.id)
-    link_id = _write_link(conn, giver, account.id, "invitation", token, expires)
+    link_id = write_link(conn, giver, account.id, "invitation", token, expires)
     giver.audit(conn, "invite", account.name, account.id)
     if second_person.ask_about_invitation(conn, giver, account.id, link_id):
         return True
@@ -242,7 +246,7 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     access_grants.prepare_grant(
         conn, access_grants.RESET, actor, account_id, to_notify, asker=row.secretary_name or ""
     )
-    link_id = _write_link(conn, actor, account_id, "reset", token, call.now + RESET_LINK_LASTS)
+    link_id = write_link(conn, actor, account_id, "reset", token, call.now + RESET_LINK_LASTS)
     second_person.ask_about_reset(conn, actor, account_id, link_id)
     actor.audit(conn, "reset.approve", row.name, account_id)
     return account_id
@@ -253,7 +257,7 @@ def _leaders(conn: Connection, account_id: str) -> set[str]:
     return {leader for cell_id in cells for leader in accounts.leaders_of(conn, cell_id)}
 
 
-def _write_link(
+def write_link(
     conn: Connection, giver: Actor, account_id: str, purpose: str, token: str, expires: datetime
 ) -> str:
     link_id = new_id()

@@ -26,6 +26,8 @@ ROUTES = [
     Route("GET", "/api/me/factors", Who.SIGNED_IN, api.list_factors, when_locked="refused"),
     Route("PUT", "/api/me/factors/{factor_id}", Who.SIGNED_IN, api.rename_factor, when_locked="refused"),
     Route("DELETE", "/api/me/factors/{factor_id}", Who.SIGNED_IN, api.remove_factor, logs="factor.remove", when_locked="refused"),
+    Route("POST", "/api/me/recovery-codes", Who.SIGNED_IN, api.create_recovery_codes, logs="factor.recovery", when_locked="refused"),
+    Route("POST", "/api/me/recovery-codes/decline", Who.SIGNED_IN, api.decline_recovery_codes, when_locked="refused"),
     Route("GET", "/api/me/sso", Who.SIGNED_IN, single_sign_on.show_link, when_locked="refused"),
     Route("POST", "/api/me/sso", Who.SIGNED_IN, single_sign_on.begin_link, when_locked="refused"),
     Route("POST", "/api/me/sso/callback", Who.SIGNED_IN, single_sign_on.finish_link, logs="sso.link"),

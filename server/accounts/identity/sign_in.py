@@ -1,6 +1,5 @@
 """The steps of signing in, each one database transaction."""
 
-from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 
@@ -11,6 +10,7 @@ from server.base.errors import BadInput
 from server.base.keys import Keyring
 from server.store import revocations
 from server.store.accounts import sign_ins
+from server.store.bodies.administration import ADMINISTRATORS, staff_roles
 from server.store.database import Connection
 from server.store.federation import restore_waits
 from server.store.tables.accounts import FactorRow
@@ -42,6 +42,7 @@ def next_step(conn: Connection, account_id: str, name: str) -> FactorStep:
         name=name,
         factors=factor_choices(conn, account_id),
         enrol=not factors.confirmed(conn, account_id),
+        administrator=any(role in ADMINISTRATORS for role, _ in staff_roles(conn, account_id)),
     )
 
 
@@ -120,7 +121,7 @@ def confirm_totp(
 ) -> str | None:
     """Confirms the pending authenticator app; returns its id, or None if the code is wrong.
 
-    The account's earlier app and recovery codes are revoked.
+    The account's earlier app is revoked.
     """
     row = factors.pending(conn, account_id, "totp")
     if row is None:
@@ -129,23 +130,9 @@ def confirm_totp(
     if counter is None:
         return None
     for old in factors.confirmed(conn, account_id):
-        if old.kind in ("totp", "recovery"):
+        if old.kind == "totp":
             factors.revoke_one(conn, old.id, now)
     return str(row.id) if factors.confirm(conn, row.id, counter, now) else None
-
-
-def add_recovery(
-    conn: Connection,
-    keys: Keyring,
-    account_id: str,
-    factor_id: str,
-    texts: Sequence[tuple[str, str]],
-    now: datetime,
-) -> None:
-    """Stores recovery codes, given as (id, code), hashed with a key outside the database."""
-    add_factor(conn, keys, account_id, factor_id, "recovery", "", now, confirmed=True)
-    hashed = [(i, recovery_hash(keys, factor_id, code)) for i, code in texts]
-    factors.add_recovery_codes(conn, factor_id, hashed)
 
 
 def add_factor(

@@ -1,6 +1,6 @@
 """Queries for accounts, one-time links, two-person resets and notices."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -171,6 +171,15 @@ def administrator_ids(conn: Connection) -> Sequence[str]:
         role.c.role == "administrator", role.c.ended_at.is_(None)
     )
     return conn.execute(query.distinct().order_by(role.c.account_id)).scalars().all()
+
+
+def role_holders(conn: Connection, roles: Collection[str] | None = None) -> Sequence[AccountRow]:
+    """Returns the enabled accounts that hold one of these roles, or by default any role."""
+    held = select(role.c.account_id).where(role.c.ended_at.is_(None))
+    if roles is not None:
+        held = held.where(role.c.role.in_(roles))
+    query = select(account).where(account.c.id.in_(held), account.c.disabled.is_(False))
+    return fetch_all(conn, AccountRow, query.order_by(account.c.phone))
 
 
 def notify(conn: Connection, notices: list[dict[str, Any]], *, push: bool = True) -> None:

@@ -108,7 +108,7 @@ sign_in = table("sign_in", SignInRow)
 class OneTimeLinkRow:
     id: Key
     token_hash: Annotated[str, Sql(64, unique=True)]
-    purpose: Annotated[str, Sql(20)]  # first_administrator, reset
+    purpose: Annotated[str, Sql(20)]  # first_administrator, invitation, reset, host_reset
     account_id: Annotated[str | None, ref("account")]
     given_by: Id | None  # the issuer, whose rights are checked again on use
     created_at: dt.datetime

@@ -9,9 +9,10 @@ import pyotp
 import pytest
 
 from server import app
+from server.accounts.identity import recovery_codes
 from server.accounts.identity.installation import first_administrator_link
 from server.accounts.identity.queries import control, outside_identities
-from server.accounts.identity.sign_in import add_factor, add_recovery
+from server.accounts.identity.sign_in import add_factor
 from server.base.keys import new_id
 from server.base.times import vietnam_day
 from server.federation.peers import api as peers_api
@@ -249,9 +250,10 @@ async def test_account_reset_replayed_after_restore_locks_out_unless_newer_reset
 
 
 async def test_replaced_credentials_stay_revoked_after_both_sides_restore(cell: Cell) -> None:
-    admin, services, code = cell.admin, cell.site.services, {"kind": "recovery", "code": "abcd2345"}
+    admin, services = cell.admin, cell.site.services
     write = services.database.write
-    await write(add_recovery, services.keys, "chung", "codes", [("c", code["code"])], now())
+    codes = await write(recovery_codes.replace, services.keys, "chung", now())
+    code = {"kind": "recovery", "code": codes[0]}
     await write(outside_identities.link, "chung", "issuer", "subject", now())
     backups = [(site, await backed_up(site)) for site in (cell.committee, cell.site)]
     assert {await admin.sign_in(), await cell.member.sign_in()} == {"in"}

@@ -222,6 +222,7 @@ def requests(
         access_grants.RESET: ("administrator", "/api/admin/resets/{reset}/approve", None),
         access_grants.AUTHENTICATOR: ("secretary", "/api/sign-in/totp/confirm", code),
         access_grants.PASSKEY: ("secretary", "/api/sign-in/new-passkey", {"credential": {}}),
+        access_grants.RECOVERY_CODES: ("secretary", "/api/me/recovery-codes", None),
         access_grants.OUTSIDE_IDENTITY: (
             "secretary",
             "/api/me/sso/callback",

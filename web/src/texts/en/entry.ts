@@ -31,8 +31,12 @@ export const entry = {
   qr: 'QR code to scan with the authenticator app',
   recoveryCodesTitle: 'Copy your recovery codes',
   recoveryCodesLead:
-    'If you lose your phone, use one of these codes to sign in. Write them on paper and keep them somewhere safe. This page is shown only once.',
+    'If you lose your device, use one of these codes to sign in. Write them on paper and keep them somewhere safe. This page is shown only once.',
   recoveryCodesDone: 'I have copied them',
+  noRecoveryCodes: 'You have no recovery codes',
+  noRecoveryCodesLead: 'If you lose your device, a recovery code lets you sign in by yourself.',
+  createRecoveryCodes: 'Create recovery codes',
+  declineRecoveryCodes: 'Later, under Account',
   print: 'Print',
   helpClock:
     'Code still wrong? Your phone’s clock may be off. Open Settings and set the time automatically. iPhone: General, Date & Time, Set Automatically. Android: System or General management, Date and time, Automatic.',

@@ -128,6 +128,7 @@ export const member = {
   factorRemoved: 'Removed.',
   newFactor: 'Set up authenticator app',
   newFactorDone: 'The authenticator app is set up.',
+  newRecoveryCodes: 'Create new recovery codes',
   signOut: 'Sign out',
   'role.secretary': 'Secretary',
   'role.deputy': 'Deputy',

@@ -30,8 +30,12 @@ export const entry = {
   qr: 'Mã QR để quét bằng ứng dụng tạo mã',
   recoveryCodesTitle: 'Chép các mã dự phòng',
   recoveryCodesLead:
-    'Khi mất điện thoại, đồng chí dùng một mã này để đăng nhập. Chép ra giấy, cất nơi an toàn. Trang này chỉ hiện một lần.',
+    'Khi mất máy, đồng chí dùng một mã này để đăng nhập. Chép ra giấy, cất nơi an toàn. Trang này chỉ hiện một lần.',
   recoveryCodesDone: 'Tôi đã chép xong',
+  noRecoveryCodes: 'Đồng chí chưa có mã dự phòng',
+  noRecoveryCodesLead: 'Khi mất máy, đồng chí cần một mã dự phòng để tự đăng nhập lại.',
+  createRecoveryCodes: 'Tạo mã dự phòng',
+  declineRecoveryCodes: 'Để sau, trong mục Tài khoản',
   print: 'In ra giấy',
   helpClock:
     'Mã vẫn không đúng? Đồng hồ điện thoại có thể đang sai. Mở Cài đặt và đặt giờ tự động. iPhone: Cài đặt chung, Ngày & Giờ, Đặt tự động. Android: Hệ thống hoặc Quản lý chung, Ngày và giờ, Tự động.',

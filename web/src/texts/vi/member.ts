@@ -132,6 +132,7 @@ export const member = {
   factorRemoved: 'Đã bỏ.',
   newFactor: 'Cài ứng dụng tạo mã',
   newFactorDone: 'Đã cài ứng dụng tạo mã.',
+  newRecoveryCodes: 'Tạo mã dự phòng mới',
   signOut: 'Đăng xuất',
   'role.secretary': 'Bí thư',
   'role.deputy': 'Phó bí thư',

@@ -18,9 +18,9 @@
   const LAST = 'factor';
 
   interface Props {
-    step: FactorStep;
+    step: Pick<FactorStep, 'name' | 'factors'> & Partial<FactorStep>;
     onback?: () => void;
-    onenter: (me: Me) => void;
+    onenter: (me: Me, kind?: FactorKind) => void;
     /** Where the code is given: signing in, or proving it again while signed in. */
     path?: '/api/sign-in/factor' | '/api/me/factor';
     act?: string;
@@ -61,7 +61,7 @@
     const entered = await action.run(async () => {
       const me = await post(path, body);
       localStorage.setItem(LAST, body.kind);
-      onenter(me);
+      onenter(me, body.kind);
     });
     if (!entered) code = '';
   }
@@ -111,7 +111,10 @@
     {/if}
   </form>
 {/if}
-<Lazy of={() => import('./NoCode.svelte')} given={{ kind, ways, onuse: use }} />
+<Lazy
+  of={() => import('./NoCode.svelte')}
+  given={{ kind, ways, administrator: step.administrator, onuse: use }}
+/>
 
 <style>
   .person {

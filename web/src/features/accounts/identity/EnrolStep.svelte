@@ -4,6 +4,7 @@
   import { Action } from '$lib/state/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import CodeInput from './CodeInput.svelte';
+  import RecoveryCodeList from './RecoveryCodeList.svelte';
   import { get, post } from '$lib/api/client';
   import type { FactorStep, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -43,14 +44,7 @@
 </script>
 
 {#if codes.length}
-  <h1>{e('recoveryCodesTitle')}</h1>
-  <p class="second">{e('recoveryCodesLead')}</p>
-  <ol class="codes">
-    {#each codes as one (one)}<li>{one}</li>{/each}
-  </ol>
-  {#if wrong}<p role="alert">{wrong}</p>{/if}
-  <Button kind="primary" wide busy={action.busy} onclick={done}>{e('recoveryCodesDone')}</Button>
-  <Button kind="quiet" wide onclick={() => print()}>{e('print')}</Button>
+  <RecoveryCodeList {codes} error={wrong} busy={action.busy} ondone={done} />
 {:else}
   <div>
     <h1>{e('enrolTitle')}</h1>
@@ -127,17 +121,5 @@
     flex-direction: column;
     gap: 16px;
     margin-top: 16px;
-  }
-  .codes {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
-    gap: 8px;
-    padding: 16px;
-    border: 1px solid var(--line);
-    border-radius: var(--r-card);
-    background: var(--surface);
-    font-size: 1.125rem;
-    font-weight: 600;
-    white-space: nowrap;
   }
 </style>

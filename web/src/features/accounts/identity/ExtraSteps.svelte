@@ -4,7 +4,7 @@
   import type { FactorStep, Me } from '$lib/api/types';
   import Lazy from '$lib/ui/Lazy.svelte';
   import { texts } from '$lib/i18n';
-  import { shouldOfferPasskey } from '$lib/browser/passkey-support';
+  import { hasPlatformAuthenticator, shouldOfferPasskey } from '$lib/browser/passkey-support';
   import { self } from '$lib/state/me.svelte';
   import InApp from '$lib/ui/InApp.svelte';
   import { entry } from '$texts/vi/entry';
@@ -12,10 +12,12 @@
   interface Props {
     step: FactorStep | null;
     entering: Me | null;
+    /** Signed in with a recovery code, so the registered device is probably lost. */
+    recovered: boolean;
     onback: () => void;
     onenter: (me: Me) => void;
   }
-  let { step, entering, onback, onenter }: Props = $props();
+  let { step, entering, recovered, onback, onenter }: Props = $props();
   const e = texts(entry);
   const WAITS_MS = 10 * 60_000; // so long the server knows the password was right
   let late = $state(false);
@@ -33,7 +35,9 @@
 
   $effect(() => {
     const me = entering;
-    if (me) void shouldOfferPasskey(me).then((worth) => (worth ? (offering = true) : onenter(me)));
+    if (!me) return;
+    const offer = recovered ? hasPlatformAuthenticator() : shouldOfferPasskey(me);
+    void offer.then((worth) => (worth ? (offering = true) : onenter(me)));
   });
 </script>
 

@@ -1,7 +1,7 @@
 <!-- The step-up prompt: asks for the second factor again. -->
 <script lang="ts">
   import Sheet from '$lib/ui/Sheet.svelte';
-  import type { FactorStep, Me } from '$lib/api/types';
+  import type { Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/state/me.svelte';
   import { noCode } from '$texts/vi/no-code';
@@ -16,7 +16,7 @@
   let { onproven, onclose, above }: Props = $props();
   const t = texts(noCode);
   // As it was when it opened: the proof itself renews what is known of the person.
-  const step: FactorStep = {
+  const step = {
     name: self.me?.name ?? '',
     enrol: false,
     factors: self.me?.factors ?? [],

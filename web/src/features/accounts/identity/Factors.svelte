@@ -19,6 +19,7 @@
   import EnrolStep from './EnrolStep.svelte';
   import PasskeyStep from './PasskeyStep.svelte';
   import FactorPrompt from './FactorPrompt.svelte';
+  import NewRecoveryCodes from './NewRecoveryCodes.svelte';
   import StepUp from './StepUp.svelte';
 
   let { ondone }: { ondone: (said: string) => void } = $props();
@@ -26,7 +27,7 @@
   const action = new Action({ stepUp: true });
   const factors = resource(() => get('/api/me/factors'));
   const held = $derived(factors.value?.factors ?? []);
-  type Way = 'lock' | 'totp';
+  type Way = 'lock' | 'totp' | 'recovery';
   /** Another way in is for whoever has just proved one: asked before, not after all the work. */
   let wanted = $state<Way | null>(null);
   let adding = $state<Way | null>(null);
@@ -35,7 +36,7 @@
 
   function added(me: Me) {
     self.take(me);
-    ondone(t(adding === 'lock' ? 'lockAdded' : 'newFactorDone'));
+    if (adding !== 'recovery') ondone(t(adding === 'lock' ? 'lockAdded' : 'newFactorDone'));
     adding = null;
     void factors.reload();
   }
@@ -58,6 +59,8 @@
 
 {#if adding === 'lock'}
   <PasskeyStep onenter={added} onlater={() => (adding = null)} />
+{:else if adding === 'recovery'}
+  <NewRecoveryCodes ondone={added} oncancel={() => (adding = null)} />
 {:else if adding}
   <EnrolStep step={{ name: self.me?.name ?? '' }} onenter={added} />
 {:else}
@@ -110,6 +113,7 @@
     {#if lock}<Button wide onclick={() => (wanted = 'lock')}>{t('addLock')}</Button>{/if}
   {/await}
   <Button kind="quiet" wide onclick={() => (wanted = 'totp')}>{t('newFactor')}</Button>
+  <Button kind="quiet" wide onclick={() => (wanted = 'recovery')}>{t('newRecoveryCodes')}</Button>
 {/if}
 <StepUp {action} />
 {#if wanted}

@@ -24,7 +24,7 @@
   const e = texts(entry);
   let way = $state<'card' | 'totp' | null>(null);
   const byCard = $derived<FactorStep>({
-    name: step.name,
+    ...step,
     enrol: false,
     factors: [{ kind: 'card', label: '', next_number: null }],
   });

@@ -15,9 +15,10 @@
   interface Props {
     kind: FactorKind | undefined;
     ways: FactorStep['factors'];
+    administrator?: boolean;
     onuse: (kind: FactorKind) => void;
   }
-  let { kind, ways, onuse }: Props = $props();
+  let { kind, ways, administrator = false, onuse }: Props = $props();
   const t = texts(noCode);
   let pictures = $state(false);
 </script>
@@ -54,7 +55,11 @@
         </button>
       </li>
     {/each}
-    <li><Helper /></li>
+    {#if administrator}
+      <li class="host">{t('onHost')} <code>sudo chibo reset-administrator</code></li>
+    {:else}
+      <li><Helper /></li>
+    {/if}
   </ul>
 </div>
 
@@ -64,6 +69,14 @@
   }
   h2 {
     font-size: 1.125rem;
+  }
+  .host {
+    padding: 12px 0;
+  }
+  code {
+    display: block;
+    font-size: 1rem;
+    overflow-wrap: anywhere;
   }
   .row {
     display: flex;

@@ -4,13 +4,16 @@
   import CodeStep from './CodeStep.svelte';
   import EntryPage from './EntryPage.svelte';
   import PasswordStep from './PasswordStep.svelte';
-  import type { FactorStep, Me } from '$lib/api/types';
+  import { viaRecoveryCodes } from './recovery-codes';
+  import { returnPath } from './return-path';
+  import type { FactorKind, FactorStep, Me } from '$lib/api/types';
   import { self } from '$lib/state/me.svelte';
-  import { go, router } from '$lib/browser/router.svelte';
+  import { go } from '$lib/browser/router.svelte';
 
   const KEPT = 'factor-step';
   /** Has typed a code: perhaps there is something to offer before they go on. */
   let entering = $state.raw<Me | null>(null);
+  let recovered = $state(false);
   let step = $state.raw<FactorStep | null>(recall());
 
   function recall(): FactorStep | null {
@@ -27,17 +30,17 @@
     else sessionStorage.removeItem(KEPT);
   }
 
-  function typed(me: Me) {
+  function typed(me: Me, kind?: FactorKind) {
+    recovered = kind === 'recovery';
     entering = me;
     keep(null);
   }
 
   async function enter(me: Me) {
-    const wanted = new URLSearchParams(router.search).get('ve') ?? '/';
-    // Only ever a path of this site.
-    let path = /^\/(?!\/)/.test(wanted) ? wanted : '/';
+    let path = returnPath();
     if (path.startsWith('/phien/'))
       path = await import('./onward').then((it) => it.onward(path)).catch(() => path);
+    path = viaRecoveryCodes(me, path, !!step?.enrol);
     keep(null);
     entering = null;
     self.take(me);
@@ -48,7 +51,7 @@
 <EntryPage>
   <Lazy
     of={() => import('./ExtraSteps.svelte')}
-    given={{ step, entering, onback: () => keep(null), onenter: enter }}
+    given={{ step, entering, recovered, onback: () => keep(null), onenter: enter }}
   />
   {#if !step && !entering}
     <PasswordStep onstep={keep} onenter={enter} />

@@ -12,6 +12,7 @@
   import EntryPage from './EntryPage.svelte';
   import Helper from './Helper.svelte';
   import { onward } from './onward';
+  import { viaRecoveryCodes } from './recovery-codes';
 
   const t = texts(sso);
   const label = self.installation?.sso_label ?? '';
@@ -36,8 +37,10 @@
       sessionStorage.setItem('factor-step', JSON.stringify(step)); // where SignIn goes on
       return go(`/dang-nhap?ve=${encodeURIComponent(path)}`, { replace: true });
     }
-    self.take(await get('/api/me'));
-    go(path.startsWith('/phien/') ? await onward(path).catch(() => path) : path, { replace: true });
+    const me = await get('/api/me');
+    self.take(me);
+    const target = path.startsWith('/phien/') ? await onward(path).catch(() => path) : path;
+    go(viaRecoveryCodes(me, target, false), { replace: true });
   }
 
   onMount(() => {

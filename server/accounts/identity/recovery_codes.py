@@ -1,0 +1,46 @@
+"""Recovery codes: who is asked to write them down, and how a new set replaces the old one."""
+
+from datetime import datetime
+
+from server.accounts.identity import codes, sign_in
+from server.accounts.identity.queries import factors
+from server.base.keys import Keyring, new_id
+from server.store import key_values
+from server.store.database import Connection
+
+DECLINED = "recovery_codes_declined/"  # prefix of a key, followed by the account's id
+
+
+def replace(conn: Connection, keys: Keyring, account_id: str, now: datetime) -> list[str]:
+    """Revokes the account's recovery codes and returns new ones.
+
+    Only their hashes are stored, under a key that is kept outside the database.
+    """
+    factors.revoke(conn, account_id, now, "recovery")
+    key_values.forget(conn, DECLINED + account_id)
+    factor_id = new_id()
+    sign_in.add_factor(conn, keys, account_id, factor_id, "recovery", "", now, confirmed=True)
+    new_codes = codes.new_recovery_codes()
+    hashes = [(new_id(), sign_in.recovery_hash(keys, factor_id, code)) for code in new_codes]
+    factors.add_recovery_codes(conn, factor_id, hashes)
+    return new_codes
+
+
+def decline(conn: Connection, account_id: str, now: datetime) -> None:
+    key_values.put(conn, DECLINED + account_id, {}, now)
+
+
+def are_due(conn: Connection, account_id: str) -> bool:
+    """Returns whether the account has no recovery code left, and has not declined new ones.
+
+    A refusal from before the account's oldest second factor no longer counts, as after a reset.
+    """
+    confirmed = factors.confirmed(conn, account_id)
+    usable_kinds = {factor.kind for factor in sign_in.usable_factors(conn, account_id)}
+    if not confirmed or "recovery" in usable_kinds:
+        return False
+    declined = key_values.get(conn, DECLINED + account_id)
+    if declined is None:
+        return True
+    _, declined_at = declined
+    return declined_at < confirmed[0].created_at
