@@ -16,6 +16,7 @@ from server.federation.cell.register import register_kinds
 from server.federation.cell.report_delivery import report_kinds
 from server.federation.cell.tree import tree_kind
 from server.federation.outbox import Kind
+from server.federation.peers.addresses import address_kind
 from server.federation.peers.key_rotation import key_rotation_kind
 from server.federation.protocol.client import PeerClient
 from server.federation.replication import Link, outbox_kind
@@ -42,6 +43,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
         "reports": [*report_kinds(services, client), formats_kind(services, client)],
         "polls": [
             key_rotation_kind(services, client),
+            address_kind(services, client),
             *Comparison(REPLICAS, link_to).kinds(),
             *replicas("polls"),
             health_kind(services, client, app),

@@ -76,6 +76,7 @@ class HealthStatus:
     older_committees: tuple[str, ...] = ()  # too old to verify all of this release's data
     newer_cells: tuple[str, ...] = ()  # their data is too new for this release to verify
     silent_peers: tuple[str, ...] = ()  # that report here, and have not called for long
+    moved_peers: tuple[str, ...] = ()  # whose new address awaits an administrator
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # undelivered alerts, by receiver
     clock_jumped: tuple[datetime, float] | None = None  # when, and by how many seconds
     overloaded_at: datetime | None = None  # when load last reduced the recorded video size
@@ -177,6 +178,9 @@ def _non_urgent_alarms(health: HealthStatus, now: datetime) -> list[Alarm]:
     if silent := health.silent_peers:
         names = shorten_list(silent, NAMED_PEERS)
         alarms.append(Alarm("peers_silent", params={"count": len(silent), "names": names}))
+    if health.moved_peers:
+        names = shorten_list(health.moved_peers, NAMED_PEERS)
+        alarms.append(Alarm("peer_moved", params={"names": names}))
     if health.clock_jumped and now - health.clock_jumped[0] < CLOCK_REMEMBERED:
         alarms.append(Alarm("clock_jumped", params={"seconds": round(health.clock_jumped[1])}))
     if health.overloaded_at and now - health.overloaded_at < OVERLOAD_REMEMBERED:

@@ -43,7 +43,7 @@ notebook: enter_numbers list_papers mark_read
 notices: mark_seen open_notice receive_report remind send upload_file withdraw
 onboarding: upload_list
 opinions: answer ask_for_link open_opinion send
-peers: exchange_formats set_peer_contact
+peers: exchange_formats receive_address set_peer_contact
 people: change_cell create_authorisation create_cell delete_cell preview_csv
 portal: board_socket check_again continue_verification explain receive_attachment
     receive_recording_file receive_recording_offer request_full_recording review take_issued

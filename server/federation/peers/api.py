@@ -9,7 +9,7 @@ from server.base.names import normalise_phone
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.user_text import one_line
-from server.federation.peers import hierarchy, key_rotation, pairing
+from server.federation.peers import addresses, hierarchy, key_rotation, pairing
 from server.federation.peers.formats import remember_formats
 from server.federation.protocol.formats import Formats, own_formats
 from server.federation.protocol.models import (
@@ -20,6 +20,7 @@ from server.federation.protocol.models import (
     EnrolmentCode,
     KeyRotations,
     NewKeyBody,
+    OwnAddress,
     Peer,
     PeerCard,
     PeerHello,
@@ -53,6 +54,7 @@ async def list_peers(call: Call) -> Peers:
 def _peers_with_outbox(conn: Connection) -> list[Peer]:
     """Lists all peers with their undelivered outbox messages and the reasons."""
     proposed = peer_keys.proposals(conn)
+    proposed_urls = addresses.proposed(conn)
     failing, recordings, views = outbox.failing(conn), handovers.count_waiting(conn), []
     for row in store.peers(conn):
         backoff = outbox.backoff(conn, row.id)
@@ -60,6 +62,7 @@ def _peers_with_outbox(conn: Connection) -> list[Peer]:
         more: dict[str, object] = {
             "unreachable_since": backoff and backoff.since,
             "outbox": waiting,
+            "proposed_url": proposed_urls.get(row.id) if row.confirmed_at else None,
         }
         if row.id in recordings:
             why = next((message.why for message in waiting if message.kind == RECORDING), "")
@@ -111,8 +114,23 @@ async def change_address(call: Call[AddressBody]) -> Peer:
     def write(conn: Connection) -> None:
         _require_peer_revision(conn, peer_id, call.body.revision)
         pairing.change_peer_url(conn, call.actor, peer_id, url)
+        addresses.mark_answered(conn, peer_id, call.now)
 
     await call.services.database.write(write)
+    return await _peer(call, peer_id)
+
+
+async def receive_address(call: Call[OwnAddress]) -> Done:
+    """Notes the address that a peer names for itself. A new one waits for an administrator."""
+    url = pairing.validate_peer_url(call.body.url)
+    peer_id = call.principal.peer_id or ""
+    await call.services.database.write(addresses.record_announcement, peer_id, url, call.now)
+    return Done()
+
+
+async def refuse_address(call: Call) -> Peer:
+    peer_id = call.path["peer_id"]
+    await call.services.database.write(addresses.refuse, call.actor, peer_id)
     return await _peer(call, peer_id)
 
 

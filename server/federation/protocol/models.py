@@ -40,6 +40,12 @@ class AddressBody(Edit):
     url: str = Field(max_length=500)
 
 
+class OwnAddress(Model):
+    """Where the sender says that it can be reached."""
+
+    url: str = Field(max_length=500)
+
+
 class RemovalBody(Model):
     reason: str = Field(max_length=500)
 
@@ -138,6 +144,7 @@ class Peer(Model):
     enrolled_at: datetime
     removed_at: datetime | None = None
     proposed: ProposedKey | None = None
+    proposed_url: str | None = None  # a new address that the peer has named
     contact: str = ""
     phone: str = ""
     revision: str  # of the address and the contact

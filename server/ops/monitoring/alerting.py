@@ -21,6 +21,7 @@ _DATABASE_ALARMS = (  # alarms that can be determined only from the database
     *("committee_older", "cell_newer", "outbox_fault", "email_failing", "sms_failing"),
     *("push_failing", "ruling_missing", "cells_unclear", "gateway_away", "restore_unreviewed"),
     *("clock_unreviewed", "retention_unreadable", "backup_unreadable", "security_log_changed"),
+    "peer_moved",
 )
 # While the first is active the others are suppressed, but not resolved.
 HIDES = {

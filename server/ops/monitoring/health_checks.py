@@ -19,6 +19,7 @@ from server.base.machine import free_bytes
 from server.base.probe_state import RECORDER_SILENCE, ProbeState
 from server.base.times import vietnam_day
 from server.config import Config
+from server.federation.peers.addresses import names_of_moved_peers
 from server.federation.peers.formats import FormatMismatches, format_mismatches
 from server.meeting.calls.room_systems.queries import is_gateway_up
 from server.ops.backup.schedule import backup_status
@@ -105,6 +106,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         older_committees=stored.formats.older_committees,
         newer_cells=stored.formats.newer_cells,
         silent_peers=stored.silent_peers if now - probes.listening_since > PEERS_RETURN else (),
+        moved_peers=stored.moved_peers,
         unsent={name: stored.unsent[name] for name in receiver_names if name in stored.unsent},
         clock_jumped=probes.jumped,
         overloaded_at=max(filter(None, (probes.overloaded_at, stored.overloaded_at)), default=None),
@@ -150,6 +152,7 @@ class _StoredHealth:
     unclear_cells: int = 0
     formats: FormatMismatches = field(default_factory=FormatMismatches)
     silent_peers: tuple[str, ...] = ()
+    moved_peers: tuple[str, ...] = ()
     disk_needed: int = 0
     upload_waits: datetime | None = None
     overloaded_at: datetime | None = None
@@ -178,6 +181,7 @@ def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _Sto
         unclear_cells=routing.count_unclear_cells(conn, vietnam_day(now)),
         formats=format_mismatches(conn),
         silent_peers=health.silent_since(conn, now - PEER_SILENT),
+        moved_peers=names_of_moved_peers(conn),
         disk_needed=disk_space.bytes_needed(conn, bool(config.recording_url), now),
         upload_waits=upload[1] if upload else None,
         overloaded_at=overloaded[1] if overloaded else None,

@@ -45,6 +45,7 @@
     (peers.value?.peers ?? []).filter(
       (peer) =>
         peer.proposed ||
+        peer.proposed_url ||
         peer.outbox?.length ||
         !peer.confirmed ||
         !(health.value ? below.some((one) => one.id === peer.id) : atCommittee && !health.error),
@@ -106,6 +107,18 @@
     void peers.reload();
   }
 
+  const acceptAddress = ({ id, proposed_url, revision }: Peer) =>
+    action.run(async () => {
+      await post(`/api/admin/peers/${id}/address`, { url: proposed_url ?? '', revision });
+      await peers.reload();
+    });
+
+  const refuseAddress = ({ id }: Peer) =>
+    action.run(async () => {
+      await post(`/api/admin/peers/${id}/address/refuse`);
+      await peers.reload();
+    });
+
   function askWhy(peer: Peer) {
     reason = action.error = '';
     removing = peer;
@@ -164,6 +177,16 @@
     {#if peer.proposed}
       <span class="warn"><TriangleAlert size={18} />{t('peers.new')}</span>
       <Button small onclick={() => judge(peer)}>{t('peers.new.judge')}</Button>
+    {:else if peer.proposed_url}
+      <span class="warn moved">
+        <TriangleAlert size={18} />{t('peers.moved', { url: peer.proposed_url })}
+      </span>
+      <Button small busy={action.busy} onclick={() => acceptAddress(peer)}>
+        {t('peers.moved.accept')}<span class="sr"> {peer.name}</span>
+      </Button>
+      <Button small kind="quiet" onclick={() => refuseAddress(peer)}>
+        {t('peers.moved.refuse')}<span class="sr"> {peer.name}</span>
+      </Button>
     {:else if peer.confirmed}
       <span class="ok">
         <Check size={18} />{t('peers.confirmed', { day: day(peer.enrolled_at) })}
@@ -389,5 +412,8 @@
   }
   .warn {
     color: var(--warn);
+  }
+  .moved {
+    overflow-wrap: anywhere;
   }
 </style>

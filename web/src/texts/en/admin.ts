@@ -94,6 +94,9 @@ export const admin = {
   'peers.move.help':
     'Only the address changes, not the key: the server at the new address must have the confirmed key. Waiting reports are sent there at once.',
   'peers.move.yes': 'Change address',
+  'peers.moved': 'Names a new address: {url}',
+  'peers.moved.accept': 'Use new address',
+  'peers.moved.refuse': 'Keep old address',
   'peers.code': 'Create pairing code',
   'peers.code.help': 'Read this code to the other administrator. It works once.',
   'peers.code.until': 'Valid until {time}',
@@ -272,6 +275,7 @@ export const admin = {
   'audit.do.peer.remove': 'Removed a cell’s server',
   'audit.do.peer.choose': 'Chose the recipient of reports',
   'audit.do.peer.move': 'Changed the other server’s address',
+  'audit.do.peer.move.refuse': 'Refused the other server’s new address',
   'audit.do.peer.contact': 'Entered the other server’s contact',
   'audit.do.recording.hold': 'Put a recording on hold against destruction',
   'audit.do.recording.release': 'Released the hold on a recording',

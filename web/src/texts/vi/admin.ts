@@ -97,6 +97,9 @@ export const admin = {
   'peers.move.help':
     'Chỉ đổi địa chỉ, khóa giữ nguyên: máy ở địa chỉ mới phải có đúng khóa đã xác nhận. Báo cáo đang chờ được gửi ngay tới đó.',
   'peers.move.yes': 'Đổi địa chỉ',
+  'peers.moved': 'Báo địa chỉ mới: {url}',
+  'peers.moved.accept': 'Dùng địa chỉ mới',
+  'peers.moved.refuse': 'Giữ địa chỉ cũ',
   'peers.code': 'Tạo mã ghép',
   'peers.code.help': 'Đọc mã này cho người quản trị bên kia. Mã dùng một lần.',
   'peers.code.until': 'Dùng được đến {time}',
@@ -278,6 +281,7 @@ export const admin = {
   'audit.do.peer.remove': 'Gỡ máy chủ của chi bộ',
   'audit.do.peer.choose': 'Chọn nơi nhận báo cáo',
   'audit.do.peer.move': 'Đổi địa chỉ của máy bên kia',
+  'audit.do.peer.move.refuse': 'Không nhận địa chỉ mới của máy bên kia',
   'audit.do.peer.contact': 'Ghi người liên hệ của máy bên kia',
   'audit.do.recording.hold': 'Giữ lại bản ghi, không cho hủy',
   'audit.do.recording.release': 'Thôi giữ lại bản ghi',
