@@ -128,9 +128,12 @@ def restic_blocks(page: str) -> list[str]:
     return [block for block in blocks if "restic" in block]
 
 
-@pytest.mark.needs("restic")
-def test_restic_recipe_of_the_manual_restores_after_the_site_is_lost(original, nightly, tmp_path):
+def restic_recipe(nightly: Path, tmp_path: Path) -> list[str]:
+    """Returns the manual's four blocks, with a local repository and folders under `tmp_path`."""
     assert restic_blocks("vi/backup.md") == restic_blocks("backup.md")
+    (tmp_path / "etc").mkdir()
+    (tmp_path / "etc/passphrase").write_text("the passphrase of the keys")
+    (tmp_path / "restic-password").write_text("the password of the repository")
     local = {
         "sftp:backup@other-site:/srv/chibo": f"{tmp_path}/repository",
         "/var/backups/chibo": str(nightly.parent),
@@ -140,15 +143,29 @@ def test_restic_recipe_of_the_manual_restores_after_the_site_is_lost(original, n
         "chgrp -R chibo": f"chgrp -R {os.getgid()}",
         "chibo:": f"{os.getuid()}",
     }
-    variables, create, copy, recover = (
+    return [
         re.sub("|".join(map(re.escape, local)), lambda found: local[found[0]], block)
         for block in restic_blocks("backup.md")
-    )
-    (tmp_path / "etc").mkdir()
-    (tmp_path / "etc/passphrase").write_text("the passphrase of the keys")
-    (tmp_path / "restic-password").write_text("the password of the repository")
-    lose_site = f"rm -r {nightly.parent} {tmp_path}/etc"
+    ]
+
+
+@pytest.mark.needs("restic")
+@pytest.mark.parametrize("linked", [False, True], ids=["folder", "link to another disk"])
+def test_restic_recipe_restores_after_the_site_is_lost(original, nightly, tmp_path, linked):
+    variables, create, copy, recover = restic_recipe(nightly, tmp_path)
+    if linked:
+        nightly.parent.symlink_to(nightly.parent.rename(tmp_path / "disk"))
+    lose_site = f"rm -rf {nightly.parent} {tmp_path}/disk {tmp_path}/etc"
     done = shell(variables + create + copy + lose_site + recover, tmp_path)
     assert done.returncode == 0, done.stderr
     assert contents(tmp_path) == contents(original)
     assert (tmp_path / "etc/passphrase").exists()
+
+
+@pytest.mark.needs("restic")
+def test_restic_recipe_fails_if_the_copy_has_no_recent_backup(nightly, tmp_path):
+    variables, create, copy, _ = restic_recipe(nightly, tmp_path)
+    os.utime(nightly, (0, 0))
+    done = shell(variables + create + copy, tmp_path)
+    assert done.returncode == 1
+    assert "no recent backup" in done.stderr
