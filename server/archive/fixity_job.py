@@ -22,8 +22,10 @@ from server.store.federation.dispatch_envelopes import has_valid_signature
 from server.store.tables.ops import StoredFileRow
 
 CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY = "archive.check_days", "archive_check_asked"
+WAKE_FIXITY_CHECKS = (CHECK_REQUESTED_KEY, stored_files.REPAIRED_KEY)
 DAY, MAX_LISTED = timedelta(days=1), 20
 BATCH_SIZE = 100  # files
+REPAIRS_SETTLE = timedelta(seconds=10)  # files that come back together share one check
 # Files of releases without a ledger. Only these are adopted, as the bucket may be shared.
 LEGACY_PREFIXES = (
     "document", "report", "inbox", "issued", "enclosure", "manifest", "statements", "key", "derived"
@@ -32,39 +34,79 @@ LEGACY_PREFIXES = (
 _EVIDENCE = re.compile(r"(?:manifest|statements|key)/([^-./]+)")
 
 
-async def run_due_fixity_checks(services: CoreServices) -> None:
+async def run_due_fixity_checks(services: CoreServices) -> datetime | None:
     """Runs the due fixity checks: session by session, then the whole store.
 
     A store that does not answer is not counted as a loss: this raises Unavailable, and the
-    check is retried.
+    check is retried. Returns when a check after a repair is due, if one waits.
     """
     database = services.database
     while due := await database.read(_due_sessions, services.clock()):
-        from server.archive.fixity import (
-            SessionFixityCheck,  # imported late, so that the worker starts quickly
-        )
-
         for session_id in due:
-            check, began = SessionFixityCheck(services, session_id), services.clock()
-            await check.run()
-            await database.write(
-                _record_session_check,
-                session_id,
-                check.files,
-                _truncate_faults(check.faults),
-                began,
-            )
+            await _check_session(services, session_id)
 
     async def goes_on() -> bool:
         return await database.read(_store_check_due, services.clock()) is not None
 
+    if before := await database.read(_store_check_due, services.clock()):
+        await _check_store(services, before, goes_on)
+    return await _check_after_repair(services)
+
+
+async def _check_after_repair(services: CoreServices) -> datetime | None:
+    """Checks again what was damaged once a file is back, so that the alarm ends with its cause."""
+    database = services.database
+
+    async def is_idle() -> bool:
+        return not await database.read(reports.running)
+
+    repair = await database.read(key_values.get, stored_files.REPAIRED_KEY)
+    if repair is None or not await is_idle():
+        return None
+    _, repaired_at = repair
+    if repaired_at <= services.clock() < repaired_at + REPAIRS_SETTLE:
+        return repaired_at + REPAIRS_SETTLE
+    for session in await database.read(queries.damaged, None):
+        await _check_session(services, session.session_id)
+    last = await database.read(queries.last_full_fixity_check)
+    if last and last.damaged:
+        period = await database.read(_period, services.clock())
+        if not await _check_store(services, services.clock() - period, is_idle):
+            return None
+    await database.write(_forget_repair, repaired_at)
+    return None
+
+
+def _forget_repair(conn: Connection, repaired_at: datetime) -> None:
+    """Keeps the note of a repair that came during the check."""
+    repair = key_values.get(conn, stored_files.REPAIRED_KEY)
+    if repair and repair[1] == repaired_at:
+        key_values.forget(conn, stored_files.REPAIRED_KEY)
+
+
+async def _check_session(services: CoreServices, session_id: str) -> None:
+    from server.archive.fixity import SessionFixityCheck  # late, so that the worker starts quickly
+
     began = services.clock()
-    before = await database.read(_store_check_due, began)
-    if before and (faults := await check_store_fixity(services, before, goes_on)) is not None:
-        files = await database.read(stored_files.count)
-        await database.write(
-            queries.record_fixity_check, queries.WHOLE, files, _truncate_faults(faults), began
-        )
+    check = SessionFixityCheck(services, session_id)
+    await check.run()
+    faults = _truncate_faults(check.faults)
+    await services.database.write(_record_session_check, session_id, check.files, faults, began)
+
+
+async def _check_store(
+    services: CoreServices, before: datetime, goes_on: Callable[[], Awaitable[bool]]
+) -> bool:
+    """Checks the file store and records the result. Returns False if the check paused."""
+    began = services.clock()
+    faults = await check_store_fixity(services, before, goes_on)
+    if faults is None:
+        return False
+    files = await services.database.read(stored_files.count)
+    await services.database.write(
+        queries.record_fixity_check, queries.WHOLE, files, _truncate_faults(faults), began
+    )
+    return True
 
 
 def _record_session_check(

@@ -11,7 +11,7 @@ from typing import Any
 
 from server.archive.committee_holds import APPROVES_BALLOTS
 from server.archive.disposal import load_disposal_state, subject_of
-from server.archive.fixity_job import CHECK_REQUESTED_KEY, run_due_fixity_checks
+from server.archive.fixity_job import WAKE_FIXITY_CHECKS, run_due_fixity_checks
 from server.base.errors import Conflict, Refused
 from server.base.texts import say
 from server.base.times import VIETNAM, to_text
@@ -206,7 +206,7 @@ async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -
 
 def jobs(services: CoreServices, client: PeerClient) -> list[Job]:
     return [
-        Job("fixity_checks", partial(run_due_fixity_checks, services), [CHECK_REQUESTED_KEY]),
+        Job("fixity_checks", partial(run_due_fixity_checks, services), WAKE_FIXITY_CHECKS),
         Job("disposals", partial(dispose_due, services, client), ["disposal"]),
         Job("old_ballots", partial(destroy_old_ballots, services, client), max_interval=3600),
     ]

@@ -101,10 +101,9 @@ def countersigned_headers(
     return fetch_all(conn, FollowedHeaderRow, query.order_by(followed_header.c.seq))
 
 
-def damaged(conn: Connection) -> Sequence[ArchivedSession]:
-    return fetch_all(
-        conn, ArchivedSession, _ALL.where(_c.damaged).order_by(_archived.c.since).limit(100)
-    )
+def damaged(conn: Connection, limit: int | None = 100) -> Sequence[ArchivedSession]:
+    query = _ALL.where(_c.damaged).order_by(_archived.c.since).limit(limit)
+    return fetch_all(conn, ArchivedSession, query)
 
 
 def count_damaged(conn: Connection) -> int:

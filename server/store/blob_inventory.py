@@ -75,6 +75,7 @@ async def repair(services: CoreServices, name: str, data: bytes) -> bool:
             await services.database.write(store.add, name, expected)
             await services.database.write(store.mark_lost, name)
             raise
+        await services.database.write(store.note_repair, services.clock())
         return True
     return False
 

@@ -55,7 +55,8 @@ from server.ops.backup.reader import (
 )
 from server.ops.backup.restored_copy import mark_copy
 from server.ops.backup.schedule import record_outcome
-from server.ops.backup.unrestored_files import LIST_FILE, record_damage
+from server.ops.backup.unrestored_files import record_damage
+from server.ops.backup.unrestored_list import TRUST, write_list
 from server.ops.settings_file import BadSettings, decode_text
 from server.store.blobs import local_folder
 from server.store.database import Database
@@ -63,7 +64,6 @@ from server.store.federation import restores
 from server.store.schema import head
 from voting.translatable import join
 
-TRUST = "trust"
 MIN_LENGTH = 12  # characters
 MARK = "\ufeff"
 
@@ -221,9 +221,7 @@ def _report(config: Config, count: int, damaged: Mapping[str, str]) -> list[str]
         lines += database.write_blocking(record_damage, config, damaged, datetime.now(UTC))
     if any(Path(name).parent.name == packs.FOLDER for name in damaged):
         lines.append(say("restore.packs"))
-    file = config.data_dir / LIST_FILE
-    file.write_text("".join(f"{digest}  {name}\n" for name, digest in damaged.items()), "utf-8")
-    return [*lines, say("restore.asks_peer", file=file)]
+    return [*lines, say("restore.asks_peer", file=write_list(config, damaged))]
 
 
 def _record_restore(config: Config, made_at: datetime, begun_at: datetime) -> None:

@@ -24,7 +24,6 @@ from server.store.database import Connection
 from server.store.federation import verdicts
 from voting.translatable import join
 
-LIST_FILE = "not-restored.txt"  # in the data folder
 MAX_NAMED = 3  # files in one line
 # What the operator calls the files of each folder.
 _KINDS = {

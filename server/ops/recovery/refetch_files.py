@@ -25,7 +25,7 @@ from server.recordings.cell.key_escrow import deposit
 from server.recordings.committee.handover import HeldRecording
 from server.recordings.statements import enrolled_key
 from server.store import key_values
-from server.store.archive import retention
+from server.store.archive import retention, stored_files
 from server.store.archive.file_owners import TO_FETCH
 from server.store.attachment_blobs import file_blob
 from server.store.blob_inventory import repair
@@ -43,6 +43,7 @@ def damaged_files_kind(link_to: Callable[[Peer], Link]) -> Kind[Wanted]:
         if parts["recording"]:
             with _unless_gone():
                 await _fetch_recording(link, session_id)
+            await link.services.database.write(stored_files.note_repair, link.services.clock())
         await link.services.database.write(key_values.forget, TO_FETCH + session_id)
 
     return Kind("damaged_files", _pending, send, bulk=True, longest_delay=LONGEST_RETRY_DELAY)

@@ -7,6 +7,7 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, Connection, and_, func, insert, or_, select, update
 
 from server.recordings.queries import file_checks
+from server.store.archive import stored_files
 from server.store.federation import verdicts
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
 from server.store.tables.recordings import HandedFileRow, handed_file
@@ -99,6 +100,8 @@ def mark_stored(conn: Connection, peer_id: str, session_id: str, file: File, now
         verdicts.recheck_by(conn, peer_id, session_id, now + verdicts.FILES_DELAY)
     elif before.damaged_at or not next_names(conn, peer_id, session_id, verdicts.AT_ONCE, 2)[1:]:
         verdicts.mark_stale(conn, peer_id, session_id)  # repaired, or the last of the handover
+    if before and before.damaged_at:
+        stored_files.note_repair(conn, now)
     values = {"sha256": file.sha256, "kept_at": now, "refused_at": None, "damaged_at": None}
     if not _change(conn, peer_id, session_id, file.name, **values):
         key = {"peer_id": peer_id, "session_id": session_id}

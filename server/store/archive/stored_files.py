@@ -5,10 +5,12 @@ from datetime import datetime
 
 from sqlalchemy import ColumnElement, Connection, delete, exists, func, select, update
 
+from server.store import key_values
 from server.store.rows import fetch_all, insert_if_absent
 from server.store.tables.ops import StoredFileRow, stored_file
 
 _f = stored_file.c
+REPAIRED_KEY = "file_repaired"  # set until what was damaged has been checked again
 
 
 def known(conn: Connection, names: Collection[str]) -> set[str]:
@@ -31,6 +33,11 @@ def put(conn: Connection, name: str, sha256: str) -> None:
 
 def mark_lost(conn: Connection, name: str) -> None:
     conn.execute(update(stored_file).filter_by(name=name).values(fault="lost"))
+
+
+def note_repair(conn: Connection, now: datetime) -> None:
+    """Has everything that was found damaged checked again, because a file of any kind is back."""
+    key_values.put(conn, REPAIRED_KEY, {}, now)
 
 
 def hash_if_faulty(conn: Connection, name: str) -> str | None:

@@ -10,12 +10,12 @@ import pytest
 
 from server.archive import queries
 from server.archive.fixity import SessionFixityCheck
-from server.archive.fixity_job import CHECK_REQUESTED_KEY, run_due_fixity_checks
+from server.archive.fixity_job import run_due_fixity_checks
 from server.federation.cell import formats
+from server.ops.backup.unrestored_list import update_list
 from server.ops.recovery import review
 from server.recordings.committee import received
 from server.recordings.storage import packing
-from server.store import key_values
 from server.store.archive import stored_files
 from tests.server.federation.replicated import attachment, document, sound
 from tests.support import retention
@@ -48,6 +48,18 @@ async def review_text(site: Installation) -> str:
     return review.as_text(await site.services.database.read(review.load, kind, now))
 
 
+async def is_alarmed(site: Installation) -> bool:
+    """Lets the background jobs run for a minute, without anybody asking for a check."""
+    for seconds in (0, 60):
+        now = datetime.now(UTC) + timedelta(seconds=seconds)
+        services = replace(site.services, clock=lambda now=now: now)
+        await run_due_fixity_checks(services)
+        await update_list(services)
+    alarmed = bool(await site.services.database.read(queries.count_damaged))
+    assert (site.config.data_dir / "not-restored.txt").exists() == alarmed
+    return alarmed
+
+
 async def faults(site: Installation) -> list[str]:
     check = SessionFixityCheck(site.services, SESSION)
     await check.run()
@@ -71,6 +83,22 @@ async def test_reports_attachments_and_signed_documents_come_back(pair: Pair, si
     await settle(pair[0])
     assert {path: path.read_bytes() for path in originals} == originals
     assert await pair[side].services.database.read(stored_files.faults) == {}
+    assert not await is_alarmed(pair[side])
+
+
+async def test_file_that_the_operator_copies_back_leaves_the_list(pair: Pair):
+    cell = pair[0]
+    await attachment(pair)
+    await settle(cell)
+    originals = await restore_damaged(cell, "report/", "file.pdf")
+    (path, data), *others = originals.items()
+    path.write_bytes(data)
+    assert await is_alarmed(cell)
+    listed = (cell.config.data_dir / "not-restored.txt").read_text()
+    assert [path.name in listed for path in originals] == [False] + [True] * len(others)
+    for path, data in others:
+        path.write_bytes(data)
+    assert not await is_alarmed(cell)
 
 
 @BOTH_SIDES
@@ -86,9 +114,7 @@ async def test_recording_comes_back_with_manifest_and_key_and_alarm_ends(pair: P
     await pair[1 - side].stop()
     assert await sound(site) == heard != []
     await pair[1 - side].start()
-    await site.services.database.write(key_values.put, CHECK_REQUESTED_KEY, {}, datetime.now(UTC))
-    await run_due_fixity_checks(site.services)
-    assert await site.services.database.read(queries.count_damaged) == 0
+    assert not await is_alarmed(site)
     assert "tệp hỏng" not in await review_text(site)
 
 
@@ -114,6 +140,7 @@ async def test_segment_that_committee_never_had_stays_a_fault(pair: Pair):
     await settle(pair[0])
     (fault,) = await faults(pair[0])
     assert "TR_cam5" in fault
+    assert await is_alarmed(pair[0])
 
 
 @pytest.mark.slow(slice=11)

@@ -13,6 +13,7 @@ from server.base.errors import Unavailable
 from server.base.texts import catalogue
 from server.jobs import queries as queries_jobs
 from server.store import changes, comparisons
+from server.store.archive.stored_files import REPAIRED_KEY
 from server.store.columns import whole_schema
 from server.store.federation import verdicts
 from server.worker import Worker
@@ -25,7 +26,7 @@ async def test_every_job_has_title_and_valid_wake_topics(tmp_path: Path) -> None
     async with site.running(), Worker(site.services, lambda: 0.0) as worker:
         jobs = worker.scheduler.jobs
     assert {f"jobs.{name}" for name in jobs} == {c for c in catalogue() if c.startswith("jobs.")}
-    topics = {CHECK_REQUESTED_KEY, verdicts.STALE, comparisons.RESTARTED}
+    topics = {CHECK_REQUESTED_KEY, REPAIRED_KEY, verdicts.STALE, comparisons.RESTARTED}
     published = {*whole_schema().tables, *topics} - changes.UNPUBLISHED
     assert {topic for job in jobs.values() for topic in job.woken_by} <= published
 
