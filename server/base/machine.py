@@ -117,3 +117,11 @@ def format_size(count: int) -> str:
     """Formats a byte count as gigabytes with a decimal comma, in English a point."""
     size = f"{count / 1024**3:.1f} GB"
     return with_english(size.replace(".", ","), size)
+
+
+def format_file_size(count: int) -> str:
+    """Like `format_size`, but in megabytes below one gigabyte."""
+    if count >= 1024**3:
+        return format_size(count)
+    size = f"{count / 1024**2:.1f} MB"
+    return with_english(size.replace(".", ","), size)

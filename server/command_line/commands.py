@@ -48,6 +48,7 @@ def app(_options: argparse.Namespace) -> int:
     from server.ops.monitoring.liveness import sending_heartbeats
 
     config = settings()
+    _require_database_file(config)
     configure("app")
     raise_priority(steps=2)  # ballots come before video
     with sending_heartbeats(config, "app"):  # so that no key is changed under it
@@ -131,6 +132,7 @@ def worker(_options: argparse.Namespace) -> int:
     from server.worker import run
 
     config = settings()
+    _require_database_file(config)
     configure("worker")
     with sending_heartbeats(config, "worker"):
         run(config)
@@ -209,10 +211,10 @@ def migrate(options: argparse.Namespace) -> int:
     from server.store.database import Database
     from server.store.schema import current, head
 
-    config = settings(at_work=False)
     if options.back:
-        show(roll_back_upgrade(config, at_once=options.now))
+        show(roll_back_upgrade(installed_settings(), at_once=options.now))
         return 0
+    config = settings(at_work=False)
     database = Database(config.database_url)
     try:
         if options.ask:
@@ -238,7 +240,7 @@ def pair(options: argparse.Namespace) -> int:
     """Pairs installations and shows their health."""
     from server.ops.fleet.command import run
 
-    return run(settings(at_work=False), options)
+    return run(installed_settings(), options)
 
 
 def rotate_key(_options: argparse.Namespace) -> int:
@@ -247,7 +249,7 @@ def rotate_key(_options: argparse.Namespace) -> int:
 
     from server.ops.key_rotation import rotate_key as change
 
-    show(change(settings(at_work=False), datetime.now(UTC)))
+    show(change(installed_settings(), datetime.now(UTC)))
     return 0
 
 
@@ -261,7 +263,7 @@ def rotate_recording_key(_options: argparse.Namespace) -> int:
     from server.store.installation_keys import require_keys
     from server.store.schema import require_current
 
-    config = settings(at_work=False)
+    config = installed_settings()
     with closing(Database(config.database_url)) as database:
         database.write_blocking(require_current)
         database.write_blocking(require_keys, config)
@@ -277,7 +279,7 @@ def replace_lost_keys(_options: argparse.Namespace) -> int:
 
     from server.ops.key_rotation import replace_lost_keys as replace
 
-    show(replace(settings(at_work=False), datetime.now(UTC)))
+    show(replace(installed_settings(), datetime.now(UTC)))
     return 0
 
 
@@ -299,7 +301,7 @@ def import_list(options: argparse.Namespace) -> int:
     """Checks an organisation's list. With `--apply`, imports it, all or nothing."""
     from server.ops.onboarding.commands import import_command
 
-    return import_command(settings(at_work=False), options)
+    return import_command(installed_settings(), options)
 
 
 def invite(options: argparse.Namespace) -> int:
@@ -365,7 +367,8 @@ def backup(options: argparse.Namespace) -> int:
     from server.ops.backup.backup import make_backup
     from server.ops.backup.scheduled import back_up, record_manual_backup
 
-    config, now = settings(at_work=False), datetime.now(UTC)
+    config = installed_settings()
+    now = datetime.now(UTC)
     if options.scheduled or options.interim:
         show(back_up(config, now, options.interim))
     else:
@@ -400,7 +403,8 @@ def take_over(options: argparse.Namespace) -> int:
 
     from server.ops.backup import restored_copy
 
-    config, now = settings(at_work=False), datetime.now(UTC)
+    config = installed_settings()
+    now = datetime.now(UTC)
     if options.reviewed:
         show(restored_copy.confirm_review(config, now, options.without_peers))
     if not options.reviewed or options.allow_sign_in or options.skip_numbers is not None:

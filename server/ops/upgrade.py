@@ -17,6 +17,7 @@ from server.ops.backup.dumps import (
 )
 from server.ops.queries import heartbeats
 from server.store.database import Database
+from server.store.installation_keys import has_schema
 from server.store.meeting import sessions
 from server.store.schema import current, head, migration_lock, upgrade
 
@@ -27,8 +28,7 @@ class UpgradeRefused(Exception):
 
 def require_idle(database: Database) -> None:
     """Raises UpgradeRefused if a session is running or the schema is newer than this release."""
-    version = database.write_blocking(current)
-    if version is not None:
+    if has_schema(database) and (version := database.write_blocking(current)):
         _require(database, version, "disturbs")
 
 

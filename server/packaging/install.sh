@@ -88,7 +88,8 @@ install -d -m 700 -o chibo -g chibo /var/lib/chibo /var/backups/chibo
 chown -hRP chibo:chibo /var/lib/chibo /var/backups/chibo
 install -d -m 750 -g chibo /etc/chibo
 
-if [ -f /etc/chibo/chibo.env ] && [ "$old" != "$new" ]; then
+# A first installation creates no database, because a restore may follow. The first start migrates.
+if [ -f /etc/chibo/chibo.env ] && [ -n "$old" ] && [ "$old" != "$new" ]; then
 	migrate() { HOME=/var/lib/chibo runuser -u chibo -- "$new/bin/chibo" migrate "$@"; }
 	[ "$now" = --now ] || migrate --ask || fail 'Bản đang dùng vẫn chạy như trước.'
 	systemctl stop chibo

@@ -27,13 +27,15 @@ from recording import packs
 from server.base.command_errors import explain_error
 from server.base.error_causes import error_text
 from server.base.keys import FILES
-from server.base.machine import start_command
+from server.base.machine import format_file_size, start_command
 from server.base.scratch import scratch_folder
 from server.base.texts import say
+from server.base.times import hour_vi
 from server.base.user_text import shorten_list
 from server.config import Config
 from server.documents.signatures.trust_files import FILE_SUFFIXES
 from server.federation.queries import receipts
+from server.ops.backup.contents import describe_contents, read_contents
 from server.ops.backup.dumps import check_database_copy, copy_database, restore_database
 from server.ops.backup.neighbours import describe_neighbours
 from server.ops.backup.pool import BackupPool, HashingReader, file_sha256
@@ -43,6 +45,7 @@ from server.ops.backup.reader import (
     LIST,
     LIST_COPY,
     OF_THE_DISK,
+    SHORT_ID,
     BackupArchive,
     BackupFailed,
     PoolDamaged,
@@ -61,6 +64,7 @@ from server.ops.settings_file import BadSettings, decode_text
 from server.store.blobs import local_folder
 from server.store.database import Database
 from server.store.federation import restores
+from server.store.installation_keys import registered_id
 from server.store.schema import head
 from voting.translatable import join
 
@@ -97,7 +101,7 @@ def make_backup(
                             listed[name] = pool.store(name, path)
                 if passphrase_file:
                     _add_keys(archive, config, passphrase_file, listed)
-                _add_list(archive, listed, pool)
+                _add_list(archive, listed, pool, _installation_id(config))
         _sync(part)
         if check:
             check(part)
@@ -130,7 +134,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
     Raises BackupFailed, and cleans up, if the database or the keys cannot be restored.
     """
     if not is_empty(config.data_dir):
-        raise BackupFailed(say("backup_command.not_empty", folder=config.data_dir))
+        raise BackupFailed(_explain_not_empty(config))
     # Never into a folder that the operator maintains: a root removed there must not come back.
     trust, work = (config.data_dir / TRUST).resolve(), config.data_dir / ".restoring"
     try:
@@ -149,14 +153,20 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
             # The database comes last, because a failure does not empty PostgreSQL again.
             restore_database(config, copy)
             _record_restore(config, archive.made_at, archive.begun_at)
-            lines = _report(config, len(listed), damaged)
+            contents = read_contents(config)
+            size = format_file_size(unpacking.written_bytes())
+            lines = [
+                say("restore.backup", file=source.name, at=hour_vi(archive.made_at), size=size),
+                describe_contents(contents),
+                *_report(config, len(listed), damaged),
+            ]
         shutil.rmtree(work)
     except (OSError, tarfile.TarError, BackupFailed) as error:
         reason = say(
             "backup_command.not_restored", reason=explain_error(error) or error_text(error)
         )
-        raise BackupFailed(join([reason, *describe_neighbours(source)], "\n")) from error
-    lines += describe_neighbours(source, archive.made_at)
+        lines = [reason, *describe_neighbours(source), say("backup_command.do_not_start")]
+        raise BackupFailed(join(lines, "\n")) from error
     if not local_folder(config.blob_url) and any(name.startswith("blobs/") for name in listed):
         lines.append(say("restore.to_bucket", url=(config.data_dir / "blobs").resolve().as_uri()))
     if not (passphrase_file and KEYS in listed):
@@ -165,7 +175,31 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
         lines.append(say("backup.trust", here=trust, used=config.signing.trust_dir))
     if not config.demo:
         lines.append(say("copy.next", command=start_command()))
+    installation = contents.installation_id[:SHORT_ID] if contents else ""
+    # Last, where the operator reads it: this may be the wrong backup.
+    if neighbours := describe_neighbours(source, installation, archive.made_at):
+        lines += [*neighbours, _explain_starting_again(config)]
     return Restored(join(lines, "\n"), list(damaged))
+
+
+def _explain_not_empty(config: Config) -> str:
+    lines = [say("backup_command.not_empty", folder=config.data_dir)]
+    with suppress(Exception):  # the folder may hold anything, and the refusal stands without this
+        if contents := read_contents(config):
+            lines.append(describe_contents(contents))
+    return join([*lines, _explain_starting_again(config)], "\n")
+
+
+def _explain_starting_again(config: Config) -> str:
+    """Says what to set aside before another backup can be restored."""
+    candidates = {config.data_dir, config.keys_dir, *dict(copied_folders(config)).values()}
+    folders = [
+        str(folder)
+        for folder in sorted(candidates)
+        if folder == config.data_dir or not folder.is_relative_to(config.data_dir)
+    ]
+    sqlite = config.database_url.startswith("sqlite:")
+    return say("restore.again" if sqlite else "restore.again_postgres", folders=", ".join(folders))
 
 
 def _is_essential(name: str) -> bool:
@@ -342,9 +376,17 @@ def _entry(name: str, size: int) -> tarfile.TarInfo:
     return entry
 
 
-def _add_list(archive: tarfile.TarFile, listed: dict[str, str], pool: BackupPool | None) -> None:
+def _installation_id(config: Config) -> str:
+    with closing(Database(config.database_url)) as database, database.engine.connect() as conn:
+        return registered_id(conn) or ""
+
+
+def _add_list(
+    archive: tarfile.TarFile, listed: dict[str, str], pool: BackupPool | None, installation: str
+) -> None:
     made = datetime.now(UTC).isoformat()
     facts = {"format": FORMAT, "schema": head(), "made_at": made, "files": listed}
+    facts["installation"] = installation
     if pool is not None:
         facts["pool"] = pool.folder.name
     text = json.dumps(facts, indent=1).encode()

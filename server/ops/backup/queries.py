@@ -1,11 +1,12 @@
-"""Queries that check a restored database, and end its sign-ins, links and codes.
+"""Queries that describe and check a restored database, and end its sign-ins, links and codes.
 
 Any of those credentials may have been used or withdrawn after the backup.
 """
 
+from dataclasses import dataclass
 from datetime import datetime
 
-from sqlalchemy import Connection, Delete, Update, delete, select, update
+from sqlalchemy import Connection, Delete, Update, delete, func, select, update
 from sqlalchemy.exc import DatabaseError
 
 from server.notebook.opinions.tables import opinion_link
@@ -13,11 +14,44 @@ from server.oversight.confirmations.tables import confirmation_link, confirmatio
 from server.oversight.enrolment.tables import enrolment_invitation
 from server.session.log.chain import GENESIS, Entry, hash_payload
 from server.store.meeting.events import entries_after
-from server.store.tables.accounts import app_device, factor, one_time_link, sign_in
-from server.store.tables.federation import enrolment_code, proposed_key
+from server.store.tables.accounts import (
+    account,
+    app_device,
+    factor,
+    installation,
+    one_time_link,
+    sign_in,
+)
+from server.store.tables.federation import enrolment_code, peer, proposed_key
 from server.store.tables.meeting import guest_link, room_device, session, telephone_code
 from server.store.tables.messages import message
+from server.store.tables.oversight import inbox
 from voting.signing import statement_hash
+
+
+@dataclass(frozen=True, slots=True)
+class Contents:
+    installation_id: str
+    name: str
+    created_at: datetime
+    accounts: int
+    sessions: int  # its own, and those that cells have reported
+
+
+def count_contents(conn: Connection) -> Contents | None:
+    """Works on the schema of every release. Returns None before the first start."""
+    row = conn.execute(select(*installation.c["id", "name", "created_at"])).first()
+    if row is None:
+        return None
+    accounts = conn.execute(select(func.count(account.c.id))).scalar_one()
+    own = conn.execute(select(func.count(session.c.id))).scalar_one()
+    reported = conn.execute(select(func.count(inbox.c.session_id))).scalar_one()
+    return Contents(row.id, row.name, row.created_at, accounts, own + reported)
+
+
+def is_in_use(conn: Connection) -> bool:
+    """Returns whether the installation has an account or a peer, and so anything to lose."""
+    return any(conn.execute(select(table.c.id).limit(1)).first() for table in (account, peer))
 
 
 def ending_statements(now: datetime) -> list[Update | Delete]:

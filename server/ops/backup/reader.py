@@ -26,6 +26,8 @@ LIST = "backup.json"
 LIST_COPY = "backup.json.gz"  # has a checksum; since release 0.5.0
 KEYS = "keys.age"
 OF_THE_DISK = "lost+found"  # at the top of every ext4 file system; only root can read it
+SHORT_ID = 6  # characters of an installation's id in the names of its backups
+_SERIES = re.compile(r"chibo-(.{6})-(?:files$|(?:interim-)?\d{8}-\d+)")
 
 
 class BackupFailed(Exception):
@@ -58,6 +60,12 @@ class BackupArchive:
         if wrong := [d for d in self.listed.values() if not re.fullmatch("[0-9a-f]{64}", d)]:
             raise BackupFailed(say("backup_command.bad_hash", hash=wrong[0]))
         self._pool = BackupPool(source.parent / facts["pool"]) if "pool" in facts else None
+        # Releases up to 0.5.0 recorded it only in the names of scheduled backups and their pool.
+        self.installation = (
+            str(facts.get("installation", ""))[:SHORT_ID]
+            or installation_in_name(facts.get("pool", ""))
+            or installation_in_name(source.name)
+        )
 
     def file(self, name: str) -> IO[bytes]:
         if self._pool is None or name.startswith("database/") or name == KEYS:
@@ -86,6 +94,12 @@ class BackupArchive:
     def forget(self, name: str) -> None:
         if self._pool is not None:
             self._pool.path(self.listed[name]).unlink(missing_ok=True)
+
+
+def installation_in_name(name: str) -> str:
+    """Returns the start of the installation's id from a scheduled backup's name, or ""."""
+    found = _SERIES.match(name)
+    return found[1] if found else ""
 
 
 def _read_list(tar: tarfile.TarFile, entries: Mapping[str, tarfile.TarInfo]) -> Any:
@@ -208,6 +222,9 @@ class RestoreWriter:
         if not path.exists():  # an existing file is refused, and must not be rolled back
             self._files.append(path)
         return _write_chunks(path, chunks)
+
+    def written_bytes(self) -> int:
+        return sum(file.stat().st_size for file in self._files if file.exists())
 
     def _make(self, folder: Path) -> None:
         if not folder.exists():

@@ -12,6 +12,7 @@ import structlog
 
 from server.base.child_processes import child_command
 from server.base.times import VIETNAM
+from server.ops.backup.queries import is_in_use
 from server.ops.condition import BackupStatus
 from server.ops.supervisor import CHIBO
 from server.store import changes, key_values
@@ -145,6 +146,9 @@ async def back_up_when_due(services: CoreServices) -> None:
         return
     now, at = services.clock(), services.config.upkeep.backup_at
     if not (kind := await services.database.read(due_backup, now, at)):
+        return
+    # A server that was started after a failed restore must not write the folder's newest backup.
+    if not await services.database.read(is_in_use):
         return
     attempts = await services.database.read(_last_attempts)
     process = await asyncio.create_subprocess_exec(

@@ -24,7 +24,13 @@ from server.ops.alarm_texts import describe_gate
 from server.ops.backup.backup import check_backup, copied_folders, files, make_backup
 from server.ops.backup.last_copies import LostFiles, public_keys
 from server.ops.backup.pool import BackupPool
-from server.ops.backup.reader import BackupFailed, BackupUnreadable, PoolDamaged, read_listing
+from server.ops.backup.reader import (
+    SHORT_ID,
+    BackupFailed,
+    BackupUnreadable,
+    PoolDamaged,
+    read_listing,
+)
 from server.ops.backup.schedule import backups_to_keep, record_interim, record_outcome
 from server.store import key_values
 from server.store.accounts import accounts
@@ -93,7 +99,7 @@ class _Series:
 
     def __init__(self, config: Config, database: Database, folder: Path, installation: str) -> None:
         self.config, self.database, self.folder = config, database, folder
-        self.name = f"chibo-{installation[:6]}"
+        self.name = f"chibo-{installation[:SHORT_ID]}"
         self.interim_name = f"{self.name}-interim"
         self._written: dict[str, str] = {}  # the listing of the backup that was just made
         self.takeovers = database.write_blocking(restores.own, restores.TAKEOVERS)

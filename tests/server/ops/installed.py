@@ -1,5 +1,6 @@
-"""The settings of an installation that is backed up."""
+"""The settings of an installation that is backed up, and the commands that work on one."""
 
+import argparse
 from pathlib import Path
 
 from server.config import Config
@@ -14,3 +15,17 @@ def installation(folder: Path) -> Config:
             **SECRETS,
         }
     )
+
+
+def command_names(parser: argparse.ArgumentParser) -> dict[str, list[str]]:
+    """Returns each command's name, and a marker for each of its positional arguments."""
+    positionals = parser._get_positional_actions()
+    if not positionals or not (choices := positionals[0].choices):
+        return {"": ["marker"] * len(positionals)}
+    if not isinstance(choices, dict):
+        return {choice: ["marker"] * len(positionals[1:]) for choice in choices}
+    return {
+        f"{name} {rest}".strip(): arguments
+        for name, child in choices.items()
+        for rest, arguments in command_names(child).items()
+    }

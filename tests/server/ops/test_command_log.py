@@ -1,6 +1,5 @@
 """Every command is classified, and one that changes the installation writes one entry."""
 
-import argparse
 import os
 import pwd
 import sqlite3
@@ -10,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from server import cli
+from tests.server.ops.installed import command_names
 from tests.support.site import Site
 
 USER = f"({pwd.getpwuid(os.getuid()).pw_name}, sudo: van)"
@@ -17,20 +17,6 @@ PROCESSES = "demo serve announce app media recorder scribe gateway worker"
 READING = "check openapi verify recount export-election recording-key"
 UNLOGGED = {*PROCESSES.split(), *READING.split(), "pair fingerprint", "pair list", "pair health"}
 UNLOGGED.add("move-database")  # test_move.py finds its entry in the new database
-
-
-def commands(parser: argparse.ArgumentParser) -> dict[str, list[str]]:
-    """Returns each command's name, and a marker for each of its positional arguments."""
-    positionals = parser._get_positional_actions()
-    if not positionals or not (choices := positionals[0].choices):
-        return {"": ["marker"] * len(positionals)}
-    if not isinstance(choices, dict):
-        return {choice: ["marker"] * len(positionals[1:]) for choice in choices}
-    return {
-        f"{name} {rest}".strip(): arguments
-        for name, child in choices.items()
-        for rest, arguments in commands(child).items()
-    }
 
 
 def run_sql(data: Path, sql: str) -> list[str]:
@@ -52,8 +38,8 @@ async def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def test_each_changing_command_writes_one_entry_without_its_arguments(data: Path) -> None:
     parser = cli.parser()
-    assert set(commands(parser)) == {*cli.LOGGED, *UNLOGGED}
-    for name, arguments in commands(parser).items():
+    assert set(command_names(parser)) == {*cli.LOGGED, *UNLOGGED}
+    for name, arguments in command_names(parser).items():
         options = parser.parse_args([*name.split(), *arguments])
         options.run = lambda _options: 0
         cli._run_and_log(options)

@@ -105,12 +105,9 @@ def test_refusal_names_the_other_backups(nightly, tmp_path, names):
         for name in names.split():
             flip(nightly, archive.getmember(name).offset_data)
     nightly.with_name("cut.tar").write_bytes(b"cut")
-    shutil.copy(
-        nightly.with_name("manual.tar"), nightly.with_name("chibo-others-20200101-0230.tar")
-    )
     with pytest.raises(BackupFailed, match=r": manual\.tar .*\nKhông đọc được cut\.tar") as refusal:
         restore_backup(installation(tmp_path), nightly, None)
-    assert "others" not in str(refusal.value)
+    assert "Đừng khởi động chibo" in str(refusal.value)
     assert not (tmp_path / "data").exists()
 
 

@@ -31,6 +31,7 @@ def test_operator_reads_english_and_the_log_stays_vietnamese(
 
     backup, restored = str(tmp_path / "backup.tar"), tmp_path / "restored"
     admin.writes("CHIBO_LANG=en", f"CHIBO_KEYS={tmp_path}/keys", f"CHIBO_BACKUP_DIR={tmp_path}/b")
+    admin.writes("CHIBO_NAME=Phieng Lot")  # a typed name is printed as it is
     types("migrate")
     types("pair", "fingerprint")
     types("pair", "confirm", "1234", status=1)
