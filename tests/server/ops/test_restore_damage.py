@@ -152,6 +152,7 @@ def test_restic_recipe_restores_after_the_site_is_lost(original, nightly, tmp_pa
     variables, create, copy, recover = restic_recipe(nightly, tmp_path)
     if linked:
         nightly.parent.symlink_to(nightly.parent.rename(tmp_path / "disk"))
+        recover = recover.replace(f"recovered{nightly.parent}", f"recovered{tmp_path}/disk")
     lose_site = f"rm -rf {nightly.parent} {tmp_path}/disk {tmp_path}/etc"
     done = shell(variables + create + copy + lose_site + recover, tmp_path)
     assert done.returncode == 0, done.stderr
