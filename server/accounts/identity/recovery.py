@@ -50,8 +50,23 @@ async def use_one_time_link(call: Call[models.OneTimeLinkBody]) -> Done:
     link = await database.write(_use_link, call, hashed, name, phone)
     if link.purpose == HOST_RESET and link.account_id:  # a command cannot write to a session's log
         await revoke_device_keys(call.services, link.account_id, "reset", call.now)
+    if link.account_id:
+        tries += await database.read(_failed_sign_in_keys, call, link.account_id)
     await database.write(throttling.record_success, tries, call.now)
     return Done()
+
+
+def _failed_sign_in_keys(conn: Connection, call: Call, account_id: str) -> list[throttling.Key]:
+    """Returns the throttle keys of the owner's attempts with the credentials that they had lost."""
+    keys = call.services.keys
+    source = client_address(call.request)
+    account = accounts.by_id(conn, account_id)
+    assert account is not None
+    return [
+        throttling.key(keys, throttling.SOURCE_ACCOUNT, source, account.phone),
+        throttling.key(keys, throttling.SOURCE_ACCOUNT, source, account_id),
+        throttling.key(keys, throttling.FACTOR, account_id),
+    ]
 
 
 def _use_link(

@@ -130,6 +130,22 @@ async def test_only_administrator_gets_back_in_from_the_host(village: Village, r
     assert await new_device.ok("GET", "/api/admin/resets") == {"resets": []}
 
 
+@pytest.mark.parametrize("lost", ["password", "factor"])
+async def test_attempts_before_a_reset_cause_no_wait_after_it(village: Village, run, lost) -> None:
+    browser = await give_password(village, ADMINISTRATOR)
+    guesses = {
+        "password": {"phone": ADMINISTRATOR, "password": "not the password"},
+        "factor": {"kind": "recovery", "code": "22222-22222"},
+    }
+    for _ in range(7):
+        answer = await browser("POST", f"/api/sign-in/{lost}", guesses[lost])
+    assert answer.status_code == 429
+    _, output = await run()
+    assert await use(village, link_in(output)) == 200
+    owner, _ = await enrol_app(village, ADMINISTRATOR)
+    assert (await owner.ok("GET", "/api/me"))["name"] == "Đinh Thị Vân"
+
+
 async def test_reset_from_the_host_is_logged_and_told(village: Village, run) -> None:
     await village.person(COLLEAGUE, "Mùa A Phong", "officer")
     await village.person(MEMBER, "Quàng Văn Thịnh")
