@@ -59,16 +59,16 @@ def names_of_moved_peers(conn: Connection) -> tuple[str, ...]:
     return tuple(sorted(peer.name for peer in moved if peer and not peer.removed_at))
 
 
-def mark_answered(conn: Connection, peer_id: str, now: datetime) -> None:
-    if url := proposed(conn).get(peer_id):
+def mark_answered(conn: Connection, peer_id: str, url: str, now: datetime) -> None:
+    """Ends the proposal of this address. Another one that has come meanwhile still waits."""
+    if proposed(conn).get(peer_id) == url:
         key_values.put(conn, PREFIX + peer_id, {"url": url, "answered": True}, now)
 
 
-def refuse(conn: Connection, actor: Actor, peer_id: str) -> None:
-    """Keeps the peer's present address. Raises NotFound."""
+def refuse(conn: Connection, actor: Actor, peer_id: str, url: str) -> None:
+    """Keeps the peer's present address instead of `url`. Raises NotFound."""
     peer = peers.lock_peer(conn, peer_id)
     if peer is None:
         raise NotFound
-    url = proposed(conn).get(peer_id)
-    mark_answered(conn, peer_id, actor.now)
-    actor.audit(conn, "peer.move.refuse", f"{peer.name}: {url or peer.url}")
+    mark_answered(conn, peer_id, url, actor.now)
+    actor.audit(conn, "peer.move.refuse", f"{peer.name}: {url}")

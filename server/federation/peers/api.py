@@ -114,7 +114,7 @@ async def change_address(call: Call[AddressBody]) -> Peer:
     def write(conn: Connection) -> None:
         _require_peer_revision(conn, peer_id, call.body.revision)
         pairing.change_peer_url(conn, call.actor, peer_id, url)
-        addresses.mark_answered(conn, peer_id, call.now)
+        addresses.mark_answered(conn, peer_id, url, call.now)
 
     await call.services.database.write(write)
     return await _peer(call, peer_id)
@@ -128,9 +128,10 @@ async def receive_address(call: Call[OwnAddress]) -> Done:
     return Done()
 
 
-async def refuse_address(call: Call) -> Peer:
+async def refuse_address(call: Call[OwnAddress]) -> Peer:
     peer_id = call.path["peer_id"]
-    await call.services.database.write(addresses.refuse, call.actor, peer_id)
+    url = pairing.validate_peer_url(call.body.url)
+    await call.services.database.write(addresses.refuse, call.actor, peer_id, url)
     return await _peer(call, peer_id)
 
 

@@ -41,7 +41,7 @@ class AddressBody(Edit):
 
 
 class OwnAddress(Model):
-    """Where the sender says that it can be reached."""
+    """Where an installation says that it can be reached."""
 
     url: str = Field(max_length=500)
 

@@ -52,9 +52,20 @@ async def test_refused_address_is_not_proposed_again(pair: Pair) -> None:
     old = cell.url
     await move(cell, NEW)
     async with await above.officer("administrator") as administrator:
-        ok(await administrator.post(f"{PEER}/address/refuse"))
+        ok(await administrator.post(f"{PEER}/address/refuse", json={"url": NEW}))
     await send_once(cell.services, "address")
     assert await addresses(above) == (old, None, False)
+
+
+@pytest.mark.parametrize("answer", ["address", "address/refuse"])
+async def test_answer_on_an_outdated_page_leaves_the_newer_address_waiting(pair: Pair, answer):
+    cell, above = pair
+    mistyped = "https://chibi.example.vn"
+    await move(cell, mistyped)
+    await move(cell, NEW)
+    async with await above.officer("administrator") as administrator:
+        ok(await administrator.post(f"{PEER}/{answer}", json={"url": mistyped}))
+    assert (await addresses(above))[1:] == (NEW, True)
 
 
 async def test_alarm_ends_when_the_cell_returns_to_its_address(pair: Pair) -> None:

@@ -113,9 +113,9 @@
       await peers.reload();
     });
 
-  const refuseAddress = ({ id }: Peer) =>
+  const refuseAddress = ({ id, proposed_url }: Peer) =>
     action.run(async () => {
-      await post(`/api/admin/peers/${id}/address/refuse`);
+      await post(`/api/admin/peers/${id}/address/refuse`, { url: proposed_url ?? '' });
       await peers.reload();
     });
 
