@@ -13,6 +13,7 @@ from server.base.texts import say
 from server.config import Config
 from server.ops.alarm_texts import describe_gate
 from server.ops.backup.schedule import backup_status
+from server.ops.queries.host_rules import trusts_any_host
 from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_with_timeout
 from server.store import key_values, schema
@@ -101,7 +102,7 @@ def _schema_version(database: Database) -> str | None:
 
 
 def _asks_no_password(database: Database) -> bool:
-    """Whether PostgreSQL admits us over TCP without a password, and so would take a wrong one.
+    """Whether PostgreSQL admits us, or by its rules anybody, over TCP without a password.
 
     A Unix socket or a client certificate identifies the caller by itself.
     """
@@ -110,7 +111,9 @@ def _asks_no_password(database: Database) -> bool:
     with database.engine.connect() as conn:
         driver = conn.connection.driver_connection
         assert driver is not None
-        return bool(driver.pgconn.hostaddr) and not driver.pgconn.used_password
+        if driver.pgconn.hostaddr and not driver.pgconn.used_password:
+            return True
+        return trusts_any_host(conn)
 
 
 def is_missing_file(url: str) -> bool:

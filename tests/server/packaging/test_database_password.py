@@ -44,3 +44,12 @@ def test_check_finds_database_that_an_earlier_compose_file_made(tmp_path: Path) 
         finding = check(tmp_path, port)[FAULT]
     assert "pg_hba.conf" in finding
     assert PASSWORD not in finding
+
+
+def test_check_finds_a_rule_that_a_repair_by_hand_has_left(tmp_path: Path) -> None:
+    port = free_port()
+    with postgres_service(compose_services("compose.yaml")["postgres"], port):
+        with psycopg.connect(url(port, PASSWORD)) as conn:
+            (rules,) = conn.execute("SHOW hba_file").fetchone()
+        Path(rules).write_text("host postgres all 127.0.0.1/32 trust\n" + Path(rules).read_text())
+        assert "pg_hba.conf" in check(tmp_path, port)[FAULT]
