@@ -4,9 +4,10 @@ from datetime import date, datetime
 from functools import cache
 from typing import Literal
 
-from pydantic import Field
+from pydantic import Field, field_validator
 
 from server.base.model import Model
+from server.base.times import VIETNAM
 from server.base.user_text import OneLine, Paragraphs, ScreenText
 from server.session.log.events import Choice, NoteKind, Standing
 
@@ -222,6 +223,14 @@ class Reason(Command):
 
 class Adjourn(Reason):
     until: datetime
+
+    @field_validator("until")
+    @classmethod
+    def _fits_the_calendar(cls, until: datetime) -> datetime:
+        """Refuses a time whose day in Vietnam lies after the year 9999, as the verifier does."""
+        if until.tzinfo and until > datetime.max.replace(tzinfo=VIETNAM):
+            raise ValueError("after the calendar's end")
+        return until
 
 
 class Conclude(Command):

@@ -1,7 +1,9 @@
 """The minutes and the end of a session."""
 
 import pytest
+from pydantic import ValidationError
 
+from server.session.law.requests import Adjourn
 from server.session.log import events
 from tests.server.session.law.scripted import after, outcome
 
@@ -35,6 +37,13 @@ def test_minutes_are_logged_as_read_word_for_word():
 )
 def test_session_is_adjourned_to_a_later_time_with_a_zone(script, expected):
     assert outcome(script) == expected
+
+
+def test_adjournment_ends_with_the_calendar_in_vietnam():
+    request = {"command_id": "adjourn-1", "reason": "Mất điện"}
+    assert Adjourn(**request, until="9999-12-31T23:59:00+07:00").until.year == 9999
+    with pytest.raises(ValidationError):
+        Adjourn(**request, until="9999-12-31T23:59:00Z")
 
 
 def test_session_without_a_pending_vote_is_abandoned_with_one_entry():
