@@ -18,6 +18,7 @@ from tests.server.recordings.films.watching import decoded
 pytestmark = pytest.mark.needs("ffmpeg")
 VOICE = Path(__file__).parents[1] / "transcription/common_voice_vi_23397238.opus"
 CLOCK = 48_000
+ENCODER_DELAY = 65  # samples at speech.RATE: libopus looks 6.5 ms ahead
 # The configuration numbers in a packet's first byte (RFC 6716 §3.1).
 SILK, HYBRID, CELT = range(12), range(12, 16), range(16, 32)
 
@@ -88,10 +89,12 @@ async def intelligibility(segment: bytes, folder: Path) -> dict[str, float]:
     part = Part(0, len(said) * 1000 // speech.RATE, (), (Clip("a.webm", 0, "An"),))
     await render.render_part(part, {"a.webm": segment}, 1, folder)
     (folder / "recogniser.wav").write_bytes(audio.excerpt([(0, segment)], 0, part.end))
-    return {
-        name: speech.understood(said, samples_of(folder / name, speech.RATE) / 32768)
-        for name in ("part.mkv", "recogniser.wav")
-    }
+    scores = {}
+    for name in ("part.mkv", "recogniser.wav"):
+        heard = samples_of(folder / name, speech.RATE)[ENCODER_DELAY:] / 32768
+        length = min(len(said), len(heard))
+        scores[name] = speech.stoi(said[:length], heard[:length])
+    return scores
 
 
 @pytest.mark.parametrize("channels", [1, 2], ids=["mono", "stereo"])
