@@ -38,6 +38,7 @@ const firstNeeded = [
     'src/features/session/protocol/open-sessions',
     'src/lib/ui/(Banner|Button|Field|Header|Lazy|OtherLanguage|Reload)\\.svelte',
     'src/features/accounts/identity/(CodeInput|CodeStep|EntryPage|PasswordStep|SignIn)\\.svelte',
+    'src/features/accounts/identity/(recovery-codes|return-path)\\.ts',
     'src/texts/vi/(errors|sign-in|ui)\\.ts',
     icons('chevron-left|clock|eye|eye-off|lock|user-round'),
   ),
