@@ -18,11 +18,14 @@ vi.mock('../src/features/session/protocol/connections.svelte', () => ({
 }));
 afterEach(() => void vi.unstubAllGlobals());
 
+const NOTHING_ISSUED = { sealing: false, documents: [] };
+
 async function textOf(component: Component<never>, props: object, view?: object) {
   const requests = stubServer();
   const shown = mount(component as Component<object>, { target: document.body, props });
   await settle();
   await requests.find(({ url }) => url.endsWith('/view'))?.answer(view);
+  await requests.find(({ url }) => url.endsWith('/issued'))?.answer(NOTHING_ISSUED);
   await vi.dynamicImportSettled();
   const text = document.body.textContent;
   await unmount(shown);
