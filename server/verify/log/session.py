@@ -70,10 +70,9 @@ def uncounted_types(log: Sequence[VerifiedEntry]) -> frozenset[str]:
 
 def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
     """Recomputes attendance and votes from the log; None if that is not possible."""
-    session = None
     with checking("session", findings):
-        session = _recompute(log, findings)
-    return session
+        return _recompute(log, findings)
+    return None  # `checking` has turned an exception into a finding
 
 
 def _recompute(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
