@@ -3,11 +3,12 @@
 The periods of 24-HD/VPTW only inform the approver until a body confirms them. Then they bind.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from datetime import date, datetime
 
 from server.archive.metadata import Retention, last_day_after_years, retention_of
 from server.base.texts import say
+from server.secret_ballots.queries.ballots import EXPIRING_FORM
 from server.secret_ballots.retention import MONTHS_RULE
 from server.verify.recording.destruction import months_after
 from voting.rules_english import rule_words
@@ -15,13 +16,36 @@ from voting.ruleset import Rule, RuleSet
 
 ELECTION_RULE = "archive.election_ballots_years"
 DISCIPLINE_RULE = "archive.discipline_ballots_years"
-_RULES_BY_FORM = {"election": (ELECTION_RULE,), "question": (DISCIPLINE_RULE,)}
+_RULES_BY_FORM: dict[str, tuple[str, ...]] = {
+    "election": (ELECTION_RULE,),
+    "question": (DISCIPLINE_RULE,),
+    EXPIRING_FORM: (),
+}
 _RULES_OF_UNKNOWN_FORM = (ELECTION_RULE, DISCIPLINE_RULE)
 
 
+def _year_keys(forms: Collection[str]) -> set[str]:
+    return {key for form in forms for key in _RULES_BY_FORM.get(form, _RULES_OF_UNKNOWN_FORM)}
+
+
 def _year_rules(rules: RuleSet, forms: Collection[str]) -> list[Rule]:
-    keys = {key for form in forms for key in _RULES_BY_FORM.get(form, _RULES_OF_UNKNOWN_FORM)}
+    keys = _year_keys(forms)
     return [rule for rule in rules.entries if rule.key in keys]
+
+
+def required_periods(rules: RuleSet) -> dict[str, int]:
+    """Returns, by rule, the periods before whose end these rules let no ballots be destroyed."""
+    confirmed = [rule.key for rule in _year_rules(rules, [""]) if not rule.to_be_confirmed]
+    return {key: rules.number(key) for key in (MONTHS_RULE, *confirmed)}
+
+
+def last_required_day(
+    periods: Mapping[str, int], forms: Collection[str], held_at: datetime, since: datetime
+) -> date:
+    """Returns the last day of the longest of the `required_periods` that covers these forms."""
+    years = [periods[key] for key in _year_keys(forms) if key in periods]
+    last_days = [last_day_after_years(held_at, count) for count in years]
+    return max([months_after(since, periods.get(MONTHS_RULE, 0)), *last_days])
 
 
 def ballot_retention(

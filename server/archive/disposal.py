@@ -176,7 +176,7 @@ def _sentences(state: DisposalState, row: DisposalRow, today: date) -> Iterator[
     yield from state.considerations
     yield from retention_status.describe_actions(state)
     if row.waits:
-        yield row.waits
+        yield retention_status.describe_wait(row.waits)
     elif (
         not state.hold
         and state.until

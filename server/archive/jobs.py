@@ -4,17 +4,20 @@ In a disposal, one transaction removes the rows and records which files to delet
 leaves behind is no longer served, and the next run deletes it.
 """
 
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
-from server.archive.committee_holds import APPROVES_BALLOTS
+from server.archive import queries
+from server.archive.ballot_periods import last_required_day
+from server.archive.committee_holds import APPROVES_BALLOTS, BALLOTS_OF
 from server.archive.disposal import load_disposal_state, subject_of
 from server.archive.fixity_job import WAKE_FIXITY_CHECKS, run_due_fixity_checks
 from server.base.errors import Conflict, Refused
 from server.base.texts import say
-from server.base.times import VIETNAM, to_text
+from server.base.times import VIETNAM, to_text, vietnam_day
 from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
 from server.documents.issuing.queries import issuing
 from server.documents.issuing.record import Record, sha256_of
@@ -42,6 +45,8 @@ from server.store.tables.ops import DisposalKind
 LEFTOVER_AGE = timedelta(days=2)  # of key parts and ballots of a vote that never came to an end
 RETRY_DELAY = timedelta(seconds=30)
 HOLDS_PATH = f"/api/peer/holdings?{APPROVES_BALLOTS}=1"
+# The committee's refusals that end a request, because waiting could take years.
+FINAL_REFUSALS = ("disposal_held_above", "disposal_kept_above")
 
 
 async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> None:
@@ -54,9 +59,11 @@ async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> Non
     await secrets.erase_older(database, now - LEFTOVER_AGE)
     with suppress(Conflict):
         await database.write(_drop_uncounted, now)
-        for session_id in await database.read(sessions_with_expired_ballots, now):
+        expired = await database.read(sessions_with_expired_ballots, now)
+        for session_id, voted_at in expired.items():
             with suppress(Conflict, PeerUnavailable):
-                await require_no_committee_hold(services, client, session_id)
+                periods = await require_no_committee_hold(services, client, session_id)
+                _require_periods_over(periods, [ballots.EXPIRING_FORM], voted_at, voted_at, now)
                 await database.write(_destroy, session_id, now)
     await database.clear_journal()  # a long read may have blocked this after an erasure
 
@@ -82,7 +89,11 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
         try:
             await database.read(gate.require_open)
             if not done:
-                await require_no_committee_hold(services, client, row.session_id)
+                periods = await require_no_committee_hold(services, client, row.session_id)
+                if row.kind == "ballots":
+                    await database.read(
+                        _require_ballots_due, row.session_id, periods, services.clock()
+                    )
                 done = await database.write(_mark_destroyed, *key, services.clock())
             await _wipe(services, row.session_id, done)
             await database.clear_journal()
@@ -90,7 +101,7 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
             reason = error.message if isinstance(error, Refused) else say("vault.waits.away")
             await database.write(disposals.change, *key, {"waits": reason})
             retry_at = services.clock() + RETRY_DELAY
-            if isinstance(error, Refused) and error.code == "disposal_held_above":
+            if isinstance(error, Refused) and error.code in FINAL_REFUSALS:
                 await database.write(cancel_request, *key, services.clock())
         else:
             await database.write(disposals.change, *key, {"wiped_at": services.clock()})
@@ -99,24 +110,51 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
 
 async def require_no_committee_hold(
     services: CoreServices, client: PeerClient, session_id: str
-) -> None:
-    """Raises Conflict if the committee has barred destroying the session's records, or
+) -> Mapping[str, int]:
+    """Returns the committee's periods for the session's ballots; empty if there is no committee.
+
+    Raises Conflict if the committee has barred destroying the session's records, or
     PeerUnavailable if it cannot be asked.
     """
     today = services.clock().astimezone(VIETNAM).date()
     committee = await services.database.read(routing.committee_of_session, session_id, today)
     if committee is None or not is_cell(services):
-        return
+        return {}
+    path = f"{HOLDS_PATH}&{BALLOTS_OF}={session_id}"
     try:
-        holdings = await client.get(PeerAddress(committee.id, committee.url), HOLDS_PATH, Holdings)
+        holdings = await client.get(PeerAddress(committee.id, committee.url), path, Holdings)
     except PeerRefused as refusal:
         if refusal.status == 404:
-            return  # the committee's release does not support holds
+            return {}  # the committee's release does not support holds
         raise PeerUnavailable(refusal.code) from None
     if holdings.restore_unreviewed:
         raise Conflict("committee_paused")
     if session_id in holdings.on_hold:
         raise Conflict("disposal_held_above")
+    return holdings.ballot_periods
+
+
+def _require_ballots_due(
+    conn: Connection, session_id: str, periods: Mapping[str, int], now: datetime
+) -> None:
+    session = queries.get_session(conn, session_id)
+    if session is None:
+        raise Conflict("archive_not_ended")
+    forms = ballots.kept_forms(conn, session_id)
+    _require_periods_over(periods, forms, session.starts_at, session.since, now)
+
+
+def _require_periods_over(
+    periods: Mapping[str, int],
+    forms: Collection[str],
+    held_at: datetime,
+    since: datetime,
+    now: datetime,
+) -> None:
+    """Raises Conflict if the committee's periods still cover ballots of these forms."""
+    last_day = last_required_day(periods, forms, held_at, since)
+    if periods and vietnam_day(now) <= last_day:
+        raise Conflict("disposal_kept_above", day=f"{last_day:%d/%m/%Y}")
 
 
 def _mark_destroyed(

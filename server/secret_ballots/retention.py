@@ -16,10 +16,10 @@ def has_expired(conn: Connection, session_id: str, voted_at: datetime, today: da
     return months_after(voted_at, months) < today
 
 
-def sessions_with_expired_ballots(conn: Connection, now: datetime) -> list[str]:
-    """Returns the sessions whose ballots of a classification are past their period."""
-    return [
-        session_id
+def sessions_with_expired_ballots(conn: Connection, now: datetime) -> dict[str, datetime]:
+    """Returns the sessions whose ballots of a classification have expired, with the vote's time."""
+    return {
+        session_id: voted_at
         for session_id, voted_at in ballots.expiring_sessions(conn).items()
         if has_expired(conn, session_id, voted_at, vietnam_day(now))
-    ]
+    }

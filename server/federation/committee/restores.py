@@ -142,7 +142,7 @@ async def list_holdings(call: Call) -> Holdings:
         documents=documents,
         on_hold=tuple(on_hold),
         restore_unreviewed=bool(paused),
-        disposed=tuple(await read(disposals.without_documents, peer_id)),
+        disposed=tuple(await read(disposals.sessions_without, peer_id, "documents")),
     )
 
 

@@ -260,6 +260,8 @@ class Holdings(Model):
     on_hold: tuple[str, ...] = ()  # sessions of which nothing is to be destroyed
     disposed: tuple[str, ...] = ()  # sessions whose lesser documents it has destroyed
     restore_unreviewed: bool = False  # it consents to no destruction now, as after a restore
+    # By rule, its periods for the ballots of the session that the caller named
+    ballot_periods: dict[str, Annotated[int, Field(ge=0)]] = Field(default_factory=dict)
 
 
 class PapersHeld(Model):

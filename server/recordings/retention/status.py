@@ -200,7 +200,12 @@ def _sentences(state: RetentionState, row: RetainedSession) -> Iterator[str]:
         yield say("vault.until", day=f"{state.until:%d/%m/%Y}")
     yield from describe_actions(state)
     if row.waits:
-        yield stored_text(row.waits, "vault.waits.", "refused.committee_paused")
+        yield describe_wait(row.waits)
+
+
+def describe_wait(reason: str) -> str:
+    """Makes the stored reason why a destruction did not take place translatable."""
+    return stored_text(reason, "vault.waits.", "refused.committee_paused", "refused.disposal_")
 
 
 def _rule(term: RetentionPeriod) -> str:

@@ -90,10 +90,10 @@ def kept_forms(conn: Connection, session_id: str) -> set[str]:
     return set(conn.scalars(select(c.form).where(c.session_id == session_id, _KEPT).distinct()))
 
 
-def reported_with_kept(conn: Connection, peer_id: str) -> list[str]:
-    """Returns the peer's reported sessions with ballots whose destruction needs an approval."""
+def reported_with_counted(conn: Connection, peer_id: str) -> list[str]:
+    """Returns the peer's reported sessions of which counted ballots are stored here."""
     reported = select(inbox.c.session_id).filter_by(peer_id=peer_id)
-    query = select(c.session_id).where(_KEPT, c.session_id.in_(reported))
+    query = select(c.session_id).where(c.counted, c.session_id.in_(reported))
     return list(conn.scalars(query.distinct()))
 
 

@@ -32,6 +32,11 @@ def of_session(conn: Connection, peer_id: str, session_id: str) -> list[Committe
     return fetch_all(conn, CommitteeBox, query.order_by(c.created_at))
 
 
+def counted(conn: Connection, peer_id: str) -> list[CommitteeBox]:
+    query = select(committee_box).filter_by(peer_id=peer_id, stage="counted")
+    return fetch_all(conn, CommitteeBox, query)
+
+
 def uncounted(conn: Connection) -> dict[tuple[str, str], bool]:
     """Maps each (peer, session) with a signed, uncounted box to whether it has any ballot."""
     has_ballot = exists().where(box_ballot.c.box == c.id).label("has_ballot")

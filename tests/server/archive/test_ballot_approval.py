@@ -8,17 +8,18 @@ import pytest
 
 from server.archive import replicas
 from server.archive.ballot_periods import ballot_retention, considerations
-from server.archive.jobs import destroy_old_ballots
+from server.archive.jobs import HOLDS_PATH, destroy_old_ballots
 from server.federation.protocol.client import PeerAddress
 from server.federation.protocol.models import Holdings
 from server.federation.replication import Scope
+from server.http.language import COOKIE
 from server.secret_ballots.queries import ballots
 from server.secret_ballots.tables import box_ballot
 from tests.server.archive.disposals import do
 from tests.server.archive.paths import CHECKS
 from tests.server.federation import replicated
 from tests.server.federation.destroying import approve_destruction, ended_days_ago, files, run_jobs
-from tests.server.recordings.retention.destruction import accepted
+from tests.server.recordings.retention.destruction import accepted, ruled
 from tests.support.installations import SESSION, Installation, Pair, ok, send_once
 from tests.support.replication import settle
 from tests.support.retention import peer_client
@@ -32,6 +33,14 @@ RULES = rules_at(date(2028, 6, 1))
 async def election(pair: Pair) -> None:
     await replicated.secret_vote(pair)
     await settle(pair[0])
+
+
+async def shown_disposal(site: Installation, language: str) -> dict[str, Any]:
+    keeper, base = await replicated.reader_of(site)
+    async with keeper:
+        keeper.cookies.set(COOKIE, language)
+        archive = ok(await keeper.get(f"{base}/archive"))
+    return next(one for one in archive["disposals"] if one["kind"] == "ballots")
 
 
 async def run_expiry_after(site: Installation, days: int) -> None:
@@ -130,6 +139,42 @@ async def test_committees_hold_stops_a_cells_approved_destruction(pair: Pair):
     assert len(await files(pair[0], "ballots")) == 4
 
 
+@pytest.mark.parametrize(
+    ("rule", "value", "ballots_left"),
+    [
+        ("archive.election_ballots_years", "100", 4),
+        ("archive.ballots_months", "24", 4),
+        ("archive.discipline_ballots_years", "100", 0),
+    ],
+)
+async def test_cell_keeps_ballots_for_the_period_of_a_ruling_that_was_not_sent_down(
+    pair: Pair, rule: str, value: str, ballots_left: int
+):
+    cell, committee = pair
+    await election(pair)
+    await ruled(committee, value, rule)
+    await approve_destruction(pair, cell, "ballots")
+    await run_jobs(pair)
+    assert len(await files(cell, "ballots")) == ballots_left
+    if ballots_left:
+        shown = await shown_disposal(cell, "en")
+        assert "approve" not in shown["acts"]
+        assert "withdraw" not in shown["acts"]
+        assert "the upper committee's rules keep these ballots until" in shown["sentences"][-1]
+        assert "has not confirmed" not in " ".join(shown["sentences"])
+
+
+async def test_earlier_cell_is_told_of_a_hold_on_ballots_that_an_earlier_committee_destroyed(
+    pair: Pair,
+):
+    cell, committee = pair
+    await election(pair)
+    await committee.services.database.write(ballots.drop_session, SESSION)
+    to = PeerAddress(committee.services.keys.installation_id, committee.url)
+    async with peer_client(cell) as client:
+        assert (await client.get(to, "/api/peer/holdings", Holdings)).on_hold == (SESSION,)
+
+
 async def test_cell_of_an_earlier_release_is_told_of_a_hold_and_of_no_new_item(pair: Pair):
     cell, committee = pair
     await election(pair)
@@ -138,7 +183,9 @@ async def test_cell_of_an_earlier_release_is_told_of_a_hold_and_of_no_new_item(p
         assert (await client.get(to, "/api/peer/holdings", Holdings)).on_hold == (SESSION,)
         await approve_destruction(pair, committee, "ballots")
         await run_jobs(pair)
-        assert (await client.get(to, "/api/peer/holdings", Holdings)).on_hold == ()
+        assert await files(committee, "ballots") == []
+        assert (await client.get(to, "/api/peer/holdings", Holdings)).on_hold == (SESSION,)
+        assert (await client.get(to, HOLDS_PATH, Holdings)).on_hold == ()
     for site in pair:
         scope = Scope(site.services, "", [SESSION])
         known_to_earlier = site.services.database.write_blocking(

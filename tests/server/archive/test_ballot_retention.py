@@ -70,13 +70,13 @@ async def test_classification_ballots_are_kept_for_retention_period_and_legal_ho
         assert "counted" in await left(committee, 366) & await left(cell, 366)
         await above.write(disposals.change, "s1", "documents", {"hold": None})
         await above.write(rule, {"archive.ballots_months": 24})
-        assert "counted" in await left(committee, 366)
+        assert "counted" in await left(committee, 366) & await left(cell, 366)
         assert await left(committee, 800) == set()
 
         await committee.stop()
-        assert "counted" in await left(cell, 366)
+        assert "counted" in await left(cell, 800)
         await committee.start()
-        assert await left(cell, 366) == set()
+        assert await left(cell, 800) == set()
 
 
 def _receive_report(conn: Connection) -> None:

@@ -34,7 +34,7 @@ def test_each_rule_and_setting_that_the_notice_states_changes_its_version(desk: 
         return text_of(points), version_of(points)
 
     usual, scribe = notice(), TranscriptionSettings(recognises=True)
-    assert "ít nhất 5 năm (cấp ủy chưa xác nhận hạn này)" in usual[0]
+    assert "ít nhất 5 năm (hạn mặc định)" in usual[0]
     assert notice({"floor.seconds": 60}) == notice({"words.recognised": False}, scribe) == usual
     for words, (text, version) in {
         "ít nhất 2 năm.": notice({"recording.kept_months": 24}),

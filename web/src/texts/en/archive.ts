@@ -15,7 +15,7 @@ export const archive = {
   'papers.help':
     'Attachments are sent up after the report, if the rules allow. Those on personnel, discipline or elections, and those attached with an old software version, are kept only by the cell.',
   kept: 'Retention period',
-  'kept.uncertain': '(not yet confirmed by the body)',
+  'kept.uncertain': '(default; this server has no ruling on it)',
   'kept.over': 'The period has ended; the server does not delete automatically.',
   sound: 'The server reread this dossier on {day}: no damaged files.',
   damaged: 'On {day} the server found file damage in this dossier. Please tell the administrator.',

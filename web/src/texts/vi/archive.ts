@@ -16,7 +16,7 @@ export const archive = {
   'papers.help':
     'Tài liệu được gửi lên sau báo cáo, nếu quy định cho gửi. Tài liệu về nhân sự, kỷ luật, bầu cử và tài liệu gắn bằng bản phần mềm cũ chỉ lưu ở chi bộ.',
   kept: 'Thời hạn lưu',
-  'kept.uncertain': '(cấp ủy chưa xác nhận)',
+  'kept.uncertain': '(mặc định; máy này chưa ghi quyết định nào)',
   'kept.over': 'Đã hết thời hạn; máy chủ không tự xóa.',
   sound: 'Máy chủ đã đọc lại hồ sơ này ngày {day}: không có tệp hỏng.',
   damaged: 'Ngày {day} máy chủ thấy hồ sơ này có tệp hỏng. Mời đồng chí báo người quản trị.',
