@@ -52,10 +52,17 @@ class DisposalState(RetentionState):
         last = self.kept.until
         return last + timedelta(days=1) if last and last < date.max else None
 
+    def is_kept_on(self, day: date) -> bool:
+        return self.until is None or day < self.until
+
+    def is_request_overruled(self, today: date) -> bool:
+        """Whether a later ruling keeps what somebody has asked to destroy."""
+        return bool(self.asked) and not self.destroyed and self.is_kept_on(today)
+
     def destruction_blocker(self, today: date) -> Conflict | None:
         if self.hold or self.held_with_session:
             return Conflict("disposal_held")
-        if self.until is None or today < self.until:
+        if self.is_kept_on(today):
             return Conflict("disposal_not_due", term=self.kept.words.lower())
         if self.awaits_ruling:
             return Conflict("disposal_unruled")
@@ -146,6 +153,8 @@ def describe_disposal(
     state, row = load_disposal_state(conn, session_id, kind, actor.today)
     sentences = _sentences(state, store.get_disposal(conn, session_id, kind), actor.today)
     view = retention_status.build_retention_view(conn, state, row, actor, admin, sentences)
+    if state.is_request_overruled(actor.today):
+        view = view.model_copy(update={"state": "kept"})
     return Disposal(**dict(view) | {"ended_at": state.since}, kind=kind, label=state.kept.label)
 
 
@@ -156,7 +165,7 @@ def of_session(conn: Connection, session_id: str, actor: Actor) -> list[Disposal
         for kind in get_args(DisposalKind)
         if kind != "ballots" or _has_ballots_to_decide(conn, session_id)
     )
-    return [view for view in views if view.kept_until or view.state != "kept"]
+    return [view for view in views if view.kept_until or view.sentences]
 
 
 def pending(conn: Connection, actor: Actor) -> list[Disposal]:
@@ -169,9 +178,20 @@ def pending(conn: Connection, actor: Actor) -> list[Disposal]:
 
 def _sentences(state: DisposalState, row: DisposalRow, today: date) -> Iterator[str]:
     if done := row.destroyed:
-        yield say("archive.disposal.done", day=date_vi(from_text(done["time"])), rule=done["rule"])
+        day = date_vi(from_text(done["time"]))
+        # Records up to release 0.5.0 name their ruling only inside the sentence `rule`.
+        if ruling := done.get("ruling", done["rule"]):
+            yield say("archive.disposal.done", day=day, rule=ruling)
+        else:
+            yield say("archive.disposal.done_by_default", day=day)
+        yield from retention_status.describe_actions(state)
+        yield say("archive.disposal.copies")
         if not row.wiped_at:
             yield say("archive.disposal.wiping")
+        return
+    if state.is_request_overruled(today):
+        yield say("archive.disposal.kept", source=state.kept.source, words=state.kept.words)
+        yield from retention_status.describe_actions(state)
         return
     yield from state.considerations
     yield from retention_status.describe_actions(state)

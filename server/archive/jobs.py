@@ -171,7 +171,12 @@ def _mark_destroyed(
         raise Conflict("keeping_changed")
     names = {"asked": state.asked["name"], "approved": state.approved["name"]}
     rule = say("archive.disposal.rule", source=state.kept.source, words=state.kept.words, **names)
-    decision = {"time": to_text(at), "rule": rule, "until": str(state.kept.until)}
+    decision = {
+        "time": to_text(at),
+        "rule": rule,
+        "ruling": "" if state.kept.uncertain else state.kept.source,
+        "until": str(state.kept.until),
+    }
     done = mark_disposed(conn, row.peer_id, session_id, kind, decision)
     write_audit(conn, at, None, "disposal.destroy", subject_of(state, row))
     return done

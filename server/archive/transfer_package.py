@@ -6,7 +6,7 @@ Those systems have no public interface.
 import hashlib
 import io
 import zipfile
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
 from typing import Any
@@ -18,7 +18,7 @@ from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM, stamp_vi
 from server.documents.issuing.files import read_version_file, signatures_of
 from server.documents.issuing.record import Record
-from server.documents.issuing.session_documents import load_session_documents
+from server.documents.issuing.session_documents import DocumentVersion, load_session_documents
 from server.http.files import download_name
 from server.http.services import Services
 from server.oversight.desk.sheets import Rows, Value, as_xlsx
@@ -29,16 +29,19 @@ SHEET, CHECKLIST = "phieu-thong-tin.xlsx", "viec-can-lam.txt"
 
 
 async def build_filing_package(services: Services, session_id: str, now: datetime) -> bytes:
-    """Zips each document's latest version with a data sheet and a checklist. Raises Refused."""
+    """Zips one version of each document with a data sheet and a checklist. Raises Refused."""
     folder = await load_session_documents(services, session_id)
     if folder.course.facts is None or folder.awaits_sealed_report:
         raise NotFound("report_not_ready")
     metadata = await (await load_dossier_source(services, session_id, None, now)).metadata()
     files, records = dict[str, bytes](), dict[str, Record]()
-    for number, (*_, version) in enumerate(filter(None, folder.versions.values()), 1):
+    latest_versions: dict[str, int] = {}
+    for number, versions in enumerate(filter(None, folder.versions.values()), 1):
+        version = _version_to_file(versions)
         title = f"{number:02} {version.record.title}"
         pdf_name = download_name(title, "pdf", signatures_of(version.record))
         records[pdf_name] = version.record
+        latest_versions[pdf_name] = versions[-1].record.version
         files[pdf_name] = await read_version_file(services, folder.course, version, "pdf")
         with suppress(Conflict):  # sealed in a wording that this release no longer has
             files[download_name(title, "docx")] = await read_version_file(
@@ -48,12 +51,19 @@ async def build_filing_package(services: Services, session_id: str, now: datetim
     for name, record in records.items():
         rows += [[], *_document_rows(name, record, files[name])]
     files[SHEET] = await in_thread_pool(as_xlsx, rows, (44, 80))
-    files[CHECKLIST] = _checklist(records).replace("\n", "\r\n").encode("utf-8-sig")
+    checklist = _checklist(records, latest_versions)
+    files[CHECKLIST] = checklist.replace("\n", "\r\n").encode("utf-8-sig")
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w") as archive:
         for name, data in files.items():
             archive.writestr(name, data)
     return packed.getvalue()
+
+
+def _version_to_file(versions: Sequence[DocumentVersion]) -> DocumentVersion:
+    """Returns the newest fully signed version, or the newest of all if there is none."""
+    signed = [version for version in versions if not version.record.next_signer]
+    return (signed or versions)[-1]
 
 
 def _labelled(**values: Value) -> Rows:
@@ -87,7 +97,14 @@ def _document_rows(name: str, record: Record, pdf: bytes) -> Rows:
     )
 
 
-def _checklist(records: Mapping[str, Record]) -> str:
+def _checklist(records: Mapping[str, Record], latest_versions: Mapping[str, int]) -> str:
     waiting = ", ".join(name for name, record in records.items() if record.next_signer)
     first = say("archive.sign_first", names=waiting) if waiting else say("archive.all_signed")
-    return say("archive.checklist", first=first, sheet=SHEET, names=", ".join(records))
+    for name, record in records.items():
+        latest = latest_versions[name]
+        if record.version < latest:
+            note = say("archive.newer_unsigned", name=name, signed=record.version, latest=latest)
+            first += f"\n       {note}"
+    signed = ", ".join(name for name, record in records.items() if not record.next_signer)
+    upload = say("archive.upload", names=signed) if signed else say("archive.nothing_to_upload")
+    return say("archive.checklist", first=first, sheet=SHEET, upload=upload)

@@ -24,7 +24,7 @@ from server.verify.files.dossier import Means
 from tests.server.archive.forger import flipped
 from tests.server.archive.kept import held
 from tests.server.archive.paths import OURS, faults
-from tests.server.documents.issuing.office import later
+from tests.server.documents.issuing.office import ISSUED, later, reported
 from tests.support.installations import SESSION, Installation, ok
 from voting.rules import rules_at
 
@@ -39,6 +39,28 @@ def test_retention_is_permanent_unless_ruling_sets_period():
     record, _, papers, _ = retention_schedule(rules, datetime(2026, 12, 31, 18, tzinfo=UTC))
     assert (record.words, record.until, record.uncertain) == ("Vĩnh viễn", None, True)
     assert (papers.until, papers.source) == (date(2032, 12, 31), "7-QĐ/ĐU")  # 2027 in Vietnam
+
+
+async def test_package_holds_the_signed_version_until_a_newer_one_is_signed(pair):
+    chair, _, scribe, _ = await reported(pair[0])
+
+    async def resolution_and_steps() -> tuple[bytes, list[str]]:
+        package = zipfile.ZipFile(io.BytesIO((await chair("GET", f"{OURS}/package")).content))
+        steps = package.read("viec-can-lam.txt").decode().split("[ ] ")
+        return package.read("02-nghi-quyet.pdf"), steps
+
+    ok(await scribe.issue("resolution"))
+    ok(await chair.sign("resolution"))
+    ok(await scribe.issue("resolution", "Sai tên"))
+    pdf, steps = await resolution_and_steps()
+    assert pdf == (await chair("GET", f"{ISSUED}/resolution/1.pdf")).content
+    assert "02-nghi-quyet.pdf là bản thứ 1, đã ký; bản thứ 2 chưa đủ chữ ký" in steps[1]
+    assert "yêu cầu: 02-nghi-quyet.pdf." in steps[4]
+
+    ok(await chair.sign("resolution"))
+    pdf, steps = await resolution_and_steps()
+    assert pdf == (await chair("GET", f"{ISSUED}/resolution/2.pdf")).content
+    assert "nghi-quyet" not in steps[1]
 
 
 async def test_document_transfer_to_outside_archive_is_packaged_and_recorded(pair):

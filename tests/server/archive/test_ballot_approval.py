@@ -212,3 +212,43 @@ async def test_session_without_such_ballots_offers_no_decision(pair: Pair):
     async with keeper:
         assert ok(await keeper.get(f"{base}/archive"))["disposals"] == []
         assert await do(keeper.request, base, "ask", "ballots") == "disposal_without_ballots"
+
+
+@pytest.mark.parametrize("is_ruled", [False, True])
+async def test_record_of_a_destruction_names_its_basis_people_and_reason(
+    pair: Pair, is_ruled: bool
+):
+    cell = pair[0]
+    await election(pair)
+    if is_ruled:
+        await ruled(cell, "13", "archive.ballots_months")
+    await approve_destruction(pair, cell, "ballots")
+    await run_jobs(pair)
+    done, asked, approved, _ = (await shown_disposal(cell, "en"))["sentences"]
+    vietnamese = (await shown_disposal(cell, "vi"))["sentences"][0]
+    assert done.startswith("Destroyed on ")
+    if is_ruled:
+        assert "12-QĐ/ĐU" in done
+        assert "12-QĐ/ĐU" in vietnamese
+    else:
+        assert done.endswith(", after the default retention period had ended.")
+        assert vietnamese.endswith(", sau khi hết thời hạn lưu mặc định.")
+    assert asked.startswith("deputy requested destruction on ")
+    assert asked.endswith("Reason: Hết thời hạn.")
+    assert " approved on " in approved
+
+
+async def test_request_that_a_later_ruling_blocks_shows_the_ballots_as_kept(pair: Pair):
+    cell = pair[0]
+    await election(pair)
+    await accepted(pair)
+    await ended_days_ago(pair, 400)
+    keeper, base = await replicated.reader_of(cell)
+    async with keeper:
+        assert await do(keeper.request, base, "ask", "ballots") == "asked"
+    await ruled(cell, "100", "archive.election_ballots_years")
+    shown = await shown_disposal(cell, "en")
+    assert shown["state"] == "kept"
+    assert shown["sentences"][0].startswith("Kept under ")
+    assert "12-QĐ/ĐU" in shown["sentences"][0]
+    assert "withdraw" in shown["acts"]

@@ -37,6 +37,7 @@ export const disposal = {
 
 export const ballots = {
   'state.due': 'Stored; destroyed only if two people agree',
+  'state.destroyed': 'Destroyed',
   'about.approve':
     'The ballots on this server will be deleted, and can be neither recovered nor added up again. The log keeps the result, and who voted.',
 };

@@ -40,6 +40,7 @@ export const disposal = {
 /** Where the words differ again for ballots. */
 export const ballots = {
   'state.due': 'Đang lưu; chỉ hủy khi hai người đồng ý',
+  'state.destroyed': 'Đã hủy',
   'about.approve':
     'Các phiếu ở máy này sẽ bị xóa, không lấy lại được, và không cộng lại được nữa. Kết quả và tên người đã bỏ phiếu vẫn còn trong nhật ký.',
 } as const;
