@@ -23,12 +23,14 @@ from server.federation.protocol.revocations import Departures
 from server.federation.queries import register
 from server.federation.tables import RegisteredCell, RegisteredMember
 from server.http.call import Call
+from server.store import key_values
 from server.store.bodies.tree import body_of_cell
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import verdicts
 
 MAX_DAILY_ENTRIES = 500  # of one cell; further changes wait at the cell and then come together
+FORGOTTEN = "forgotten_members/"  # prefix of a key; the ids of peer and cell follow
 
 
 async def list_rosters(call: Call) -> RostersHeld:
@@ -38,9 +40,43 @@ async def list_rosters(call: Call) -> RostersHeld:
 
 
 async def list_departures(call: Call) -> Departures:
-    cell = call.principal.peer_id or "", call.path["cell_id"]
-    rows = await call.services.database.read(register.members_of, *cell, former=True)
-    return Departures(members={r.person_id: vietnam_day(r.left_at) for r in rows if r.left_at})
+    peer_id = call.principal.peer_id or ""
+    return await call.services.database.read(_departures, peer_id, call.path["cell_id"])
+
+
+def _departures(conn: Connection, peer_id: str, cell_id: str) -> Departures:
+    """Lists the former members, except those whom a restored cell had only forgotten.
+
+    A cell ends the membership of everybody in this list, also when it restores a later backup.
+    """
+    forgotten = _forgotten_members(conn, peer_id, cell_id)
+    return Departures(
+        members={
+            member.person_id: vietnam_day(member.left_at)
+            for member in register.members_of(conn, peer_id, cell_id, former=True)
+            if member.left_at and member.person_id not in forgotten
+        }
+    )
+
+
+def _forgotten_members(conn: Connection, peer_id: str, cell_id: str) -> set[str]:
+    stored = key_values.get(conn, f"{FORGOTTEN}{peer_id}/{cell_id}")
+    return set(stored[0]) if stored else set()
+
+
+def _note_forgotten(
+    conn: Connection, entry: RegisterEntry, steps: Sequence[Step], remembered: int
+) -> None:
+    """Notes who is missing from a roster because its sender remembers only the first entries."""
+    known = {
+        member_id for step in steps if step.entry.n <= remembered for member_id in step.members
+    }
+    before = _forgotten_members(conn, entry.peer_id, entry.cell_id)
+    returned = {member.id for member in entry.members}
+    forgotten = (before - returned) | (set(entry.left) - known)
+    if forgotten != before:
+        key = f"{FORGOTTEN}{entry.peer_id}/{entry.cell_id}"
+        key_values.put(conn, key, sorted(forgotten), entry.at)
 
 
 async def receive_roster(call: Call[RosterBody]) -> RosterHeld:
@@ -79,6 +115,7 @@ def enter_roster(
     )
     row = history.sign_entry(services.keys.seal, entry)
     register.append_entry(conn, row)
+    _note_forgotten(conn, entry, steps, sent.after)
     since = cell.registered_at if cell else now
     cell = RegisteredCell(
         peer_id, roster.cell_id, entry.body_id, roster.name, roster.digest, entry.n, since, now

@@ -311,6 +311,24 @@ async def test_restored_cell_learns_of_members_expulsion_from_committees_roster(
     assert (await cell.member_reads(), await cell.registered()) == (False, {"chung", "men"})
 
 
+async def test_older_backup_that_ran_by_mistake_costs_the_right_one_no_member(cell: Cell) -> None:
+    older = await backed_up(cell.site, name="older")
+    await cell.secretary.sign_in()
+    newcomer = {"name": "Lò Thị Mới", "phone": "0900000177", "kind": "official"}
+    new_id = ok(await cell.secretary("POST", "cells/cell1/members", **newcomer))["id"]
+    await exchange(cell.site)
+    newer = await backed_up(cell.site, name="newer")
+    await cell.expel()
+    await exchange(cell.site)
+
+    await restored(cell.site, older)
+    await exchange(cell.site)
+    assert await cell.registered() == {"chung", "men"}
+    await restored(cell.site, newer)
+    await exchange(cell.site)
+    assert await cell.registered() == {"chung", "men", new_id}
+
+
 async def test_restored_committee_recovers_revocations_from_cells(pair: Pair, tmp_path):
     site, committee = pair
     others = [Installation.prepare(tmp_path / name, "cell", name, name) for name in ("gone", "off")]
