@@ -31,8 +31,7 @@ from server.base.settings.key_folder import API_KEY, RECORDER_FILES, SECRET_FILE
 from server.base.terminal import show
 from server.base.texts import say
 from server.config import Config, is_here, names_own_engine, settings_reader
-from server.ops.backup.neighbours import describe_backups_of_others
-from server.ops.backup.reader import SHORT_ID
+from server.ops.backup.contents import warn_of_other_backups
 from server.ops.backup.restored_copy import require_original
 from server.ops.forking import Forker
 from server.ops.supervisor import (
@@ -47,7 +46,7 @@ from server.ops.supervisor import (
 from server.ops.upgrade import upgrade_database
 from server.store.blobs import open_blobs
 from server.store.database import Database
-from server.store.installation_keys import open_keys, registered_id
+from server.store.installation_keys import open_keys
 from server.store.schema import current
 from signaling.client.localhost import is_local, local_address, reachable
 from signaling.config import MIN_SECRET, MediaConfig
@@ -250,21 +249,14 @@ def prepare_database(config: Config) -> str | None:
             _print(message)
         database.write_blocking(require_original, config)
         keys = open_keys(config, database)
-        if database.write_blocking(registered_id) is None:
-            _warn_of_other_backups(config, keys.installation_id)
         database.write_blocking(register_installation, config, keys, now)
+        if warning := warn_of_other_backups(config):
+            _print(warning)
         if config.demo:
             return None
         return database.write_blocking(first_administrator_link, config, keys, now)
     finally:
         database.close()
-
-
-def _warn_of_other_backups(config: Config, installation_id: str) -> None:
-    """At the first start, says so if the operator may have meant to restore a backup."""
-    folder = config.upkeep.backup_dir
-    if folder and (files := describe_backups_of_others(folder, installation_id[:SHORT_ID])):
-        _print(say("restore.new_installation", folder=folder, files=files))
 
 
 def _query_database(ask: Callable[[], T], database: Database) -> T:

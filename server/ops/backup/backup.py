@@ -56,11 +56,12 @@ from server.ops.backup.reader import (
     require_digest,
     write_file,
 )
-from server.ops.backup.restored_copy import mark_copy
+from server.ops.backup.restored_copy import explain_wrong_kind, mark_copy
 from server.ops.backup.schedule import record_outcome
 from server.ops.backup.unrestored_files import record_damage
 from server.ops.backup.unrestored_list import TRUST, write_list
 from server.ops.settings_file import BadSettings, decode_text
+from server.store.archive import stored_files
 from server.store.blobs import local_folder
 from server.store.database import Database
 from server.store.federation import restores
@@ -101,7 +102,7 @@ def make_backup(
                             listed[name] = pool.store(name, path)
                 if passphrase_file:
                     _add_keys(archive, config, passphrase_file, listed)
-                _add_list(archive, listed, pool, _installation_id(config))
+                _add_list(archive, listed, pool, config)
         _sync(part)
         if check:
             check(part)
@@ -152,7 +153,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
             damaged = _unpack_files(archive, folders, unpacking)
             # The database comes last, because a failure does not empty PostgreSQL again.
             restore_database(config, copy)
-            _record_restore(config, archive.made_at, archive.begun_at)
+            _record_restore(config, archive)
             contents = read_contents(config)
             size = format_file_size(unpacking.written_bytes())
             lines = [
@@ -173,7 +174,9 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
         lines.append(say("backup_command.copy_keys", folder=config.keys_dir))
     if trust.exists() and trust != config.signing.trust_dir:
         lines.append(say("backup.trust", here=trust, used=config.signing.trust_dir))
-    if not config.demo:
+    if wrong_kind := explain_wrong_kind(config, archive.kind):
+        lines.append(wrong_kind)
+    elif not config.demo:
         lines.append(say("copy.next", command=start_command()))
     installation = contents.installation_id[:SHORT_ID] if contents else ""
     # Last, where the operator reads it: this may be the wrong backup.
@@ -249,6 +252,9 @@ def _unpack_files(
 def _report(config: Config, count: int, damaged: Mapping[str, str]) -> list[str]:
     """Records any damage in the restored installation, and words the restore's result."""
     if not damaged:
+        with closing(Database(config.database_url)) as database:
+            # The backup may record damage that was repaired before its files were copied.
+            database.write_blocking(stored_files.note_repair, datetime.now(UTC))
         return [say("restore.done", count=count, folder=config.data_dir)]
     lines = [say("restore.partly", count=count, damaged=len(damaged), folder=config.data_dir)]
     with closing(Database(config.database_url)) as database:
@@ -258,10 +264,11 @@ def _report(config: Config, count: int, damaged: Mapping[str, str]) -> list[str]
     return [*lines, say("restore.asks_peer", file=write_list(config, damaged))]
 
 
-def _record_restore(config: Config, made_at: datetime, begun_at: datetime) -> None:
-    restore = restores.Restore(begun_at, datetime.now(UTC))
+def _record_restore(config: Config, archive: BackupArchive) -> None:
+    made_at = archive.made_at
+    restore = restores.Restore(archive.begun_at, datetime.now(UTC))
     with closing(Database(config.database_url)) as database:
-        database.write_blocking(mark_copy, made_at)
+        database.write_blocking(mark_copy, made_at, archive.kind)
         database.write_blocking(
             record_outcome, "", made_at
         )  # the restored database knows only of the previous backup
@@ -382,11 +389,12 @@ def _installation_id(config: Config) -> str:
 
 
 def _add_list(
-    archive: tarfile.TarFile, listed: dict[str, str], pool: BackupPool | None, installation: str
+    archive: tarfile.TarFile, listed: dict[str, str], pool: BackupPool | None, config: Config
 ) -> None:
     made = datetime.now(UTC).isoformat()
     facts = {"format": FORMAT, "schema": head(), "made_at": made, "files": listed}
-    facts["installation"] = installation
+    facts["installation"] = _installation_id(config)
+    facts["kind"] = config.installation_kind
     if pool is not None:
         facts["pool"] = pool.folder.name
     text = json.dumps(facts, indent=1).encode()

@@ -49,7 +49,9 @@ def describe_neighbours(
 def describe_backups_of_others(folder: Path, installation: str) -> str:
     """Names the newest backup of each other installation in the folder; empty if there is none."""
     backups, _ = _read_folder(folder)
-    foreign = (backup for backup in backups if backup.installation != installation)
+    foreign = (
+        backup for backup in backups if not installation or backup.installation != installation
+    )
     return _shorten(_newest_of_each(foreign))
 
 

@@ -60,7 +60,8 @@ class BackupArchive:
         if wrong := [d for d in self.listed.values() if not re.fullmatch("[0-9a-f]{64}", d)]:
             raise BackupFailed(say("backup_command.bad_hash", hash=wrong[0]))
         self._pool = BackupPool(source.parent / facts["pool"]) if "pool" in facts else None
-        # Releases up to 0.5.0 recorded it only in the names of scheduled backups and their pool.
+        self.kind = str(facts.get("kind", ""))  # cell or committee; empty up to release 0.5.0
+        # Releases up to 0.5.0 recorded the id only in the names of backups and their pool.
         self.installation = (
             str(facts.get("installation", ""))[:SHORT_ID]
             or installation_in_name(facts.get("pool", ""))

@@ -18,6 +18,7 @@ from server.federation.peers.formats import has_announced
 from server.federation.protocol.formats import ACCESS_REVOCATIONS
 from server.ops.alarm_texts import describe_gate
 from server.ops.backup import queries
+from server.ops.backup.contents import warn_of_other_backups
 from server.ops.recovery import notices, outcomes, review
 from server.session.minutes.numbers import SYMBOLS, register_years
 from server.store import key_values, revocations
@@ -36,10 +37,17 @@ class StillACopy(Exception):
     """A restored copy was started before taking over. The message tells the operator how to."""
 
 
-def mark_copy(conn: Connection, made_at: datetime) -> None:
-    """Marks the database as restored from a backup made at `made_at`."""
-    key_values.put(conn, "copy", {}, made_at)
+def mark_copy(conn: Connection, made_at: datetime, kind: str = "") -> None:
+    """Marks the database as restored from a backup of this time and kind of installation."""
+    key_values.put(conn, "copy", {"kind": kind}, made_at)
     restore_waits.set_review_pending(conn, True, made_at)
+
+
+def explain_wrong_kind(config: Config, backup_kind: str) -> str:
+    """Returns a sentence if a committee's backup is on a cell's server or the reverse, else ""."""
+    if backup_kind in ("", config.installation_kind):
+        return ""
+    return say("restore.wrong_kind", theirs=backup_kind, ours=config.installation_kind)
 
 
 def require_original(conn: Connection, config: Config) -> None:
@@ -59,6 +67,8 @@ def take_over(
 
     Skipping document numbers means continuing without the committee, so it allows sign-in too.
     """
+    if begun_by_mistake := warn_of_other_backups(config):
+        raise StillACopy(begun_by_mistake)
     with closing(Database(config.database_url)) as database:
         lines = [database.write_blocking(_take_over, config, now)]
         if skip_numbers is not None:
@@ -128,6 +138,8 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
             return say("copy.original")
         listed = review.as_text(review.load(conn, kind, now))
         return join([listed, "\n", say("alarm.restore_unreviewed.todo")], "")
+    if wrong_kind := explain_wrong_kind(config, copy[0].get("kind", "")):
+        raise StillACopy(wrong_kind)
     require_keys(conn, config)
     key_values.forget(conn, "copy")
     write_audit(conn, now, None, "copy.take_over", "", command=True)

@@ -34,7 +34,7 @@ from server.ops.setup.confinement import check_confinement
 from server.ops.setup.finding import FAULT, NOTE, CheckResult, fault, good, note
 from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_only
 from server.ops.setup.single_sign_on import check_single_sign_on
-from server.ops.setup.stored_state import check_database, read_stored_status
+from server.ops.setup.stored_state import check_database, check_unrestored, read_stored_status
 from signaling.config import default_workers
 from voting.translatable import join
 
@@ -198,6 +198,12 @@ def start_command(file: Path, runs: bool) -> str:
 def check(environ: Mapping[str, str], file: Path | None) -> int:
     """Checks the machine, and the installation if it runs. Returns 1 if something needs fixing."""
     config = Config.load(environ, at_work=False)
+    status = _check_installation(config, environ, file)
+    print_findings(check_unrestored(config))  # last, because it can overrule the advice to start
+    return status
+
+
+def _check_installation(config: Config, environ: Mapping[str, str], file: Path | None) -> int:
     ok = True
     if file and file.is_file():
         ok = print_findings(checks.check_settings_file(file, environ))

@@ -12,9 +12,10 @@ from server.base.error_causes import error_text
 from server.base.texts import say
 from server.config import Config
 from server.ops.alarm_texts import describe_gate
+from server.ops.backup.contents import warn_of_other_backups
 from server.ops.backup.schedule import backup_status
 from server.ops.queries.host_rules import trusts_any_host
-from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
+from server.ops.setup.finding import FAULT, NOTE, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_with_timeout
 from server.store import key_values, schema
 from server.store.archive import gate
@@ -82,6 +83,15 @@ def check_database(config: Config) -> Iterator[CheckResult]:
         yield fault("database_newer", found=version, needed=schema.head())
     else:
         yield note("database_older", found=version, needed=schema.head())
+
+
+def check_unrestored(config: Config) -> list[CheckResult]:
+    """Notes an empty installation beside another one's backups, as after a failed restore."""
+    try:
+        warning = run_with_timeout(ANSWERS, partial(warn_of_other_backups, config))
+    except Exception:  # the checks of the database and of the backup folder say why
+        return []
+    return [CheckResult(NOTE, warning)] if warning else []
 
 
 def _wrong_database(config: Config) -> str:

@@ -86,6 +86,15 @@ async def test_reports_attachments_and_signed_documents_come_back(pair: Pair, si
     assert not await is_alarmed(pair[side])
 
 
+async def test_backup_from_between_repair_and_recheck_raises_no_alarm(pair: Pair):
+    cell = pair[0]
+    await attachment(pair)
+    for path, data in (await restore_damaged(cell, "file.pdf")).items():
+        path.write_bytes(data)
+    await restored(cell, await backed_up(cell, timedelta(0)))
+    assert not await is_alarmed(cell)
+
+
 async def test_file_that_the_operator_copies_back_leaves_the_list(pair: Pair):
     cell = pair[0]
     await attachment(pair)

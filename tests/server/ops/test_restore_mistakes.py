@@ -16,6 +16,8 @@ from server.ops.backup.scheduled import back_up
 from server.ops.launch import prepare_database
 from server.store.composition import build_core
 from tests.server.ops.installed import command_names, installation
+from tests.support.ports import free_port
+from tests.support.settings import SECRETS
 
 RELEASED = Path(__file__).parent / "released-b18afb3.tar.xz"
 # They begin an installation, or run for ever beside one that another host may have begun.
@@ -30,7 +32,8 @@ def run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureF
     """Runs a command on the installation in `tmp_path`; returns its status and its output."""
     monkeypatch.setattr(os, "environ", {"PATH": os.environ["PATH"], "CHIBO_LANG": "en"})
     os.environ["CHIBO_DATA"] = str(tmp_path / "data")
-    os.environ["CHIBO_KIND"] = "committee"  # which needs no secrets in its settings
+    os.environ["CHIBO_BACKUP_DIR"] = str(tmp_path / "backups")
+    os.environ.update(SECRETS)
     monkeypatch.chdir(tmp_path)
 
     def command(*arguments: object) -> tuple[int, str]:
@@ -80,6 +83,25 @@ def test_restore_succeeds_after_a_wrong_path_and_the_next_step(run, real_backup:
     assert re.search(rf"Installation: “Chi bộ .*”, id {real_backup.name[6:12]},", output)
     assert "Sessions: 1." in output
     assert "WARNING" not in output
+
+
+@pytest.mark.parametrize("started", [False, True])
+@pytest.mark.parametrize("name", ["check", "take-over"])
+def test_commands_say_that_nothing_was_restored(run, real_backup, tmp_path, name, started) -> None:
+    os.environ["CHIBO_PORT"] = str(free_port())
+    if started:
+        prepare_database(installation(tmp_path))
+    status, output = run(name)
+    assert status == 1
+    assert "nothing has been restored yet" in output.splitlines()[-1]
+
+
+def test_backup_of_a_cell_does_not_take_over_a_committee(run, real_backup: Path) -> None:
+    os.environ["CHIBO_KIND"] = "committee"
+    assert "made with CHIBO_KIND=cell" in run("restore", real_backup)[1]
+    status, output = run("take-over")
+    assert status == 1
+    assert "made with CHIBO_KIND=cell" in output
 
 
 async def test_server_started_by_mistake_warns_and_writes_no_backup(
