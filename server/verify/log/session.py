@@ -70,9 +70,10 @@ def uncounted_types(log: Sequence[VerifiedEntry]) -> frozenset[str]:
 
 def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
     """Recomputes attendance and votes from the log; None if that is not possible."""
+    session = None
     with checking("session", findings):
-        return _recompute(log, findings)
-    return None  # `checking` has turned an exception into a finding
+        session = _recompute(log, findings)
+    return session  # noqa: RET504 - it stays None if `checking` has caught an exception
 
 
 def _recompute(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
