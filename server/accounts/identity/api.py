@@ -246,13 +246,15 @@ async def _wrong_code_reason(call: Call[models.CodeBody]) -> str:
 
 
 async def list_factors(call: Call) -> models.Factors:
-    rows = await call.services.database.read(factors.confirmed, account_of(call))
-    return models.Factors(
-        factors=[
-            models.FactorHeld(id=row.id, kind=row.kind, label=row.label, created_at=row.created_at)
-            for row in rows
-        ]
-    )
+    return await call.services.database.read(_factors_held, account_of(call))
+
+
+def _factors_held(conn: Connection, account_id: str) -> models.Factors:
+    held = []
+    for row in factors.confirmed(conn, account_id):
+        codes_left = factors.recovery_codes_left(conn, row.id) if row.kind == "recovery" else None
+        held.append(models.FactorHeld.from_row(row, recovery_codes_left=codes_left))
+    return models.Factors(factors=held)
 
 
 async def rename_factor(call: Call[models.FactorLabel]) -> Done:
@@ -268,13 +270,19 @@ async def rename_factor(call: Call[models.FactorLabel]) -> Done:
 
 
 async def remove_factor(call: Call) -> Done:
-    """Removes a second factor, unless that would leave only recovery codes."""
+    """Removes a second factor, unless that would leave only recovery codes.
+
+    Removing a passkey, app or card also ends the caller's other sign-ins.
+    """
     await require_may_add_factor(call)
-    await call.services.database.write(_remove, call)
+    removed_kind = await call.services.database.write(_remove, call)
+    if removed_kind != "recovery":
+        await _end_other_devices(call)
     return Done()
 
 
-def _remove(conn: Connection, call: Call) -> None:
+def _remove(conn: Connection, call: Call) -> str:
+    """Revokes the factor in the URL, and returns its kind."""
     account_id, factor_id = account_of(call), call.path["factor_id"]
     confirmed = factors.confirmed(conn, account_id)
     row = next((factor for factor in confirmed if factor.id == factor_id), None)
@@ -289,3 +297,4 @@ def _remove(conn: Connection, call: Call) -> None:
     words = {"device": row.label}
     access_grants.notify_accounts(conn, f"removed_{row.kind}", [account_id], words, call.now)
     call.actor.audit(conn, "factor.remove", row.label or row.kind)
+    return row.kind

@@ -115,6 +115,7 @@ class FactorHeld(Model):
     kind: FactorKind
     label: str
     created_at: datetime
+    recovery_codes_left: int | None = None  # None for the other kinds
 
 
 class Factors(Model):

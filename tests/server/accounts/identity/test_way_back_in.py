@@ -2,11 +2,13 @@
 
 import asyncio
 import re
+from typing import Any
 
 import pytest
 
 from server import cli
 from server.accounts.identity.queries import factors
+from server.accounts.identity.sign_in import add_factor
 from server.store.tables.accounts import audit
 from tests.server.accounts.identity.links import NEW, enrol_app, use
 from tests.support.phone import Phone, options_of
@@ -77,6 +79,48 @@ async def test_staff_whose_passkey_is_lost_sign_in_with_a_code(village: Village,
     assert not await is_asked(browser)
     assert await code_signs_in(village, COLLEAGUE, codes[0])
     assert not await code_signs_in(village, COLLEAGUE, codes[0])
+
+
+async def factor_of(browser: Browser, kind: str) -> dict[str, Any]:
+    held = (await browser.ok("GET", "/api/me/factors"))["factors"]
+    return next(factor for factor in held if factor["kind"] == kind)
+
+
+@pytest.mark.parametrize(
+    ("kind", "other_status"), [("passkey", 401), ("totp", 401), ("card", 401), ("recovery", 200)]
+)
+async def test_removing_a_factor_signs_other_devices_out(
+    village: Village, kind: str, other_status: int
+) -> None:
+    account_id = await village.person(COLLEAGUE, "Mùa A Phong", "administrator")
+    services = village.services
+    for added in ("passkey", "card"):
+        factor = account_id, added, added, "", village.clock()
+        await services.database.write(add_factor, services.keys, *factor, confirmed=True)
+    other = await village.signed_in(COLLEAGUE)
+    village.clock.forward(minutes=1)
+    here = await village.signed_in(COLLEAGUE)
+    await here.ok("POST", CODES)
+    await here.ok("DELETE", f"/api/me/factors/{(await factor_of(here, kind))['id']}")
+    assert (await other("GET", "/api/admin/staff")).status_code == other_status
+    assert (await here("GET", "/api/admin/staff")).status_code == 200
+
+
+async def test_refused_removal_signs_no_device_out(village: Village) -> None:
+    other = await village.signed_in(ADMINISTRATOR)
+    village.clock.forward(minutes=1)
+    here = await village.signed_in(ADMINISTRATOR)
+    refused = await here("DELETE", f"/api/me/factors/{(await factor_of(here, 'totp'))['id']}")
+    assert refused.json()["code"] == "last_way_in"
+    assert (await other("GET", "/api/me")).status_code == 200
+
+
+async def test_list_of_factors_counts_the_unused_recovery_codes(village: Village) -> None:
+    browser = await village.signed_in(ADMINISTRATOR)
+    codes = (await browser.ok("POST", CODES))["codes"]
+    assert await code_signs_in(village, ADMINISTRATOR, codes[0])
+    assert (await factor_of(browser, "recovery"))["recovery_codes_left"] == 7
+    assert (await factor_of(browser, "totp"))["recovery_codes_left"] is None
 
 
 async def test_new_codes_end_the_old_ones(village: Village) -> None:

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from server.accounts.identity.sign_in import add_factor
 from server.base.keys import token_hash
 from server.config import Config
 from server.http.authenticate import csrf_token
@@ -118,6 +119,19 @@ async def test_revoking_sign_in_revokes_its_device_key(town: Any):
     assert answer.status_code == 200, answer.text
     expected = {"person": "p02", "key_id": lost.key.key_id, "by": "member"}
     assert await revocations(services) == [("p02", expected)]
+
+
+async def test_removing_a_factor_keeps_the_device_key_of_the_device_that_does_it(town: Any):
+    people, services = town
+    member = people["p02"]
+    await member.certify()
+    for kind in ("totp", "card"):
+        factor = "account2", kind, kind, "", datetime.now(UTC)
+        await services.database.write(add_factor, services.keys, *factor, confirmed=True)
+    url = f"http://{member.address}/api/me/factors/card"
+    answer = await member.http.delete(url, headers=member.headers)
+    assert answer.status_code == 200, answer.text
+    assert await revocations(services) == []
 
 
 async def test_account_reset_revokes_members_device_keys(town: Any):

@@ -151,7 +151,13 @@
   <section>
     <h2>{t('factors')}</h2>
     <p class="second">{t('factorsLead')}</p>
-    <Factors ondone={(said) => (done = said)} />
+    <Factors
+      ondone={(said) => {
+        done = said;
+        window.scrollTo(0, 0); // the banner is at the top of the page
+        void signIns.reload();
+      }}
+    />
   </section>
   {#if onBoard.value}<Banner title={b('holdsPart')}>{b('holdsPartWhy')}</Banner>{/if}
   <Button kind="quiet" wide onclick={leave}>{t('signOut')}</Button>

@@ -7,7 +7,7 @@
   import { del, get, put } from '$lib/api/client';
   import type { FactorHeld, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { day } from '$lib/i18n/format';
+  import { clock, day } from '$lib/i18n/format';
   import { hasPlatformAuthenticator } from '$lib/browser/passkey-support';
   import { self } from '$lib/state/me.svelte';
   import { resource } from '$lib/state/resource.svelte';
@@ -15,6 +15,7 @@
   import Card from '$lib/ui/Card.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
   import { member } from '$texts/vi/member';
   import EnrolStep from './EnrolStep.svelte';
   import PasskeyStep from './PasskeyStep.svelte';
@@ -25,12 +26,14 @@
   let { ondone }: { ondone: (said: string) => void } = $props();
   const t = texts(member);
   const action = new Action({ stepUp: true });
+  const removal = new Action({ stepUp: true });
   const factors = resource(() => get('/api/me/factors'));
   const held = $derived(factors.value?.factors ?? []);
   type Way = 'lock' | 'totp' | 'recovery';
   /** Another way in is for whoever has just proved one: asked before, not after all the work. */
   let wanted = $state<Way | null>(null);
   let adding = $state<Way | null>(null);
+  let removing = $state.raw<FactorHeld | null>(null);
   let naming = $state('');
   let name = $state('');
 
@@ -41,13 +44,26 @@
     void factors.reload();
   }
 
-  const remove = (one: FactorHeld) =>
-    action.run(async () => {
-      await del(`/api/me/factors/${one.id}`);
-      ondone(t('factorRemoved'));
-      await factors.reload();
-      self.take(await get('/api/me'));
-    });
+  function describe(factor: FactorHeld): string {
+    const since = t('factorSince', { time: clock(factor.created_at), day: day(factor.created_at) });
+    if (factor.kind === 'recovery') {
+      return `${t('codesLeft', { count: factor.recovery_codes_left ?? 0 })}, ${since}`;
+    }
+    return factor.label ? `${factor.label}, ${since}` : since;
+  }
+
+  function askToRemove(factor: FactorHeld) {
+    removal.error = '';
+    removing = factor;
+  }
+
+  async function remove(factor: FactorHeld) {
+    await del(`/api/me/factors/${factor.id}`);
+    removing = null;
+    await factors.reload();
+    ondone(t(factor.kind === 'recovery' ? 'codesRemoved' : 'factorRemoved'));
+    self.take(await get('/api/me'));
+  }
 
   const rename = (one: FactorHeld) =>
     action.run(async () => {
@@ -72,9 +88,7 @@
           {:else if one.kind === 'totp'}<Smartphone size={24} />{:else}<Key size={24} />{/if}
           <div>
             <b>{t(`factor.${one.kind}`)}</b>
-            <span class="meta">
-              {one.label ? `${one.label}, ` : ''}{t('factorSince', { day: day(one.created_at) })}
-            </span>
+            <span class="meta">{describe(one)}</span>
             {#if naming === one.id}
               <form
                 onsubmit={(event) => {
@@ -98,7 +112,7 @@
                     }}>{t('rename')}</Button
                   >
                 {/if}
-                <Button kind="quiet" small busy={action.busy} onclick={() => remove(one)}
+                <Button kind="quiet" small onclick={() => askToRemove(one)}
                   >{t('removeFactor')}</Button
                 >
               </p>
@@ -115,7 +129,22 @@
   <Button kind="quiet" wide onclick={() => (wanted = 'totp')}>{t('newFactor')}</Button>
   <Button kind="quiet" wide onclick={() => (wanted = 'recovery')}>{t('newRecoveryCodes')}</Button>
 {/if}
+{#if removing}
+  {@const factor = removing}
+  <FormDialog
+    title={t('removeQuestion')}
+    act={t('removeFactor')}
+    cancel={t('cancel')}
+    action={removal}
+    onact={() => remove(factor)}
+    onclose={() => (removing = null)}
+  >
+    <p><b>{t(`factor.${factor.kind}`)}</b><br />{describe(factor)}</p>
+    <p>{t(factor.kind === 'recovery' ? 'removeCodesCost' : 'removeFactorCost')}</p>
+  </FormDialog>
+{/if}
 <StepUp {action} />
+<StepUp action={removal} />
 {#if wanted}
   <FactorPrompt
     onclose={() => (wanted = null)}
