@@ -28,5 +28,5 @@ ROUTES = [
     Route("DELETE", "/api/admin/staff/{account_id}/roles/{role_id}", Who.ADMINISTRATOR_OF_STAFF, api.end_role, StepUp.RECENT, logs="role.end"),
     Route("DELETE", "/api/admin/staff/{account_id}/sign-ins", Who.ADMINISTRATOR_OF_STAFF, api.end_sign_ins, StepUp.RECENT, logs="staff.sign_out"),
     Route("POST", "/api/admin/staff/{account_id}/invitation", Who.ADMINISTRATOR_OF_STAFF, api.invite, StepUp.RECENT, logs="invite"),
-    Route("POST", "/api/admin/staff/{account_id}/reset", Who.ADMINISTRATOR_OF_STAFF, api.request_reset, StepUp.RECENT, logs="reset.request approval.ask"),
+    Route("POST", "/api/admin/staff/{account_id}/reset", Who.ADMINISTRATOR_OF_STAFF, api.request_reset, StepUp.RECENT, logs="approval.ask"),
 ]  # fmt: skip

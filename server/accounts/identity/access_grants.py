@@ -100,6 +100,7 @@ STAFF = "/api/admin/staff/{account_id}"
 STAFF_ROLE = replace(ROLE, route="POST /api/admin/bodies/{body_id}/staff")
 STAFF_INVITATION = replace(INVITATION, route=f"POST {STAFF}/invitation")
 STAFF_ASKED = replace(ASKED, route=f"POST {STAFF}/reset", power="administer")
+STAFF_RESET = replace(RESET, name="staff_reset")  # its notices also name the colleague who agreed
 STAFF_NUMBER = replace(NUMBER, route=f"PUT {STAFF}")
 LIST_INVITATIONS = replace(INVITATION, route="GET /api/admin/invitation-cards")
 STAFF_GRANTS = (STAFF_ROLE, STAFF_INVITATION, STAFF_ASKED, STAFF_NUMBER)

@@ -228,7 +228,9 @@ class Reset(Model):
     name: str
     reason: str
     requested_at: datetime
-    approved_by_secretary: str | None
+    requested_by: str | None = None
+    agreed_by: str | None = None  # the colleague who agreed to a staff account's reset
+    approved_by_secretary: str | None  # whoever vouched: the cell's leader, or that colleague
     approved_by_administrator: str | None
     link: str | None  # once both approved, shown once to the administrator
 

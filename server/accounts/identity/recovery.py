@@ -189,6 +189,7 @@ async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
         access_grants.prepare_grant(conn, access_grants.ASKED, actor, account.id)
         approvers = set(control.holders(conn, "administer", account.id, actor.today))
         reset_id = vouch_for_reset(conn, actor, account.id, reason)
+        actor.audit(conn, "reset.request", account.name, account.id)
         words = {"name": account.name, "link": "/quan-tri?phan=resets", "request": reset_id}
         to = approvers - {actor.account_id or ""}
         access_grants.notify_accounts(conn, "reset_waits", to, words, actor.now)
@@ -207,7 +208,6 @@ def vouch_for_reset(conn: Connection, actor: Actor, account_id: str, reason: str
     """Records the first of the two approvals of an account reset. Returns the reset's id."""
     ids = {"id": new_id(), "account_id": account_id, "secretary_id": actor.account_id}
     accounts.request_reset(conn, {**ids, "reason": reason, "requested_at": actor.now})
-    actor.audit(conn, "reset.request", accounts.name_of(conn, account_id), account_id)
     return str(ids["id"])
 
 
@@ -258,9 +258,14 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     to_notify = {*_leaders(conn, account_id), *accounts.administrator_ids(conn)}
     if row.secretary_id:
         to_notify.add(row.secretary_id)
-    access_grants.prepare_grant(
-        conn, access_grants.RESET, actor, account_id, to_notify, asker=row.secretary_name or ""
-    )
+    if row.staff_requester_id:
+        to_notify.add(row.staff_requester_id)
+        grant = access_grants.STAFF_RESET
+        names = {"asker": row.staff_requester_name or "", "colleague": row.secretary_name or ""}
+    else:
+        grant = access_grants.RESET
+        names = {"asker": row.secretary_name or ""}
+    access_grants.prepare_grant(conn, grant, actor, account_id, to_notify, **names)
     link_id = write_link(conn, actor, account_id, "reset", token, call.now + RESET_LINK_LASTS)
     second_person.ask_about_reset(conn, actor, account_id, link_id)
     actor.audit(conn, "reset.approve", row.name, account_id)
@@ -314,7 +319,9 @@ def _reset_view(row: NamedReset) -> models.Reset:
         account_id=row.account_id,
         name=row.name,
         reason=row.reason,
-        requested_at=row.requested_at,
+        requested_at=row.staff_requested_at or row.requested_at,
+        requested_by=row.staff_requester_name or row.secretary_name,
+        agreed_by=row.secretary_name if row.staff_requester_id else None,
         approved_by_secretary=row.secretary_name,
         approved_by_administrator=row.administrator_name,
         link=None,

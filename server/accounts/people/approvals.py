@@ -40,6 +40,7 @@ class Approval(Model):
     asked_at: datetime
     for_self: bool  # the requester is also the beneficiary
     from_list: bool = False  # an imported list proposes it
+    is_reset: bool = False  # it resets a staff account's password and second factors
     account_step: consent.Step | None = None  # it joins a roster entry to an account
     may_decide: bool
     deciders: list[str]
@@ -68,6 +69,7 @@ def _approvals(conn: Connection, actor: Actor) -> Approvals:
                 asked_by=accounts.name_of(conn, row.asked_by),
                 for_self=row.asked_by == row.account_id,
                 from_list=row.kind == "listed",
+                is_reset=row.kind == "reset",
                 account_step=row.kind if row.kind in consent.STEPS else None,
                 may_decide=actor.account_id in approvers,
                 deciders=sorted(accounts.name_of(conn, approver) for approver in approvers),

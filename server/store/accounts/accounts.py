@@ -17,6 +17,7 @@ from server.store.tables.accounts import (
     OneTimeLinkRow,
     ResetRow,
     account,
+    approval,
     factor,
     installation,
     one_time_link,
@@ -117,11 +118,18 @@ def was_reset(conn: Connection, account_id: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class NamedReset(ResetRow):
-    """An account reset with the names of the owner, the requester and the approver."""
+    """An account reset with the names of the owner, the person who vouched and the approver.
+
+    For a member, the leader who vouches is the requester. For staff, a colleague vouches by
+    agreeing to an administrator's request, which the `staff_` fields describe.
+    """
 
     name: str
     secretary_name: str | None
     administrator_name: str | None
+    staff_requester_id: str | None
+    staff_requester_name: str | None
+    staff_requested_at: datetime | None
 
 
 def resets(
@@ -129,17 +137,37 @@ def resets(
 ) -> Sequence[NamedReset]:
     """Lists account resets, pending ones first, then newest first. `among` filters accounts."""
     secretary, administrator = account.alias(), account.alias()
+    requester = account.alias()
+    staff_request = approval.alias()
+    # The colleague's agreement writes the reset, so both have the same person and time.
+    staff_request_id = (
+        select(func.min(approval.c.id))
+        .where(
+            approval.c.kind == "reset",
+            approval.c.state == "approved",
+            approval.c.account_id == reset.c.account_id,
+            approval.c.decided_by == reset.c.secretary_id,
+            approval.c.decided_at == reset.c.requested_at,
+        )
+        .correlate(reset)
+        .scalar_subquery()
+    )
     query = (
         select(
             reset,
             account.c.name,
             secretary.c.name.label("secretary_name"),
             administrator.c.name.label("administrator_name"),
+            requester.c.id.label("staff_requester_id"),
+            requester.c.name.label("staff_requester_name"),
+            staff_request.c.asked_at.label("staff_requested_at"),
         )
         .select_from(
             reset.join(account, account.c.id == reset.c.account_id)
             .outerjoin(secretary, secretary.c.id == reset.c.secretary_id)
             .outerjoin(administrator, administrator.c.id == reset.c.administrator_id)
+            .outerjoin(staff_request, staff_request.c.id == staff_request_id)
+            .outerjoin(requester, requester.c.id == staff_request.c.asked_by)
         )
         .where(reset.c.secretary_id.is_not(None))  # else a restore has repeated it
         .order_by(reset.c.approved_at.is_not(None), reset.c.requested_at.desc())

@@ -3,8 +3,11 @@
 from typing import Any
 
 import pytest
+from sqlalchemy import select
 
 from server.accounts.identity import access_grants
+from server.store.database import Connection
+from server.store.tables.accounts import audit
 from tests.server.accounts.bodies.province import BODIES, THA, Province, refusal
 from tests.server.accounts.identity.links import NEW, token_of
 from tests.support.site import Browser
@@ -52,9 +55,7 @@ async def test_officer_is_added_invited_has_password_reset_by_two_and_loses_role
     assert (await staff_by_name(admin))[QUYET["name"]]["state"] == "reset"
     await enter(province, done["link"], "0900000149")
     notices = await province.told(account)
-    assert all(
-        words in notices for words in ("giao cho", "đổi số", "lần đầu", "Hà Thị Mến đề nghị")
-    )
+    assert all(words in notices for words in ("giao cho", "đổi số", "lần đầu", "Hà Thị Mến đồng ý"))
 
     people = await staff_by_name(admin)
     own, held = (people[name]["roles"][0]["id"] for name in ("Mùa A Phong", QUYET["name"]))
@@ -67,6 +68,46 @@ async def test_officer_is_added_invited_has_password_reset_by_two_and_loses_role
     ids = {"body_id": province.tha, "account_id": people["Hà Thị Mến"]["account_id"]}
     for grant in access_grants.STAFF_GRANTS:
         assert await refusal(admin, *grant.route.format(**ids).split(), {}) == "step_up_needed"
+
+
+async def agree(browser: Browser) -> dict[str, Any]:
+    """Approves the only request that waits for this person, and returns it."""
+    (request,) = (await browser.ok("GET", "/api/me/approvals"))["approvals"]
+    await browser.ok("POST", f"/api/me/approvals/{request['id']}", {"approve": True})
+    return request
+
+
+async def test_officers_reset_names_who_requested_agreed_and_approved(province: Province) -> None:
+    admin = province.admin
+    owner_id, _ = await province.staff(province.tha, "officer", **PERSON)
+    colleague_id, colleague = await province.staff(
+        province.tha, "officer", "Hà Thị Mến", "0900000142"
+    )
+    await admin.ok("POST", f"{STAFF}/{owner_id}/reset", {"reason": "Mất điện thoại"})
+    province.clock.forward(minutes=2)
+    request = await agree(colleague)
+    (waiting,) = (await admin.ok("GET", "/api/admin/resets"))["resets"]
+    reset = await admin.ok("POST", f"/api/admin/resets/{waiting['id']}/approve")
+
+    def logged(conn: Connection) -> set[tuple[str, str]]:
+        concerns_reset = audit.c.action.like("reset.%") | audit.c.action.like("approval.%")
+        rows = conn.execute(select(audit).where(concerns_reset))
+        return {(row.action, row.account_id) for row in rows}
+
+    assert await province.services.database.read(logged) == {
+        ("approval.ask", province.admin_id),
+        ("approval.give", colleague_id),
+        ("reset.approve", province.admin_id),
+    }
+    people = "đồng chí Mùa A Phong đề nghị, đồng chí Hà Thị Mến đồng ý, đồng chí Mùa A Phong duyệt"
+    assert people in await province.told(owner_id)
+    assert people in await province.told(colleague_id)
+    assert request["is_reset"]
+    assert reset["requested_at"] == request["asked_at"]
+    assert reset["requested_by"] == "Mùa A Phong"
+    assert reset["agreed_by"] == "Hà Thị Mến"
+    assert reset["approved_by_secretary"] == "Hà Thị Mến"
+    assert reset["approved_by_administrator"] == "Mùa A Phong"
 
 
 async def test_member_appointed_officer_keeps_one_account(province: Province) -> None:

@@ -94,6 +94,7 @@ async def test_account_reset_takes_two_people_and_sends_notices(village: Village
     path = f"/api/members/{village.members[DEPUTY]}/reset"
     reset = await secretary.ok("POST", path, {"reason": "Mất điện thoại ở chợ"})
     assert (reset["approved_by_secretary"], reset["link"]) == ("Lò Văn Chung", None)
+    assert (reset["requested_by"], reset["agreed_by"]) == ("Lò Văn Chung", None)
     await lost.ok("GET", "/api/me")  # nothing has happened yet
     village.clock.forward(minutes=1)
     administrator = await village.signed_in(ADMINISTRATOR)

@@ -108,6 +108,7 @@ export const admin = {
   'resets.none': 'No requests.',
   'resets.asked': 'Requested {time}, {day}: {reason}',
   'resets.by': 'Requested by: {name}',
+  'resets.agreed': 'Agreed by: {name}',
   'resets.approved': 'Approved by: {name}',
   'resets.approve': 'Approve reset',
   'resets.link': 'A one-time link, shown only now. Hand it to {name} in person:',

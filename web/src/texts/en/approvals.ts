@@ -5,6 +5,8 @@ export const approvals = {
     'The requester wants this permission for themselves. Approve only if a decision has assigned it: it may open the dossiers of earlier sessions.',
   forOther:
     'This permission may open the dossiers of earlier sessions. Approve only if a decision has assigned it, and the assigned person is the one using that account.',
+  forReset:
+    'Meet or call the account’s owner first. Approve only if they asked for the reset themselves: whoever receives the new link can enter the account.',
   fromList: 'Approve only if you know that this is right. If unsure, ask the person directly.',
   consent: 'Approve only if the person really takes part in that cell.',
   confirm:

@@ -6,6 +6,8 @@ export const approvals = {
     'Người đề nghị xin quyền này cho chính mình. Chỉ đồng ý nếu đã có quyết định phân công: quyền này có thể mở hồ sơ của các buổi họp trước.',
   forOther:
     'Quyền này có thể mở hồ sơ của các buổi họp trước. Chỉ đồng ý nếu đã có quyết định phân công, và chính người được giao dùng tài khoản ấy.',
+  forReset:
+    'Gặp hoặc gọi cho chủ tài khoản trước. Chỉ đồng ý nếu chính đồng chí ấy đã xin cấp lại mật khẩu: ai nhận đường dẫn mới sẽ vào được tài khoản.',
   fromList: 'Chỉ đồng ý nếu đồng chí biết việc này là đúng. Chưa rõ thì hỏi chính người ấy.',
   consent: 'Chỉ đồng ý nếu đúng là có việc sinh hoạt ở chi bộ ấy.',
   confirm:

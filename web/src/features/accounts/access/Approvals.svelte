@@ -38,12 +38,16 @@
             {t('asked', { by: one.asked_by, time: clock(one.asked_at), day: day(one.asked_at) })}
           </p>
           {#if one.may_decide}
-            <p>
-              {t(
-                one.account_step ??
-                  (one.for_self ? 'forSelf' : one.from_list ? 'fromList' : 'forOther'),
-              )}
-            </p>
+            {#if one.is_reset}
+              <p>{t('forReset')}</p>
+            {:else}
+              <p>
+                {t(
+                  one.account_step ??
+                    (one.for_self ? 'forSelf' : one.from_list ? 'fromList' : 'forOther'),
+                )}
+              </p>
+            {/if}
             <Button wide busy={action.busy} onclick={() => decide(one.id, true)}>
               {t('approve')}
             </Button>

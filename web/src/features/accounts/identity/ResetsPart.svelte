@@ -60,8 +60,11 @@
                   reason: reset.reason,
                 })}
               </span>
-              {#if reset.approved_by_secretary}
-                <span class="meta">{t('resets.by', { name: reset.approved_by_secretary })}</span>
+              {#if reset.requested_by}
+                <span class="meta">{t('resets.by', { name: reset.requested_by })}</span>
+              {/if}
+              {#if reset.agreed_by}
+                <span class="meta">{t('resets.agreed', { name: reset.agreed_by })}</span>
               {/if}
               {#if reset.approved_by_administrator}
                 <span class="meta">
