@@ -3,6 +3,7 @@
 import { mount, unmount } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import Approvals from '../src/features/accounts/access/Approvals.svelte';
+import NoCode from '../src/features/accounts/identity/NoCode.svelte';
 import ResetsPart from '../src/features/accounts/identity/ResetsPart.svelte';
 import { settle, stubServer, type Pending } from './server';
 
@@ -53,4 +54,11 @@ test('a colleague is told to check that the officer asked for the reset', async 
   await answer(requests, '/api/me/approvals', { approvals: [approval] });
   expect(target.textContent).toContain('đã xin cấp lại mật khẩu');
   expect(target.textContent).not.toContain('phân công');
+});
+
+test.each([true, false])('only an officer is sent to an administrator: %s', async (officer) => {
+  const props = { kind: 'totp' as const, ways: [], step: { officer }, onuse: vi.fn() };
+  shown = mount(NoCode, { target, props });
+  await settle();
+  expect(target.textContent.includes('nhờ người quản trị')).toBe(officer);
 });

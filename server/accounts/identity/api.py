@@ -239,6 +239,8 @@ async def _check_code(call: Call[models.CodeBody]) -> None:
 
 async def _wrong_code_reason(call: Call[models.CodeBody]) -> str:
     body = call.body
+    if body.kind == "recovery":
+        return "wrong_recovery_code"
     off = body.kind == "totp" and await call.services.database.read(
         sign_in.clock_is_off, call.services.keys, account_of(call), body.code, call.now
     )

@@ -89,6 +89,7 @@ class FactorStep(Model):
     factors: list[FactorChoice]
     enrol: bool
     administrator: bool = False  # so that the page can name the way back in from the host
+    officer: bool = False  # so that the page can say whom to ask for a reset
 
 
 class CodeBody(Model):

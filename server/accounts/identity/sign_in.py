@@ -38,11 +38,13 @@ def begin(conn: Connection, new: NewSignIn, replaces: str | None, now: datetime)
 
 
 def next_step(conn: Connection, account_id: str, name: str) -> FactorStep:
+    roles = {role for role, _ in staff_roles(conn, account_id)}
     return FactorStep(
         name=name,
         factors=factor_choices(conn, account_id),
         enrol=not factors.confirmed(conn, account_id),
-        administrator=any(role in ADMINISTRATORS for role, _ in staff_roles(conn, account_id)),
+        administrator=any(role in ADMINISTRATORS for role in roles),
+        officer="officer" in roles,
     )
 
 

@@ -123,6 +123,24 @@ async def test_list_of_factors_counts_the_unused_recovery_codes(village: Village
     assert (await factor_of(browser, "totp"))["recovery_codes_left"] is None
 
 
+async def test_used_or_wrong_recovery_code_is_told_to_try_another(village: Village) -> None:
+    codes = (await (await village.signed_in(ADMINISTRATOR)).ok("POST", CODES))["codes"]
+    assert await code_signs_in(village, ADMINISTRATOR, codes[0])
+    browser = await give_password(village, ADMINISTRATOR)
+    for code in (codes[0], "22222-22222"):
+        answer = await browser("POST", "/api/sign-in/factor", {"kind": "recovery", "code": code})
+        assert answer.json()["code"] == "wrong_code"
+        assert "một mã khác trên giấy" in answer.json()["message"]
+
+
+async def test_sign_in_step_says_whether_the_person_is_an_officer(village: Village) -> None:
+    await village.person(COLLEAGUE, "Mùa A Phong", "officer")
+    for phone, is_officer in ((COLLEAGUE, True), (SECRETARY, False)):
+        body = {"phone": phone, "password": PASSWORD}
+        step = await village.browser().ok("POST", "/api/sign-in/password", body)
+        assert step["officer"] is is_officer
+
+
 async def test_new_codes_end_the_old_ones(village: Village) -> None:
     browser = await village.signed_in(ADMINISTRATOR)
     old = (await browser.ok("POST", CODES))["codes"]

@@ -9,6 +9,7 @@ export const noCode = {
   useRecovery: 'Use a recovery code on paper',
   useApp: 'Use the authenticator app',
   onHost: 'No way left? Run this on the server to get a new link:',
+  askAdministrator: 'No way left? Ask an administrator to reset your password.',
   noneTitle: 'You have no code to use here',
   none: 'Your code card is used up, or this browser cannot unlock the device. Call the helper, or ask the cell’s secretary for a new card.',
   cardTitle: 'Enter code number {number} on the card',

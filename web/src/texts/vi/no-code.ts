@@ -10,6 +10,7 @@ export const noCode = {
   useRecovery: 'Dùng mã dự phòng trên giấy',
   useApp: 'Dùng ứng dụng tạo mã',
   onHost: 'Không còn cách nào? Chạy lệnh này trên máy chủ để nhận đường dẫn mới:',
+  askAdministrator: 'Không còn cách nào? Mời đồng chí nhờ người quản trị cấp lại mật khẩu.',
   noneTitle: 'Đồng chí chưa có mã để dùng ở đây',
   none: 'Thẻ mã đã dùng hết, hoặc trình duyệt này không mở khóa được máy. Mời đồng chí gọi người hỗ trợ, hoặc xin bí thư chi bộ thẻ mã mới.',
   cardTitle: 'Nhập mã số {number} trên thẻ',

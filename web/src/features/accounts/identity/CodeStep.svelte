@@ -111,10 +111,7 @@
     {/if}
   </form>
 {/if}
-<Lazy
-  of={() => import('./NoCode.svelte')}
-  given={{ kind, ways, administrator: step.administrator, onuse: use }}
-/>
+<Lazy of={() => import('./NoCode.svelte')} given={{ kind, ways, step, onuse: use }} />
 
 <style>
   .person {

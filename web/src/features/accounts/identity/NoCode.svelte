@@ -9,16 +9,17 @@
   import Smartphone from '@lucide/svelte/icons/smartphone';
   import type { FactorKind, FactorStep } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { self } from '$lib/state/me.svelte';
   import { noCode } from '$texts/vi/no-code';
   import Helper from './Helper.svelte';
 
   interface Props {
     kind: FactorKind | undefined;
     ways: FactorStep['factors'];
-    administrator?: boolean;
+    step: Partial<FactorStep>;
     onuse: (kind: FactorKind) => void;
   }
-  let { kind, ways, administrator = false, onuse }: Props = $props();
+  let { kind, ways, step, onuse }: Props = $props();
   const t = texts(noCode);
   let pictures = $state(false);
 </script>
@@ -55,8 +56,10 @@
         </button>
       </li>
     {/each}
-    {#if administrator}
+    {#if step.administrator}
       <li class="host">{t('onHost')} <code>sudo chibo reset-administrator</code></li>
+    {:else if step.officer && !self.installation?.helper_phone}
+      <li class="host">{t('askAdministrator')}</li>
     {:else}
       <li><Helper /></li>
     {/if}
