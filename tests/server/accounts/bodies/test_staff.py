@@ -1,5 +1,6 @@
 """Staff accounts, which need no cell, and the limits of a body's administrator."""
 
+from datetime import datetime
 from typing import Any
 
 import pytest
@@ -8,8 +9,10 @@ from sqlalchemy import select
 from server.accounts.identity import access_grants
 from server.store.database import Connection
 from server.store.tables.accounts import audit
+from server.store.tables.federation import peer
+from server.store.tables.oversight import inbox
 from tests.server.accounts.bodies.province import BODIES, THA, Province, refusal
-from tests.server.accounts.identity.links import NEW, token_of
+from tests.server.accounts.identity.links import NEW, enrol_app, token_of
 from tests.support.site import Browser
 
 STAFF = "/api/admin/staff"
@@ -108,6 +111,60 @@ async def test_officers_reset_names_who_requested_agreed_and_approved(province: 
     assert reset["agreed_by"] == "Hà Thị Mến"
     assert reset["approved_by_secretary"] == "Hà Thị Mến"
     assert reset["approved_by_administrator"] == "Mùa A Phong"
+
+
+async def follow_link(province: Province, link: str, phone: str) -> Browser:
+    """Sets a password with a one-time link, adds an authenticator app, and signs in."""
+    await enter(province, link, phone)
+    browser, _ = await enrol_app(province, phone)
+    return browser
+
+
+def receive_report(conn: Connection, body_id: str, now: datetime) -> None:
+    keys = {"spki": "AAAA", "key_id": "k", "enrolled_at": now, "confirmed_at": now}
+    conn.execute(peer.insert().values(id="p", kind="cell", body_id=body_id, **keys))
+    stored = {"number": 1, "sha256": "", "blob": "", "receipt": "", "received_at": now}
+    conn.execute(inbox.insert().values(peer_id="p", session_id="s", **stored))
+
+
+@pytest.mark.parametrize("has_report", [False, True])
+async def test_only_administrator_gets_the_only_officer_back_in(
+    province: Province, has_report: bool
+) -> None:
+    """Follows "An officer who cannot sign in" in docs/operating/sign-ins.md."""
+    admin = province.admin
+    adding = f"{BODIES}/{province.root}/staff"
+    lost = {"reason": "Mất điện thoại"}
+    officer = f"{STAFF}/{(await admin.ok('POST', adding, QUYET))['account_id']}"
+    first_link = (await admin.ok("POST", f"{officer}/invitation"))["link"]
+    lost_device = await follow_link(province, first_link, QUYET["phone"])
+    if has_report:
+        await province.services.database.write(receive_report, province.root, province.clock())
+    assert await refusal(admin, "POST", f"{officer}/reset", lost) == "staff_reset_alone"
+
+    second = {"name": "Hà Thị Mến", "phone": "0900000142", "role": "officer"}
+    inviting = f"{STAFF}/{(await admin.ok('POST', adding, second))['account_id']}/invitation"
+    invitation = await admin.ok("POST", inviting)
+    assert invitation["awaits_approval"] is has_report
+    if has_report:
+        (waiting,) = (await admin.ok("GET", "/api/me/approvals"))["approvals"]
+        assert waiting["deciders"] == [QUYET["name"]]
+        (role,) = (await staff_by_name(admin))[QUYET["name"]]["roles"]
+        await admin.ok("DELETE", f"{officer}/roles/{role['id']}")
+        invitation = await admin.ok("POST", inviting)
+    colleague = await follow_link(province, invitation["link"], second["phone"])
+    if has_report:
+        assert (await admin.ok("POST", adding, QUYET))["awaits_approval"]
+        await agree(colleague)
+
+    await admin.ok("POST", f"{officer}/reset", lost)
+    await agree(colleague)
+    (reset,) = (await admin.ok("GET", "/api/admin/resets"))["resets"]
+    approved = await admin.ok("POST", f"/api/admin/resets/{reset['id']}/approve")
+    new_device = await follow_link(province, approved["link"], QUYET["phone"])
+    roles = (await new_device.ok("GET", "/api/me"))["roles"]
+    assert [held["role"] for held in roles] == ["officer"]
+    assert (await lost_device("GET", "/api/me")).status_code == 401
 
 
 async def test_member_appointed_officer_keeps_one_account(province: Province) -> None:
