@@ -31,12 +31,11 @@ from server.store.database import Connection
 from server.store.federation import peer_keys, peers, routing
 from server.store.federation.peers import ReceivedReport
 from server.store.meeting import convening
-from server.verify.chain import VerifiedEntry, read_log
+from server.verify.chain import VerifiedEntry, valid_entries
 from server.verify.files import enclosed as parts
 from server.verify.files.dossier import FORMAT
 from server.verify.files.export import KEYS
 from server.verify.files.reports import PACKAGE
-from server.verify.findings import Findings
 from server.verify.recording.manifest import FOLDER
 from server.verify.source import DAMAGE, LOG
 from voting.signing import canonical_bytes
@@ -60,7 +59,7 @@ class DossierSource:
         now: datetime,
     ) -> None:
         self.services, self.row, self.export, self.now = services, row, export, now
-        self.log: Sequence[VerifiedEntry] = read_log(export[LOG].split(b"\n")[:-1], Findings())
+        self.log: Sequence[VerifiedEntry] = valid_entries(export[LOG].split(b"\n")[:-1])
         if not self.log:
             raise Unavailable("archive_log_damaged")
         self.session = self.log[0].session

@@ -36,9 +36,8 @@ from server.store.core import BlobStream, CoreServices
 from server.store.federation import peer_keys, peers, restores
 from server.store.federation.peers import ReceivedReport
 from server.store.meeting import convening, events, sessions
-from server.verify.chain import VerifiedEntry, read_log
+from server.verify.chain import VerifiedEntry, valid_entries
 from server.verify.files.enclosed import attachments_of, payloads_of, sealed_reports
-from server.verify.findings import Findings
 from server.verify.recording import supplement
 from server.verify.recording.destruction import certificate_fault
 from server.verify.recording.manifest import read_supplement
@@ -101,7 +100,7 @@ class SessionFixityCheck:
         head = await self.read(events.head, self.session)
         entries = await self.read(events.entries_after, self.session, 0)
         lines = (await in_long_task_pool(log_as_jsonl, entries)).split(b"\n")[:-1]
-        self._log = await in_long_task_pool(read_log, lines, Findings())
+        self._log = await in_long_task_pool(valid_entries, lines)
         has_head = head in {(entry.seq, entry.hash) for entry in self._log}
         self._tally(has_head and all(entry.body for entry in entries), say("archive.part.log"))
 

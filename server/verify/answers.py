@@ -150,6 +150,7 @@ class Answers:
     witnesses: Answer
     votes: tuple[VoteWitnesses, ...]
     points: tuple[Ground, ...] = ()  # the grounds that an officer should know, the weighty first
+    votes_known: bool = True  # false if the log could not be recounted; `votes` is then empty
 
 
 @dataclass(frozen=True, slots=True)

@@ -40,7 +40,35 @@ class VerifiedEntry:
 
 
 def read_log(lines: Sequence[bytes], findings: Findings) -> list[VerifiedEntry]:
-    """Parses a log up to its first invalid entry, which it reports in `findings`."""
+    """Returns a whole log, or no entries if one is invalid, which it reports in `findings`.
+
+    A check that was given only a log's beginning would report the unread rest as absent.
+    """
+    log = _read_until_invalid(lines, findings)
+    if len(log) < len(lines):
+        if log:
+            findings.add("chain.rest_unchecked", seq=len(log))
+        return []
+    if not _begins_with_summons(log):
+        findings.add("chain.no_summons")
+        return []
+    findings.add("chain.intact", count=len(log))
+    if destroyed := sum(entry.data is None for entry in log):
+        findings.add("chain.erased", count=destroyed)
+    return log
+
+
+def valid_entries(lines: Sequence[bytes]) -> list[VerifiedEntry]:
+    """Returns the entries before the first invalid one, to find files. No finding rests on them."""
+    log = _read_until_invalid(lines, Findings())
+    return log if _begins_with_summons(log) else []
+
+
+def _begins_with_summons(log: Sequence[VerifiedEntry]) -> bool:
+    return bool(log) and log[0].type == "convened"
+
+
+def _read_until_invalid(lines: Sequence[bytes], findings: Findings) -> list[VerifiedEntry]:
     log: list[VerifiedEntry] = []
     for number, raw in enumerate(lines, 1):
         try:
@@ -56,12 +84,6 @@ def read_log(lines: Sequence[bytes], findings: Findings) -> list[VerifiedEntry]:
             findings.add("chain.malformed", number, seq=number, type=entry.type, field=field)
             return log
         log.append(entry)
-    if not log or log[0].type != "convened":
-        findings.add("chain.no_summons")
-        return []
-    findings.add("chain.intact", count=len(log))
-    if destroyed := sum(entry.data is None for entry in log):
-        findings.add("chain.erased", count=destroyed)
     return log
 
 

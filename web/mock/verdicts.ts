@@ -99,6 +99,7 @@ const CHECKED = [
 const LEVELS = { good: 'ok', info: 'note', doubt: 'note', open: 'unchecked', bad: 'broken' };
 
 const usual = (): Answers => ({
+  votes_known: true,
   lawful: withFacts(
     answer(
       'good',

@@ -24,9 +24,8 @@ from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.tables.oversight import InboxRow
-from server.verify.chain import read_log
+from server.verify.chain import valid_entries
 from server.verify.files.enclosed import attachments_of
-from server.verify.findings import Findings
 from server.verify.malformed import DATA_ERRORS
 from server.verify.source import LOG, lines_of
 
@@ -132,7 +131,7 @@ async def _logged_attachments(services: CoreServices, report: InboxRow) -> list[
     """Lists the attachments named in a report's log; empty if the log is unreadable."""
     log = (await load_received_package(services, report.blob)).files.get(LOG, b"")
     try:
-        papers = attachments_of(await in_thread_pool(read_log, lines_of(log), Findings())).values()
+        papers = attachments_of(await in_thread_pool(valid_entries, lines_of(log))).values()
         return [
             ReportedPaper(
                 name=shorten_name(one_line(paper["name"]), 120),

@@ -38,24 +38,26 @@ async def gather_outside(
     earlier: Sequence[Sequence[VerifiedEntry]],
     findings: Findings,
 ) -> Outside:
-    """Combines the committee's own evidence about a session. `log` is non-empty but untrusted.
+    """Combines the committee's own evidence about a session. `log` is untrusted.
 
-    What cannot be gathered is added to `findings`.
+    It is empty if it is invalid. What cannot be gathered is added to `findings`.
     """
     evidence = Outside()
-    with attempting("register", findings):
-        evidence |= await register_grounds(services, row, log, earlier)
-    with attempting("recording", findings):
-        evidence |= await recorded_presence(services, row, log, recording)
-    evidence |= note_reconnections(log)
+    if log:
+        with attempting("register", findings):
+            evidence |= await register_grounds(services, row, log, earlier)
+        with attempting("recording", findings):
+            evidence |= await recorded_presence(services, row, log, recording)
+        evidence |= note_reconnections(log)
     with attempting("witnesses", findings):
         evidence |= await members_statements(services, row)
     with attempting("own_records", findings):
         evidence |= await restore_grounds(services, row)
     with attempting("own_records", findings):
         evidence |= await own_record_grounds(services, row)
-    with attempting("secret_votes", findings):
-        evidence |= await count_grounds(services, row, log)
+    if log:
+        with attempting("secret_votes", findings):
+            evidence |= await count_grounds(services, row, log)
     if history:
         with attempting("session", findings):
             evidence |= await _from_record(services, row, history, now)

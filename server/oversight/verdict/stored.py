@@ -15,7 +15,12 @@ from server.http.web_bundle import Bundle
 from server.oversight.desk.indexing import RECEIPT_PRIORITY
 from server.oversight.verdict.own_records import check_own_records
 from server.oversight.verdict.recording import ASK_INTERVAL, Trigger, collect_recording
-from server.oversight.verdict.verdict import log_of_package, verdict_of, verify_received_report
+from server.oversight.verdict.verdict import (
+    log_of_package,
+    valid_entries_of_package,
+    verdict_of,
+    verify_received_report,
+)
 from server.recordings.committee.assessment import RecordingEvidence
 from server.recordings.committee.evidence import LONGEST_WAIT
 from server.recordings.models import CheckProgress, Verdict
@@ -86,7 +91,10 @@ async def check_and_store(
         log = await in_thread_pool(log_of_package, data) if data else []
     unread = next(iter(steps.found), None)
     with attempting("recording", steps):
-        recording, more = await collect_recording(services, row, log, trigger)
+        entries = log
+        if data and not log:  # the recording is evidence even if the log is faulty
+            entries = await in_thread_pool(valid_entries_of_package, data)
+        recording, more = await collect_recording(services, row, entries, trigger)
     now = services.clock()
     retry = now + RETRY_DELAY
     before = await services.database.read(store.get, row)

@@ -66,7 +66,7 @@ from server.store.federation.peers import ReceivedReport
 from server.store.federation.verdicts import SAME_DAY
 from server.verify.answers import Answers, Outside
 from server.verify.catalogue import Text, row_of
-from server.verify.chain import VerifiedEntry, read_log
+from server.verify.chain import VerifiedEntry, read_log, valid_entries
 from server.verify.files.box_proofs import BoxEvidence, check_boxes
 from server.verify.files.reports import SIGNATURE, check_report
 from server.verify.findings import Finding, Findings, Level, finding
@@ -74,7 +74,7 @@ from server.verify.guard import attempting, checking
 from server.verify.log.session import check_witness, read_session
 from server.verify.malformed import DATA_ERRORS
 from server.verify.recording.manifest import Manifest
-from server.verify.source import Source, ZipSource, read_json
+from server.verify.source import Source, ZipSource, lines_of, read_json
 from server.verify.verdict.answering import answer, own_failures
 from voting.kinds import REGULAR
 from voting.signing import PublicKey
@@ -188,11 +188,9 @@ async def verify_received_report(
         late += overdue_findings(required, issued, now)
         results.found += late
         notes_on_documents += awaited_notes(required, issued)
-    outside = Outside()
-    if log:
-        outside = await gather_outside(
-            services, row, history, log, known.recording, now, known.earlier, results
-        )
+    outside = await gather_outside(
+        services, row, history, log, known.recording, now, known.earlier, results
+    )
     progress = None
     with attempting("recording", results):
         progress = await in_thread_pool(_progress, log, known.recording)
@@ -245,7 +243,7 @@ def _overdue(check: Finding) -> Finding:
 
 def _progress(log: Sequence[VerifiedEntry], recording: RecordingEvidence) -> CheckProgress | None:
     left = sum(since >= recording.overdue_before for since in recording.queued.values())
-    if not left or recording.answer == "gone":
+    if not log or not left or recording.answer == "gone":
         return None
     skipped = recording.optional - recording.queued.keys() - recording.files.keys()
     files = max(left, len(trusted_segments(log, recording)) - len(skipped))
@@ -304,9 +302,17 @@ async def _round_logs(
 
 
 def log_of_package(data: bytes) -> list[VerifiedEntry]:
-    """Returns the log entries of a report package that verify. Other checks report the faults."""
+    """Returns a report package's log, or no entries if it is invalid. Other checks report why."""
     try:
         return list(_read_chain(unpack_report(data).files.get(LOG, b""))[0])
+    except PackageUnusable:
+        return []
+
+
+def valid_entries_of_package(data: bytes) -> list[VerifiedEntry]:
+    """Returns the entries before the first invalid one, to find the recording's files."""
+    try:
+        return valid_entries(lines_of(unpack_report(data).files.get(LOG, b"")))
     except PackageUnusable:
         return []
 
@@ -419,7 +425,7 @@ def _compare(
 def verify_source(
     source: Source, findings: Findings, own_keys: Sequence[PublicKey], later: Collection[str]
 ) -> list[VerifiedEntry]:
-    """Runs the independent verifier on a report and returns the log entries that verify."""
+    """Runs the independent verifier on a report and returns its log, if that is valid."""
     entries, of_chain = _read_chain(source.read(LOG) if LOG in source.names() else b"")
     findings.found += of_chain
     if not (log := list(entries)):

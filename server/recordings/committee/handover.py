@@ -44,8 +44,7 @@ from server.store.archive import retention
 from server.store.database import Connection
 from server.store.federation import peers, restores
 from server.store.federation.peers import ReceivedReport
-from server.verify.chain import read_log
-from server.verify.findings import Findings
+from server.verify.chain import valid_entries
 from server.verify.source import lines_of
 
 BATCH_SIZE = 500  # file names per response
@@ -185,7 +184,7 @@ async def _want(
 
     await services.database.write(write)
     package = await load_received_package(services, row.blob)
-    log = await in_thread_pool(read_log, lines_of(package.files.get(LOG, b"")), Findings())
+    log = await in_thread_pool(valid_entries, lines_of(package.files.get(LOG, b"")))
     evidence = await load_recording_evidence(services, row, "unasked")
     optional = await find_optional_files(services, log, evidence)
     await queue_files(services, row, log, replace(evidence, optional=optional))

@@ -51,8 +51,7 @@ from server.session.minutes.facts import fold_ended_entries
 from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
-from server.verify.chain import VerifiedEntry, read_log
-from server.verify.findings import Findings
+from server.verify.chain import VerifiedEntry, valid_entries
 from server.verify.malformed import DATA_ERRORS
 from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import late_segments
@@ -130,7 +129,7 @@ def _build_index(
     received: RecordingEvidence,
     late_lines: bytes,
 ) -> RecordingIndex | None:
-    log = entries or read_log(lines_of(data), Findings())
+    log = entries or valid_entries(lines_of(data))
     copy = trusted_manifest(log, received) if log else None
     manifest = copy.parsed if copy else 0
     state = _fold_readable_log(session_id, data)

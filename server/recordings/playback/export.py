@@ -23,8 +23,7 @@ from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.federation import peers
 from server.store.federation.peers import ReceivedReport
-from server.verify.chain import read_log
-from server.verify.findings import Findings
+from server.verify.chain import valid_entries
 from server.verify.recording.manifest import (
     DESTRUCTION,
     FOLDER,
@@ -99,7 +98,7 @@ async def manifest_of(services: CoreServices, session_id: str) -> bytes:
             return await segments.read_raw(services, session_id, NAME)
         return b""
     package = await load_received_package(services, row.blob)
-    log = await in_thread_pool(read_log, lines_of(package.files[LOG]), Findings())
+    log = await in_thread_pool(valid_entries, lines_of(package.files[LOG]))
     evidence = await load_recording_evidence(services, row, "unasked")
     copy = await in_thread_pool(trusted_manifest, log, evidence)
     return b"".join(line + b"\n" for line in copy.lines) if copy else b""

@@ -35,7 +35,7 @@ from server.recordings.storage import committee_copies
 from server.store.archive import retention
 from server.store.core import CoreServices
 from server.store.federation.peers import ReceivedReport
-from server.verify.chain import VerifiedEntry, read_log
+from server.verify.chain import VerifiedEntry, valid_entries
 from server.verify.findings import Finding, Findings, finding
 from server.verify.recording.manifest import read_supplement
 from server.verify.recording.supplement import MAX_PIECES, NAME, Piece, PieceRule, check_pieces
@@ -75,7 +75,7 @@ def _continues(data: bytes, digests: Sequence[str]) -> bool:
 
 def _valid_pieces(data: bytes, log: bytes) -> Sequence[Piece]:
     parsed = read_supplement(data)
-    rule = PieceRule(read_log(lines_of(log), Findings()))
+    rule = PieceRule(valid_entries(lines_of(log)))
     if parsed.broken_line or any(rule.faults(parsed.pieces)):
         raise BadInput("supplement_unusable")
     return parsed.pieces

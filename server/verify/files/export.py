@@ -47,7 +47,7 @@ class Evidence:
 def check_export(
     source: Source, findings: Findings, now: datetime | None = None
 ) -> Evidence | None:
-    """Runs every check on an export. Returns None if no log entry is valid. Raises Unreadable."""
+    """Runs every check on an export. Returns None if its log is invalid. Raises Unreadable."""
     data = source.read(LOG) if LOG in source.names() else b""
     if not data:
         findings.add("export.no_log")

@@ -259,4 +259,4 @@ def _without_history(
         Answer("open", _UNKNOWN, why.sentence, grounds) if grounds[0] == why else alarmed(grounds)
     )
     first = _not_plainly_lawful(worst_first([why, *_of(known, "lawful")]))
-    return Answers(first, intact, third, ())
+    return Answers(first, intact, third, (), votes_known=False)

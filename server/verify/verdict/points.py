@@ -28,7 +28,8 @@ def with_points(answers: Answers, log: Sequence[VerifiedEntry]) -> Answers:
 
     first, second, third = map(timed, (answers.lawful, answers.intact, answers.witnesses))
     points = (row for answer in (first, second, third) for row in answer.grounds if row.point)
-    return Answers(first, second, third, answers.votes, tuple(sorted(points, key=_rank)))
+    ranked = tuple(sorted(points, key=_rank))
+    return replace(answers, lawful=first, intact=second, witnesses=third, points=ranked)
 
 
 def _times_in_session(log: Sequence[VerifiedEntry]) -> dict[int, datetime]:

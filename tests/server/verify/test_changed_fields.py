@@ -5,10 +5,12 @@ import random
 import time
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
 import pytest
+from pydantic_core import to_jsonable_python
 
 from server.documents.signatures import isolation
 from server.federation.committee.inbox import store_report
@@ -25,6 +27,7 @@ from server.verify.answers import Answer
 from server.verify.chain import malformed_field
 from server.verify.command import main, verify
 from server.verify.findings import CHECK_FAILED
+from server.verify.verdict.answering import QUESTIONS
 from tests.server.oversight.portal.playable import recorded
 from tests.server.verify.changed_fields import (
     Change,
@@ -46,6 +49,8 @@ LONGEST_SECONDS = 60  # for one change, on a busy machine
 DOSSIER = f"/api/officer/sessions/{SESSION}"
 LOG_PAGES = ("chapters", "attendance", "papers", "resolutions", "tally-sheets")
 CELL = "installation1"
+# All that a verdict may say beside the parser's findings, if the log cannot be read to its end.
+NOT_ABOUT_THE_LOG = {"answers.unreadable", "committee_report.sealed"}
 
 
 @pytest.fixture(autouse=True)
@@ -89,11 +94,21 @@ async def officers_verdict(committee: Installation, pages: Sequence[str]) -> dic
         return ok(await officer.get(f"{DOSSIER}/verdict"))
 
 
+def assert_no_claim_about_unread_entries(answers: dict) -> None:
+    grounds = [row for name in QUESTIONS for row in answers[name]["grounds"]]
+    if not any(row["key"].startswith("chain.") and row["tone"] == "bad" for row in grounds):
+        return
+    claims = {row["key"] for row in grounds if not row["key"].startswith("chain.")}
+    assert claims <= NOT_ABOUT_THE_LOG
+    assert not answers["votes_known"]
+
+
 def verified_offline(data: bytes, file: Path) -> Answer:
     """Returns what `chibo verify` answers to "Is it unchanged?". Asserts that no check failed."""
     file.write_bytes(data)
     answers = verify(file, replay_findings).answers
     assert answers
+    assert_no_claim_about_unread_entries(to_jsonable_python(answers))
     assert [row.sentence for row in answers.intact.grounds if row.code == CHECK_FAILED] == []
     return answers.intact
 
@@ -112,7 +127,9 @@ async def outcome(committee: Installation, change: Change, file: Path) -> str:
     await run_jobs(committee)
     # No page sees a refused value, so one of them for each field is enough.
     pages = LOG_PAGES if not refused or change.value is None else ()
-    intact = (await officers_verdict(committee, pages))["answers"]["intact"]
+    answers = (await officers_verdict(committee, pages))["answers"]
+    assert_no_claim_about_unread_entries(answers)
+    intact = answers["intact"]
     assert [row["sentence"] for row in intact["grounds"] if row["code"] == CHECK_FAILED] == []
     if offline.tone == "bad":
         assert intact["tone"] == "bad"
@@ -199,3 +216,27 @@ def test_value_that_no_honest_log_holds_fails_chibo_verify(
     )
     assert main([str(file), "--language", "en"], replay_findings) == 1
     assert sentence in capsys.readouterr().out.partition("First failure:")[2]
+
+
+@pytest.mark.parametrize("fault", ["malformed", "broken chain"])
+async def test_rest_of_a_log_is_not_checked_after_an_invalid_entry(
+    pair: Pair, tmp_path: Path, fault: str
+) -> None:
+    report = reports()[0]
+    seq = next(entry.seq for entry in report.entries if entry.type == "note-added")
+    change = Change(0, seq, "note-added", ("data", "text"), None)
+    entries = list(changed_log(change))
+    if fault == "broken chain":
+        entries = list(report.entries)
+        entries[seq - 1] = replace(entries[seq - 1], prev="f" * 64)
+    data = signed_report(report, entries)
+    sentence = f"The log was not checked after entry {seq - 1}."
+
+    offline = verified_offline(data, tmp_path / "report.zip")
+    assert any(sentence in row.english for row in offline.grounds)
+
+    await receive(pair[1], change, data)
+    await run_jobs(pair[1])
+    answers = (await officers_verdict(pair[1], LOG_PAGES))["answers"]
+    assert_no_claim_about_unread_entries(answers)
+    assert any(sentence in row["english"] for row in answers["intact"]["grounds"])

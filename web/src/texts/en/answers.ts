@@ -34,6 +34,7 @@ export const answers = {
   'votes.each': 'Each motion needs {of}',
   'votes.needed': 'needs {of}',
   'votes.none': 'The session has no voting results.',
+  'votes.unchecked': 'The votes were not checked. The overview says why.',
   'votes.motion': 'Motion',
   'votes.in_favour': 'For',
   'votes.signed': 'Signed on own device',

@@ -35,6 +35,7 @@ export const answers = {
   'votes.each': 'Mỗi nội dung cần {of}',
   'votes.needed': 'cần {of}',
   'votes.none': 'Buổi họp không có kết quả biểu quyết nào.',
+  'votes.unchecked': 'Chưa kiểm được các biểu quyết. Lý do ghi ở phần Tổng quan.',
   'votes.motion': 'Nội dung biểu quyết',
   'votes.in_favour': 'Tán thành',
   'votes.signed': 'Tự ký trên máy riêng',

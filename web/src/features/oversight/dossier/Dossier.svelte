@@ -129,11 +129,12 @@
   );
   const documents = $derived(groupDocuments(dossier?.documents ?? []));
   const addendum = $derived(documents.find((paper) => paper.kind === 'addendum')?.page);
+  const voteCount = $derived(answers?.votes_known === false ? '' : (answers?.votes.length ?? ''));
   const tabs = $derived([
     { value: 'tong-quan', label: say('overview') },
     { value: 'ban-ghi', label: t(unrecorded ? 'dossier.session' : 'dossier.recording') },
     { value: 'co-mat', label: say('attendance') },
-    { value: 'bieu-quyet', label: t('dossier.votes', { n: answers?.votes.length ?? '' }) },
+    { value: 'bieu-quyet', label: t('dossier.votes', { n: voteCount }) },
     { value: 'van-ban', label: t('dossier.documents') },
     { value: 'nhan-xet', label: t('dossier.findings') },
     ...(dossier?.in_round ? [{ value: 'cac-to', label: round('groups') } as const] : []),
@@ -293,6 +294,7 @@
         {:else if tab === 'bieu-quyet'}
           {#if answers}<Votes
               votes={answers.votes}
+              known={answers.votes_known}
               onplay={unrecorded ? undefined : playVote}
             />{/if}
           <div class="witnesses" bind:this={witnessList} tabindex="-1">

@@ -13,10 +13,12 @@
 
   interface Props {
     votes: readonly VoteWitnesses[];
+    /** False if the log could not be recounted. */
+    known?: boolean;
     /** None without a recording. */
     onplay?: (vote: VoteWitnesses) => void;
   }
-  let { votes, onplay }: Props = $props();
+  let { votes, known = true, onplay }: Props = $props();
   const t = texts(answers);
   const remark = texts(witnesses);
   const COUNTS = ['in_favour', 'signed', 'by_hand', 'confirmed'] as const;
@@ -108,7 +110,7 @@
       {/each}
     </table>
   {:else}
-    <p class="none">{t('votes.none')}</p>
+    <p class="none">{t(known ? 'votes.none' : 'votes.unchecked')}</p>
   {/if}
 </section>
 
