@@ -23,6 +23,7 @@ from server.http.services import Services
 from server.oversight.exports import cell as cell_exports
 from server.oversight.exports import committee as committee_exports
 from server.recordings.playback.export import recording_files
+from server.secret_ballots.queries import ballots
 from server.store.accounts.rulings import rules_of_session
 from server.store.archive import disposals
 from server.store.attachment_blobs import file_blob
@@ -33,7 +34,7 @@ from server.store.federation.peers import ReceivedReport
 from server.store.meeting import convening
 from server.verify.chain import VerifiedEntry, valid_entries
 from server.verify.files import enclosed as parts
-from server.verify.files.dossier import FORMAT
+from server.verify.files.dossier import BALLOTS, FORMAT
 from server.verify.files.export import KEYS
 from server.verify.files.reports import PACKAGE
 from server.verify.recording.manifest import FOLDER
@@ -77,6 +78,9 @@ class DossierSource:
         keys = await self.services.database.read(self._keys)
         for name, data in (self.export | {KEYS: keys}).items():
             yield parts.EVIDENCE + name, data
+        for destruction in await self.services.database.read(ballots.destructions, self.session):
+            cause = "expired" if destruction.automatic else "approved"
+            yield BALLOTS, {"reason": "destroyed", "cause": cause, "at": to_text(destruction.at)}
         for part in await self._reports():
             yield part
         issued = await issued_files(self.services, self.session)

@@ -76,7 +76,7 @@ def _drop_uncounted(conn: Connection, now: datetime) -> None:
 def _destroy(conn: Connection, session_id: str, now: datetime) -> None:
     gate.require_open(conn)
     if not disposals.is_held(conn, session_id) and ballots.drop_expiring(conn, session_id):
-        write_audit(conn, now, None, "disposal.ballots", session_id)
+        write_audit(conn, now, None, ballots.EXPIRY_ACTION, session_id)
 
 
 async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | None:

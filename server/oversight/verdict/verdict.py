@@ -166,7 +166,7 @@ async def verify_received_report(
             await read(ballots.of_session, row.session_id),
             [PublicKey.from_text(spki) for spki in senders],
             services.keys.public_keys,
-            now,
+            await read(ballots.destructions, row.session_id),
             proved_on_arrival=True,
         ),
     )

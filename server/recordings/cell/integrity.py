@@ -67,7 +67,10 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
         evidence.lost = await database.read(restores.missing_files, session_id)
     signers = [PublicKey.from_text(row.spki) for row in committees]
     texts = await database.read(ballots.of_session, session_id)
-    boxes = BoxEvidence(texts, services.keys.public_keys, signers, now, proved_on_arrival=True)
+    destructions = await database.read(ballots.destructions, session_id)
+    boxes = BoxEvidence(
+        texts, services.keys.public_keys, signers, destructions, proved_on_arrival=True
+    )
     findings = await in_long_task_pool(verify_evidence, evidence, head, key, signers, boxes)
     answers = await in_long_task_pool(_answers, evidence, findings)
     findings.found += own_failures(answers)

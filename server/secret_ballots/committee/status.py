@@ -22,6 +22,7 @@ from server.store.bodies.history import cell_periods, period_on
 from server.store.bodies.tree import body_of_cell
 from server.store.database import Connection
 from server.store.federation import peers, verdicts
+from server.verify.files.box_proofs import EXPIRING_FORM
 from server.verify.malformed import DATA_ERRORS
 from voting import belenios
 
@@ -79,7 +80,7 @@ async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
         raise BadInput("box_ballot_invalid", ballot=min(unknown))
 
     def is_wanted(conn: Connection, box: _ClosedBox) -> bool:
-        if box.form != ballots.EXPIRING_FORM:
+        if box.form != EXPIRING_FORM:
             return True
         return not has_expired(conn, session_id, box.closed_at, vietnam_day(call.now))
 

@@ -5,16 +5,18 @@ from datetime import datetime
 
 from sqlalchemy import ColumnElement, Connection, delete, func, select, update
 
+from server.base.times import from_text
 from server.federation.queries.holdings import Held, Ids
 from server.secret_ballots.tables import box_ballot
+from server.store.archive import disposals
 from server.store.rows import insert_if_absent, one_of
+from server.store.tables.accounts import audit
 from server.store.tables.meeting import cell_box
 from server.store.tables.oversight import inbox
+from server.verify.files.box_proofs import EXPIRING_FORM, BallotDestruction
 
 c = box_ballot.c
-# Only ballots of this form, a classification of members, are destroyed without approval. Any
-# question may be one of discipline or confidence.
-EXPIRING_FORM = "classes"
+EXPIRY_ACTION = "disposal.ballots"  # in the security log
 _EXPIRING = c.counted & (c.form == EXPIRING_FORM)
 _KEPT = c.counted & (c.form != EXPIRING_FORM)
 
@@ -99,6 +101,15 @@ def reported_with_counted(conn: Connection, peer_id: str) -> list[str]:
 
 def drop_session(conn: Connection, session_id: str) -> int:
     return conn.execute(delete(box_ballot).where(c.session_id == session_id)).rowcount
+
+
+def destructions(conn: Connection, session_id: str) -> list[BallotDestruction]:
+    """Returns this installation's records of having destroyed ballots of a session."""
+    expiries = select(audit.c.at).filter_by(action=EXPIRY_ACTION, subject=session_id)
+    records = [BallotDestruction(at, automatic=True) for at in conn.scalars(expiries)]
+    if approved := disposals.destroyed(conn, session_id, "ballots"):
+        records.append(BallotDestruction(from_text(approved["time"]), automatic=False))
+    return records
 
 
 def counted_ballots(conn: Connection, _peer_id: str, sessions: Ids) -> Held:

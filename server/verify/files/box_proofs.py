@@ -7,7 +7,7 @@ was checked, and what could not be.
 import hashlib
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import UTC, date, datetime
+from datetime import date, datetime
 
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry
@@ -25,10 +25,21 @@ from voting.rules import rules_of_log
 from voting.signing import PublicKey
 
 MAX_REMEMBERED = 10_000
+# Only ballots of this form, a classification of members, are destroyed without approval. Any
+# question may be one of discipline or confidence.
+EXPIRING_FORM = "classes"
 _WHOSE = {CELL: phrase("box_proofs.cell"), COMMITTEE: phrase("box_proofs.committee")}
 _WITHOUT_BALLOTS = phrase("box_proofs.without_ballots")
 # Digests of the ballots that were found to give their sum. A verdict is computed at every view.
 _ADDED_UP: set[str] = set()
+
+
+@dataclass(frozen=True, slots=True)
+class BallotDestruction:
+    """A keeper's record that it destroyed ballots of a session."""
+
+    at: datetime
+    automatic: bool  # they expired; otherwise two people approved the destruction of all
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +53,7 @@ class BoxEvidence:
     ballots: Mapping[str, str] = field(default_factory=dict)  # by hash
     cell: Sequence[PublicKey] = ()
     committee: Sequence[PublicKey] = ()
-    now: datetime = field(default_factory=lambda: datetime.now(UTC))
+    destructions: Sequence[BallotDestruction] = ()
     proved_on_arrival: bool = False
 
 
@@ -122,7 +133,7 @@ def _ballots(
 ) -> Iterator[Finding]:
     """Verifies that the counted ballots are present, valid, and add up to the encrypted sum."""
     if not any(digest in evidence.ballots for _, digest in box.counted):
-        yield _absent(log, box, evidence.now)
+        yield _absent(log, box, evidence.destructions)
         return
     names, texts = names_of(log), dict[str, str]()
     for person, digest in box.counted:
@@ -177,11 +188,26 @@ def _sum_faults(
     return []
 
 
-def _absent(log: Sequence[VerifiedEntry], box: LoggedBox, now: datetime) -> Finding:
+def _absent(
+    log: Sequence[VerifiedEntry], box: LoggedBox, destructions: Sequence[BallotDestruction]
+) -> Finding:
+    """Calls missing ballots destroyed only if that is on record. Their age shows nothing."""
+    times = [record.at for record in destructions if not record.automatic or _may_expire(log, box)]
+    if not times:
+        return finding("box_proofs.absent", limit=_WITHOUT_BALLOTS)
+    day = min(times).astimezone(VIETNAM).date()
     last = _last_day(log, box)
-    if now.astimezone(VIETNAM).date() > last:
-        return finding("box_proofs.expired", day=f"{last:%d/%m/%Y}", limit=_WITHOUT_BALLOTS)
-    return finding("box_proofs.absent", day=f"{last:%d/%m/%Y}", limit=_WITHOUT_BALLOTS)
+    key = "box_proofs.destroyed" if day > last else "box_proofs.destroyed_early"
+    return finding(key, day=f"{day:%d/%m/%Y}", last=f"{last:%d/%m/%Y}", limit=_WITHOUT_BALLOTS)
+
+
+def _may_expire(log: Sequence[VerifiedEntry], box: LoggedBox) -> bool:
+    """Whether the record of an automatic destruction is about this box.
+
+    In a session without a classification, it is from a release up to 0.5.0, which destroyed all.
+    """
+    forms = {other.slip.form for other in logged_boxes(log) if other.count}
+    return box.slip.form == EXPIRING_FORM or EXPIRING_FORM not in forms
 
 
 def _last_day(log: Sequence[VerifiedEntry], box: LoggedBox) -> date:

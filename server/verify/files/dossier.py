@@ -11,6 +11,7 @@ from typing import Any, Literal
 from server.verify.answers import Answers
 from server.verify.catalogue import phrase
 from server.verify.files.bag import PAYLOAD, SEAL, TAG_LIST, SubfolderSource, bag_faults, find_bags
+from server.verify.files.box_proofs import BallotDestruction
 from server.verify.files.enclosed import (
     CLOCKS_DIFFER,
     EVIDENCE,
@@ -37,7 +38,7 @@ from server.verify.files.fingerprints import (
 from server.verify.findings import Finding, Findings, finding, fingerprint
 from server.verify.guard import attempting, checking
 from server.verify.log.session import VIETNAM
-from server.verify.schema import Shape, shape_mismatch
+from server.verify.schema import Shape, one_of, shape_mismatch
 from server.verify.source import LOG, Source, Unreadable, read_json
 from server.verify.values import ISO_TIME
 from server.verify.verdict.answering import own_failures
@@ -49,6 +50,13 @@ _RECORD: Shape = {
     **dict.fromkeys(("purpose", "session", "keeper", "installation"), str),
     "made_at": ISO_TIME,
     "absent": list,
+}
+BALLOTS = f"{EVIDENCE}ballots/"
+_DESTROYED_BALLOTS: Shape = {
+    "part": one_of(BALLOTS),
+    "reason": one_of("destroyed"),
+    "cause": one_of("approved", "expired"),
+    "at": ISO_TIME,
 }
 VerdictCode = Literal["complete", "gaps", "destroyed", "altered", "unknown"]
 VERDICT_HEADLINES: Mapping[VerdictCode, str] = {
@@ -186,7 +194,8 @@ def _contents(
 
     findings, export = verdict.findings, SubfolderSource(data, EVIDENCE)
     intact = findings.first_break is None
-    evidence = verdict.evidence = check_export(export, findings, means.now)
+    destructions = _ballot_destructions(seal["record"], means.now) if seal else []
+    evidence = verdict.evidence = check_export(export, findings, destructions)
     if evidence is None or seal is None or not intact:
         return
     known = ["".join(code.split()).lower() for code in means.known]
@@ -219,6 +228,19 @@ def _contents(
     changes = [Rotation(**row) for row in rotations]
     upper = [with_successors(signer, changes) for signer in _as_the_committee(data, seal, evidence)]
     compare_fingerprints(known, cell, upper, [entry.hash for entry in evidence.log], findings)
+
+
+def _ballot_destructions(record: Mapping[str, Any], now: datetime) -> list[BallotDestruction]:
+    """Returns the destructions of ballots that a seal declares, unless they lie in its future."""
+    if shape_mismatch(record, _RECORD) is not None:
+        return []
+    made_at = min(datetime.fromisoformat(record["made_at"]), now)
+    declared = (
+        BallotDestruction(datetime.fromisoformat(row["at"]), row["cause"] == "expired")
+        for row in record["absent"]
+        if shape_mismatch(row, _DESTROYED_BALLOTS) is None
+    )
+    return [destruction for destruction in declared if destruction.at <= made_at]
 
 
 def _about(evidence: Evidence) -> str:

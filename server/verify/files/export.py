@@ -5,14 +5,13 @@ docs/security/evidence.md lists the checks.
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import UTC, datetime
 from posixpath import normpath
 from typing import Any
 
 from server.verify.answers import Answers
 from server.verify.catalogue import phrase
 from server.verify.chain import VerifiedEntry, read_log
-from server.verify.files.box_proofs import BoxEvidence, check_boxes
+from server.verify.files.box_proofs import BallotDestruction, BoxEvidence, check_boxes
 from server.verify.files.reports import PACKAGE, SIGNATURE, check_report, sealed_seq
 from server.verify.findings import Finding, Findings, fingerprint
 from server.verify.guard import checking
@@ -45,7 +44,7 @@ class Evidence:
 
 
 def check_export(
-    source: Source, findings: Findings, now: datetime | None = None
+    source: Source, findings: Findings, destructions: Sequence[BallotDestruction] = ()
 ) -> Evidence | None:
     """Runs every check on an export. Returns None if its log is invalid. Raises Unreadable."""
     data = source.read(LOG) if LOG in source.names() else b""
@@ -83,7 +82,7 @@ def check_export(
     first = log[0].data
     cell = (_key(first["seal_spki"]), *later) if first else ()
     with checking("secret_votes", findings):
-        beside = BoxEvidence(ballots_in(source), cell, committees, now or datetime.now(UTC))
+        beside = BoxEvidence(ballots_in(source), cell, committees, destructions)
         check_boxes(log, beside, findings)
     return Evidence(log, account, cell, committees, manifest.records if manifest else ())
 

@@ -121,6 +121,9 @@ async def test_destruction_needs_the_period_no_hold_and_a_second_person(pair: Pa
         ok(await administrator.post(f"{CHECKS}/{SESSION}", json=approval))
         await run_jobs(pair)
         archive = ok(await keeper.get(f"{base}/archive"))
+    (record,) = await site.services.database.read(ballots.destructions, SESSION)
+    assert not record.automatic
+    assert await pair[1 - side].services.database.read(ballots.destructions, SESSION) == []
     assert archive["retention"][-1]["kind"] == "ballots"
     assert [(one["kind"], one["state"]) for one in archive["disposals"]] == [
         ("ballots", "destroyed")

@@ -6,9 +6,11 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+from server.archive.dossier import load_dossier_source, write_dossier
 from server.archive.jobs import destroy_old_ballots
 from server.federation.protocol.client import PeerClient
 from server.session.law.replay import replay_findings
+from server.store.federation import peers
 from server.verify.command import verify_dossier
 from server.verify.counting import recount
 from server.verify.files.dossier import DossierVerdict, Means
@@ -65,6 +67,18 @@ async def test_both_sides_can_recount_secret_ballots_until_they_are_destroyed(
                 await destroy_old_ballots(replace(site.services, clock=lambda: later), client)
             path.write_bytes((await http.get(f"{base}/dossier")).content)
             assert not any("ballots/" in name for name in names_in(path))
+            # This dossier is dated before the destruction that it declares.
+            verdict = await asyncio.to_thread(verify_dossier, path, Means(now=later))
+            assert of_box(verdict) == ["unchecked"]
+
+            row = await site.services.database.read(peers.received, SESSION)
+            source = await load_dossier_source(site.services, SESSION, row, later)
+            with await write_dossier(source, with_recording=False) as file:
+                file.seek(0)
+                path.write_bytes(file.read())
             for now, level in ((datetime.now(UTC), "unchecked"), (later, "erased")):
                 verdict = await asyncio.to_thread(verify_dossier, path, Means(now=now))
                 assert of_box(verdict) == [level]
+
+        shown = ok(await voting.chair.account.http.get(f"/api/sessions/{SESSION}/verdict"))
+        assert any("ghi là đã hủy phiếu" in check["sentence"] for check in shown["checks"])

@@ -48,9 +48,7 @@ def checked(m: BoxHall, entries: Sequence[Entry] = (), **evidence: object) -> Fi
     log = read_log(lines(list(entries or m.entries)).splitlines(), findings)
     read_session(log, findings)
     keys = {"cell": [m.cell_key.public], "committee": [m.committee_key.public]}
-    check_boxes(
-        log, BoxEvidence(**{"ballots": m.stored, "now": m.now, **keys, **evidence}), findings
-    )
+    check_boxes(log, BoxEvidence(**{"ballots": m.stored, **keys, **evidence}), findings)
     return findings
 
 

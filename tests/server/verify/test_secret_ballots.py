@@ -17,6 +17,7 @@ from server.verify.answers import Answers, Outside, Statement
 from server.verify.chain import read_log
 from server.verify.command import main, verify
 from server.verify.counting import recount
+from server.verify.files.box_proofs import BallotDestruction
 from server.verify.findings import Findings
 from server.verify.log.box_reader import ballot_file
 from server.verify.log.session_times import session_timeline
@@ -144,17 +145,29 @@ def test_missing_or_altered_ballot_file_is_reported_with_voter(
     assert says in capsys.readouterr().out
 
 
-def test_missing_ballot_files_count_as_unchecked_for_a_year_then_as_erased(tmp_path: Path) -> None:
+def test_missing_ballots_without_a_record_of_destruction_are_only_not_enclosed(
+    tmp_path: Path,
+) -> None:
     m = elected()
-    lacking = "không kiểm lại được từng phiếu"
-    kept = checked(m, ballots={}, now=m.now + timedelta(days=364))
-    assert lacking in reported(kept, "unchecked")
-    gone = checked(m, ballots={}, now=m.now + timedelta(days=367))
-    assert lacking in reported(gone, "erased")
+    findings = checked(m, ballots={})
+    assert "không kèm các phiếu, cũng không có ghi nhận đã hủy" in reported(findings, "unchecked")
+    assert not reported(findings, "erased")
+    assert not findings.first_break
+    assert recount.main(exported(tmp_path, m, {})) == 2
+
+
+@pytest.mark.parametrize("automatic", [False, True], ids=["approved", "by release 0.5.0"])
+def test_recorded_destruction_of_ballots_counts_only_after_a_year(automatic: bool) -> None:
+    m = elected()
+    too_early = BallotDestruction(m.now + timedelta(days=364), automatic)
+    early = checked(m, ballots={}, destructions=[too_early])
+    assert "phải lưu đến hết ngày" in reported(early, "unchecked")
+    in_time = BallotDestruction(m.now + timedelta(days=367), automatic)
+    gone = checked(m, ballots={}, destructions=[in_time])
+    assert "ghi là đã hủy phiếu" in reported(gone, "erased")
     assert not reported(gone, "unchecked")
     log = read_log(lines(m.entries).splitlines(), Findings())
     assert answer(log, gone.found).intact.headline == "Đã hủy một phần"
-    assert recount.main(exported(tmp_path, m, {})) == 2
 
 
 def test_uncounted_ballot_file_is_noted_as_not_checked(tmp_path: Path) -> None:
