@@ -20,6 +20,7 @@ from server.verify.log.session import RecomputedSession, check_witness, read_ses
 from server.verify.recording.manifest import FOLDER, STATEMENTS, check_recording, check_unlisted
 from server.verify.schema import FORMAT
 from server.verify.source import LOG, Source, Unreadable, read_json, read_lines
+from server.verify.values import ISO_TIME
 from server.verify.verdict.answering import answer
 from voting.errors import BrokenSuccession, VotingError
 from voting.signing import PublicKey
@@ -171,6 +172,8 @@ def _check_head(
         return
     if export["format"] != FORMAT:
         findings.add("export.other_format", format=export["format"], known=FORMAT)
+    elif "made_at" in export and not ISO_TIME.fits(export["made_at"]):
+        findings.add("export.malformed_time", file=EXPORT)
     if export["session"] != log[0].session:
         findings.add("export.other_session", file=EXPORT)
         return

@@ -3,6 +3,7 @@
 import io
 import zipfile
 from collections.abc import Collection, Mapping, Sequence
+from datetime import datetime
 from typing import Any
 
 from server.verify.catalogue import phrase
@@ -11,6 +12,7 @@ from server.verify.files.documents import agreed_minutes, title_of, wording_faul
 from server.verify.findings import Finding, Findings, finding
 from server.verify.log.session import ENDS, RecomputedSession
 from server.verify.source import LOG, Source, Unreadable, ZipSource, open_zip, read_json
+from server.verify.values import TIME, parse_log_time
 from voting.errors import VotingError
 from voting.signing import PublicKey, statement_hash
 
@@ -87,6 +89,8 @@ def _check(
                     what=fault.sentence,
                 )
             return
+    if not faults:
+        faults = _time_faults(manifest, log)
     findings.add_result(faults, finding("sealed_report.intact"))
     if words and account is not None and not faults:
         agreed = phrase("sealed_report.verbatim") if agreed_minutes(log) else ""
@@ -155,6 +159,32 @@ def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> li
             )
         ]
     return []
+
+
+def _time_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> list[Finding]:
+    logged = _logged_times(log)
+    return [
+        finding("sealed_report.wrong_time", field=name)
+        for name in ("starts_at", "opened_at", "ended_at")
+        if not TIME.fits(manifest.get(name))
+        or (name in logged and parse_log_time(manifest[name]) != logged[name])
+    ]
+
+
+def _logged_times(log: Sequence[VerifiedEntry]) -> dict[str, datetime]:
+    """Returns those of a manifest's times that the log still states, by their field."""
+    times: dict[str, datetime] = {}
+    for entry in log:
+        if entry.type in ("convened", "rescheduled"):
+            times.pop("starts_at", None)
+            if entry.data is not None:
+                times["starts_at"] = parse_log_time(entry.data["starts_at"])
+        elif entry.type == "opened":
+            times["opened_at"] = entry.time
+        elif entry.type in ENDS:
+            times["ended_at"] = entry.time
+            break
+    return times
 
 
 def _figure_faults(manifest: Mapping[str, Any], account: RecomputedSession) -> list[Finding]:
