@@ -284,5 +284,5 @@ TESTED_ELSEWHERE = {
 # Kinds that only ask, or whose next message replaces the last.
 COPY_NOTHING_DURABLE = {
     "comparison", "changes", "formats", "health", "audit_key", "secret_ballots", "roster_list",
-    "office_list", "recording_requests", "security_log",
+    "office_list", "recording_requests", "security_log", "address",
 }  # fmt: skip

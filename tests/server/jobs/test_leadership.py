@@ -14,6 +14,7 @@ from server.config import Config
 from server.jobs import leadership
 from server.ops.backup import schedule
 from server.store import leases
+from server.store.accounts import people
 from server.store.composition import build_core
 from server.store.core import CoreServices
 from server.store.database import Connection
@@ -47,6 +48,8 @@ def services(
     }
     built = build_core(Config.load(env, at_work=False))
     with closing(built.database):
+        administrator = "administrator", "0900000131", "Đinh Thị Vân", built.clock()
+        built.database.write_blocking(people.create_account, *administrator)  # worth a backup
         yield built
 
 
