@@ -13,7 +13,8 @@ from server.store.rows import insert_if_absent, one_of
 from server.store.tables.accounts import audit
 from server.store.tables.meeting import cell_box
 from server.store.tables.oversight import inbox
-from server.verify.files.box_proofs import EXPIRING_FORM, BallotDestruction
+from server.verify.files.box_proofs import EXPIRING_FORM as EXPIRING_FORM
+from server.verify.files.box_proofs import BallotDestruction
 
 c = box_ballot.c
 EXPIRY_ACTION = "disposal.ballots"  # in the security log
