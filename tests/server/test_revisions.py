@@ -65,6 +65,7 @@ OTHERWISE_GUARDED = {
     *("EditDraft", "ProposeAmendment", "PutDraft", "PutPoint", "RestorePart"),
     "AnswerComment",  # one of two buttons, saved at once; the last one holds
     "PutAmendment",  # an amendment never changes, and is refused once its part has
+    "OwnAddress",  # names the proposed address that was shown, and refuses only that one
 }
 
 
