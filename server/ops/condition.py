@@ -51,7 +51,7 @@ class HealthStatus:
     media: str = "ok"  # ok, away
     storage: str = "ok"  # ok, full, refused, away
     recorder: str = "ok"  # ok, away, refused: it cannot write
-    recorder_silent: timedelta = timedelta(0)  # since its last report, or since our start
+    recorder_silent: timedelta = timedelta(0)  # since its last report or our start, if later
     scribe_silent: timedelta = timedelta(0)  # likewise; zero if transcription is off
     scribe_problem: str = ""
     worker: str = "ok"  # ok, idle, away, unknown

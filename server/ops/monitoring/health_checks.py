@@ -79,7 +79,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         media=media,
         storage=storage,
         recorder=_recorder(probes, stored, now) if cell else "ok",
-        recorder_silent=now - (seen or probes.listening_since),
+        recorder_silent=now - max(seen or probes.listening_since, probes.listening_since),
         scribe_silent=now - max(heartbeat.at, probes.listening_since),
         scribe_problem=heartbeat.text or heartbeat.captions,
         worker=stored.worker,

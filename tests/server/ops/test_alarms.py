@@ -35,6 +35,7 @@ from server.ops.monitoring.alerting import (
 from server.ops.monitoring.health_checks import check_health
 from server.ops.monitoring.monitor import Monitor
 from server.ops.setup.checks import check_machine
+from server.store import key_values
 from server.store.archive import gate
 from server.store.database import Connection
 from server.store.tables import federation
@@ -341,6 +342,18 @@ async def test_readyz_and_check_both_report_unusable_certificates(
         assert await problems() == (["certificate_unusable"], True)
         files["CHIBO_TLS_KEY"].unlink()
         assert await problems() == (["certificate_unusable"], True)
+
+
+async def test_downtime_does_not_count_as_the_recorders_silence(tmp_path: Path) -> None:
+    async with Site(tmp_path).running() as site:
+        last_report = site.clock() - dt.timedelta(hours=1)
+        await site.services.database.write(key_values.put, "recorder", {"problem": ""}, last_report)
+        probes = ProbeState()
+        for seconds, expected in ((0, False), (31, True)):
+            site.clock.forward(seconds=seconds)
+            health = await check_health(site.services, probes, site.clock())
+            alarms = {alarm.code for alarm in evaluate_alarms(health, site.clock())}
+            assert ("recorder_away" in alarms) == expected
 
 
 async def test_dead_or_read_only_recorder_fails_readiness(tmp_path: Path) -> None:
