@@ -57,7 +57,8 @@ def require_original(conn: Connection, config: Config) -> None:
     """
     marker = None if config.demo else key_values.get(conn, "copy")
     if marker:
-        raise StillACopy(say("copy.asks", made=hour_vi(marker[1])))
+        wrong_kind = explain_wrong_kind(config, marker[0].get("kind", ""))
+        raise StillACopy(wrong_kind or say("copy.asks", made=hour_vi(marker[1])))
 
 
 def take_over(

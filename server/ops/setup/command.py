@@ -20,6 +20,7 @@ from server.base.times import hour_vi
 from server.config import Config, is_here
 from server.documents.papers.voice import piper_program
 from server.gateway.sip.proxy_config import PROXY_FOLDER, write_proxy_config
+from server.ops.backup.restored_copy import explain_wrong_kind
 from server.ops.launch import Plan, fetch_readiness, plan_from_environment
 from server.ops.setting_names import is_path
 from server.ops.settings_file import (
@@ -34,7 +35,11 @@ from server.ops.setup.confinement import check_confinement
 from server.ops.setup.finding import FAULT, NOTE, CheckResult, fault, good, note
 from server.ops.setup.questions import QUESTIONS, collect_answers, is_loopback_only
 from server.ops.setup.single_sign_on import check_single_sign_on
-from server.ops.setup.stored_state import check_database, check_unrestored, read_stored_status
+from server.ops.setup.stored_state import (
+    check_database,
+    read_stored_status,
+    read_unrestored_warning,
+)
 from signaling.config import default_workers
 from voting.translatable import join
 
@@ -198,12 +203,6 @@ def start_command(file: Path, runs: bool) -> str:
 def check(environ: Mapping[str, str], file: Path | None) -> int:
     """Checks the machine, and the installation if it runs. Returns 1 if something needs fixing."""
     config = Config.load(environ, at_work=False)
-    status = _check_installation(config, environ, file)
-    print_findings(check_unrestored(config))  # last, because it can overrule the advice to start
-    return status
-
-
-def _check_installation(config: Config, environ: Mapping[str, str], file: Path | None) -> int:
     ok = True
     if file and file.is_file():
         ok = print_findings(checks.check_settings_file(file, environ))
@@ -218,6 +217,8 @@ def _check_installation(config: Config, environ: Mapping[str, str], file: Path |
     (config.keys_dir / "installation.id").read_bytes()  # fail here rather than create new keys
     serving_config = plan_from_environment(environ).config
     ok = print_findings(checks.check_media_room(serving_config, readiness)) and ok
+    if unrestored := read_unrestored_warning(config):
+        print_findings([CheckResult(NOTE, unrestored)])
     return 0 if ok else 1
 
 
@@ -237,6 +238,8 @@ def _explain_no_answer(
     start = machine.start_command() if usual else _with_settings("serve", file)
     if copy := _restored_copy_hint(config, file, start):
         yield CheckResult(FAULT, copy)
+    elif unrestored := read_unrestored_warning(config):
+        yield CheckResult(FAULT, unrestored)
     else:
         yield fault("not_running", url=config.app_url, command=start)
         for alarm in read_stored_status(config).gate_alarms:
@@ -245,8 +248,11 @@ def _explain_no_answer(
 
 def _restored_copy_hint(config: Config, file: Path | None, start: str) -> str:
     """Returns take-over instructions if the database is a restored copy, else an empty string."""
-    if (backup_at := read_stored_status(config).copy_of) is None:
+    stored = read_stored_status(config)
+    if (backup_at := stored.copy_of) is None:
         return ""
+    if wrong_kind := explain_wrong_kind(config, stored.copy_kind):
+        return wrong_kind
     take_over = _with_settings("take-over", file)
     return say("check.copy", made=hour_vi(backup_at), take_over=take_over, command=start)
 

@@ -15,7 +15,7 @@ from server.ops.alarm_texts import describe_gate
 from server.ops.backup.contents import warn_of_other_backups
 from server.ops.backup.schedule import backup_status
 from server.ops.queries.host_rules import trusts_any_host
-from server.ops.setup.finding import FAULT, NOTE, CheckResult, fault, good, note
+from server.ops.setup.finding import FAULT, CheckResult, fault, good, note
 from server.ops.setup.timeouts import run_with_timeout
 from server.store import key_values, schema
 from server.store.archive import gate
@@ -33,6 +33,7 @@ class StoredStatus:
     backup_problem: str = ""
     peers: Sequence[PeerRow] = ()
     gate_alarms: Sequence[str] = ()  # why destruction or pruning is paused
+    copy_kind: str = ""  # of the installation that made that backup, if it is known
 
 
 def read_stored_status(config: Config) -> StoredStatus:
@@ -54,6 +55,7 @@ def _read(config: Config) -> StoredStatus:
             backup_status(conn).problem,
             peers.peers(conn),
             describe_gate(gate.reasons(conn, pruning=config.upkeep.backup_dir is not None)),
+            copy_kind=copy[0].get("kind", "") if copy else "",
         )
 
 
@@ -85,13 +87,12 @@ def check_database(config: Config) -> Iterator[CheckResult]:
         yield note("database_older", found=version, needed=schema.head())
 
 
-def check_unrestored(config: Config) -> list[CheckResult]:
-    """Notes an empty installation beside another one's backups, as after a failed restore."""
+def read_unrestored_warning(config: Config) -> str:
+    """Warns of an empty installation beside backups, as after a failed restore; else ""."""
     try:
-        warning = run_with_timeout(ANSWERS, partial(warn_of_other_backups, config))
+        return run_with_timeout(ANSWERS, partial(warn_of_other_backups, config))
     except Exception:  # the checks of the database and of the backup folder say why
-        return []
-    return [CheckResult(NOTE, warning)] if warning else []
+        return ""
 
 
 def _wrong_database(config: Config) -> str:

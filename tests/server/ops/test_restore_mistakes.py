@@ -94,14 +94,17 @@ def test_commands_say_that_nothing_was_restored(run, real_backup, tmp_path, name
     status, output = run(name)
     assert status == 1
     assert "nothing has been restored yet" in output.splitlines()[-1]
+    assert "Start it with" not in output
 
 
 def test_backup_of_a_cell_does_not_take_over_a_committee(run, real_backup: Path) -> None:
     os.environ["CHIBO_KIND"] = "committee"
     assert "made with CHIBO_KIND=cell" in run("restore", real_backup)[1]
-    status, output = run("take-over")
-    assert status == 1
-    assert "made with CHIBO_KIND=cell" in output
+    os.environ["CHIBO_PORT"] = str(free_port())
+    for name in ("take-over", "check"):
+        status, output = run(name)
+        assert status == 1
+        assert "made with CHIBO_KIND=cell" in output
 
 
 async def test_server_started_by_mistake_warns_and_writes_no_backup(
