@@ -8,7 +8,7 @@ from server.base.keys import Keyring, new_id
 from server.store import key_values
 from server.store.database import Connection
 
-DECLINED = "recovery_codes_declined/"  # prefix of a key, followed by the account's id
+DECLINED = "codes_declined/"  # prefix of a key, followed by the account's id
 
 
 def replace(conn: Connection, keys: Keyring, account_id: str, now: datetime) -> list[str]:

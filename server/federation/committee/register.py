@@ -1,5 +1,6 @@
 """Receives cells' member lists and leaders, and records the changes at the committee."""
 
+import hashlib
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -30,7 +31,6 @@ from server.store.database import Connection
 from server.store.federation import verdicts
 
 MAX_DAILY_ENTRIES = 500  # of one cell; further changes wait at the cell and then come together
-FORGOTTEN = "forgotten_members/"  # prefix of a key; the ids of peer and cell follow
 
 
 async def list_rosters(call: Call) -> RostersHeld:
@@ -59,8 +59,14 @@ def _departures(conn: Connection, peer_id: str, cell_id: str) -> Departures:
     )
 
 
+def _forgotten_key(peer_id: str, cell_id: str) -> str:
+    """Hashes the two ids, which together can be longer than a key may be."""
+    digest = hashlib.sha256(f"{peer_id}/{cell_id}".encode()).hexdigest()
+    return f"forgotten_members/{digest[:40]}"
+
+
 def _forgotten_members(conn: Connection, peer_id: str, cell_id: str) -> set[str]:
-    stored = key_values.get(conn, f"{FORGOTTEN}{peer_id}/{cell_id}")
+    stored = key_values.get(conn, _forgotten_key(peer_id, cell_id))
     return set(stored[0]) if stored else set()
 
 
@@ -75,7 +81,7 @@ def _note_forgotten(
     returned = {member.id for member in entry.members}
     forgotten = (before - returned) | (set(entry.left) - known)
     if forgotten != before:
-        key = f"{FORGOTTEN}{entry.peer_id}/{entry.cell_id}"
+        key = _forgotten_key(entry.peer_id, entry.cell_id)
         key_values.put(conn, key, sorted(forgotten), entry.at)
 
 
