@@ -204,13 +204,20 @@ class Screen:
         await page.get_by_label("Số điện thoại").fill(self.person.phone)
         await page.get_by_label("Mật khẩu", exact=True).fill(self.person.password)
         await self.press("Đăng nhập")
-        await self._give_code("Đăng nhập", "**/api/sign-in/factor")
+        me = await self._give_code("Đăng nhập", "**/api/sign-in/factor")
+        if not me["recovery_codes_due"]:
+            return
+        await page.wait_for_url(lambda url: "/dang-nhap" not in url.partition("?")[0])
+        if "/ma-du-phong" in page.url:  # nobody is asked on the way to a session
+            await self.press("Để sau, trong mục Tài khoản")
+            await page.wait_for_url(lambda url: "/ma-du-phong" not in url)
 
     async def prove(self) -> None:
         """Enters the second factor again in the dialog that asks for it."""
         await self._give_code("Xác nhận", "**/api/me/factor")
 
-    async def _give_code(self, act: str, path: str) -> None:
+    async def _give_code(self, act: str, path: str) -> dict[str, Any]:
+        """Enters the authenticator's code, and returns the server's answer."""
         code = self.page.get_by_label("Mã đăng nhập, 6 số")
         await code.wait_for()
         for _ in range(3):
@@ -218,12 +225,13 @@ class Screen:
             async with self.page.expect_response(path) as answered:
                 await self.press(act)
             response = await answered.value
+            answer = await response.json()
             if response.ok:
                 break
-            refusal = await response.json()
-            assert refusal["code"] == "wrong_code", refusal  # this period's code was used already
+            assert answer["code"] == "wrong_code", answer  # this period's code was used already
             await next_codes()
         await expect(code).to_be_hidden()
+        return answer
 
     async def press(self, name: str | re.Pattern[str]) -> None:
         await self.button(name).first.click()
