@@ -110,16 +110,17 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
 
 async def require_no_committee_hold(
     services: CoreServices, client: PeerClient, session_id: str
-) -> Mapping[str, int]:
-    """Returns the committee's periods for the session's ballots; empty if there is no committee.
+) -> Mapping[str, int] | None:
+    """Returns the committee's periods for the session's ballots, or None without a committee.
 
+    A committee up to release 0.5.0 states no periods, which gives an empty mapping.
     Raises Conflict if the committee has barred destroying the session's records, or
     PeerUnavailable if it cannot be asked.
     """
     today = services.clock().astimezone(VIETNAM).date()
     committee = await services.database.read(routing.committee_of_session, session_id, today)
     if committee is None or not is_cell(services):
-        return {}
+        return None
     path = f"{HOLDS_PATH}&{BALLOTS_OF}={session_id}"
     try:
         holdings = await client.get(PeerAddress(committee.id, committee.url), path, Holdings)
@@ -135,7 +136,7 @@ async def require_no_committee_hold(
 
 
 def _require_ballots_due(
-    conn: Connection, session_id: str, periods: Mapping[str, int], now: datetime
+    conn: Connection, session_id: str, periods: Mapping[str, int] | None, now: datetime
 ) -> None:
     session = queries.get_session(conn, session_id)
     if session is None:
@@ -145,15 +146,19 @@ def _require_ballots_due(
 
 
 def _require_periods_over(
-    periods: Mapping[str, int],
+    periods: Mapping[str, int] | None,
     forms: Collection[str],
     held_at: datetime,
     since: datetime,
     now: datetime,
 ) -> None:
-    """Raises Conflict if the committee's periods still cover ballots of these forms."""
+    """Raises Conflict unless the committee's periods for ballots of these forms have ended."""
+    if periods is None:
+        return
+    if not periods:
+        raise Conflict("disposal_periods_unknown")
     last_day = last_required_day(periods, forms, held_at, since)
-    if periods and vietnam_day(now) <= last_day:
+    if vietnam_day(now) <= last_day:
         raise Conflict("disposal_kept_above", day=f"{last_day:%d/%m/%Y}")
 
 

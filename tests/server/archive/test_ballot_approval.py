@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from server.archive import replicas
+from server.archive import committee_holds, replicas
 from server.archive.ballot_periods import ballot_retention, considerations
 from server.archive.jobs import HOLDS_PATH, destroy_old_ballots
 from server.federation.protocol.client import PeerAddress
@@ -165,6 +165,21 @@ async def test_cell_keeps_ballots_for_the_period_of_a_ruling_that_was_not_sent_d
         assert "withdraw" not in shown["acts"]
         assert "the upper committee's rules keep these ballots until" in shown["sentences"][-1]
         assert "has not confirmed" not in " ".join(shown["sentences"])
+
+
+async def test_cell_keeps_ballots_until_its_committee_can_state_its_periods(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+):
+    cell = pair[0]
+    await election(pair)
+    await approve_destruction(pair, cell, "ballots")
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(committee_holds, "BALLOTS_OF", "an_unknown_parameter")
+        await run_jobs(pair)
+    assert len(await files(cell, "ballots")) == 4
+    assert "Ask its administrator to upgrade" in (await shown_disposal(cell, "en"))["sentences"][-1]
+    await run_jobs(pair)
+    assert await files(cell, "ballots") == []
 
 
 async def test_earlier_cell_is_told_of_a_hold_on_ballots_that_an_earlier_committee_destroyed(
