@@ -59,6 +59,8 @@ MONTHLY_SUMMARY = Formats(release=VERSION, versions={"monthly_summary": 1}, entr
 TREE = Formats(release=VERSION, versions={"tree": 1}, entry_types=[])
 # Support for storing a peer's access revocations and listing members who left the register.
 ACCESS_REVOCATIONS = Formats(release=VERSION, versions={"access_revocations": 1}, entry_types=[])
+# Support for telling members who left from those whom a restored cell did not know.
+EXACT_DEPARTURES = Formats(release=VERSION, versions={"exact_departures": 1}, entry_types=[])
 # Support for `month` in a schedule, which came with this law.
 SESSION_MONTH = Formats(release=VERSION, versions={"law": 4}, entry_types=[])
 
@@ -78,6 +80,7 @@ def own_formats() -> Formats:
         **SECRET_BALLOT.versions,
         **TREE.versions,
         **ACCESS_REVOCATIONS.versions,
+        **EXACT_DEPARTURES.versions,
         **HEALTH.versions,
         **MONTHLY_SUMMARY.versions,
     }

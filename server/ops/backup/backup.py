@@ -274,6 +274,7 @@ def _record_restore(config: Config, archive: BackupArchive) -> None:
         )  # the restored database knows only of the previous backup
         database.write_blocking(receipts.begin_series, made_at, restore.restored_at)
         database.write_blocking(restores.record_own, restore, config.installation_kind == "cell")
+        database.write_blocking(restores.record_backup_schema, archive.schema, restore.restored_at)
 
 
 def check_backup(

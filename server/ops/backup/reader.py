@@ -60,6 +60,7 @@ class BackupArchive:
         if wrong := [d for d in self.listed.values() if not re.fullmatch("[0-9a-f]{64}", d)]:
             raise BackupFailed(say("backup_command.bad_hash", hash=wrong[0]))
         self._pool = BackupPool(source.parent / facts["pool"]) if "pool" in facts else None
+        self.schema = str(facts["schema"])
         self.kind = str(facts.get("kind", ""))  # cell or committee; empty up to release 0.5.0
         # Releases up to 0.5.0 recorded the id only in the names of backups and their pool.
         self.installation = (

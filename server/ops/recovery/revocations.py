@@ -17,7 +17,12 @@ from server.base.times import vietnam_day
 from server.federation.cell.formats import exchange_formats
 from server.federation.cell.register import ROSTERS_PATH, build_roster, last_entries
 from server.federation.outbox import Kind, Message, Peer, RetryLater
-from server.federation.protocol.formats import ACCESS_REVOCATIONS, REGISTER
+from server.federation.protocol.formats import (
+    ACCESS_REVOCATIONS,
+    EXACT_DEPARTURES,
+    REGISTER,
+    Formats,
+)
 from server.federation.protocol.register import RostersHeld
 from server.federation.protocol.revocations import (
     BATCH,
@@ -179,7 +184,7 @@ async def _check(link: Link, restart: str) -> None:
         raise RetryLater(say("recovery.revocations_differ"))
     restored = await services.database.read(restore_waits.rosters_wait, peer_id)
     if restored and not formats.lacks(REGISTER):
-        await _follow_register(link, lists_departures=is_current)
+        await _follow_register(link, formats)
 
     def finish(conn: Connection) -> None:
         restore_waits.record_answer(conn, peer_id, services.clock())
@@ -191,7 +196,7 @@ async def _check(link: Link, restart: str) -> None:
     await services.database.write(finish)
 
 
-async def _follow_register(link: Link, *, lists_departures: bool) -> None:
+async def _follow_register(link: Link, formats: Formats) -> None:
     """After a restore, takes departures and suspensions from the committee's roster.
 
     Older releases recorded neither.
@@ -203,14 +208,23 @@ async def _follow_register(link: Link, *, lists_departures: bool) -> None:
         known = await database.read(last_entries, link.peer.id, cell_id)
         if roster is None or roster.entries <= known.get(link.peer.id, 0):
             continue
-        if lists_departures:
-            departed = (await link.get(f"{ROSTERS_PATH}/{cell_id}/departures", Departures)).members
-        else:
-            missing = await database.read(_missing_from, cell_id, roster.digest)
-            departed = dict.fromkeys(missing, vietnam_day(now))
+        departed = await _departures(link, formats, cell_id, roster.digest)
         await database.write(_depart, cell_id, departed, now)
         if suspended := await database.read(_suspended_in, cell_id, roster.digest):
             await database.write(_suspend, suspended, now)
+
+
+async def _departures(link: Link, formats: Formats, cell_id: str, digest: str) -> dict[str, date]:
+    """Returns the members who have left according to the committee's register, with the day."""
+    database = link.services.database
+    if formats.lacks(ACCESS_REVOCATIONS):
+        missing = await database.read(_missing_from, cell_id, digest)
+        return dict.fromkeys(missing, vietnam_day(link.services.clock()))
+    if formats.lacks(EXACT_DEPARTURES) and await database.read(restores.backup_records_departures):
+        # The list also names those whom an older backup lacked. Real departures have records.
+        return {}
+    listed = await link.get(f"{ROSTERS_PATH}/{cell_id}/departures", Departures)
+    return listed.members
 
 
 def _members_in_backup(conn: Connection, cell_id: str) -> set[str]:

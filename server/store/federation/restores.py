@@ -22,6 +22,8 @@ TAKEOVERS = "takeovers"  # each as [the backup's time, the time of `chibo take-o
 UNSETTLED = "restore_unsettled"  # a cell has not yet fetched what the committee holds
 NUMBERS_WAIT = "numbers_wait"  # document numbering is blocked meanwhile
 ANSWER = "restore_answer/"  # key prefix; a committee's id follows
+UNRECORDED_DEPARTURES = "restore_unrecorded_departures"  # the backup's release recorded none
+FIRST_SCHEMA_WITH_REVOCATIONS = "0062"
 SETTLING = timedelta(minutes=10)  # after its close, a session's log and recording still grow
 
 
@@ -59,6 +61,16 @@ def record_own(conn: Connection, restore: Restore, is_cell: bool) -> None:
         key_values.forget(conn, ANSWER + peer_id)
     comparisons.forget_progress(conn)
     key_values.set_flag(conn, NUMBERS_WAIT, is_cell, restore.restored_at)
+
+
+def record_backup_schema(conn: Connection, schema: str, now: datetime) -> None:
+    is_too_old = schema < FIRST_SCHEMA_WITH_REVOCATIONS
+    key_values.set_flag(conn, UNRECORDED_DEPARTURES, is_too_old, now)
+
+
+def backup_records_departures(conn: Connection) -> bool:
+    """Returns whether the release that made the restored backup sent departures to its peers."""
+    return key_values.get(conn, UNRECORDED_DEPARTURES) is None
 
 
 def own(conn: Connection, name: str = RESTORES) -> list[Restore]:

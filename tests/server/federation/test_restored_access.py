@@ -15,9 +15,11 @@ from server.accounts.identity.queries import control, outside_identities
 from server.accounts.identity.sign_in import add_factor
 from server.base.keys import new_id
 from server.base.times import vietnam_day
+from server.federation.committee import register as committee_register
 from server.federation.peers import api as peers_api
 from server.federation.protocol.formats import own_formats
 from server.federation.queries import register
+from server.ops.backup import backup as backups
 from server.ops.backup.restored_copy import take_over
 from server.ops.onboarding.queries.rosters import RosterWrites, write_rosters
 from server.ops.recovery import revocations
@@ -311,7 +313,35 @@ async def test_restored_cell_learns_of_members_expulsion_from_committees_roster(
     assert (await cell.member_reads(), await cell.registered()) == (False, {"chung", "men"})
 
 
-async def test_older_backup_that_ran_by_mistake_costs_the_right_one_no_member(cell: Cell) -> None:
+def announce_release_0_5_0(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Makes the committee list as departed everybody whom a roster lacked, and say so."""
+    formats = own_formats()
+    del formats.versions["exact_departures"]
+    monkeypatch.setattr(peers_api, "own_formats", lambda: formats)
+    monkeypatch.setattr(committee_register, "_forgotten_members", lambda *_: set())
+
+
+async def test_backup_without_revocations_takes_departures_from_an_older_committee(
+    cell: Cell, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    announce_release_0_5_0(monkeypatch)
+    with monkeypatch.context() as release_0_3_0:
+        release_0_3_0.setattr(backups, "head", lambda: "0058")
+        backup = await backed_up(cell.site)
+    await cell.expel()
+    await exchange(cell.site)
+    await run(cell.committee, held_revocation.update().values(encrypted="00"))
+    await restored(cell.site, backup)
+    await exchange(cell.site)
+    assert (await cell.member_reads(), await cell.registered()) == (False, {"chung", "men"})
+
+
+@pytest.mark.parametrize("is_committee_older", [False, True])
+async def test_older_backup_that_ran_by_mistake_costs_the_right_one_no_member(
+    cell: Cell, is_committee_older: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    if is_committee_older:
+        announce_release_0_5_0(monkeypatch)
     older = await backed_up(cell.site, name="older")
     await cell.secretary.sign_in()
     newcomer = {"name": "Lò Thị Mới", "phone": "0900000177", "kind": "official"}
