@@ -220,7 +220,8 @@ async def _departures(link: Link, formats: Formats, cell_id: str, digest: str) -
     if formats.lacks(ACCESS_REVOCATIONS):
         missing = await database.read(_missing_from, cell_id, digest)
         return dict.fromkeys(missing, vietnam_day(link.services.clock()))
-    if formats.lacks(EXACT_DEPARTURES) and await database.read(restores.backup_records_departures):
+    has_records = await database.read(restores.backup_records_departures)
+    if has_records and formats.lacks(EXACT_DEPARTURES):
         # The list also names those whom an older backup lacked. Real departures have records.
         return {}
     listed = await link.get(f"{ROSTERS_PATH}/{cell_id}/departures", Departures)
