@@ -58,9 +58,27 @@ def document_listing(
     )
 
 
+def listing_without_log(
+    name: str, versions: Sequence[DocumentVersion], base: str
+) -> IssuedDocument:
+    """Lists a received document's versions where the session's log cannot be read."""
+    return IssuedDocument(
+        name=name,
+        title=title_of(name),
+        number="",
+        owed=name in REQUIRED_DOCUMENTS,
+        versions=[_version_as_signed(version, base, "") for version in reversed(versions)],
+    )
+
+
 def _version(
     course: SessionHistory, version: DocumentVersion, base: str, reader: str
 ) -> IssuedVersion:
+    later_changes = _after_the_session(course, version.record)
+    return _version_as_signed(version, base, reader).model_copy(update=later_changes)
+
+
+def _version_as_signed(version: DocumentVersion, base: str, reader: str) -> IssuedVersion:
     record, row, signer = version.record, version.row, version.record.next_signer
     return IssuedVersion(
         version=record.version,
@@ -75,7 +93,7 @@ def _version(
         findings=list(map(_finding, row.findings)) if row else [],
         received_at=row.received_at if row else None,
         error=version.error,
-    ).model_copy(update=_after_the_session(course, record))
+    )
 
 
 def _finding(stored: Mapping[str, Any]) -> IssuedFinding:

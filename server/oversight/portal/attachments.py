@@ -39,6 +39,7 @@ class ReportedPaper(Model):
 
 class ReportedPapers(Model):
     papers: list[ReportedPaper]
+    is_complete: bool = True  # false if the log cannot be read to its end
 
 
 async def list_stored_attachments(call: Call) -> PapersHeld:
@@ -57,7 +58,8 @@ async def receive_attachment(call: Call) -> Done:
         raise Conflict("issued_before_report")
     data = await read_upload(call)
     sha256 = await in_thread_pool(committee_copies.digest_of, data)
-    if all(paper.sha256 != sha256 for paper in await _logged_attachments(services, report)):
+    logged = await _logged_attachments(services, report)
+    if all(paper.sha256 != sha256 for paper in logged.papers):
         raise BadInput("paper_unknown")
     blob = f"paper/{report.session_id}/{sha256}.pdf"
     if not await _are_destroyed(call):  # else it is only noted, so that it is not sent again
@@ -73,11 +75,10 @@ async def list_reported_attachments(call: Call) -> ReportedPapers:
     here = await read(attachments.received, report.peer_id, report.session_id)
     state_update = {"state": "destroyed" if await _are_destroyed(call) else "here"}
     logged = await _logged_attachments(call.services, report)
-    return ReportedPapers(
-        papers=[
-            row.model_copy(update=state_update) if row.sha256 in here else row for row in logged
-        ]
-    )
+    papers = [
+        row.model_copy(update=state_update) if row.sha256 in here else row for row in logged.papers
+    ]
+    return ReportedPapers(papers=papers, is_complete=logged.is_complete)
 
 
 async def read_reported_attachment(call: Call) -> Response:
@@ -104,9 +105,8 @@ async def _open_attachment(call: Call) -> tuple[ReportedPaper, bytes]:
     """Returns an attachment after checking its hash against the log, and logs the access."""
     report, services, sha256 = await dossiers.access_dossier(call), call.services, call.path["name"]
     here = await services.database.read(attachments.received, report.peer_id, report.session_id)
-    attachment = next(
-        (row for row in await _logged_attachments(services, report) if row.sha256 == sha256), None
-    )
+    logged = await _logged_attachments(services, report)
+    attachment = next((row for row in logged.papers if row.sha256 == sha256), None)
     if attachment is None or sha256 not in here:
         raise NotFound
     if await _are_destroyed(call):
@@ -127,18 +127,20 @@ async def _are_destroyed(call: Call) -> bool:
     )
 
 
-async def _logged_attachments(services: CoreServices, report: InboxRow) -> list[ReportedPaper]:
-    """Lists the attachments named in a report's log; empty if the log is unreadable."""
+async def _logged_attachments(services: CoreServices, report: InboxRow) -> ReportedPapers:
+    """Lists the attachments named in the readable part of a report's log."""
     log = (await load_received_package(services, report.blob)).files.get(LOG, b"")
     try:
-        papers = attachments_of(await in_thread_pool(valid_entries, lines_of(log))).values()
-        return [
+        lines = lines_of(log)
+        entries = await in_thread_pool(valid_entries, lines)
+        papers = [
             ReportedPaper(
                 name=shorten_name(one_line(paper["name"]), 120),
                 pages=paper["pages"],
                 sha256=paper["sha256"],
             )
-            for paper in list(papers)[:MAX_DOCUMENTS]
+            for paper in list(attachments_of(entries).values())[:MAX_DOCUMENTS]
         ]
     except DATA_ERRORS:
-        return []
+        return ReportedPapers(papers=[], is_complete=False)
+    return ReportedPapers(papers=papers, is_complete=bool(entries) and len(entries) == len(lines))

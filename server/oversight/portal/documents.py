@@ -169,15 +169,21 @@ async def _received_versions(call: Call) -> tuple[ReceivedReport, Sequence[Issue
 async def list_received(call: Call) -> IssuedDocuments:
     """Lists a session's received documents with their check results, and the missing ones."""
     report, rows = await _received_versions(call)
-    course = await received_history(call, report)
-    by_name: dict[str, list[DocumentVersion]] = {
-        name: [] for name in issuable_names(course) if name in REQUIRED_DOCUMENTS
-    }
-    for row in rows:
-        by_name.setdefault(row.name, []).append(DocumentVersion.from_row(row))
     base = f"/api/officer/sessions/{report.session_id}"
+    received: dict[str, list[DocumentVersion]] = {}
+    for row in rows:
+        received.setdefault(row.name, []).append(DocumentVersion.from_row(row))
+    try:
+        course = await received_history(call, report)
+    except Conflict:
+        if not received:
+            raise
+        documents = [listing.listing_without_log(*pair, base) for pair in received.items()]
+        return IssuedDocuments(title="", due_at=None, overdue=False, documents=documents)
+    required = [name for name in issuable_names(course) if name in REQUIRED_DOCUMENTS]
     documents = [
-        listing.document_listing(course, name, versions, base) for name, versions in by_name.items()
+        listing.document_listing(course, name, received.get(name, []), base)
+        for name in dict.fromkeys([*required, *received])
     ]
     return listing.session_listing(course, documents, call.now)
 

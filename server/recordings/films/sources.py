@@ -71,6 +71,8 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
         handed = await read(received_files.list_files, row.peer_id, session_id)
         handed_over = {file.name for file in handed if file.kept_at}
         state = index.state
+        if state.ended_at is None:  # only ended sessions are reported
+            raise Conflict("film_without_log")
         elsewhere = {played for name, played in index.files.items() if name not in handed_over}
     else:
         entries = await read(events.entries_after, session_id, 0)

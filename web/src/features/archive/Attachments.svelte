@@ -14,9 +14,10 @@
 </script>
 
 <ErrorText text={all.error} />
-{#if all.value?.papers.length}
+{#if all.value && (all.value.papers.length || !all.value.is_complete)}
   <section aria-labelledby="papers-title">
     <h2 id="papers-title">{t('papers')}</h2>
+    {#if !all.value.is_complete}<p class="second">{t('papers.incomplete')}</p>{/if}
     {#each all.value.papers as one, i (i)}
       <div>
         <p><b>{one.name}</b> <span class="meta">{t('papers.pages', { n: one.pages })}</span></p>

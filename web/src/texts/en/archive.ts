@@ -12,6 +12,7 @@ export const archive = {
   'papers.take': 'Download',
   'papers.at_the_cell': 'Held by the cell',
   'papers.destroyed': 'Destroyed after the retention period',
+  'papers.incomplete': 'The log cannot be read in full, so this list may lack some. Ask the cell.',
   'papers.help':
     'Attachments are sent up after the report, if the rules allow. Those on personnel, discipline or elections, and those attached with an old software version, are kept only by the cell.',
   kept: 'Retention period',

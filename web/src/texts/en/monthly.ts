@@ -18,7 +18,7 @@ export const t = {
   'find.none': 'No such name.',
   'figure.cells': 'Cells',
   'figure.met': 'Cells that met',
-  'figure.not_met': 'Cells with no session on record',
+  'figure.not_met': 'Cells not yet known to have met',
   'figure.attendance': 'Attendance',
   'figure.score': 'Average score',
   'figure.tasks': 'Unfinished tasks',

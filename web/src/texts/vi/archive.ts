@@ -13,6 +13,7 @@ export const archive = {
   'papers.take': 'Tải về',
   'papers.at_the_cell': 'Đang ở chi bộ',
   'papers.destroyed': 'Đã hủy theo thời hạn lưu',
+  'papers.incomplete': 'Không đọc được hết nhật ký nên danh sách có thể thiếu. Hãy hỏi chi bộ.',
   'papers.help':
     'Tài liệu được gửi lên sau báo cáo, nếu quy định cho gửi. Tài liệu về nhân sự, kỷ luật, bầu cử và tài liệu gắn bằng bản phần mềm cũ chỉ lưu ở chi bộ.',
   kept: 'Thời hạn lưu',

@@ -22,7 +22,7 @@ export const t = texts({
 
   'figure.cells': 'Các chi bộ',
   'figure.met': 'Chi bộ đã họp',
-  'figure.not_met': 'Chi bộ chưa ghi nhận họp',
+  'figure.not_met': 'Chi bộ chưa rõ đã họp',
   'figure.attendance': 'Dự họp',
   'figure.score': 'Điểm trung bình',
   'figure.tasks': 'Việc chưa xong',
