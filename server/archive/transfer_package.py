@@ -17,6 +17,7 @@ from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM, stamp_vi
 from server.documents.issuing.files import read_version_file, signatures_of
+from server.documents.issuing.kinds import REQUIRED_DOCUMENTS, issuable_names, title_of
 from server.documents.issuing.record import Record
 from server.documents.issuing.session_documents import DocumentVersion, load_session_documents
 from server.http.files import download_name
@@ -51,7 +52,12 @@ async def build_filing_package(services: Services, session_id: str, now: datetim
     for name, record in records.items():
         rows += [[], *_document_rows(name, record, files[name])]
     files[SHEET] = await in_thread_pool(as_xlsx, rows, (44, 80))
-    checklist = _checklist(records, latest_versions)
+    unwritten = [
+        title_of(name)
+        for name in issuable_names(folder.course)
+        if name in REQUIRED_DOCUMENTS and not folder.versions.get(name)
+    ]
+    checklist = _checklist(records, latest_versions, unwritten)
     files[CHECKLIST] = checklist.replace("\n", "\r\n").encode("utf-8-sig")
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w") as archive:
@@ -97,7 +103,9 @@ def _document_rows(name: str, record: Record, pdf: bytes) -> Rows:
     )
 
 
-def _checklist(records: Mapping[str, Record], latest_versions: Mapping[str, int]) -> str:
+def _checklist(
+    records: Mapping[str, Record], latest_versions: Mapping[str, int], unwritten: Sequence[str]
+) -> str:
     waiting = ", ".join(name for name, record in records.items() if record.next_signer)
     first = say("archive.sign_first", names=waiting) if waiting else say("archive.all_signed")
     for name, record in records.items():
@@ -105,6 +113,9 @@ def _checklist(records: Mapping[str, Record], latest_versions: Mapping[str, int]
         if record.version < latest:
             note = say("archive.newer_unsigned", name=name, signed=record.version, latest=latest)
             first += f"\n       {note}"
+    for title in unwritten:
+        note = say("archive.not_yet_made", title=title)
+        first += f"\n       {note}"
     signed = ", ".join(name for name, record in records.items() if not record.next_signer)
     upload = say("archive.upload", names=signed) if signed else say("archive.nothing_to_upload")
     return say("archive.checklist", first=first, sheet=SHEET, upload=upload)

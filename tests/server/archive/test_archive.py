@@ -63,6 +63,13 @@ async def test_package_holds_the_signed_version_until_a_newer_one_is_signed(pair
     assert "nghi-quyet" not in steps[1]
 
 
+async def test_package_names_a_resolution_that_nobody_has_begun_to_sign(pair):
+    chair, *_ = await reported(pair[0])
+    package = zipfile.ZipFile(io.BytesIO((await chair("GET", f"{OURS}/package")).content))
+    assert not any("nghi-quyet" in name for name in package.namelist())
+    assert "còn thiếu Nghị quyết" in package.read("viec-can-lam.txt").decode()
+
+
 async def test_document_transfer_to_outside_archive_is_packaged_and_recorded(pair):
     _, (chair, *_) = await held(pair[0])
     package = zipfile.ZipFile(io.BytesIO((await chair("GET", f"{OURS}/package")).content))
