@@ -168,9 +168,8 @@ def _intact(found: Sequence[Ground]) -> Answer:
     ]
     if tone == "good":
         lost = [row.sentence for row in grounds if row.code == SPEECH_LOST]
-        sampled = any(row.code == FILES_SAMPLED for row in grounds)
-        result = phrase("answers.sampled" if sampled else "answers.nothing_altered")
-        headline, sentence = "unchanged", join([result, *lost])
+        headline = "unchanged"
+        sentence = join([_extent_checked(grounds), *lost])
     elif leading:
         headline = {"bad": "differs", "doubt": "look"}.get(tone, "in_part")
         sentence = _leading(leading)
@@ -178,6 +177,15 @@ def _intact(found: Sequence[Ground]) -> Answer:
         headline, sentence = "destroyed", phrase("answers.rest_unchanged")
     facts = tuple(_part_fact(part, grounds, tone) for part in get_args(Part) if part)
     return Answer(tone, phrase(f"answers.{headline}"), sentence, grounds, facts)
+
+
+def _extent_checked(grounds: Sequence[Ground]) -> str:
+    """Says that nothing was found, and whether that covers all of the recording's files."""
+    if any(row.key == "manifest.files_absent" for row in grounds):
+        return phrase("answers.without_files")
+    if any(row.code == FILES_SAMPLED for row in grounds):
+        return phrase("answers.sampled")
+    return phrase("answers.nothing_altered")
 
 
 def _part_fact(part: Part, grounds: Sequence[Ground], whole: Tone) -> Fact:

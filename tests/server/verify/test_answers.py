@@ -14,7 +14,14 @@ from server.session.log.events import RecessBegun
 from server.verify.answers import Answer, Ground, Outside, Presence, Statement
 from server.verify.chain import read_log
 from server.verify.command import main, verify
-from server.verify.findings import FILES_SAMPLED, SIGNATURE_PASSED, SPEECH_LOST, Finding, Findings
+from server.verify.findings import (
+    FILES_SAMPLED,
+    SIGNATURE_PASSED,
+    SPEECH_LOST,
+    Finding,
+    Findings,
+    finding,
+)
 from server.verify.verdict.answering import answer
 from tests.releases.sessions import RELEASES
 from tests.server.session.amending import amendment
@@ -414,3 +421,9 @@ def test_second_answer_says_when_only_a_sample_of_files_was_checked() -> None:
     sampled = Finding("ok", "9/20 tệp đã kiểm.", code=FILES_SAMPLED)
     intact = answers(Meeting(convened()), more=[sampled]).intact
     assert (intact.tone, intact.sentence.endswith("kiểm theo mẫu.")) == ("good", True)
+
+
+def test_second_answer_says_when_no_recording_file_was_enclosed() -> None:
+    absent = finding("manifest.files_absent", count=20)
+    intact = answers(Meeting(convened()), more=[absent]).intact
+    assert intact.sentence.endswith("các tệp bản ghi không kèm theo nên chưa kiểm.")

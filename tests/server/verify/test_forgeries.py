@@ -32,7 +32,7 @@ def test_unsigned_log_is_not_reported_intact(tmp_path: Path, capsys: pytest.Capt
     path = altered(tmp_path)
     assert "Chữ ký" not in "".join(broken(path))  # signed anew, to show that all else holds
     (path / "export.json").unlink()
-    unsigned = ["Bản xuất không có chữ ký của máy chủ trên dòng cuối của nhật ký."]
+    unsigned = ["Bản xuất không có chữ ký đọc được của máy chủ trên dòng cuối của nhật ký."]
     assert broken(path) == unsigned
     (path / "report.zip").write_bytes(whole()[1])
     (path / "signature.json").write_bytes(b"{}")
