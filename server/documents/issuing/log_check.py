@@ -81,7 +81,7 @@ def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "
     except SignatureFault as fault:
         return finding("issuing.unchecked", sentence=fault.sentence)
     except DATA_ERRORS:
-        return finding("issuing.not_drafted")
+        return finding("issuing.unreadable_source")
     return finding("issuing.not_drafted") if mislabelled else check
 
 

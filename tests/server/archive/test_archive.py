@@ -63,7 +63,7 @@ async def test_package_holds_the_signed_version_until_a_newer_one_is_signed(pair
     assert "nghi-quyet" not in steps[1]
 
 
-async def test_package_names_a_resolution_that_nobody_has_begun_to_sign(pair):
+async def test_package_names_a_resolution_that_is_not_yet_finalised(pair):
     chair, *_ = await reported(pair[0])
     package = zipfile.ZipFile(io.BytesIO((await chair("GET", f"{OURS}/package")).content))
     assert not any("nghi-quyet" in name for name in package.namelist())
