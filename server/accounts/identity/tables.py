@@ -2,11 +2,14 @@
 
 import datetime as dt
 from dataclasses import dataclass
-from typing import Annotated
+from typing import Annotated, Literal
 
 from sqlalchemy import BigInteger
 
-from server.store.columns import Sql, ref, table
+from server.store.columns import Id, Key, Sql, ref, table
+from server.store.tables.accounts import Verification
+
+RecoveryState = Literal["shown", "verified", "approved", "ended"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,3 +33,23 @@ class ThrottleRow:
 
 
 throttle = table("throttle", ThrottleRow)
+
+
+@dataclass(frozen=True, slots=True)
+class RecoveryRequestRow:
+    """A browser that waits to be let in. It names nobody until a leader types its code."""
+
+    id: Key
+    secret_hash: Annotated[str, Sql(64, unique=True)]  # of the secret that only the browser has
+    code_hash: Annotated[str, Sql(64, unique=True)]
+    device: str
+    created_at: dt.datetime
+    expires_at: dt.datetime
+    state: Annotated[RecoveryState, Sql(10)] = "shown"
+    account_id: Id | None = None
+    verifier_id: Id | None = None
+    verified_by: Annotated[Literal[Verification, ""], Sql(10, default="")] = ""
+    verified_at: dt.datetime | None = None
+
+
+recovery_request = table("recovery_request", RecoveryRequestRow)

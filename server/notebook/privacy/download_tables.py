@@ -43,7 +43,7 @@ DERIVED = (
 # By reason. The download gives each reason's sentence, from `own_data.left_out`.
 LEFT_OUT = {
     "credentials": "passkey recovery_code one_time_link signing_key app_device device_key"
-    " telephone_code guest_link room_device throttle",
+    " telephone_code guest_link room_device throttle recovery_request",
     "secret_ballots": "box_ballot box_secret cell_box committee_box",
     # Only attendance, tasks and decisions about the member are taken, as in their record.
     "sessions": "session agenda_item document resolution_draft event event_payload report"

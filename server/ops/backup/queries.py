@@ -9,6 +9,7 @@ from datetime import datetime
 from sqlalchemy import Connection, Delete, Update, delete, func, select, update
 from sqlalchemy.exc import DatabaseError
 
+from server.accounts.identity.tables import recovery_request
 from server.notebook.opinions.tables import opinion_link
 from server.oversight.confirmations.tables import confirmation_link, confirmation_round
 from server.oversight.enrolment.tables import enrolment_invitation
@@ -65,6 +66,7 @@ def ending_statements(now: datetime) -> list[Update | Delete]:
         delete(app_device),
         update(factor).filter_by(confirmed_at=None, revoked_at=None).values(revoked_at=now),
         update(one_time_link).filter_by(used_at=None).values(used_at=now),
+        delete(recovery_request),
         update(room_device).filter_by(ended_at=None).values(ended_at=now),
         delete(enrolment_code).filter_by(used_at=None),
         delete(proposed_key),

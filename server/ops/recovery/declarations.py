@@ -110,7 +110,9 @@ DECLARATIONS = (
     Declaration("derived", "questions_to_members", "confirmation_round confirmation"),
     Declaration("derived", "transfers", "outbox handover changed_subject recovered_session"),
     Declaration("derived", "on_request", "film"),
-    Declaration("harmless", "sign_ins", "sign_in device_key stated_purpose throttle"),
+    Declaration(
+        "harmless", "sign_ins", "sign_in device_key stated_purpose throttle recovery_request"
+    ),
     Declaration("harmless", "live_state", "presence reminder caption rehearsal_device"),
     Declaration("harmless", "shown_again", "privacy_notice privacy_showing"),
     # A message that was waiting at the backup may be sent twice.

@@ -23,6 +23,7 @@ ApprovalKind = Literal[
     "confirm",
 ]
 ApprovalState = Literal["waiting", "approved", "refused", "replaced"]
+Verification = Literal["call", "in_person"]  # how a leader made sure who asks for a recovery
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,9 +126,11 @@ class ResetRow:
     account_id: Annotated[str, ref("account")]
     reason: str
     requested_at: dt.datetime
-    secretary_id: Id | None
-    administrator_id: Id | None
+    secretary_id: Id | None  # who vouched for the member
+    administrator_id: Id | None  # who approved; in a recovery, usually a second leader
     approved_at: dt.datetime | None
+    # Empty unless the reset is a recovery, whose link only the member's browser gets.
+    verified_by: Annotated[Literal[Verification, ""], Sql(10, default="")]
 
 
 reset = table("reset", ResetRow)
