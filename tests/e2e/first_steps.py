@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, closing
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -11,6 +11,8 @@ from playwright.async_api import Browser, Page
 from server.accounts.identity.installation import first_administrator_link
 from server.base.keys import Keyring
 from server.config import Config
+from server.ops.onboarding.queries import list_imports
+from server.ops.onboarding.stored_lists import handle_list
 from server.store.database import Database
 from server.store.schema import upgrade
 from tests.e2e.eyes import barriers, flaws
@@ -36,6 +38,17 @@ async def empty(folder: Path, **env: str) -> AsyncIterator[tuple[str, str]]:
         database.close()
         assert link is not None
         yield f"http://localhost:{address.rsplit(':', 1)[1]}", link.partition("/mot-lan")[2]
+
+
+async def work_on_list(page: Page, folder: Path) -> None:
+    """Checks or imports the list that the page has sent, as the worker would."""
+    await page.get_by_text("Đang kiểm tra.").or_(page.get_by_text("Đang nhập.")).wait_for()
+    config = Config.load(settings(folder))
+    with closing(Database(config.database_url)) as database:
+        due = await database.read(list_imports.next_due)
+        assert due is not None
+        keys = Keyring.open(config.keys_dir)
+        await asyncio.to_thread(handle_list, database, keys, due.id, datetime.now(UTC))
 
 
 async def new_device(browser: Browser) -> Page:

@@ -38,6 +38,7 @@ async def test_administrator_reorganises_province_and_appoints_commune_administr
     async with empty(tmp_path) as (origin, link), chromium() as browser:
         page = await enter(browser, origin, link, "Cầm Thị Vân", "0900000201")
         places, dialog = page.get_by_role("navigation").get_by_role("link"), page.locator("dialog")
+        await page.get_by_role("tab", name="Chi bộ và chức vụ").click()
         await press(page, "Thêm cấp ủy", "Sửa")
         await expect(places).to_have_count(5)
         await page.get_by_label("Tên cấp ủy").fill("Tỉnh ủy Sông Mây")

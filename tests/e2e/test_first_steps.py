@@ -1,19 +1,84 @@
 """Browser test of first-time setup, from the administrator's link to drafting a session."""
 
 import re
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, closing
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 import pypdfium2
-from playwright.async_api import Page, expect
+from playwright.async_api import FilePayload, Page, expect
 
-from tests.e2e.first_steps import empty, enter, press, well_made
-from tests.e2e.screens import ARTEFACTS, chromium, go_to
+from server.config import Config
+from server.ops.backup.schedule import record_outcome
+from server.store.database import Database
+from tests.e2e.first_steps import empty, enter, press, well_made, work_on_list
+from tests.e2e.screens import ARTEFACTS, PATIENCE, chromium
+from tests.support.settings import settings
+
+LIST = """Chi bộ;Họ và tên;Số điện thoại;Chức vụ;Loại
+Chi bộ bản Pú Nhung;Lò Văn Chung;0900000202;Bí thư;CT
+Chi bộ bản Pú Nhung;Hà Thị Mến;0900000205;Phó bí thư;CT
+Chi bộ bản Pú Nhung;Cà Văn Bình;0900000206;;CT
+Chi bộ bản Pú Nhung;Lường Thị Sen;0900000207;;CT
+Chi bộ bản Pú Nhung;Giàng A Páo;;;CT
+Chi bộ bản Pú Nhung;Hà Thị Lan;0900000208;;DB"""
 
 
 def steps(page: Page) -> Any:
     return page.get_by_role("region", name="Việc tiếp theo")
+
+
+async def press_red(page: Page, name: str) -> None:
+    """Presses the page's only red button, which must have this name."""
+    red = page.locator(".button.primary:visible")
+    await expect(red).to_have_text(name)
+    await red.click()
+
+
+async def shown_link(page: Page) -> str:
+    link = await page.get_by_text("/mot-lan#").first.inner_text()
+    return "#" + link.partition("#")[2]
+
+
+async def import_list(page: Page, folder: Path) -> None:
+    await expect(steps(page).locator("ol > li")).to_have_count(6)
+    await expect(steps(page)).to_contain_text("Nhập danh sách trước")
+    await well_made(page, "first-steps-administrator")
+    file: FilePayload = {"name": "danh-sach.csv", "mimeType": "text/csv", "buffer": LIST.encode()}
+    await page.get_by_label("Chọn tệp").set_input_files(file)
+    await work_on_list(page, folder)
+    await expect(steps(page)).to_contain_text("5 chính thức, 1 dự bị")
+    await expect(steps(page)).to_contain_text("Hà Thị Mến")
+    await well_made(page, "first-steps-list")
+    await press_red(page, "Nhập danh sách")
+    await work_on_list(page, folder)
+
+
+async def pair(cell: Page, committee: Page, address: str) -> None:
+    await press_red(committee, "Tạo mã ghép")
+    code = await committee.locator(".code").inner_text()
+    await cell.get_by_label("Địa chỉ máy chủ bên kia").fill(address)
+    await cell.get_by_label("Mã ghép bên kia đọc cho").fill(code)
+    await press_red(cell, "Ghép")
+    await press(cell, "Đúng, xác nhận")
+    await press_red(committee, "Hai mã đối chiếu khớp: xác nhận")
+    await press(committee, "Đúng, xác nhận")
+
+
+async def appoint(page: Page, button: str, name: str, phone: str) -> str:
+    """Adds an officer or administrator, and returns their link."""
+    await press(page, button)
+    await page.get_by_label("Họ và tên").fill(name)
+    await page.get_by_label("Số điện thoại").fill(phone)
+    await press(page, "Lưu")
+    await expect(steps(page)).to_contain_text(f"Gửi riêng cho đồng chí {name}")
+    return await shown_link(page)
+
+
+async def record_backup(folder: Path) -> None:
+    with closing(Database(Config.load(settings(folder)).database_url)) as database:
+        await database.write(record_outcome, "", datetime.now(UTC))
 
 
 async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_path: Path) -> None:
@@ -25,40 +90,16 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
         browser = await stack.enter_async_context(chromium())
 
         page = await enter(browser, cell, link, "Cầm Thị Vân", "0900000201")
-        await expect(steps(page).get_by_role("listitem")).to_have_count(5)
-        await well_made(page, "first-steps-administrator")
-        await press(page, "Thêm")
-        await page.get_by_label("Tên chi bộ").fill("Chi bộ bản Pú Nhung")
-        await page.get_by_label("Cấp ủy cấp trên").fill("Đảng ủy xã Pú Nhung")
-        await press(page, "Lưu", "Mở danh sách")
-        await expect(page.get_by_role("heading", level=1)).to_have_text("Chi bộ bản Pú Nhung")
-        await expect(page.get_by_role("link", name="Đảng phí")).to_have_count(0)
-        await press(page, "Thêm đồng chí")
-        await page.get_by_label("Họ và tên").fill("Lò Văn Chung")
-        await page.get_by_label("Số điện thoại", exact=True).fill("0900000202")
-        await press(page, "Lưu", "Chi bộ", "Ghi chức vụ", "Đổi chức vụ Lò Văn Chung")
-        await page.get_by_label("Bí thư", exact=True).check()
-        await press(page, "Lưu", "Đóng", "Tạo đường dẫn mời")
-        invitation = await page.get_by_text("/mot-lan#").inner_text()
-        await press(page, "Xong")
-
         other = await enter(browser, above, its_link, "Điêu Văn Phong", "0900000203")
-        await expect(steps(other)).to_contain_text("Thêm cán bộ cấp trên")
-        await press(other, "Thêm")
-        await other.get_by_label("Họ và tên").fill("Điêu Chính Quyết")
-        await other.get_by_label("Số điện thoại").fill("0900000204")
-        await press(other, "Lưu")
-        await expect(other.get_by_text("/mot-lan#")).to_be_visible()
-        await press(other, "Xong")
-        await press(other, "Ghép máy chủ", "Tạo mã ghép")
-        code = await other.locator(".code").inner_text()
-        await press(page, "Ghép máy chủ")
-        await page.get_by_label("Địa chỉ máy chủ bên kia").fill(above)
-        await page.get_by_label("Mã ghép bên kia đọc cho").fill(code)
-        await press(page, "Ghép", "Đúng, xác nhận")
-        await expect(page.get_by_text("Đã xác nhận")).to_be_visible()
+        await import_list(page, tmp_path / "cell")
+        await pair(page, other, above)
+        await appoint(other, "Thêm cán bộ", "Điêu Chính Quyết", "0900000204")
+        await well_made(other, "first-steps-committee")
 
-        own = "#" + invitation.partition("#")[2]
+        await press_red(page, "Mời đồng chí Lò Văn Chung")
+        own = await shown_link(page)
+        await well_made(page, "first-steps-leaders")
+        await press_red(page, "Mời đồng chí Hà Thị Mến")
         leader = await enter(browser, cell, own, "Lò Văn Chung", "0900000202")
         await expect(steps(leader).get_by_role("listitem")).to_have_count(4)
         await well_made(leader, "first-steps-secretary")
@@ -71,7 +112,7 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
         await expect(leader.get_by_role("listitem").filter(has_text="12-CV/ĐU")).to_be_visible()
         await press(leader, "Tháng này")
         await expect(steps(leader).get_by_role("listitem").first).to_have_class(re.compile("done"))
-        await expect(steps(leader)).to_contain_text("Đã ghi 0, cần 1 đồng chí")
+        await expect(steps(leader)).to_contain_text("Đã ghi 0, cần 4 đồng chí")
         await press(leader, "Đảng viên")
         await press(leader, "Sửa Lò Văn Chung", "Cấp thẻ mã")
         card = leader.get_by_role("dialog", name="Thẻ mã của đồng chí Lò Văn Chung")
@@ -84,7 +125,11 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
         await press(leader, "Xong", "Tháng này", "Soạn buổi họp")
         await expect(leader.get_by_label("Tên buổi họp")).to_be_visible()
 
-        # All is done, and the way is gone.
-        await go_to(page, "Chi bộ")
-        await expect(page.get_by_role("link", name="Danh sách đảng viên")).to_be_visible()
-        await expect(steps(page)).to_have_count(0)
+        await record_backup(tmp_path / "cell")
+        await page.reload()
+        second = await appoint(page, "Thêm người", "Lò Thị Hoa", "0900000209")
+        await enter(browser, cell, second, "Lò Thị Hoa", "0900000209")
+        await expect(page.get_by_role("link", name="Danh sách đảng viên")).to_be_visible(
+            timeout=PATIENCE
+        )
+        await expect(page.get_by_role("tab", name="Bắt đầu")).to_have_count(0)

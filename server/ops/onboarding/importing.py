@@ -10,7 +10,12 @@ from server.accounts.identity import access_grants, second_person
 from server.accounts.identity.queries import approvals
 from server.accounts.people.approvals import has_lapsed
 from server.accounts.people.lists.offices import OfficeAnswer
-from server.accounts.people.lists.organisation import Organisation, Source, read_organisation
+from server.accounts.people.lists.organisation import (
+    Organisation,
+    Person,
+    Source,
+    read_organisation,
+)
 from server.accounts.people.models import MemberKind
 from server.base.errors import Refused
 from server.base.texts import say
@@ -18,7 +23,7 @@ from server.ops.onboarding.bodies import BodyImport
 from server.ops.onboarding.cells import Bodies, plan_cells
 from server.ops.onboarding.matching import Directory, Line
 from server.ops.onboarding.members import MemberPlan
-from server.ops.onboarding.models import ListCounts
+from server.ops.onboarding.models import ListCounts, ListedCell
 from server.ops.onboarding.outcome import Outcome
 from server.ops.onboarding.proposing import EarlierProposals, Proposals
 from server.ops.onboarding.queries import rosters
@@ -29,6 +34,7 @@ from server.store.caller import Actor
 from server.store.database import Connection, Database
 
 MAX_DURING_SESSION = 2000  # changed members; more would hold SQLite's only writer for seconds
+MAX_DESCRIBED = 3  # cells whose members and leaders the summary shows
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,6 +133,13 @@ class _Import:
         actor, outcome, writes, bodies = self._actor, self.outcome, self._writes, self._bodies
         known = rosters.read_rosters(conn)
         cells = plan_cells(self._listed, bodies, known, actor, outcome, writes)
+        if len(cells) <= MAX_DESCRIBED:
+            outcome.cells = [
+                _describe_cell(
+                    cell.name, [one for one in self._listed.people if one.place == place]
+                )
+                for place, cell in cells.items()
+            ]
         proposals = Proposals(_earlier_proposals(conn, actor), actor, outcome, writes)
         managed = {cell.id for cell in known.cells if bodies.manages(bodies.of_cell(cell.id))}
         plan = MemberPlan(Directory(known), managed.__contains__, actor, outcome, writes, proposals)
@@ -150,6 +163,18 @@ class _Import:
         digest = sha256(self._file.data).hexdigest()[:16]
         done = ", ".join(describe_counts(ListCounts(**self.outcome.counts)))
         actor.audit(conn, "list.import", f"{self._file.name} (SHA-256 {digest}): {done}")
+
+
+def _describe_cell(name: str, listed: list[Person]) -> ListedCell:
+    members = [person for person in listed if not person.has_left]
+    kinds = Counter(person.details["kind"] for person in members)
+    return ListedCell(
+        name=name,
+        official=kinds["official"],
+        probationary=kinds["probationary"],
+        secretary=next((person.name for person in members if person.office == "secretary"), ""),
+        deputies=[person.name for person in members if person.office == "deputy"],
+    )
 
 
 def describe_counts(counts: ListCounts) -> list[str]:

@@ -37,6 +37,16 @@ class ListFinding(Model):
     text: InterfaceText
 
 
+class ListedCell(Model):
+    """A cell as the file describes it."""
+
+    name: str
+    official: int
+    probationary: int
+    secretary: str  # empty if the file names none
+    deputies: list[str]
+
+
 class ListSummary(Model):
     counts: ListCounts = ListCounts()
     errors: int = 0
@@ -46,6 +56,7 @@ class ListSummary(Model):
     notes: list[InterfaceText]
     asks_kind: bool = False  # the list does not say who is official
     unclear_offices: list[str] = Field(default_factory=list)  # titles, the most frequent first
+    cells: list[ListedCell] = Field(default_factory=list)  # empty if the file has more than a few
 
 
 class ListImport(Model):
@@ -117,3 +128,23 @@ class InvitationsBody(Model):
 class InvitationsMade(Model):
     invited: int
     more: bool
+
+
+class FirstLeader(Model):
+    member_id: str
+    name: str
+    phone: str
+    stage: Stage
+
+
+class FirstStepsState(Model):
+    has_recovery_codes: bool  # the caller's own
+    has_members: bool
+    leaders: list[FirstLeader]  # those who have set up their account first
+    more_leaders: bool
+    is_paired: bool
+    has_backup: bool
+
+
+class FirstSteps(Model):
+    state: FirstStepsState | None

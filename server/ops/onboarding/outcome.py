@@ -6,7 +6,7 @@ from typing import get_args
 
 from server.accounts.people.lists.organisation import Finding, Severity, Source
 from server.base.texts import say
-from server.ops.onboarding.models import ListCounts, ListFinding, ListSummary
+from server.ops.onboarding.models import ListCounts, ListedCell, ListFinding, ListSummary
 
 SHOWN = 50  # findings in a summary
 ASKED = 20  # unclear titles in a summary
@@ -22,6 +22,7 @@ class Outcome:
     counts: Counter[str] = field(default_factory=Counter)
     asks_kind: bool = False
     unclear_offices: Counter[str] = field(default_factory=Counter)
+    cells: list[ListedCell] = field(default_factory=list)
 
     def add(self, severity: Severity, source: Source, code: str, /, **words: object) -> None:
         self.findings.append(Finding(severity, source, say(f"list.{code}", **words)))
@@ -53,4 +54,5 @@ class Outcome:
             notes=self.notes,
             asks_kind=self.asks_kind,
             unclear_offices=[title for title, _ in self.unclear_offices.most_common(ASKED)],
+            cells=self.cells,
         )

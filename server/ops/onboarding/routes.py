@@ -3,9 +3,10 @@
 from server.accounts.people.lists.organisation import MAX_FILE
 from server.http.rate_limits import HEAVY_RATE, IMPORT_RATE, PREVIEW_RATE
 from server.http.routing import Route, StepUp, Who
-from server.ops.onboarding import api
+from server.ops.onboarding import api, first_steps
 
 ROUTES = [
+    Route("GET", "/api/admin/first-steps", Who.ADMINISTRATOR, first_steps.show_first_steps),
     Route("GET", "/api/admin/list", Who.ANY_ADMINISTRATOR, api.show_list),
     Route("POST", "/api/admin/list", Who.ANY_ADMINISTRATOR, api.upload_list, max_body=MAX_FILE + 64 * 1024, rate=PREVIEW_RATE),
     Route("POST", "/api/admin/list/import", Who.ANY_ADMINISTRATOR, api.confirm_list, StepUp.RECENT, logs="list.confirm"),

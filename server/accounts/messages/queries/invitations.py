@@ -59,6 +59,7 @@ class Invitee:
     phone: str
     email: str
     body_id: str
+    member_id: str
     cell_id: str
     cell_name: str
     leads: bool  # holds any role
@@ -108,6 +109,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
         select(
             member.c.account_id,
             _trusted_email().label("email"),
+            member.c.id.label("member_id"),
             member.c.cell_id,
             cell.c.name.label("cell_name"),
             func.coalesce(cell_body.c.body_id, OWN_BODY).label("body_id"),
@@ -121,6 +123,7 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
     staff = (
         select(
             role.c.account_id,
+            blank,
             blank,
             blank,
             blank,
@@ -185,6 +188,19 @@ def not_in_yet(
 ) -> list[Invitee]:
     people = _people(bodies, today, now)
     return fetch_all(conn, Invitee, select(people).where(people.c.stage != "in"))
+
+
+def leaders(
+    conn: Connection, bodies: Collection[str], today: date, now: datetime, *, most: int
+) -> list[Invitee]:
+    """Returns cells' secretaries and deputies. Those who have set up their account come first."""
+    people = _people(bodies, today, now)
+    of_cell = role.c.account_id == people.c.account_id, role.c.cell_id == people.c.cell_id
+    holds_office = exists().where(*of_cell, role.c.ended_at.is_(None))
+    is_secretary = holds_office.where(role.c.role == "secretary")
+    order = people.c.stage != "in", people.c.cell_name, ~is_secretary, people.c.name
+    query = select(people).where(holds_office).order_by(*order).limit(most)
+    return fetch_all(conn, Invitee, query)
 
 
 def to_invite(

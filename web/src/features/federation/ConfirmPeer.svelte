@@ -12,12 +12,14 @@
 
   interface Props {
     peer: Peer;
+    /** This installation's fingerprint, where the page behind does not show it. */
+    ours?: string;
     bodies: { value: string; label: string }[];
     action: Action;
     ondone: () => void;
     onclose: () => void;
   }
-  let { peer, bodies, action, ondone, onclose }: Props = $props();
+  let { peer, ours, bodies, action, ondone, onclose }: Props = $props();
   const t = texts(admin);
   const say = texts(fleet);
   const own = self.installation?.name ?? '';
@@ -55,6 +57,7 @@
     {/if}
     <p class="print">{peer.fingerprint}</p>
     <p>{t('peers.confirm.help')}</p>
+    {#if ours}<p class="meta">{t('peers.ours')}: <b>{ours}</b></p>{/if}
   </FormDialog>
 {/if}
 

@@ -13,6 +13,8 @@
   import { admin } from '$texts/vi/admin';
   import StaffPart from '$features/accounts/bodies/StaffPart.svelte';
   import InvitationsPart from './onboarding/InvitationsPart.svelte';
+  import { loadSetup } from './onboarding/setup';
+  import SetupSteps from './onboarding/SetupSteps.svelte';
   import ListPart from './onboarding/ListPart.svelte';
   import RetentionPart from '$features/recordings/retention/RetentionPart.svelte';
   import AlarmList from './AlarmList.svelte';
@@ -54,29 +56,36 @@
   // A committee has cells only if its officers were entered as the members of one.
   const atCommittee = self.installation?.kind === 'committee' && parts.includes('cells');
   const own = resource(() => (atCommittee ? get('/api/cells') : null));
-  const first = atCommittee ? 'staff' : parts[0]!;
+  const setup = resource(() => (parts.includes('start') ? loadSetup() : null));
+  const isNew = $derived(!!setup.value?.unfinished);
+  const isKnown = $derived(!parts.includes('start') || !!setup.value || !!setup.error);
+  const usual = atCommittee ? 'staff' : parts.find((one) => one !== 'start')!;
 
   /** Kept in the address, so that a reload stays and a link leads to it. */
-  let part = $state(first);
+  let part = $state<Part>(usual);
   const open = (one: Part) =>
     go(parts.includes(one) ? `${path}?phan=${one}` : addressOf(one)!, { replace: true });
   $effect.pre(() => {
     // While the next page is on its way this one still stands, under an address not its own.
     if (router.path !== path) return;
     const asked = new URLSearchParams(router.search).get('phan') as Part;
-    if (parts.includes(asked)) part = asked;
-    else if (addressOf(asked)) open(asked);
-    else part = first;
+    if (!addressOf(asked) || asked === 'start') part = isNew ? 'start' : usual;
+    else if (parts.includes(asked)) part = asked;
+    else open(asked);
   });
   const tabs = $derived(
     parts
+      .filter((one) => one !== 'start' || isNew)
       .filter((one) => one !== 'rooms' || one === part || self.installation?.gateway)
       .filter((one) => !atCommittee || one !== 'cells' || one === part || own.value?.cells[0]),
   );
-  const Shown = $derived(PARTS[part]);
+  setup.poll(() => part === 'start' && 5000);
 
   const alarms = resource(() => (whole ? get('/api/admin/alarms') : null)).poll(30_000);
-  const found = $derived(alarms.value?.alarms ?? []);
+  /** The checklist has its own step for the first backup. */
+  const found = $derived(
+    (alarms.value?.alarms ?? []).filter(({ code }) => part !== 'start' || code !== 'backup_none'),
+  );
 </script>
 
 <WorkPage title={t(`tab.${part}`)} detail={self.installation?.name}>
@@ -96,7 +105,7 @@
     aria-labelledby="page-title"
   >
     <h2 class="sr">{t(`tab.${part}`)}</h2>
-    <ErrorText text={alarms.error} />
+    <ErrorText text={alarms.error || setup.error} />
     {#if part === 'health'}
       <AlarmList alarms={found} />
     {:else if found.length && part !== 'restore'}
@@ -106,7 +115,14 @@
         {/snippet}
       </Banner>
     {/if}
-    <Shown />
+    {#if part === 'start'}
+      {#if setup.value?.unfinished}
+        <SetupSteps setup={setup.value.unfinished} onchange={setup.reload} />
+      {/if}
+    {:else if isKnown}
+      {@const Shown = PARTS[part]}
+      <Shown />
+    {/if}
   </div>
 </WorkPage>
 

@@ -1,7 +1,7 @@
 /** The parts of the administrator's page, by the place of the navigation that holds them. */
 
 const PLACES = {
-  '/quan-tri': ['cells', 'staff', 'list', 'invitations', 'resets'],
+  '/quan-tri': ['start', 'cells', 'staff', 'list', 'invitations', 'resets'],
   '/quan-tri/ket-noi': ['peers', 'followers'],
   '/quan-tri/quy-dinh': ['rules'],
   '/quan-tri/nhat-ky': ['audit', 'readings'],
@@ -15,6 +15,7 @@ const places: [string, readonly Part[]][] = Object.entries(PLACES);
 
 /** What the administrator of a body may not use. */
 export const OF_INSTALLATION: readonly Part[] = [
+  'start',
   'peers',
   'audit',
   'readings',

@@ -16,6 +16,7 @@ export type IssuedDocuments = S['IssuedDocuments'];
 export type IssuedDocument = S['IssuedDocument'];
 export type IssuedVersion = S['IssuedVersion'];
 
+export type FirstStepsState = S['FirstStepsState'];
 export type Installation = S['Installation'];
 export type LateSpeech = S['LateSpeech'];
 export type SigningKey = S['SigningKey'];

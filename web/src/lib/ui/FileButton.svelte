@@ -4,11 +4,13 @@
     label: string;
     accept: string;
     disabled?: boolean;
+    /** It is the page's red button. */
+    primary?: boolean;
     /** Stands beside the button. */
     hint?: string;
     onchoose: (file: File) => Promise<unknown>;
   }
-  let { label, accept, disabled = false, hint = '', onchoose }: Props = $props();
+  let { label, accept, disabled = false, primary = false, hint = '', onchoose }: Props = $props();
 
   async function choose({ currentTarget: input }: { currentTarget: HTMLInputElement }) {
     if (input.files?.[0]) await onchoose(input.files[0]);
@@ -18,7 +20,7 @@
 
 <label>
   <input type="file" {accept} {disabled} onchange={choose} />
-  <span class="button">{label}</span>
+  <span class={['button', { primary }]}>{label}</span>
   {#if hint}<span class="meta">{hint}</span>{/if}
 </label>
 
@@ -44,6 +46,11 @@
     border-radius: var(--r-small);
     font-weight: 600;
     cursor: pointer;
+  }
+  .primary {
+    border-color: var(--red);
+    background: var(--red);
+    color: var(--on-red);
   }
   input:focus-visible + span {
     outline: 3px solid var(--ink);

@@ -1,18 +1,24 @@
 <!-- A checklist of first steps: done, possible now, later. Gone when all is done. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
+  import Lock from '@lucide/svelte/icons/lock';
   import { texts } from '$lib/i18n';
   import { firstSteps } from '$texts/vi/first-steps';
   import Button from './Button.svelte';
   import Card from './Card.svelte';
-  import type { Step } from './steps';
+  import { nextStep, type Step } from './steps';
 
-  let { steps }: { steps: Step[] } = $props();
+  interface Props {
+    steps: Step[];
+    /** The page's own red button does the next step. */
+    quiet?: boolean;
+  }
+  let { steps, quiet = false }: Props = $props();
   const t = texts(firstSteps);
-  const next = $derived(steps.find((step) => !step.done));
+  const next = $derived(nextStep(steps));
 </script>
 
-{#if next}
+{#if steps.some((step) => !step.done)}
   <Card label={t('title')}>
     <h2>{t('title')}</h2>
     <ol>
@@ -26,10 +32,14 @@
             <p class="label">{step.label}</p>
             {#if step.help && !step.done}<p class="meta">{step.help}</p>{/if}
           </div>
-          {#if step.act && !step.done}
+          {#if !step.done && step.blocked}
+            <p class="meta blocked"><Lock size={18} />{step.blocked}</p>
+          {:else if !step.done && step.controls}
+            <div class="controls">{@render step.controls(step === next)}</div>
+          {:else if !step.done && step.act}
             <Button
               small
-              kind={step === next ? 'primary' : 'quiet'}
+              kind={step === next && !quiet ? 'primary' : 'quiet'}
               href={step.act.href}
               onclick={step.act.press}
             >
@@ -78,7 +88,22 @@
   .next .label {
     font-weight: 600;
   }
+  .blocked {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+  }
+  .controls {
+    grid-column: 2 / -1;
+    display: flex;
+    flex-direction: column;
+    gap: 12px;
+  }
   @media (max-width: 599px) {
+    .controls {
+      grid-column: 1 / -1;
+    }
+    .blocked,
     li > :global(.button) {
       grid-column: 2 / -1;
       justify-self: start;

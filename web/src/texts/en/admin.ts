@@ -5,6 +5,7 @@ export const admin = {
   cancel: 'Cancel',
   close: 'Close',
   sections: 'Administration sections',
+  'tab.start': 'Getting started',
   'tab.cells': 'Cells and roles',
   'tab.staff': 'Staff',
   'tab.list': 'Import list',

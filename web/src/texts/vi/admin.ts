@@ -7,6 +7,7 @@ export const admin = {
   close: 'Đóng',
   sections: 'Các phần quản trị',
 
+  'tab.start': 'Bắt đầu',
   'tab.cells': 'Chi bộ và chức vụ',
   'tab.staff': 'Cán bộ',
   'tab.list': 'Nhập danh sách',

@@ -18,10 +18,12 @@
     tree: ManagedBodies;
     /** The body that the list shows, if it shows one. */
     body: string;
+    /** The role to give, if the caller has already chosen it. */
+    role?: StaffRole;
     ondone: (added: StaffAdded) => void;
     onclose: () => void;
   }
-  let { tree, body, ondone, onclose }: Props = $props();
+  let { tree, body, role, ondone, onclose }: Props = $props();
   const t = texts(staff);
   const action = new Action({ stepUp: true });
   const several = $derived(existing(tree.bodies).length > 1);
@@ -31,7 +33,7 @@
     administrator: self.has('administrator'),
   };
   const roles = (Object.keys(offered) as StaffRole[]).filter((one) => offered[one]);
-  const form = $state({ role: roles[0] ?? 'officer', name: '', phone: '' });
+  const form = $state({ role: untrack(() => role) ?? roles[0] ?? 'officer', name: '', phone: '' });
   let chosen = $state(untrack(() => body || (several ? '' : (tree.bodies[0]?.id ?? ''))));
 
   async function save() {
@@ -43,7 +45,7 @@
 
 <FormDialog
   wide
-  title={t('add')}
+  title={role ? t(`role.${role}`) : t('add')}
   act={t('save')}
   cancel={t('cancel')}
   {action}
@@ -58,12 +60,12 @@
     autocomplete="off"
     bind:value={form.phone}
   />
-  <Select
-    label={t('role')}
-    hint={t(`help.${form.role}`)}
-    options={roles.map((value) => ({ value, label: t(`role.${value}`) }))}
-    bind:value={form.role}
-  />
+  {#if !role}<Select
+      label={t('role')}
+      hint={t(`help.${form.role}`)}
+      options={roles.map((value) => ({ value, label: t(`role.${value}`) }))}
+      bind:value={form.role}
+    />{/if}
   {#if several && form.role !== 'administrator'}
     <BodyPicker label={t('body')} bodies={tree.bodies} bind:value={chosen} />
   {/if}

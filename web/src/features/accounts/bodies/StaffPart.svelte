@@ -18,11 +18,9 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
-  import NextSteps from '$lib/ui/NextSteps.svelte';
   import { staff } from '$texts/vi/staff';
   import AwaitsApproval from '../access/AwaitsApproval.svelte';
   import InvitationLink from '../people/InvitationLink.svelte';
-  import { committeesSteps } from '../people/first-steps';
   import StepUp from '../identity/StepUp.svelte';
   import { SHORT } from './changes';
   import LongList from './LongList.svelte';
@@ -34,7 +32,6 @@
   const listed = resource(() => get('/api/admin/staff'));
   const tree = resource(() => get('/api/admin/bodies'));
   const setsUp = self.has('administrator') && self.installation?.kind === 'committee';
-  const paired = resource(() => (setsUp ? get('/api/admin/peers') : null));
   const action = new Action({ stepUp: true });
   let body = $state(new URLSearchParams(router.search).get('cap-uy') ?? '');
   let typed = $state('');
@@ -78,11 +75,6 @@
   }
 </script>
 
-{#if listed.value && paired.value}
-  <NextSteps
-    steps={committeesSteps(people, paired.value.peers, { add: () => (open = 'new'), invite })}
-  />
-{/if}
 {#if waits}<AwaitsApproval />{/if}
 <div class="line">
   <Button small onclick={() => (open = 'new')}>

@@ -24,7 +24,6 @@
   import { SHORT } from '../bodies/changes';
   import FirstBody from '../bodies/FirstBody.svelte';
   import LongList from '../bodies/LongList.svelte';
-  import FirstSteps from './FirstSteps.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Roles from './Roles.svelte';
 
@@ -49,13 +48,6 @@
   /** Of the cell in the form. Below the root, the body's name is the cell's committee. */
   let body = $state('');
   const inRoot = $derived(!body || body === tree.value?.root);
-
-  /** The checklist follows one cell, so it ends once a tree holds several. */
-  const setsUp = $derived(
-    self.has('administrator') &&
-      self.installation?.kind === 'cell' &&
-      !(self.me?.has_bodies && cells.value?.cells[1]),
-  );
 
   function show(cell: Cell | 'new') {
     body = cell === 'new' ? shownBody || (bodies[0]?.id ?? '') : (cell.body_id ?? '');
@@ -94,13 +86,6 @@
   }
 </script>
 
-{#if cells.value && setsUp}
-  <FirstSteps
-    cells={cells.value.cells}
-    onadd={() => show('new')}
-    ongive={(cell) => (roles = cell)}
-  />
-{/if}
 <div class="line">
   <Button small onclick={() => show('new')}>
     {#snippet icon()}<Plus size={20} />{/snippet}

@@ -1,5 +1,6 @@
 <!-- The import of an organisation's list. The worker checks it, and imports it once confirmed. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
   import { get, post } from '$lib/api/client';
   import { upload } from '$lib/api/files';
@@ -20,6 +21,13 @@
   import { SPREADSHEETS } from '$features/accounts/people/spreadsheets';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import Counts from './Counts.svelte';
+  import ListedCells from './ListedCells.svelte';
+
+  interface Props {
+    /** Given by the checklist, which says what comes before and after the import. */
+    step?: { isNext: boolean; onimported: () => unknown };
+  }
+  let { step }: Props = $props();
 
   const t = texts(onboarding);
   /** As the server takes it. */
@@ -34,6 +42,12 @@
     (Object.entries(summary?.counts ?? {}) as [keyof ListCounts, number][]).filter(([, n]) => n),
   );
   const changes = $derived(counts.some(([name]) => name !== 'unchanged' && name !== 'passed'));
+
+  const main = $derived(!step || step.isNext ? 'primary' : 'second');
+  const imported = $derived(latest?.state === 'imported');
+  $effect(() => {
+    if (imported) untrack(() => step?.onimported());
+  });
 
   const action = new Action({ stepUp: true });
   let file = $state.raw<File | null>(null);
@@ -75,17 +89,21 @@
     [sheet, line && t('list.line', { line }), name].filter(Boolean).join(', ');
 </script>
 
-<p>{t(self.installation?.kind === 'committee' ? 'list.help.committee' : 'list.help')}</p>
+{#if !step}
+  <p>{t(self.installation?.kind === 'committee' ? 'list.help.committee' : 'list.help')}</p>
+{/if}
 <div class="acts">
   <FileButton
     label={t(latest ? 'list.choose.other' : 'list.choose')}
     accept={SPREADSHEETS}
     disabled={action.busy}
+    primary={main === 'primary' && (!latest || (!!summary?.errors && !summary.asks_kind))}
     onchoose={send}
   />
   <Button small kind="quiet" href="/api/admin/list/template" download="">
     {t('list.template')}
   </Button>
+  {#if step}<Button small kind="quiet" href={addressOf('cells')}>{t('list.by_hand')}</Button>{/if}
 </div>
 <ErrorText text={action.error || list.error} />
 
@@ -107,6 +125,7 @@
       <Banner kind="quiet" title={t(changes ? 'list.checked' : 'list.same')} />
     {/if}
     {#if !summary.errors}
+      <ListedCells cells={summary.cells ?? []} />
       <Counts counts={counts.map(([name, n]) => ({ n, label: t(`count.${name}`) }))} />
     {/if}
     {#if summary.notes.length}
@@ -124,19 +143,20 @@
     {/each}
     <div class="acts">
       {#if latest.state === 'imported'}
-        <Button kind="primary" href={addressOf('invitations')}>{t('list.invite')}</Button>
+        {#if !step}<Button kind="primary" href={addressOf('invitations')}>{t('list.invite')}</Button
+          >{/if}
       {:else if summary.asks_kind && file}
         <Button onclick={() => file && send(file, 'official')}>{t('list.all_official')}</Button>
       {:else if unclear.some((title) => offices[title] !== stored[title])}
         {#if file}
-          <Button kind="primary" onclick={() => file && send(file, sentKind)}>
+          <Button kind={main} onclick={() => file && send(file, sentKind)}>
             {t('list.check_again')}
           </Button>
         {:else}
           <FileButton label={t('list.choose.again')} accept={SPREADSHEETS} onchoose={send} />
         {/if}
       {:else if changes && !summary.errors}
-        <Button kind="primary" busy={action.busy} onclick={() => confirm(latest.id)}>
+        <Button kind={main} busy={action.busy} onclick={() => confirm(latest.id)}>
           {t('list.import')}
         </Button>
       {/if}

@@ -1,0 +1,48 @@
+"""The state from which the administrator's checklist of a new installation ticks its steps."""
+
+from datetime import timedelta
+
+from server.accounts.identity import sign_in
+from server.accounts.identity.queries import approvals
+from server.accounts.messages.queries import invitations
+from server.http.call import Call
+from server.ops.backup.schedule import backup_status
+from server.ops.onboarding.models import FirstLeader, FirstSteps, FirstStepsState
+from server.store.accounts import accounts, people
+from server.store.bodies.tree import tree_on
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.federation import peers
+
+NEW_FOR = timedelta(days=45)  # after this, an installation that holds sessions or reports is in use
+MOST_LEADERS = 6  # more are invited together, on the page for invitations
+
+
+async def show_first_steps(call: Call) -> FirstSteps:
+    """Returns what a new installation has so far; no state once it is in use, or in the demo."""
+    if call.services.config.demo:
+        return FirstSteps(state=None)
+    return FirstSteps(state=await call.services.database.read(_state, call.actor))
+
+
+def _state(conn: Connection, actor: Actor) -> FirstStepsState | None:
+    if _is_in_use(conn, actor):
+        return None
+    bodies = tree_on(conn, actor.today).bodies.keys()
+    leaders = invitations.leaders(conn, bodies, actor.today, actor.now, most=MOST_LEADERS + 1)
+    factors = sign_in.usable_factors(conn, actor.account_id or "")
+    return FirstStepsState(
+        has_recovery_codes=any(factor.kind == "recovery" for factor in factors),
+        has_members=any(cell.official for cell in people.cells(conn)),
+        leaders=[FirstLeader.from_row(leader) for leader in leaders[:MOST_LEADERS]],
+        more_leaders=len(leaders) > MOST_LEADERS,
+        is_paired=any(peer.confirmed_at and not peer.removed_at for peer in peers.peers(conn)),
+        has_backup=backup_status(conn).good_at is not None,
+    )
+
+
+def _is_in_use(conn: Connection, actor: Actor) -> bool:
+    installation = accounts.installation_row(conn)
+    if installation is None or actor.now - installation.created_at < NEW_FOR:
+        return False
+    return approvals.has_reports(conn) or bool(approvals.cells_with_content(conn))

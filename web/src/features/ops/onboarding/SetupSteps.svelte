@@ -1,0 +1,102 @@
+<!-- The administrator's checklist of a new installation. Its steps are done in place. -->
+<script lang="ts">
+  import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import Dialog from '$lib/ui/Dialog.svelte';
+  import NextSteps from '$lib/ui/NextSteps.svelte';
+  import type { Step } from '$lib/ui/steps';
+  import { setup as words } from '$texts/vi/setup';
+  import FirstPairing from '$features/federation/FirstPairing.svelte';
+  import { addressOf } from '../parts';
+  import AppointStaff from './AppointStaff.svelte';
+  import InviteLeaders from './InviteLeaders.svelte';
+  import ListPart from './ListPart.svelte';
+  import { holders, isDone, isInvited, STEPS, type Setup, type SetupStep } from './setup';
+
+  let { setup, onchange }: { setup: Setup; onchange: () => unknown } = $props();
+  const t = texts(words);
+  let explainsBackup = $state(false);
+  let hasReadBackup = $state(false);
+
+  const awaited = (role: 'officer' | 'administrator') =>
+    holders(setup, role).filter((person) => person.state === 'new');
+
+  function explainBackup() {
+    explainsBackup = true;
+    hasReadBackup = true;
+  }
+
+  function leadersStep(): Partial<Step> {
+    if (!setup.has_members) return { blocked: t('leaders.no_list') };
+    if (!setup.leaders.length) {
+      const act = { label: t('leaders.none.do'), href: addressOf('cells') };
+      return { help: t('leaders.none'), act };
+    }
+    const waits = setup.leaders.every(isInvited);
+    if (!setup.more_leaders) return { controls: inviting, waits };
+    return { act: { label: t('leaders.all'), href: addressOf('invitations') }, waits };
+  }
+
+  function describe(step: SetupStep): Omit<Step, 'done'> {
+    if (step === 'pair') {
+      const help = t(`pair.${setup.kind}.help`, { address: location.origin });
+      return { label: t(`pair.${setup.kind}`), help, controls: pairing };
+    }
+    const named = { label: t(step), help: t(`${step}.help`) };
+    switch (step) {
+      case 'codes':
+        return { ...named, act: { label: t('codes.do'), href: '/tai-khoan' } };
+      case 'list':
+        return { ...named, controls: importing };
+      case 'leaders':
+        return { ...named, ...leadersStep() };
+      case 'backup':
+        return {
+          ...named,
+          act: { label: t('backup.do'), press: explainBackup },
+          waits: hasReadBackup,
+        };
+      case 'officer':
+        return { ...named, controls: officer, waits: awaited(step).length > 0 };
+      case 'administrator':
+        return { ...named, controls: administrator, waits: awaited(step).length > 0 };
+    }
+  }
+
+  const steps = $derived(
+    STEPS[setup.kind].map((step) => ({ ...describe(step), done: isDone(setup, step) })),
+  );
+</script>
+
+{#snippet importing(isNext: boolean)}
+  <ListPart step={{ isNext, onimported: onchange }} />
+{/snippet}
+{#snippet pairing(isNext: boolean)}
+  <FirstPairing {isNext} onpaired={onchange} />
+{/snippet}
+{#snippet inviting(isNext: boolean)}
+  <InviteLeaders leaders={setup.leaders} {isNext} {onchange} />
+{/snippet}
+{#snippet officer(isNext: boolean)}
+  <AppointStaff role="officer" awaited={awaited('officer')} {isNext} {onchange} />
+{/snippet}
+{#snippet administrator(isNext: boolean)}
+  <AppointStaff role="administrator" awaited={awaited('administrator')} {isNext} {onchange} />
+{/snippet}
+
+<NextSteps {steps} />
+{#if explainsBackup}
+  <Dialog title={t('backup')} onclose={() => (explainsBackup = false)}>
+    <p>{t('backup.folder')}</p>
+    <p>{t('backup.keys')}</p>
+    {#snippet foot()}
+      <Button onclick={() => (explainsBackup = false)}>{t('backup.close')}</Button>
+    {/snippet}
+  </Dialog>
+{/if}
+
+<style>
+  p {
+    overflow-wrap: anywhere;
+  }
+</style>

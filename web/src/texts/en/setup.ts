@@ -1,0 +1,38 @@
+export const setup = {
+  codes: 'Keep the recovery codes',
+  'codes.help': 'They let you in when you lose or change your device.',
+  'codes.do': 'Get codes',
+  list: 'Import the list',
+  'list.help': 'One spreadsheet with the cell, its members and their offices.',
+  'pair.cell': 'Pair with the committee',
+  'pair.cell.help':
+    'Call the administrator of the committee’s server for its address and a pairing code.',
+  'pair.committee': 'Pair with a cell',
+  'pair.committee.help':
+    'Read the address {address} and a pairing code to the administrator of the cell’s server.',
+  leaders: 'Invite the secretary and deputy',
+  'leaders.help': 'The secretary invites the other members. Done when they have signed in.',
+  'leaders.no_list': 'Import the list first',
+  'leaders.none': 'The list names no secretary.',
+  'leaders.none.do': 'Record roles',
+  'leaders.all': 'Invite all',
+  'leaders.print': 'Print invitations',
+  officer: 'Appoint an officer',
+  'officer.help':
+    'The officer confirms the rules, authorises online sessions and enrols members’ devices. Done when the officer has signed in.',
+  'officer.do': 'Add officer',
+  backup: 'Back up',
+  'backup.help': 'Done when the server has made its first scheduled backup.',
+  'backup.do': 'How to set it up',
+  'backup.folder':
+    'In the server’s settings file, set CHIBO_BACKUP_DIR to a folder on another disk, and restart chibo. It makes the first backup at once, and then one every night.',
+  'backup.keys':
+    'Also set CHIBO_BACKUP_PASSPHRASE_FILE, so that backups contain the keys. Keep that passphrase and a backup away from this server.',
+  'backup.close': 'Close',
+  administrator: 'Add a second administrator',
+  'administrator.help': 'Work then continues when you are away. Done when they have signed in.',
+  'administrator.do': 'Add person',
+  invite: 'Invite {name}',
+  'invite.again': 'Invite {name} again',
+  'invite.again.help': 'Inviting again ends the earlier link.',
+};
