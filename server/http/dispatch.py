@@ -31,7 +31,7 @@ from server.http.client_addresses import client_address
 from server.http.language import language_of
 from server.http.peer_signatures import authenticate_peer, require_signed_body
 from server.http.problems import problem_response
-from server.http.rate_limits import ANONYMOUS_RATE, require_capacity
+from server.http.rate_limits import ANONYMOUS_RATE, WAITING_RATE, require_capacity
 from server.http.route_index import RouteIndex
 from server.http.routing import PEERS, Route, Who
 from server.http.security_events import concerns, log_refusal
@@ -105,7 +105,8 @@ class HttpEndpoint:
         if principal.sign_in_id:
             services.rate_limiter.require(principal.sign_in_id, route.rate)
         elif route.who is Who.ANYONE and route.method not in SAFE:
-            services.rate_limiter.require(client_address(request), ANONYMOUS_RATE)
+            rate = WAITING_RATE if route.rate is WAITING_RATE else ANONYMOUS_RATE
+            services.rate_limiter.require(client_address(request), rate)
         sender = principal.sign_in_id or principal.peer_id
         with ExitStack() as stack:
             if sender and route.max_body > LARGE:

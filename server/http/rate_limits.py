@@ -53,6 +53,8 @@ REPORT_RATE = RateLimit("report", 20, 1)  # a peer's sealed reports, its largest
 # A hundred browsers behind one address open a page at once.
 ADDRESS_RATE = RateLimit("source", 3000, 100)
 ANONYMOUS_RATE = RateLimit("stranger", 300, 10)  # unauthenticated requests: passwords, codes
+# The phones of one hall that wait for an officer or a report. They must not use up the above.
+WAITING_RATE = RateLimit("waiting", 300, 20)
 # What a device sends on its live socket: a heartbeat every five seconds.
 SOCKET_MESSAGE_RATE = RateLimit("said", 20, 2)
 

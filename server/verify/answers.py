@@ -163,6 +163,9 @@ class Presence:
 
 # What a member says of their part in a vote: their ballot, their not voting, or their count.
 Vouching = Literal["confirmed", "unable", "not_shown"]
+# Why an enrolled device is no direct witness: no officer has checked it (`shared`, `together`),
+# it was `revoked` before that, or it was `disowned` as never having been the member's.
+DeviceHold = Literal["shared", "together", "revoked", "disowned"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -174,6 +177,7 @@ class Statement:
     upheld: bool = False  # an officer concluded that the dispute is founded
     votes: Mapping[datetime, Vouching] = field(default_factory=dict, hash=False)  # by opening
     other_votes: Vouching = "confirmed"
+    held: DeviceHold | None = None  # it also came from such a device; `way` is what it weighs
 
     @property
     def is_direct(self) -> bool:

@@ -27,3 +27,8 @@ async def enrol(screen: Screen, name: str) -> None:
     await screen.sees(f"Kính gửi đồng chí {name}")
     await screen.press("Đăng ký máy này")
     await screen.sees("Đã đăng ký xong")
+
+
+async def held_number(screen: Screen) -> str:
+    """Waits until the phone asks to be shown to the officer, and returns its number."""
+    return await screen.page.locator("p", has_text="Số máy của").locator("b").inner_text()

@@ -1,10 +1,10 @@
-"""Browser test of device enrolment, including a warning about a phone shared by three."""
+"""Browser test of device enrolment, with phones that are held until the officer has seen them."""
 
 import pytest
 from playwright.async_api import expect
 
-from tests.e2e.enrolling import enrol, enter_cell, phone
-from tests.e2e.screens import DESKTOP, chromium
+from tests.e2e.enrolling import enrol, enter_cell, held_number, phone
+from tests.e2e.screens import DESKTOP, PHONE, chromium
 from tests.e2e.seating import seated
 from tests.e2e.signing_in import LOCK
 from tests.support.enrolment import NAMES
@@ -26,10 +26,13 @@ async def test_members_enrol_devices_by_qr_code_and_printed_card(pair: Pair) -> 
     async with chromium() as browser, await above.officer() as client:
         officer = await seated(browser, client, DESKTOP)
         await officer.page.goto("/cap-tren/so-dang-ky/installation1/cell1")
-        await officer.sees("0/5 đảng viên đã đăng ký máy")
-        await officer.press(f"Đăng ký máy {NAMES[0]}")
+        await officer.page.get_by_role("link", name="Đăng ký máy của đảng viên").click()
+        await officer.sees("0 xong, 0 chờ xem, 5 chưa đăng ký")
+        await officer.page.get_by_role("button", name=NAMES[0], exact=True).click()
+        await expect(officer.page.get_by_role("button", name="Gửi qua")).to_have_count(0)
         await officer.look("enrol-ways")
-        await officer.press("Đang có mặt: hiện mã QR")
+        await officer.press("Đóng")
+        await officer.press(f"Hiện mã QR {NAMES[0]}")
         code = await officer.page.locator("dialog .code b").inner_text()
         await officer.look("enrol-qr")
 
@@ -50,13 +53,13 @@ async def test_members_enrol_devices_by_qr_code_and_printed_card(pair: Pair) -> 
         await own.look("enrol-offer")
         await enrol(own, NAMES[0])
         await own.look("enrol-done")
-        await officer.sees("Đăng ký trước officer")
+        await officer.sees("1 xong, 0 chờ xem, 4 chưa đăng ký")
+        await expect(officer.page.locator("dialog")).to_have_count(0)
         listed = ok(await client.get("/api/officer/cells/installation1/cell1/enrolments"))
         assert [d["has_passkey"] for member in listed["members"] for d in member["devices"]] == [
             True
         ]
 
-        await officer.press("Đóng")
         await officer.press("In thẻ cho 4 người")
         await officer.sees("không gửi qua người quản trị của chi bộ")
         await officer.look("enrol-cards")
@@ -67,23 +70,31 @@ async def test_members_enrol_devices_by_qr_code_and_printed_card(pair: Pair) -> 
         await officer.page.emulate_media(media="screen")
         await officer.press("Đóng")
 
-        shared = await phone(browser)  # which has no lock
-        await shared.page.goto(page)
-        await shared.page.get_by_label("Mã in trên thẻ").fill(codes[0].upper())
-        await shared.look("enrol-typed")
-        await shared.press("Tiếp tục")
-        await enrol(shared, names[0])
-        for name, code in zip(names[1:3], codes[1:3], strict=True):
-            await shared.page.goto(f"{page}#{code}")
-            await enrol(shared, name)
-        await officer.page.reload()
-        await officer.sees("Máy của 3 đảng viên cần hỏi lại")
-        await officer.look("enrol-register")
-        await officer.press(f"Xem máy {names[0]}")
-        await officer.sees(f"Dùng chung với: {names[1]}, {names[2]}")
-        await officer.look("enrol-shared")
-        await officer.press("Đã hỏi, đúng máy")
-        await officer.press("Đóng")
-        await officer.sees("2/5 đảng viên đã đăng ký máy")
-        for screen in (officer, zalo, own, shared):
+        first, second, third = [await phone(browser) for _ in range(3)]  # which have no lock
+        await first.page.goto(page)
+        await first.page.get_by_label("Mã in trên thẻ").fill(codes[0].upper())
+        await first.look("enrol-typed")
+        await first.press("Tiếp tục")
+        await enrol(first, names[0])
+        await second.page.goto(f"{page}#{codes[1]}")
+        await enrol(second, names[1])
+        await third.page.goto(f"{page}#{codes[2]}")
+        await third.press("Đăng ký máy này")
+
+        numbers = [await held_number(screen) for screen in (first, second, third)]
+        await third.look("enrol-held")
+        for name, number in zip(names[:2], numbers[:2], strict=True):
+            await officer.page.get_by_label(f"Đã xem máy của {name}, số {number}").check()
+        await officer.look("enrol-hall")
+        await officer.page.set_viewport_size(PHONE)
+        await officer.look("enrol-hall-phone")
+        await officer.press("Xác nhận 2 máy")
+        await first.sees("Đã đăng ký xong")
+
+        await officer.press("Thu hồi máy sai số")
+        await officer.page.get_by_label(f"{names[2]}, {numbers[2]}").check()
+        await officer.page.locator("dialog").get_by_role("button", name="Thu hồi").click()
+        await third.sees("Máy này đã bị thu hồi")
+        await officer.sees("3 xong, 0 chờ xem, 2 chưa đăng ký")
+        for screen in (officer, zalo, own, first, third):
             assert screen.troubles + screen.complaints == []

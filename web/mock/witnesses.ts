@@ -39,6 +39,7 @@ const member = (name: string, more: Partial<Witness> = {}): Witness => ({
   answer: null,
   way: null,
   device_doubted: false,
+  not_counted: null,
   reach: 'sent',
   problem: '',
   sampled: false,
@@ -51,6 +52,7 @@ const member = (name: string, more: Partial<Witness> = {}): Witness => ({
 });
 
 export const witnesses = (): Witnesses => ({
+  cell_id: 'na-lua',
   asked_at: '2026-12-01T14:30:00.000Z', // long enough ago for a reminder
   obstacles: [],
   members: [

@@ -159,6 +159,11 @@ export const laterPages: readonly Page[] = [
     path: '/cap-tren/chi-bo/:peer/:cell',
     load: officer('cell'),
     place: 'cells',
+  },
+  {
+    path: '/cap-tren/chi-bo/:peer/:cell/dang-ky-may',
+    load: officer('hall'),
+    place: 'cells',
     guide: 'can-bo#dang-ky-may-cua-dang-vien',
   },
   {

@@ -10,8 +10,10 @@ from server.base.model import Model
 from server.base.user_text import Paragraphs
 from server.oversight.confirmations.statement import MemberStatement
 from server.oversight.confirmations.tables import Disputed, DisputeOutcome, Way
+from server.oversight.confirmations.testimony import Outdated
 from server.oversight.enrolment.models import DeviceProof
 from server.store.federation.dispatch_models import MAX_DISPATCH_TEXT
+from server.verify.answers import DeviceHold
 
 MAX_WORDS = 1000  # characters
 Ident = Annotated[str, Field(max_length=40)]
@@ -96,6 +98,7 @@ class Witness(Model):
     answer: Reply | None
     way: Way | None
     device_doubted: bool  # answered on a device that does not count as the member's own yet
+    not_counted: DeviceHold | Outdated | None  # why a confirmation is not direct, beyond its `way`
     reach: Literal["sent", "waiting", "failed", "device", "none"]
     problem: MessageError  # why the message has not gone out
     sampled: bool
@@ -107,6 +110,7 @@ class Witness(Model):
 
 
 class Witnesses(Model):
+    cell_id: str
     asked_at: datetime | None
     obstacles: list[InterfaceText]  # why some could not be asked
     members: list[Witness]

@@ -20,7 +20,7 @@ from server.oversight.confirmations.answering import record_answer, refresh_verd
 from server.oversight.confirmations.links import send_link
 from server.oversight.confirmations.statement import MemberStatement
 from server.oversight.confirmations.tables import ConfirmationAnswerRow
-from server.oversight.confirmations.testimony import counted_way, is_current
+from server.oversight.confirmations.testimony import hold_of, is_current
 from server.oversight.confirmations.witnesses import AskedMember, Hearing, load_hearing, obstacles
 from server.oversight.dispatches.sending import queue_dispatch
 from server.oversight.enrolment.devices import devices_of
@@ -72,7 +72,9 @@ def _witnesses(conn: Connection, call: Call) -> models.Witnesses:
     if not follows:  # the numbers are today's, from a register that this reader may not open
         hidden = {"phone": "", "phone_verified": False, "demo_link": ""}
         members = [member.model_copy(update=hidden) for member in members]
+    cell = assignments.cell_of(conn, call.path["session_id"])
     return models.Witnesses(
+        cell_id=cell[1] if cell else "",
         asked_at=hearing.round.asked_at if hearing.round else None,
         obstacles=[ground.sentence for ground in obstacles(hearing, call.services.config)],
         members=members,
@@ -87,7 +89,7 @@ def _witnesses(conn: Connection, call: Call) -> models.Witnesses:
 
 def _witness(conn: Connection, call: Call, member: AskedMember, hearing: Hearing) -> models.Witness:
     contact, counted = member.contact, member.counted
-    doubted = any(counted_way(reply, hearing.independent) != reply.way for reply in member.answers)
+    doubted = any(hold_of(reply, hearing.holds) for reply in member.answers)
     demo = call.services.config.demo and member.links
     return models.Witness(
         id=member.row.id,
@@ -95,6 +97,7 @@ def _witness(conn: Connection, call: Call, member: AskedMember, hearing: Hearing
         answer=counted.answer if counted else None,
         way=counted.way if counted else None,
         device_doubted=doubted and counted is not None and counted.way == "cell_contact",
+        not_counted=counted.held if counted else member.outdated,
         reach=_reach(conn, member),
         problem=member.links[-1].error if member.links else "",
         sampled=member.row.sampled,

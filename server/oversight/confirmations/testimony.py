@@ -1,8 +1,9 @@
 """Decides if a member confirmed or disputed a session, and whom to telephone. Pure."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import datetime
 from math import ceil
+from typing import Literal, get_args
 
 from server.base.times import from_text
 from server.oversight.confirmations.statement import (
@@ -12,19 +13,25 @@ from server.oversight.confirmations.statement import (
     StatedVote,
 )
 from server.oversight.confirmations.tables import ConfirmationAnswerRow, ConfirmationRow, Way
-from server.verify.answers import Statement, Vouching
+from server.verify.answers import DeviceHold, Statement, Vouching
 
+Holds = Mapping[str, DeviceHold]  # of the devices that are no direct witnesses, by id
+Outdated = Literal["statement_changed", "contact_changed"]
 STRONGEST_FIRST: tuple[Way, ...] = ("device", "call", "verified_contact", "cell_contact")
 SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members with only a cell-supplied contact
 
 
-def counted_way(answer: ConfirmationAnswerRow, independent: Collection[str]) -> Way:
+def hold_of(answer: ConfirmationAnswerRow, holds: Holds) -> DeviceHold | None:
+    """Returns why the device that gave this answer is no direct witness, if that is so."""
+    return holds.get((answer.proof or {})["device"]) if answer.way == "device" else None
+
+
+def counted_way(answer: ConfirmationAnswerRow, holds: Holds) -> Way:
     """Returns the channel that sets the weight of a member's confirmation or dispute.
 
     A suspect device weighs no more than a contact supplied by the cell.
     """
-    doubted = answer.way == "device" and (answer.proof or {}).get("device") not in independent
-    return "cell_contact" if doubted else answer.way
+    return "cell_contact" if hold_of(answer, holds) else answer.way
 
 
 def is_current(answer: ConfirmationAnswerRow, confirmation: ConfirmationRow) -> bool:
@@ -36,14 +43,14 @@ def is_current(answer: ConfirmationAnswerRow, confirmation: ConfirmationRow) -> 
 
 
 def testimony(
-    asked: ConfirmationRow, answers: Sequence[ConfirmationAnswerRow], independent: Collection[str]
+    asked: ConfirmationRow, answers: Sequence[ConfirmationAnswerRow], holds: Holds
 ) -> Statement | None:
     """Reduces a member's answers, oldest first, to one confirmation or dispute, or None.
 
     No confirmation takes back a dispute: only an officer can find it unfounded. A dispute through
     the cell's number does not outweigh the member's own device, unless an officer upholds it.
     """
-    ways = [(counted_way(answer, independent), answer) for answer in answers]
+    ways = [(counted_way(answer, holds), answer) for answer in answers]
     if upheld := {way for way, row in ways if row.outcome == "upheld"}:
         return Statement("disputed", min(upheld, key=STRONGEST_FIRST.index), upheld=True)
     disputed = {way for way, row in ways if row.is_open_dispute}
@@ -61,7 +68,21 @@ def testimony(
         lists = [row.unable for row in own if row.answer == "confirmed" and row.unable is not None]
         unable = {name for names in lists for name in names} if lists else None
         return direct_confirmation(MemberStatement.model_validate(asked.statement), unable)
-    return Statement("confirmed", min(confirmed, key=STRONGEST_FIRST.index)) if confirmed else None
+    if not confirmed:
+        return None
+    current = (row for row in answers if row.answer == "confirmed" and is_current(row, asked))
+    reasons = {hold_of(row, holds) for row in current}
+    held = next((reason for reason in get_args(DeviceHold) if reason in reasons), None)
+    return Statement("confirmed", min(confirmed, key=STRONGEST_FIRST.index), held=held)
+
+
+def why_outdated(
+    asked: ConfirmationRow, answers: Sequence[ConfirmationAnswerRow]
+) -> Outdated | None:
+    """Returns why a member's last answer, if it is a confirmation, no longer counts."""
+    if not answers or answers[-1].answer != "confirmed" or is_current(answers[-1], asked):
+        return None
+    return "contact_changed" if answers[-1].contact_changed_at else "statement_changed"
 
 
 def direct_confirmation(shown: MemberStatement, unable: Collection[str] | None) -> Statement:

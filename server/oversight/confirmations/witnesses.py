@@ -1,12 +1,13 @@
 """Collects the members' confirmations of a session for the verdict and the officer's list."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
 from server.accounts.messages import direct
 from server.config import Config
+from server.federation.queries import register
 from server.oversight.confirmations import queries
 from server.oversight.confirmations.links import Contact, contact_of
 from server.oversight.confirmations.queries import SentLink
@@ -15,14 +16,14 @@ from server.oversight.confirmations.tables import (
     ConfirmationRoundRow,
     ConfirmationRow,
 )
-from server.oversight.confirmations.testimony import testimony
-from server.oversight.enrolment.devices import devices_of, independent_devices
+from server.oversight.confirmations.testimony import Holds, Outdated, testimony, why_outdated
+from server.oversight.enrolment.devices import device_holds, devices_of
 from server.oversight.enrolment.queries import devices
-from server.store.accounts import assignments
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation.peers import ReceivedReport
 from server.verify.answers import Ground, Outside, Statement, ground
+from server.verify.catalogue import phrase
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +39,13 @@ class AskedMember:
         """Whether an officer must telephone this sampled member, who has not answered
         independently.
         """
-        return self.row.sampled and self.counted in (None, Statement("confirmed", "cell_contact"))
+        counted = self.counted
+        through_cell = not counted or (counted.answer, counted.way) == ("confirmed", "cell_contact")
+        return self.row.sampled and through_cell
+
+    @property
+    def outdated(self) -> Outdated | None:
+        return None if self.counted else why_outdated(self.row, self.answers)
 
     @property
     def disputes_unsummoned(self) -> bool:
@@ -57,16 +64,18 @@ class Hearing:
 
     round: ConfirmationRoundRow | None
     members: Sequence[AskedMember]
-    independent: set[str]  # ids of devices
+    holds: Holds
     renamed: set[str]  # ids of members whose devices stopped working when the cell renamed them
     anybody_enrolled: bool
-    by_card: set[str]  # ids of devices whose holder no officer has seen
+    seen: set[str]  # ids of trusted devices, except those whose card no officer saw being used
     with_device: set[str]  # ids of members
 
 
 def load_hearing(conn: Connection, session_id: str) -> Hearing:
-    cell = assignments.cell_of(conn, session_id)
-    independent = independent_devices(conn, *cell) if cell else set()
+    asked = queries.of_session(conn, session_id)
+    registered = [row.member_id for row in asked if row.member_id]
+    anybody = register.member(conn, registered[0]) if registered else None
+    holds = device_holds(conn, anybody.peer_id, anybody.cell_id) if anybody else {}
     answers: Mapping[str, list[ConfirmationAnswerRow]] = defaultdict(list)
     links: Mapping[str, list[SentLink]] = defaultdict(list)
     for answer in queries.answers_of_session(conn, session_id):
@@ -78,18 +87,18 @@ def load_hearing(conn: Connection, session_id: str) -> Hearing:
             row,
             answers[row.id],
             links[row.id],
-            testimony(row, answers[row.id], independent),
+            testimony(row, answers[row.id], holds),
             contact_of(conn, row),
         )
-        for row in queries.of_session(conn, session_id)
+        for row in asked
     ]
-    registered = [member.row.member_id for member in members if member.row.member_id]
     issued = devices.of_members(conn, registered)
     enrolled = {device.member_id for device in issued if not device.revoked_at}
     renamed = {member_id for member_id in enrolled if not devices_of(conn, member_id)}
     by_card = {row.id for row in issued if row.way == "card" and row.checked_at is None}
+    seen = {row.id for row in issued} - by_card - holds.keys()
     round_ = queries.round_of(conn, session_id)
-    return Hearing(round_, members, independent, renamed, bool(issued), by_card, enrolled - renamed)
+    return Hearing(round_, members, holds, renamed, bool(issued), seen, enrolled - renamed)
 
 
 async def members_statements(services: CoreServices, report: ReceivedReport) -> Outside:
@@ -99,6 +108,7 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
         grounds=(
             *obstacles(hearing, services.config),
             *_dispute_notes(hearing),
+            *_outdated(hearing, services.clock()),
             *_by_card(hearing),
             *_nobody_enrolled(hearing),
             *_limits(hearing, services.clock()),
@@ -118,6 +128,16 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
             and not (member.counted and member.counted.way == "device")
         ],
     )
+
+
+def _outdated(hearing: Hearing, now: datetime) -> Iterator[Ground]:
+    """Yields notes on confirmations that a later change has voided."""
+    summoned = [member for member in hearing.members if member.row.person]
+    can_answer = any(now < member.row.expires_at for member in summoned)
+    remedy = phrase("witnesses.remedy_device") if can_answer else ""
+    for reason, count in Counter(member.outdated for member in summoned).items():
+        if reason:
+            yield ground(f"confirmations.{reason}", n=count, remedy=remedy)
 
 
 def _limits(hearing: Hearing, now: datetime) -> Iterator[Ground]:
@@ -172,10 +192,9 @@ def _nobody_enrolled(hearing: Hearing) -> Iterator[Ground]:
 
 def _by_card(hearing: Hearing) -> Iterator[Ground]:
     """Yields a note on devices enrolled with a printed code, which the cell could have misused."""
-    seen = hearing.independent - hearing.by_card
     if count := sum(
         bool(member.counted and member.counted.is_direct)
-        and not any((answer.proof or {}).get("device") in seen for answer in member.answers)
+        and not any((answer.proof or {}).get("device") in hearing.seen for answer in member.answers)
         for member in hearing.members
     ):
         yield ground("confirmations.by_card", n=count)
@@ -195,7 +214,9 @@ def _dispute_notes(hearing: Hearing) -> Iterator[Ground]:
         if member.disputes_unsummoned:
             yield ground("confirmations.left_out_disputes", name=member.row.statement["name"])
         elif member.answered_both_ways:
-            yield ground("confirmations.two_answers", name=member.row.statement["name"])
+            ways = {answer.way for answer in member.answers if answer.is_open_dispute}
+            key = "two_answers" if "cell_contact" in ways else "two_answers_device"
+            yield ground(f"confirmations.{key}", name=member.row.statement["name"])
     unfounded = (answer.outcome == "unfounded" for row in hearing.members for answer in row.answers)
     if count := sum(unfounded):
         yield ground("confirmations.unfounded", n=count)

@@ -10,15 +10,17 @@ from typing import Any
 from server.accounts.identity.passkeys import page_origin
 from server.base import passkey_checks
 from server.base.errors import Forbidden
+from server.base.keys import Keyring
 from server.federation.queries import register
 from server.http.call import Call
-from server.oversight.enrolment.doubts import doubts
+from server.oversight.enrolment.doubts import DeviceDoubt, doubts
 from server.oversight.enrolment.models import DeviceProof
 from server.oversight.enrolment.queries import devices as queries
 from server.oversight.enrolment.queries.devices import IssuedDevice
 from server.oversight.enrolment.tables import VerifiedContactRow
 from server.store.database import Connection
 from server.store.federation import restore_waits, verdicts
+from server.verify.answers import DeviceHold
 from voting.signing import PublicKey, statement_hash
 
 
@@ -48,15 +50,51 @@ def verified_contact(conn: Connection, member_id: str) -> VerifiedContactRow | N
     return rows[0] if member and rows and rows[0].verified_at >= member.identity_since else None
 
 
-def independent_devices(conn: Connection, peer_id: str, cell_id: str) -> set[str]:
-    """Returns the ids of the cell's devices that are trusted to be their members' own.
+def held_devices(conn: Connection, peer_id: str, cell_id: str) -> dict[str, DeviceDoubt]:
+    """Returns why an officer must check each of the cell's devices that needs it, by id."""
+    members = {row.id: row for row in register.members_of(conn, peer_id, cell_id, former=True)}
+    devices = queries.of_members(conn, list(members))
+    same_keys = queries.with_keys(conn, {device.spki for device in devices})
+    held: dict[str, DeviceDoubt] = {**doubts(devices, same_keys)}
+    for device in devices:
+        if device.disowned:
+            held.pop(device.id, None)
+        elif not device.revoked_at and is_of_earlier_name(device, members[device.member_id]):
+            held[device.id] = "renamed"
+    return held
 
-    A phone that was lost later stays among them: it could answer only until it was revoked.
+
+def device_number(keys: Keyring, device_id: str) -> str:
+    """Returns the four digits that a held phone and the officer's screen both show."""
+    digest = keys.mac("enrolment/number", device_id.encode())
+    return f"{int(digest, 16) % 10_000:04}"
+
+
+def device_holds(conn: Connection, peer_id: str, cell_id: str) -> dict[str, DeviceHold]:
+    """Returns why the answers that a device gave do not count as direct, by its id.
+
+    A trusted phone that was lost, or whose member was renamed, could answer only until then.
     """
-    members = register.members_of(conn, peer_id, cell_id, former=True)
-    devices = queries.of_members(conn, [member.id for member in members])
+    devices = _of_cell(conn, peer_id, cell_id)
     doubted = doubts(devices, queries.with_keys(conn, {device.spki for device in devices}))
-    return {device.id for device in devices if not device.disowned and device.id not in doubted}
+    holds: dict[str, DeviceHold] = {}
+    for device in devices:
+        if device.disowned:
+            holds[device.id] = "disowned"
+        elif device.id in doubted:
+            holds[device.id] = "revoked" if device.revoked_at else doubted[device.id]
+    return holds
+
+
+def _of_cell(conn: Connection, peer_id: str, cell_id: str) -> list[IssuedDevice]:
+    members = register.members_of(conn, peer_id, cell_id, former=True)
+    return queries.of_members(conn, [member.id for member in members])
+
+
+def independent_devices(conn: Connection, peer_id: str, cell_id: str) -> set[str]:
+    """Returns the ids of the cell's devices that are trusted to be their members' own."""
+    holds = device_holds(conn, peer_id, cell_id)
+    return {device.id for device in _of_cell(conn, peer_id, cell_id) if device.id not in holds}
 
 
 @contextmanager

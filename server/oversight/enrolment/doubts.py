@@ -7,7 +7,8 @@ from typing import Literal
 
 from server.oversight.enrolment.queries.devices import IssuedDevice
 
-DeviceDoubt = Literal["shared", "together", "renamed"]
+Crowd = Literal["shared", "together"]
+DeviceDoubt = Literal[Crowd, "renamed"]
 MANY = 3  # members; a couple with one phone is shown, and needs no check
 TOGETHER = timedelta(minutes=30)
 
@@ -17,9 +18,7 @@ def sharers(device: IssuedDevice, rows: Iterable[IssuedDevice]) -> list[IssuedDe
     return [row for row in rows if row.spki == device.spki and row.member_id != device.member_id]
 
 
-def doubts(
-    of_cell: Sequence[IssuedDevice], same_keys: Sequence[IssuedDevice]
-) -> dict[str, DeviceDoubt]:
+def doubts(of_cell: Sequence[IssuedDevice], same_keys: Sequence[IssuedDevice]) -> dict[str, Crowd]:
     """Flags devices, by id, that share a browser or were enrolled together on one network.
 
     `same_keys` are these browsers' enrolments in any cell. Revoked devices count too: revoking two
@@ -31,7 +30,7 @@ def doubts(
     for row in of_cell:
         if row.way != "officer":  # the officer saw who came
             by_network[row.network].append(row)
-    doubted: dict[str, DeviceDoubt] = {}
+    doubted: dict[str, Crowd] = {}
     for device in of_cell:
         near = [
             other

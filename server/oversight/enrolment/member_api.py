@@ -1,6 +1,7 @@
-"""Handlers of the page on which a member enrols. The code is the only credential."""
+"""Handlers of the page on which a member enrols. The code or the key is the credential."""
 
 from datetime import datetime, timedelta
+from typing import Any
 
 from server.accounts.identity import throttling
 from server.accounts.identity.me import describe_device
@@ -13,9 +14,21 @@ from server.base.times import VIETNAM
 from server.federation.queries import register
 from server.http.call import Call
 from server.http.client_addresses import client_address
-from server.oversight.enrolment.devices import rechecking_verdicts, signed_statement
+from server.oversight.enrolment.devices import (
+    device_number,
+    held_devices,
+    rechecking_verdicts,
+    signed_statement,
+)
 from server.oversight.enrolment.invitations import cell_name, code_hash, subject_of
-from server.oversight.enrolment.models import EnrolDeviceBody, EnrolmentOffer, MemberCode
+from server.oversight.enrolment.models import (
+    BrowserProof,
+    EnrolDeviceBody,
+    EnrolmentOffer,
+    MemberCode,
+    OwnEnrolment,
+    OwnEnrolments,
+)
 from server.oversight.enrolment.queries import devices, invitations
 from server.oversight.enrolment.tables import EnrolmentInvitationRow, MemberDeviceRow
 from server.store.caller import Actor
@@ -57,6 +70,43 @@ async def enrol(call: Call[EnrolDeviceBody]) -> Done:
     return Done()
 
 
+async def list_own_enrolments(call: Call[BrowserProof]) -> OwnEnrolments:
+    """Tells a browser whether its enrolments count, wait for an officer, or were revoked."""
+    body = call.body
+    key = _proven_key(body.spki, body.signature, signed_statement("", "enrolments", body.spki))
+
+    def describe(conn: Connection, device: MemberDeviceRow) -> OwnEnrolment:
+        member = register.member(conn, device.member_id)
+        assert member is not None
+        is_held = device.id in held_devices(conn, member.peer_id, member.cell_id)
+        return OwnEnrolment(
+            member_id=device.member_id,
+            member_name=device.member_name,
+            state="revoked" if device.revoked_at else "held" if is_held else "enrolled",
+            number=device_number(call.services.keys, device.id),
+        )
+
+    def read(conn: Connection) -> OwnEnrolments:
+        rows = devices.with_keys(conn, [to_base64url(key.spki)])
+        rows.sort(key=lambda row: row.revoked_at is None)  # one in force replaces a revoked one
+        latest = {row.member_id: row for row in rows}
+        in_order = sorted(latest.values(), key=lambda row: row.enrolled_at, reverse=True)
+        return OwnEnrolments(members=[describe(conn, device) for device in in_order])
+
+    return await call.services.database.read(read)
+
+
+def _proven_key(spki: str, signature: str, signed: dict[str, Any]) -> PublicKey:
+    """Returns a browser's key. Raises BadInput unless it made this signature."""
+    try:
+        key = PublicKey.from_text(spki)
+    except VotingError:
+        raise BadInput("enrolment_key") from None
+    if not key.verify(signed, signature):
+        raise BadInput("enrolment_key")
+    return key
+
+
 async def _invitation(
     call: Call[MemberCode],
 ) -> tuple[EnrolmentInvitationRow, register.RegisteredMember]:
@@ -93,12 +143,7 @@ def _new_device(
 ) -> MemberDeviceRow:
     """Builds a device row. Raises BadInput unless the caller proves its key and any passkey."""
     body, passkey = call.body, None
-    try:
-        key = PublicKey.from_text(body.spki)
-    except VotingError:
-        raise BadInput("enrolment_key") from None
-    if not key.verify(signed_statement(member.id, "enrol", body.code), body.signature):
-        raise BadInput("enrolment_key")
+    key = _proven_key(body.spki, body.signature, signed_statement(member.id, "enrol", body.code))
     if body.credential is not None:
         challenge = _challenge(call, invitation)
         passkey = passkey_checks.check_creation(body.credential, challenge, page_origin(call))

@@ -1,7 +1,7 @@
 """API models for enrolling members' devices: the member's page and the officer's controls."""
 
 from datetime import datetime
-from typing import Any, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
@@ -38,8 +38,27 @@ class EnrolDeviceBody(MemberCode):
     credential: dict[str, Any] | None = None  # a new passkey
 
 
+class BrowserProof(Model):
+    spki: str = Field(max_length=200)
+    signature: str = Field(max_length=100)  # over `spki`, by that key
+
+
+class OwnEnrolment(Model):
+    member_id: str
+    member_name: str  # at enrolment
+    state: Literal["enrolled", "held", "revoked"]
+    number: str  # for the officer to compare
+
+
+class OwnEnrolments(Model):
+    """The members who enrolled one browser, the latest first."""
+
+    members: list[OwnEnrolment]
+
+
 class EnrolledDevice(Model):
     id: str
+    number: str  # the phone shows it while it is held
     label: DeviceName
     has_passkey: bool
     way: EnrolmentWay
@@ -76,6 +95,7 @@ class MemberEnrolment(Model):
 
 
 class CellEnrolments(Model):
+    cell_name: str
     members: list[MemberEnrolment]
     may_change: bool  # a grant allows only reading
     channels: list[Literal["email", "sms"]]  # on which this installation can send
@@ -106,6 +126,10 @@ class VerifiedContactBody(Model):
     """A telephone number or an e-mail address."""
 
     contact: str = Field(max_length=254)
+
+
+class CheckedDevices(Model):
+    device_ids: list[Annotated[str, Field(max_length=40)]] = Field(min_length=1, max_length=1000)
 
 
 class RevokeDeviceBody(Model):

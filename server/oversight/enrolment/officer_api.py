@@ -18,12 +18,13 @@ from server.http.call import Call
 from server.oversight.enrolment import invitations as codes
 from server.oversight.enrolment import models
 from server.oversight.enrolment.devices import (
+    device_number,
     devices_of,
-    is_of_earlier_name,
+    held_devices,
     rechecking_verdicts,
     verified_contact,
 )
-from server.oversight.enrolment.doubts import MANY, doubts, sharers
+from server.oversight.enrolment.doubts import MANY, sharers
 from server.oversight.enrolment.queries import devices, invitations
 from server.oversight.enrolment.queries.devices import IssuedDevice
 from server.oversight.enrolment.tables import VerifiedContactRow
@@ -152,8 +153,29 @@ async def _send(config: Config, to: VerifiedContactRow, link: str) -> None:
 
 async def check_device(call: Call) -> models.CellEnrolments:
     """Records that the officer has confirmed with the member that the device is theirs."""
-    values = {"checked_by": call.principal.account_id, "checked_at": call.now}
-    return await _change_device(call, "enrolment.check", values)
+    return await _change_device(call, "enrolment.check", _checked(call))
+
+
+async def check_devices(call: Call[models.CheckedDevices]) -> models.CellEnrolments:
+    """Records that the officer has compared each of these devices' numbers. All or none."""
+
+    def write(conn: Connection) -> None:
+        members = {row.id: row for row in register.members_of(conn, *_cell(call), former=True)}
+        by_id = {row.id: row for row in devices.of_members(conn, list(members))}
+        for device_id in dict.fromkeys(call.body.device_ids):
+            if (device := by_id.get(device_id)) is None:
+                raise NotFound
+            if device.revoked_at:
+                raise Conflict("device_revoked")
+            member = members[device.member_id]
+            _store_change(conn, call, member, device, "enrolment.check", _checked(call))
+
+    await call.services.database.write(write)
+    return await list_enrolments(call)
+
+
+def _checked(call: Call) -> Values:
+    return {"checked_by": call.principal.account_id, "checked_at": call.now}
 
 
 async def revoke_device(call: Call[models.RevokeDeviceBody]) -> models.CellEnrolments:
@@ -170,12 +192,23 @@ async def _change_device(call: Call, action: str, values: Values) -> models.Cell
             raise NotFound
         if device.disowned:
             raise Conflict("device_revoked")
-        with rechecking_verdicts(conn, member):
-            devices.change(conn, device.id, values)
-        call.actor.audit(conn, action, f"{codes.subject_of(conn, member)}: {device.label}")
+        _store_change(conn, call, member, device, action, values)
 
     await call.services.database.write(write)
     return await list_enrolments(call)
+
+
+def _store_change(
+    conn: Connection,
+    call: Call,
+    member: register.RegisteredMember,
+    device: IssuedDevice,
+    action: str,
+    values: Values,
+) -> None:
+    with rechecking_verdicts(conn, member):
+        devices.change(conn, device.id, values)
+    call.actor.audit(conn, action, f"{codes.subject_of(conn, member)}: {device.label}")
 
 
 def _cell(call: Call) -> tuple[str, str]:
@@ -194,7 +227,7 @@ def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
     members = {row.id: row for row in register.members_of(conn, *cell, former=True)}
     of_cell = devices.of_members(conn, list(members))
     same_keys = devices.with_keys(conn, {device.spki for device in of_cell})
-    doubted = doubts(of_cell, same_keys)
+    held = held_devices(conn, *cell)
     invited = invitations.open_for(conn, list(members), call.now)
     contacts = {row.member_id: row for row in devices.contacts(conn, list(members))}
 
@@ -204,15 +237,15 @@ def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
 
     def device_view(device: IssuedDevice) -> models.EnrolledDevice:
         others = dict.fromkeys(other.member_id for other in sharers(device, same_keys))
-        renamed = not device.revoked_at and is_of_earlier_name(device, members[device.member_id])
         return models.EnrolledDevice.from_row(
             device,
+            number=device_number(call.services.keys, device.id),
             has_passkey=bool(device.credential_id),
             issued_by=name_of(device.issued_by),
             enrolled_as=device.member_name,
             shared_with=[members[other].name for other in others if other in members],
             shared_elsewhere=len(others.keys() - members.keys()),
-            doubt="renamed" if renamed else None if device.disowned else doubted.get(device.id),
+            doubt=held.get(device.id),
             checked_by=name_of(device.checked_by),
         )
 
@@ -238,6 +271,7 @@ def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
     scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
     return models.CellEnrolments.model_validate(
         {
+            "cell_name": codes.cell_name(conn, *cell),
             "members": [member_view(member) for member in members.values()],
             "may_change": scope.assigned_to(cell),
             "channels": list(channels(call.services.config)),

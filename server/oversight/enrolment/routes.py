@@ -1,12 +1,14 @@
 """Routes for enrolling members' devices at the committee."""
 
-from server.http.rate_limits import HEAVY_RATE
+from server.http.rate_limits import HEAVY_RATE, WAITING_RATE
 from server.http.routing import Route, StepUp, Who
 from server.oversight.enrolment import member_api, officer_api
 
 ROUTES = [
     Route("POST", "/api/enrolment/offer", Who.ANYONE, member_api.show_offer),
     Route("POST", "/api/enrolment", Who.ANYONE, member_api.enrol, logs="enrolment.device"),
+    Route("POST", "/api/enrolment/own", Who.ANYONE, member_api.list_own_enrolments, rate=WAITING_RATE),
+    Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/checks", Who.ASSIGNED, officer_api.check_devices, StepUp.RECENT, logs="enrolment.check"),
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/enrolments", Who.FOLLOWER, officer_api.list_enrolments),
     Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/cards", Who.ASSIGNED, officer_api.print_cards, StepUp.RECENT, rate=HEAVY_RATE, logs="enrolment.invite"),
     Route("DELETE", "/api/officer/cells/{peer_id}/{cell_id}/cards", Who.ASSIGNED, officer_api.revoke_cards, StepUp.RECENT, logs="enrolment.withdraw"),

@@ -29,12 +29,31 @@ _UNFOLDED = {
         "result_only",
         "new_key",
         "telephone_decided",
+        "confirmed_together",
+        "confirmed_shared",
+        "confirmed_revoked",
+        "confirmed_disowned",
         "confirmed_cell_contact",
+        "confirmed_verified_contact",
+        "confirmed_call",
+        "confirmation_statement_changed",
+        "confirmation_contact_changed",
         "confirmation_held_back",
         "confirmation_nobody_enrolled",
         "confirmation_over",
     ),
     "good": ("confirmation_by_card",),
+}
+
+# Why a confirmation is not direct, and the remedy. Only a check works after the time to answer.
+_REMEDIES = {
+    "together": "check",
+    "shared": "check",
+    "revoked": "enrol",
+    "disowned": "enrol",
+    "verified_contact": "device",
+    "cell_contact": "device",
+    "call": "device",
 }
 
 
@@ -72,7 +91,7 @@ def witnesses_answer(
             *(row for row in more if (row.code, row.seq) not in explained),
             *states,
             *([ground("witnesses.kept_away", names=history.names(kept_away))] if kept_away else ()),
-            *_indirect(outside),
+            *_indirect(outside, "confirmations.over" not in keys),
         ]
     )
     if (tone := grounds[0].tone) in ("bad", "doubt"):
@@ -154,12 +173,15 @@ def _sentences(
         yield from [row.sentence for row in grounds if row.code == code][:1]
 
 
-def _indirect(outside: Outside | None) -> Iterator[Ground]:
+def _indirect(outside: Outside | None, can_answer: bool) -> Iterator[Ground]:
+    """Yields why confirmations do not count as direct, each reason with its remedy."""
     statements = outside.statements.values() if outside else ()
-    ways = Counter[str](reply.way for reply in statements if reply.answer == "confirmed")
-    for way in ("verified_contact", "cell_contact", "call"):
-        if ways[way]:
-            yield ground(f"witnesses.confirmed_{way}", count=ways[way])
+    confirmed = (reply for reply in statements if reply.answer == "confirmed")
+    reasons = Counter[str](reply.held or reply.way for reply in confirmed)
+    for reason, name in _REMEDIES.items():
+        if reasons[reason]:
+            remedy = _words(f"remedy_{name}") if can_answer or name == "check" else ""
+            yield ground(f"witnesses.confirmed_{reason}", count=reasons[reason], remedy=remedy)
 
 
 def _presence(history: History, recorded: Recorded, direct: Collection[str]) -> Iterator[Ground]:

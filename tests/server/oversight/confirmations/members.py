@@ -89,8 +89,8 @@ async def by_link(http: httpx.AsyncClient, token: str, answer: str, **more: str)
     return await http.post("confirmations/by-link", json=body)
 
 
-async def invitation(officer: httpx.AsyncClient, n: int) -> dict[str, Any]:
-    answer = await officer.post(f"{MEMBERS}/r{n}/invitation", json={"way": "officer"})
+async def invitation(officer: httpx.AsyncClient, n: int, way: str = "officer") -> dict[str, Any]:
+    answer = await officer.post(f"{MEMBERS}/r{n}/invitation", json={"way": way})
     return ok(answer)["cards"][0]
 
 
@@ -103,8 +103,9 @@ class Phone:
     def sign(self, purpose: str, statement: Any) -> str:
         return self.key.sign(signed_statement(f"r{self.n}", purpose, statement))
 
-    async def enrolled(self, officer: httpx.AsyncClient) -> "Phone":
-        code, spki = (await invitation(officer, self.n))["code"], to_base64url(self.key.public.spki)
+    async def enrolled(self, officer: httpx.AsyncClient, way: str = "officer") -> "Phone":
+        code = (await invitation(officer, self.n, way))["code"]
+        spki = to_base64url(self.key.public.spki)
         body = {"code": code, "spki": spki, "signature": self.sign("enrol", code)}
         ok(await self.http.post("enrolment", json=body))
         return self

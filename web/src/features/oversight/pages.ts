@@ -5,6 +5,7 @@ export const officerPages = {
   period: () => import('./desk/Period.svelte'),
   cells: () => import('./register/Cells.svelte'),
   cell: () => import('./desk/Cell.svelte'),
+  hall: () => import('./enrolment/HallPage.svelte'),
   inbox: () => import('./inbox/Inbox.svelte'),
   behind: () => import('./monthly_summaries/Behind.svelte'),
   draft: () => import('./monthly_summaries/Draft.svelte'),

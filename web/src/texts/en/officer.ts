@@ -67,6 +67,7 @@ export const t = {
   'attention.more': '{n} more',
   permit: 'Authorisation to meet online',
   'permit.ends': 'Expiry date: {day}',
+  held: 'Devices to check: {n}',
   unenrolled: 'Members with no enrolled device: {n}',
   enrolled: 'Enrolled: {n}/{of}',
   reports: 'Reports',

@@ -64,4 +64,13 @@ export const witnesses = {
   save: 'Record',
   cancel: 'Cancel',
   remind: 'Remind members ({n})',
+  'why.together': 'Enrolled together with others on one network; no officer has checked it.',
+  'why.shared': 'The device is enrolled for three or more; no officer has checked it.',
+  'why.revoked': 'The device was revoked before an officer checked it.',
+  'why.disowned': 'The device was revoked because somebody else enrolled it.',
+  'why.statement_changed': 'Confirmed before the report was corrected.',
+  'why.contact_changed': 'Confirmed through a contact that an officer has since replaced.',
+  outdated: 'Must confirm again',
+  'remedy.check': 'Check the held devices',
+  'remedy.enrol': 'Enrol members’ devices',
 };

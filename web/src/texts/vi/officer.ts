@@ -71,6 +71,7 @@ export const t = texts({
   'attention.more': 'Còn {n} việc khác',
   permit: 'Văn bản cho phép họp trực tuyến',
   'permit.ends': 'Hết hạn ngày {day}',
+  held: 'Máy của {n} đồng chí chờ cán bộ xem',
   unenrolled: '{n} đồng chí chưa đăng ký máy',
   enrolled: 'Đã đăng ký {n}/{of}',
 

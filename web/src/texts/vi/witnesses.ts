@@ -66,6 +66,15 @@ export const witnesses = {
   save: 'Ghi lại',
   cancel: 'Thôi',
   remind: 'Nhắc {n} đồng chí',
+  'why.together': 'Máy đăng ký cùng lúc qua một mạng; cán bộ chưa xem.',
+  'why.shared': 'Máy đăng ký cho từ ba người; cán bộ chưa xem.',
+  'why.revoked': 'Máy bị thu hồi trước khi cán bộ xem.',
+  'why.disowned': 'Máy bị thu hồi vì do người khác đăng ký.',
+  'why.statement_changed': 'Đã xác nhận trước khi báo cáo được sửa.',
+  'why.contact_changed': 'Đã xác nhận qua liên lạc mà sau đó cán bộ đã thay.',
+  outdated: 'Cần xác nhận lại',
+  'remedy.check': 'Xem các máy đang chờ',
+  'remedy.enrol': 'Đăng ký máy cho đảng viên',
 } as const;
 
 export const forRecord = texts({

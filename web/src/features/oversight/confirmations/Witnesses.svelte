@@ -21,8 +21,10 @@
     onchange: () => void;
     /** Offer the reminder here: the bar shows another step. */
     reminder: boolean;
+    /** The page of the cell's devices; empty if the reader may not change them. */
+    hall: string;
   }
-  let { id, list, onchange, reminder }: Props = $props();
+  let { id, list, onchange, reminder, hall }: Props = $props();
   const t = texts(witnesses);
   let calling = $state.raw<Witness | null>(null);
 
@@ -44,10 +46,17 @@
   const part = ({ statement: { part, came_at, left_at } }: Witness) =>
     t(`part.${part}`, { from: came_at ? clock(came_at) : '', to: left_at ? clock(left_at) : '' });
 
-  const standing = ({ answer, way, device_doubted, reach, disputes: raised }: Witness) =>
+  const standing = ({
+    answer,
+    way,
+    device_doubted,
+    not_counted,
+    reach,
+    disputes: raised,
+  }: Witness) =>
     answer && way
       ? t(answer, { way: t(`way.${device_doubted ? 'doubted' : way}`) })
-      : t(raised.length ? 'concluded' : `reach.${reach}`);
+      : t(raised.length ? 'concluded' : not_counted ? 'outdated' : `reach.${reach}`);
 
   const tone = ({ answer, way }: Witness) =>
     answer === 'disputed' ? 'warn' : way === 'device' ? 'ok' : answer ? 'line' : 'quiet';
@@ -65,9 +74,13 @@
           })}</span
         >
       {/if}
+      {#if one.not_counted}<span class="second">{t(`why.${one.not_counted}`)}</span>{/if}
       {#if one.problem && !one.answer}<span class="second">{one.problem}</span>{/if}
     </div>
     <Chip kind={tone(one)}>{standing(one)}</Chip>
+    {#if hall && (one.not_counted === 'together' || one.not_counted === 'shared')}
+      <Button kind="quiet" small href={hall}>{t('remedy.check')}</Button>
+    {/if}
     {#if one.demo_link}
       <Button kind="quiet" small href={one.demo_link} target="_blank">{t('demo')}</Button>
     {/if}

@@ -4,7 +4,7 @@
   import { day } from '$lib/i18n/format';
   import Card from '$lib/ui/Card.svelte';
   import { t } from '$texts/vi/officer';
-  import { stateOf, type MemberEnrolment } from '../enrolment/enrolments';
+  import { countEnrolments, type MemberEnrolment } from '../enrolment/enrolments';
   import type { InboxItem } from '../inbox/inbox.svelte';
   import { t as say, type CellRegister } from '../register/register';
 
@@ -12,8 +12,9 @@
     register: CellRegister;
     members: MemberEnrolment[];
     waiting: InboxItem[];
+    hall: string;
   }
-  let { register, members, waiting }: Props = $props();
+  let { register, members, waiting, hall }: Props = $props();
   const PERMIT_WARNING_MS = 30 * 86_400_000;
 
   const items = $derived.by(() => {
@@ -43,14 +44,10 @@
     else if (first)
       found.push({ title: first.detail, detail: t('inbox.waiting'), href: first.href });
 
-    const states = members.filter((member) => !member.has_left).map(stateOf);
-    const n = states.filter((state) => state === 'enrolled' || state === 'shared').length;
-    if (n < states.length)
-      found.push({
-        title: t('unenrolled', { n: states.length - n }),
-        detail: t('enrolled', { n, of: states.length }),
-        href,
-      });
+    const { enrolled, held, missing, all } = countEnrolments(members);
+    const detail = t('enrolled', { n: enrolled, of: all });
+    if (held) found.push({ title: t('held', { n: held }), detail, href: hall, warns: true });
+    if (missing) found.push({ title: t('unenrolled', { n: missing }), detail, href: hall });
     return found;
   });
 </script>

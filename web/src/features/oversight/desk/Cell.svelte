@@ -13,6 +13,7 @@
   import { t } from '$texts/vi/officer';
   import Send from '../dispatches/Send.svelte';
   import ThreadList from '../dispatches/ThreadList.svelte';
+  import { hallPage } from '../enrolment/enrolments';
   import { useInbox } from '../inbox/inbox.svelte';
   import Items from '../inbox/Items.svelte';
   import CallCell from '../portal/CallCell.svelte';
@@ -32,6 +33,7 @@
   const ids = $derived({ peer_id: peer, cell_id: cell });
   const path = $derived(cellPath(ids));
   const base = $derived(`/api/officer/cells/${path}` as const);
+  const hall = $derived(hallPage(peer, cell));
   const history = resource(() => get(`${base}/figures`)).poll(60_000);
   const sent = resource(() => get(`${base}/dispatches`));
   const register = resource(() => get(`${base}/register`));
@@ -77,7 +79,7 @@
   const asked = $derived(new URLSearchParams(router.search).get('phan'));
   const tab = $derived(tabs.find(({ value }) => value === asked)?.value ?? 'buoi-hop');
   sent.poll(() => tab === 'y-kien' && 10_000);
-  for (const source of [register, enrolments]) source.poll(() => tab === 'dang-vien' && 10_000);
+  register.poll(() => tab === 'dang-vien' && 10_000);
 
   // On a phone, the tab that a link asks for is below the first screen.
   const loaded = $derived(!!history.value && !!register.value);
@@ -104,7 +106,12 @@
     {/if}
     {#if register.value}
       <div>
-        <Attention register={register.value} members={enrolments.value?.members ?? []} {waiting} />
+        <Attention
+          {hall}
+          register={register.value}
+          members={enrolments.value?.members ?? []}
+          {waiting}
+        />
       </div>
     {/if}
   </div>
@@ -122,7 +129,7 @@
       aria-labelledby="cell-tab-{tab}"
     >
       {#if tab === 'dang-vien'}
-        <Register {base} found={register} {enrolments} />
+        <Register found={register} {hall} />
       {:else if tab === 'y-kien'}
         <Items items={waiting} />
         <h2>{texts(dispatches)('sent')}</h2>

@@ -13,14 +13,17 @@
   import { answers as words } from '$texts/vi/answers';
   import { desk } from '$texts/vi/desk';
   import AnswerCard from '$features/verify/AnswerCard.svelte';
+  import DeviceRemedy from '../confirmations/DeviceRemedy.svelte';
   import { withoutFileCounts, withoutPoints } from './summary';
 
   interface Props {
     base: DossierUrl;
     verified: Resource<Verdict>;
     onwitnesses: () => void;
+    /** The page of the cell's devices; empty if the reader may not change them. */
+    hall: string;
   }
-  let { base, verified, onwitnesses }: Props = $props();
+  let { base, verified, onwitnesses, hall }: Props = $props();
   const t = texts(desk);
   const say = texts(words);
   const checking = new Action();
@@ -74,6 +77,7 @@
         {#snippet details()}
           <Button small onclick={onwitnesses}>{say('step.witnesses')}</Button>
         {/snippet}
+        {#if hall}<DeviceRemedy answer={answers.witnesses} {hall} />{/if}
       </AnswerCard>
     </div>
   {:else}

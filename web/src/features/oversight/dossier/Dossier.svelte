@@ -35,6 +35,7 @@
   import { groupDocuments } from './documents';
   import ReportDocuments from './ReportDocuments.svelte';
   import Remind from './Remind.svelte';
+  import { hallPage } from '../enrolment/enrolments';
   import Witnesses from '../confirmations/Witnesses.svelte';
   import Review from './Review.svelte';
   import RoundSummary from './RoundSummary.svelte';
@@ -142,6 +143,11 @@
   ] as const);
 
   const witnesses = resource(() => (drawn ? get(`${base}/witnesses`) : null)).poll(15_000);
+  const hall = $derived(
+    dossier && witnesses.value && !witnesses.value.read_only
+      ? hallPage(dossier.peer_id, witnesses.value.cell_id)
+      : '',
+  );
   const disputes = $derived(witnesses.value?.open_disputes ?? 0);
   /** A member's answer that arrives while the page is open changes the third answer. */
   const heard = $derived(
@@ -244,7 +250,7 @@
   <main class="dossier">
     <div id="dossier-{tab}" role="tabpanel" aria-labelledby="dossier-tab-{tab}">
       {#if tab === 'tong-quan'}
-        <Answers {base} {verified} onwitnesses={showWitnesses} />
+        <Answers {base} {verified} {hall} onwitnesses={showWitnesses} />
         {#if answers}
           <Points
             points={answers.points}
@@ -300,6 +306,7 @@
           <div class="witnesses" bind:this={witnessList} tabindex="-1">
             <Witnesses
               {id}
+              {hall}
               list={witnesses}
               onchange={verified.reload}
               reminder={step.act !== 'remind' || dossier.state !== 'received'}

@@ -6,15 +6,18 @@
   import type { components } from '$lib/api/schema';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/state/me.svelte';
+  import { resource } from '$lib/state/resource.svelte';
   import { inApp } from '$lib/browser/in-app';
   import { createCredential } from '$lib/browser/passkey';
   import { hasPlatformAuthenticator } from '$lib/browser/passkey-support';
+  import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { enrol } from '$texts/vi/enrol';
   import CommitteePage from './CommitteePage.svelte';
-  import { browserKey, prove, rememberEnrolment } from './device';
+  import { browserKey, ownEnrolments, prove, rememberEnrolment } from './device';
+  import HeldNumber from './HeldNumber.svelte';
   import LeaveApp from './LeaveApp.svelte';
 
   const t = texts(enrol);
@@ -24,6 +27,14 @@
   let offer = $state.raw<components['schemas']['EnrolmentOffer'] | null>(null);
   let hasLock = $state(false);
   let done = $state(false);
+  /** The member chose to type a code, although this phone has been enrolled. */
+  let typing = $state(false);
+  const own = resource(ownEnrolments);
+  const held = $derived(own.value?.filter((one) => one.state === 'held') ?? []);
+  const latest = $derived(own.value?.[0]);
+  const showsOutcome = $derived(done || (!!latest && !code && !typing));
+  // A phone that counts is held later, if two more members enrol on its network.
+  own.poll(() => showsOutcome && (held.length || !latest ? 3000 : 6000));
   const opening = new Action();
   const enrolling = new Action({
     describe: (error) => (error instanceof DOMException ? t('notUnlocked') : errorMessage(error)),
@@ -56,8 +67,17 @@
       await rememberEnrolment(memberId);
       await post('/api/enrolment', { code, spki: key.spki, signature, credential });
       history.replaceState(null, '', location.pathname);
+      own.value = null;
+      await own.reload();
       done = true;
     });
+
+  function typeCode() {
+    code = '';
+    offer = null;
+    done = false;
+    typing = true;
+  }
 
   function submit(event: SubmitEvent) {
     event.preventDefault();
@@ -69,9 +89,21 @@
 
 <CommitteePage
   committee={offer?.committee ?? self.installation?.name ?? ''}
-  member={offer?.member_name}
+  member={offer?.member_name ?? (showsOutcome ? latest?.member_name : '')}
 >
-  {#if done}
+  {#if showsOutcome && held.length}
+    <h1>{t('held')}</h1>
+    {#each held as enrolment (enrolment.member_id)}<HeldNumber {enrolment} />{/each}
+    <Banner kind="quiet" title={t('held.notDone')}>{t('held.updates')}</Banner>
+    <p class="second">{t('held.later')}</p>
+  {:else if showsOutcome && !latest}
+    <h1>{t('title')}</h1>
+    <p role="status">{t('checking')}</p>
+    <ErrorText text={own.error} />
+  {:else if showsOutcome && latest?.state === 'revoked'}
+    <h1>{t('revoked')}</h1>
+    <p role="status">{t('revoked.how')}</p>
+  {:else if showsOutcome}
     <span class="done"><CircleCheck size={64} /></span>
     <h1>{t('done')}</h1>
     <p role="status">{t('doneLead')}</p>
@@ -83,6 +115,7 @@
       <p>{t('lead', { cell: offer.cell_name })}</p>
       <p class="second">{t('once')}</p>
     {:else if !insideApp}
+      {#each held as enrolment (enrolment.member_id)}<HeldNumber {enrolment} />{/each}
       <form onsubmit={submit} novalidate>
         <Field
           label={t('code')}
@@ -100,8 +133,11 @@
     {/if}
   {/if}
   {#snippet foot()}
-    {#if done}
-      <Button wide href="/xac-nhan">{t('waiting')}</Button>
+    {#if showsOutcome}
+      {#if latest && latest.state !== 'revoked'}
+        <Button wide href="/xac-nhan">{t('waiting')}</Button>
+      {/if}
+      <Button kind="quiet" wide onclick={typeCode}>{t('another')}</Button>
     {:else if offer && !insideApp}
       <p><b>{t('only', { name: offer.member_name })}</b></p>
       {#if hasLock && !enrolling.error}<p class="second">{t('lock')}</p>{/if}

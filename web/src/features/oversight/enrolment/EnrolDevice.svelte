@@ -9,10 +9,9 @@
   interface Props {
     device: EnrolledDevice;
     mayChange: boolean;
-    oncheck: () => void;
     onrevoke: (disowned: boolean) => Promise<unknown>;
   }
-  let { device, mayChange, oncheck, onrevoke }: Props = $props();
+  let { device, mayChange, onrevoke }: Props = $props();
   const t = texts(enrolOfficer);
   let revoking = $state(false);
   const sharers = $derived([
@@ -33,7 +32,7 @@
       })}
     </span>
     {#if sharers.length}<span>{t('shared', { names: sharers.join(', ') })}</span>{/if}
-    {#if device.doubt}
+    {#if device.doubt && !device.revoked_at}
       <span class="doubt">{t(`doubt.${device.doubt}`, { name: device.enrolled_as })}</span>
     {:else if device.checked_by}
       <span class="meta">{t('checked', { by: device.checked_by })}</span>
@@ -50,7 +49,6 @@
           <Button small onclick={() => revoke(true)}>{t('revoke.disown')}</Button>
           <Button small kind="quiet" onclick={() => (revoking = false)}>{t('cancel')}</Button>
         {:else}
-          {#if device.doubt}<Button small onclick={oncheck}>{t('check')}</Button>{/if}
           <Button small kind="quiet" onclick={() => (revoking = true)}>
             {t(device.revoked_at ? 'revoke.more' : 'revoke')}
           </Button>

@@ -1,6 +1,5 @@
 <!-- One member's devices, and the three ways in which an officer invites them to enrol. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
   import { del, post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
@@ -12,38 +11,31 @@
   import Rows from '$lib/ui/Rows.svelte';
   import { enrolOfficer } from '$texts/vi/enrol-officer';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
-  import EnrolCards from './EnrolCards.svelte';
   import EnrolDevice from './EnrolDevice.svelte';
-  import type { CellUrl, EnrolmentCards, Enrolments, MemberEnrolment } from './enrolments';
+  import type { CellUrl, Enrolments, MemberEnrolment } from './enrolments';
 
   interface Props {
     base: CellUrl;
     enrolments: Enrolments;
     member: MemberEnrolment;
+    oninvite: (way: 'officer' | 'card') => void;
     onclose: () => void;
   }
-  let { base, enrolments, member, onclose }: Props = $props();
+  let { base, enrolments, member, oninvite, onclose }: Props = $props();
   const t = texts(enrolOfficer);
   const url = $derived(`${base}/members/${member.member_id}` as const);
   const action = new Action({ stepUp: true });
   const mayChange = $derived(!!enrolments.value?.may_change);
   const invitation = $derived(member.invitations[0]);
-  let onScreen = $state.raw<EnrolmentCards['cards'][number] | undefined>();
-  let printed = $state.raw<EnrolmentCards | null>(null);
+  const channels = $derived(enrolments.value?.channels ?? []);
+  /** The one channel that is configured, or `both`. */
+  const offered = $derived(channels.length > 1 ? 'both' : channels[0]);
+  const canSendTo = (address: string) => channels.includes(address.includes('@') ? 'email' : 'sms');
+  const reachable = $derived(
+    !!member.contact && canSendTo(member.contact.email || member.contact.phone),
+  );
   let typing = $state(false);
   let contact = $state('');
-
-  // The code leaves the screen once it is used or has expired.
-  const shown = $derived(invitation?.way === 'officer' ? onScreen : undefined);
-  untrack(() => enrolments).poll(() => !!shown && 2000);
-
-  const invite = (way: 'officer' | 'card') =>
-    action.run(async () => {
-      const issued = await post(`${url}/invitation`, { way });
-      await enrolments.reload();
-      if (way === 'card') printed = issued;
-      else onScreen = issued.cards[0];
-    }, way);
 
   const change = (send: () => Promise<Enrolments['value']>) =>
     action.run(async () => (enrolments.value = await send()));
@@ -52,23 +44,18 @@
     action.run(async () => {
       if (typing) enrolments.value = await post(`${url}/contact`, { contact });
       typing = false;
-      if (member.contact) enrolments.value = await post(`${url}/link`);
+      if (reachable) enrolments.value = await post(`${url}/link`);
     }, 'contact');
 </script>
 
-{#if printed}
-  <EnrolCards cards={printed} onclose={() => (printed = null)} />
-{:else if !action.awaitingStepUp}
+{#if !action.awaitingStepUp}
   <Dialog
     title={t('of', { name: member.name })}
     {onclose}
     onsubmit={() => typing && void sendLink()}
   >
-    {#if shown}
-      <p>{t('scan', { time: clock(shown.expires_at) })}</p>
-      <div class="qr" role="img" aria-label={t('qr')}>{@html shown.qr_svg}</div>
-      <p class="code">{shown.link.split('#')[0]}<br /><b>{shown.code}</b></p>
-    {:else if typing}
+    {#if typing}
+      {#if offered && offered !== 'both'}<p>{t(`contact.only.${offered}`)}</p>{/if}
       <Field
         label={t('contact')}
         hint={t(member.contact ? 'contact.change' : 'contact.hint')}
@@ -76,7 +63,9 @@
         autocapitalize="none"
         bind:value={contact}
       />
-      <Button kind="primary" type="submit" busy={action.busy}>{t('contact.save')}</Button>
+      <Button kind="primary" type="submit" busy={action.busy}
+        >{t(contact.trim() && canSendTo(contact) ? 'contact.save' : 'contact.keep')}</Button
+      >
     {:else}
       {#if member.devices.length || invitation || member.contact}
         <Rows>
@@ -85,7 +74,6 @@
             <EnrolDevice
               {device}
               {mayChange}
-              oncheck={() => change(() => post(`${path}/check`))}
               onrevoke={(disowned) => change(() => post(`${path}/revoke`, { disowned }))}
             />
           {/each}
@@ -117,19 +105,16 @@
         <p>{t('state.none')}</p>
       {/if}
       {#if mayChange && !member.has_left}
-        <Button busy={action.running === 'officer'} onclick={() => invite('officer')}>
-          {t('way.officer')}
-        </Button>
-        <Button busy={action.running === 'card'} onclick={() => invite('card')}>
-          {t('way.card')}
-        </Button>
-        <Button
-          busy={action.running === 'contact'}
-          blocked={enrolments.value?.channels.length ? '' : t('contact.off')}
-          onclick={() => (member.contact ? sendLink() : (typing = true))}
-        >
-          {t('way.contact')}
-        </Button>
+        <Button onclick={() => oninvite('officer')}>{t('way.officer')}</Button>
+        <Button onclick={() => oninvite('card')}>{t('way.card')}</Button>
+        {#if offered}
+          <Button
+            busy={action.running === 'contact'}
+            onclick={() => (reachable ? sendLink() : (typing = true))}
+          >
+            {t(`way.${offered}`)}
+          </Button>
+        {/if}
       {/if}
     {/if}
     <ErrorText text={action.error} />
@@ -137,18 +122,3 @@
   </Dialog>
 {/if}
 <StepUp {action} />
-
-<style>
-  .qr {
-    width: min(280px, 100%);
-    margin: 0 auto;
-    background: var(--page);
-  }
-  .qr :global(svg) {
-    display: block;
-  }
-  .code {
-    text-align: center;
-    overflow-wrap: anywhere;
-  }
-</style>

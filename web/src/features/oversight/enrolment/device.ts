@@ -3,6 +3,7 @@
  * and a passkey where the phone has a lock. The key needs no press. The passkey works in the
  * phone's other browsers, and after Safari has deleted an unused site's storage.
  */
+import { post } from '$lib/api/client';
 import type { components } from '$lib/api/schema';
 import { signWithPasskey } from '$lib/browser/passkey';
 import { supportsPasskeys } from '$lib/browser/passkey-support';
@@ -59,4 +60,19 @@ export async function prove(
   if (device.silent) return { signature: await sign(device.key, signed) };
   const challenge = await crypto.subtle.digest('SHA-256', canonicalBytes(signed));
   return { signature: '', credential: await signWithPasskey(challenge, device.passkeys) };
+}
+
+export type OwnEnrolment = components['schemas']['OwnEnrolment'];
+
+/** What the committee says of each enrolment of this browser, the latest first. */
+export async function ownEnrolments(): Promise<OwnEnrolment[]> {
+  const key = await storedKey(...PLACE);
+  if (!key) return [];
+  const { signature = '' } = await prove(
+    { memberId: '', silent: true, key },
+    'enrolments',
+    key.spki,
+  );
+  const { members } = await post('/api/enrolment/own', { spki: key.spki, signature });
+  return members;
 }

@@ -6,16 +6,34 @@ type S = components['schemas'];
 export type MemberEnrolment = S['MemberEnrolment'];
 export type EnrolledDevice = S['EnrolledDevice'];
 export type EnrolmentCards = S['EnrolmentCards'];
-export type Enrolments = Resource<S['CellEnrolments']>;
+export type CellEnrolments = S['CellEnrolments'];
+export type Enrolments = Resource<CellEnrolments>;
 export type CellUrl = `/api/officer/cells/${string}/${string}`;
 
-const inForce = (member: MemberEnrolment): EnrolledDevice[] =>
-  member.devices.filter((one) => !one.revoked_at);
+export const hallPage = (peer: string, cell: string) =>
+  `/cap-tren/chi-bo/${encodeURIComponent(peer)}/${encodeURIComponent(cell)}/dang-ky-may`;
+
+const inForce = (member: MemberEnrolment) => member.devices.filter((one) => !one.revoked_at);
+
+/** The member's phones that an officer must check, oldest first. */
+export const heldDevices = (member: MemberEnrolment) => inForce(member).filter((one) => one.doubt);
 
 export function stateOf(member: MemberEnrolment) {
-  const devices = inForce(member);
-  if (devices.some((one) => one.doubt)) return 'check';
-  if (devices.some((one) => one.shared_with.length || one.shared_elsewhere)) return 'shared';
-  if (devices.length) return 'enrolled';
+  if (heldDevices(member).length) return 'held';
+  if (inForce(member).length) return 'enrolled';
   return member.invitations.length ? 'invited' : 'none';
+}
+
+/** Counts today's members. `missing` have no phone; `uninvited` have no code either. */
+export function countEnrolments(members: readonly MemberEnrolment[]) {
+  const states = members.filter((member) => !member.has_left).map(stateOf);
+  const count = (wanted: ReturnType<typeof stateOf>) =>
+    states.filter((state) => state === wanted).length;
+  return {
+    enrolled: count('enrolled'),
+    held: count('held'),
+    missing: count('invited') + count('none'),
+    uninvited: count('none'),
+    all: states.length,
+  };
 }

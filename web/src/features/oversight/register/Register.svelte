@@ -1,12 +1,12 @@
 <!-- One cell in the committee's register: its members, its permits and every change. -->
 <script lang="ts">
   import type { Resource } from '$lib/state/resource.svelte';
+  import { texts } from '$lib/i18n';
   import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Rows from '$lib/ui/Rows.svelte';
-  import type { CellUrl, Enrolments } from '../enrolment/enrolments';
-  import EnrolSummary from '../enrolment/EnrolSummary.svelte';
-  import MemberDevices from '../enrolment/MemberDevices.svelte';
+  import { enrolOfficer } from '$texts/vi/enrol-officer';
   import History from './History.svelte';
   import Member from './Member.svelte';
   import Offices from './Offices.svelte';
@@ -14,11 +14,11 @@
   import { t, type CellRegister } from './register';
 
   interface Props {
-    base: CellUrl;
     found: Resource<CellRegister>;
-    enrolments: Enrolments;
+    /** The address of the page on which members' phones are enrolled. */
+    hall: string;
   }
-  let { base, found, enrolments }: Props = $props();
+  let { found, hall }: Props = $props();
 </script>
 
 <Loaded of={found}>
@@ -36,11 +36,11 @@
         {#if changed_at}
           <h2>{t('members', { n: register.members.length })}</h2>
           <p class="second">{t('supplied')}</p>
-          <EnrolSummary {base} {enrolments} />
+          <div><Button small href={hall}>{texts(enrolOfficer)('hall')}</Button></div>
           <Rows>
             {#each register.members as member (member.id)}
               <li>
-                <Member {member} /><MemberDevices {base} {enrolments} memberId={member.id} />
+                <Member {member} />
               </li>
             {/each}
           </Rows>
