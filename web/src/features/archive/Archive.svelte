@@ -101,7 +101,7 @@
       <ErrorText text={action.error} />
       <div class="buttons"><Button small onclick={note}>{t('filing.note')}</Button></div>
     </section>
-    {#snippet foot()}<Button onclick={() => (kept = null)}>{t('close')}</Button>{/snippet}
+    {#snippet foot(close)}<Button onclick={close}>{t('close')}</Button>{/snippet}
   </Dialog>
 {:else}
   <ErrorText text={action.error} />

@@ -1,6 +1,11 @@
-<!-- A modal dialog; at phone size it rises from the bottom. -->
+<!-- A modal dialog; at phone size it rises from the bottom. It asks before it drops typed text. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { texts } from '$lib/i18n';
+  import { later } from '$texts/vi/ui-later';
+  import Button from './Button.svelte';
+  import Dialog from './Dialog.svelte';
+  import { TypedText } from './typed-text';
 
   interface Props {
     title: string;
@@ -10,8 +15,11 @@
     tall?: boolean;
     /** The foot, of two short buttons at most, stays in sight while the content scrolls. */
     pinned?: boolean;
+    /** Whether closing would lose something. Without it, the dialog watches its text fields. */
+    unsaved?: boolean;
     children: Snippet;
-    foot?: Snippet;
+    /** A button that closes without saving calls the function that the foot is given. */
+    foot?: Snippet<[close: () => void]>;
     onsubmit?: () => void;
   }
   let {
@@ -20,11 +28,32 @@
     wide = false,
     tall = false,
     pinned = false,
+    unsaved,
     children,
     foot,
     onsubmit,
   }: Props = $props();
   const id = $props.id();
+  const t = texts(later);
+  const typed = new TypedText();
+  let element: HTMLDialogElement;
+  let asking = $state(false);
+
+  function close() {
+    if (unsaved ?? typed.exists()) asking = true;
+    else onclose();
+  }
+
+  function stay() {
+    asking = false;
+    // A browser lets a page refuse Escape only once in a row.
+    if (!element.open) element.showModal();
+  }
+
+  function discard() {
+    asking = false;
+    onclose();
+  }
 
   function show(dialog: HTMLDialogElement) {
     const before = document.activeElement;
@@ -37,13 +66,16 @@
 </script>
 
 <dialog
+  bind:this={element}
   {@attach show}
   class={{ wide, tall, pinned }}
   aria-labelledby={id}
   oncancel={(event) => {
     event.preventDefault();
-    onclose();
+    close();
   }}
+  onfocusin={typed.onfocusin}
+  oninput={typed.oninput}
 >
   <form
     novalidate
@@ -54,9 +86,18 @@
   >
     <h2 {id}>{title}</h2>
     <div class="body">{@render children()}</div>
-    {#if foot}<div class="foot">{@render foot()}</div>{/if}
+    {#if foot}<div class="foot">{@render foot(close)}</div>{/if}
   </form>
 </dialog>
+{#if asking}
+  <Dialog title={t('unsaved')} onclose={stay} onsubmit={stay}>
+    <p>{t('unsavedClosing')}</p>
+    {#snippet foot()}
+      <Button onclick={discard}>{t('unsavedDrop')}</Button>
+      <Button kind="primary" type="submit">{t('unsavedStay')}</Button>
+    {/snippet}
+  </Dialog>
+{/if}
 
 <style>
   dialog {

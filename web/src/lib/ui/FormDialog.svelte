@@ -17,6 +17,8 @@
     action?: Action;
     wide?: boolean;
     pinned?: boolean;
+    /** As in Dialog. */
+    unsaved?: boolean;
     children: Snippet;
   }
   let {
@@ -28,6 +30,7 @@
     action = new Action(),
     wide = false,
     pinned = false,
+    unsaved,
     children,
   }: Props = $props();
 </script>
@@ -37,13 +40,14 @@
   {title}
   {wide}
   {pinned}
+  {unsaved}
   onclose={() => action.busy || onclose()}
   onsubmit={() => void action.run(onact)}
 >
   {@render children()}
   <ErrorText text={action.error} />
-  {#snippet foot()}
-    <Button onclick={onclose}>{cancel}</Button>
+  {#snippet foot(close)}
+    <Button onclick={close}>{cancel}</Button>
     <Button kind="primary" type="submit" busy={action.busy}>{act}</Button>
   {/snippet}
 </Dialog>

@@ -17,6 +17,7 @@ export const later = {
   demo: 'All people and events are invented.',
   unsaved: 'You have not saved',
   unsavedWhy: 'If you leave this page, what you have just written will be lost.',
+  unsavedClosing: 'What you have just written has not been saved or sent.',
   unsavedDrop: 'Discard',
   unsavedStay: 'Stay to save',
 };

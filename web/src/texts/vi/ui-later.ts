@@ -18,6 +18,7 @@ export const later = {
   demo: 'Người và việc đều hư cấu.',
   unsaved: 'Đồng chí chưa lưu',
   unsavedWhy: 'Nếu rời trang này, những gì vừa viết sẽ mất.',
+  unsavedClosing: 'Những gì vừa viết chưa được lưu hay gửi đi.',
   unsavedDrop: 'Bỏ, không lưu',
   unsavedStay: 'Ở lại để lưu',
 } as const;

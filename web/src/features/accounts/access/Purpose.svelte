@@ -43,8 +43,8 @@
   {/each}
   <Field label={t('ask.other')} bind:value={other} maxlength={500} error={missing} />
   <ErrorText text={action.error} />
-  {#snippet foot()}
-    <Button onclick={onclose}>{t('cancel')}</Button>
+  {#snippet foot(close)}
+    <Button onclick={close}>{t('cancel')}</Button>
     <Button kind="primary" type="submit" busy={action.busy}>{t('ask.open')}</Button>
   {/snippet}
 </Dialog>

@@ -56,7 +56,6 @@
 
   let number = $state(first?.phone ?? '');
   const dirty = $derived(edit.dirty);
-  let unsaved = $state<Unsaved>();
   let fields = $state<MemberFields>();
   let effects = $state<MemberEffects>();
   let deleting = $state(false);
@@ -150,7 +149,8 @@
   <Dialog
     wide
     title={member ? t('member.title.edit', { name: member.name }) : t('member.title.new')}
-    onclose={() => unsaved?.before(onclose)}
+    unsaved={dirty}
+    {onclose}
     onsubmit={save}
   >
     <MemberFields bind:this={fields} {cell} member={first} {edit} />
@@ -207,13 +207,13 @@
       change={{ member: memberBody(form) }}
     />
     <ErrorText text={action.error} />
-    {#snippet foot()}
-      <Button onclick={onclose}>{t('cancel')}</Button>
+    {#snippet foot(close)}
+      <Button onclick={close}>{t('cancel')}</Button>
       <Button kind="primary" type="submit" busy={action.busy}>{t('save')}</Button>
     {/snippet}
   </Dialog>
 {/if}
-<Unsaved bind:this={unsaved} when={() => dirty && !action.busy} />
+<Unsaved when={() => dirty && !action.busy} />
 <StepUp {action} />
 
 <style>

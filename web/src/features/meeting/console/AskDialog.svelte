@@ -212,11 +212,11 @@
     <Select label={t('ask.seconds')} bind:value={seconds} options={minutes} />
   {/if}
   {#if controller.refused}<p class="warn" role="alert"><b>{controller.refused}</b></p>{/if}
-  {#snippet foot()}
+  {#snippet foot(close)}
     {#if unvoted}
       <Button onclick={vote}>{onDevices ? box('cast') : t('vote.cast')}</Button>
     {/if}
-    <Button onclick={() => (controller.asking = null)}>
+    <Button onclick={close}>
       {away.length ? t('ask.close_vote.wait') : t('ask.cancel')}
     </Button>
     <Button kind="primary" class={command} type="submit" busy={!!controller.sending}>

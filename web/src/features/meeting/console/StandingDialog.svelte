@@ -77,8 +77,8 @@
   />
   <CharacterNotice text={document} />
   {#if controller.refused}<p class="warn" role="alert"><b>{controller.refused}</b></p>{/if}
-  {#snippet foot()}
-    <Button onclick={() => (controller.asking = null)}>{t('ask.cancel')}</Button>
+  {#snippet foot(close)}
+    <Button onclick={close}>{t('ask.cancel')}</Button>
     <Button kind="primary" type="submit" busy={!!controller.sending}>{words.button}</Button>
   {/snippet}
 </Dialog>

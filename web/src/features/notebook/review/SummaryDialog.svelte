@@ -44,6 +44,7 @@
   cancel={t('cancel')}
   wide
   onact={save}
+  unsaved={edit.dirty}
   {onclose}
 >
   {#each from.sections as { key, heading, drafted } (key)}

@@ -118,7 +118,7 @@
       {/if}
     {/if}
     <ErrorText text={action.error} />
-    {#snippet foot()}<Button kind="quiet" onclick={onclose}>{t('close')}</Button>{/snippet}
+    {#snippet foot(close)}<Button kind="quiet" onclick={close}>{t('close')}</Button>{/snippet}
   </Dialog>
 {/if}
 <StepUp {action} />

@@ -98,8 +98,8 @@
       {controller.refused}
     </p>
   {/if}
-  {#snippet foot()}
-    <Button onclick={() => (controller.asking = null)}>{chair('ask.cancel')}</Button>
+  {#snippet foot(close)}
+    <Button onclick={close}>{chair('ask.cancel')}</Button>
     <Button
       kind="primary"
       type="submit"

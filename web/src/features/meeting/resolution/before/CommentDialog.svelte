@@ -24,7 +24,7 @@
     draft.comments.find((one) => one.mine && one.part_id === id)?.text ?? '';
   let chosen = $state(untrack(() => part ?? WHOLE));
   let text = $state(untrack(() => earlier(chosen)));
-  let unsaved = $state<Unsaved>();
+  const unsaved = $derived(text.trim() !== earlier(chosen));
   const place = $derived(all.find((one) => one.id === chosen));
   const options = $derived(
     all.map(({ id, name, text }) => ({
@@ -52,14 +52,15 @@
   );
 </script>
 
-<Unsaved bind:this={unsaved} when={() => text.trim() !== earlier(chosen)} />
+<Unsaved when={() => unsaved} />
 <FormDialog
   title={part && place ? t('comment.at', { place: place.name }) : t('comment')}
   act={t('comment.send')}
   cancel={t('cancel')}
   pinned
   onact={send}
-  onclose={() => unsaved?.before(onclose)}
+  {unsaved}
+  {onclose}
 >
   {#if !part}<Select label={t('comment.on')} {options} bind:value={() => chosen, choose} />{/if}
   <Field
