@@ -65,6 +65,7 @@ export const notices = (): Notices => ({
       at: at('08:00:00'),
       link: '',
       sender: '',
+      group: '',
       read: false,
     },
   ],

@@ -6,7 +6,7 @@ revoked, and those concerned are notified of who did it. The grantor must have t
 `power` over the account, by the rule in `server.base.account_control`.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Protocol
@@ -183,7 +183,7 @@ def require_recent_factor(conn: Connection, giver: Grantor) -> None:
 
 
 def notify_accounts(
-    conn: Connection, code: str, to: Iterable[str], words: dict[str, str], now: datetime
+    conn: Connection, code: str, to: Iterable[str], words: Mapping[str, object], now: datetime
 ) -> None:
     notices = [
         {"id": new_id(), "account_id": id_, "code": code, "params": dict(words), "created_at": now}

@@ -15,11 +15,13 @@ from server.accounts.people.rules_view import (
     parse_value,
     serialise_value,
 )
+from server.accounts.people.ruling_notices import RuleNotice, notify_of_document
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.texts import say
 from server.base.tree import Tree
 from server.base.user_text import one_line
 from server.store.accounts import rulings
+from server.store.bodies.administration import body_name
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation import verdicts
@@ -35,11 +37,17 @@ from voting.ruleset import DAY_LISTS
 def rule_on(conn: Connection, actor: Actor, body: RulingBody, body_id: str | None = None) -> None:
     """Records the rule values that one document sets for a Party body, by default the root."""
     tree, body_id = _locked_body(conn, actor, body_id)
+    record(conn, actor, tree, body_id, body)
+
+
+def record(conn: Connection, actor: Actor, tree: Tree, body_id: str, body: RulingBody) -> None:
+    """The same for a caller who has locked the tree and checked who may rule for the body."""
     document, since = validate_document(body, actor.today), body.effective_from
     if since < body.date:
         raise BadInput("ruling_backwards", day=f"{body.date:%d/%m/%Y}")
     decided = [_parse_ruling(setting, rules_at(since), body.binding) for setting in body.settings]
     _require_open(conn, tree, body_id, max(since, actor.today), decided)
+    notices = []
     for rule, value in decided:
         row = RulingRow(
             id=actor.new_id(),
@@ -52,7 +60,9 @@ def rule_on(conn: Connection, actor: Actor, body: RulingBody, body_id: str | Non
             body_id=body_id,
             binding=body.binding,
         )
-        _enter(conn, actor, tree, rule, row)
+        if notice := _enter(conn, actor, tree, rule, row):
+            notices.append(notice)
+    notify_of_document(conn, _recipients(conn, actor, tree, body_id), notices, actor.now)
     verdicts.mark_undecided_stale(conn)
 
 
@@ -84,7 +94,10 @@ def _require_open(
             )
 
 
-def _enter(conn: Connection, actor: Actor, tree: Tree, rule: Rule, row: RulingRow) -> None:
+def _enter(
+    conn: Connection, actor: Actor, tree: Tree, rule: Rule, row: RulingRow
+) -> RuleNotice | None:
+    """Stores and logs one rule's ruling. Returns what leaders must be told of it."""
     before = _value_on(conn, actor, row)
     rulings.create_ruling(conn, row)
     words = _notice_params(rule, row)
@@ -92,12 +105,11 @@ def _enter(conn: Connection, actor: Actor, tree: Tree, rule: Rule, row: RulingRo
     actor.audit(
         conn, "rule.decide", say("ruling.binding", subject=subject) if row.binding else subject
     )
+    words["body"] = body_name(conn, row.body_id)
     if _value_on(conn, actor, row) != before:
-        words["before"] = format_value(rule.key, before)
-        _notify_leaders(conn, actor, tree, row, "rule_changed", words)
-    elif row.binding:  # it may change the value of a body below
-        words["body"] = tree.bodies[row.body_id].name
-        _notify_leaders(conn, actor, tree, row, "ruling_received", words)
+        return RuleNotice("rule_changed", words | {"before": format_value(rule.key, before)})
+    # A binding ruling may change the value of a body below.
+    return RuleNotice("ruling_received", words) if row.binding else None
 
 
 def withdraw(
@@ -119,13 +131,14 @@ def withdraw(
     words = {**_notice_params(rule, row), "reason": reason}
     subject = _audit_subject(tree, row, say("people.ruling_withdrawn_audit", **words))
     actor.audit(conn, "rule.withdraw", subject)
+    to = _recipients(conn, actor, tree, body_id)
     if (now := _value_on(conn, actor, row)) != before:
         day = f"{_first_effective_day(actor, row):%d/%m/%Y}"
         words |= {"day": day, "value": format_value(rule.key, now)}
-        _notify_leaders(conn, actor, tree, row, "rule_restored", words)
+        notify_accounts(conn, "rule_restored", to, words, actor.now)
     elif row.binding:
         words["body"] = tree.bodies[row.body_id].name
-        _notify_leaders(conn, actor, tree, row, "ruling_lifted", words)
+        notify_accounts(conn, "ruling_lifted", to, words, actor.now)
 
 
 def _parse_ruling(setting: RuleSetting, rules: RuleSet, binding: bool) -> tuple[Rule, RuleValue]:
@@ -169,6 +182,7 @@ def _value_on(conn: Connection, actor: Actor, row: RulingRow) -> RuleValue:
 
 def _notice_params(rule: Rule, row: RulingRow) -> dict[str, Any]:
     return {
+        "key": rule.key,
         "rule": neutral_note(rule),
         "value": format_value(rule.key, rulings.value_of(row)),
         "day": f"{row.effective_from:%d/%m/%Y}",
@@ -182,9 +196,7 @@ def _audit_subject(tree: Tree, row: RulingRow, subject: str) -> str:
     return subject
 
 
-def _notify_leaders(
-    conn: Connection, actor: Actor, tree: Tree, row: RulingRow, code: str, words: dict[str, Any]
-) -> None:
-    """Notifies the leaders and administrators at and below the body, except the actor."""
-    to = leaders_and_administrators(conn, tree.subtree([row.body_id]), actor.today)
-    notify_accounts(conn, code, set(to) - {actor.account_id}, words, actor.now)
+def _recipients(conn: Connection, actor: Actor, tree: Tree, body_id: str) -> set[str]:
+    """Returns the leaders and administrators at and below the body, except the actor."""
+    to = leaders_and_administrators(conn, tree.subtree([body_id]), actor.today)
+    return set(to) - {actor.account_id}

@@ -3,15 +3,16 @@
 Nothing is queued. Both sides compare what they hold, so either may have been restored.
 """
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
 from pydantic import ValidationError
 
 from server.accounts.bodies.queries import leaders_and_administrators
-from server.accounts.identity.access_grants import notify_accounts
 from server.accounts.people.rules_view import format_value
+from server.accounts.people.ruling_notices import RuleNotice, notify_of_document
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.base.times import vietnam_day
@@ -35,7 +36,7 @@ from server.store.federation import peers, verdicts
 from server.store.federation.routing import committee_of_cell
 from server.store.tables.bodies import ReceivedRulingRow
 from voting.guidance import neutral_note
-from voting.rules import Ruling, rules_at
+from voting.rules import Rule, RuleValue, Ruling, rules_at
 from voting.signing import PublicKey
 
 POLL_INTERVAL = timedelta(minutes=1)
@@ -161,41 +162,90 @@ def receive_rulings(
     }
     if after == before:
         return False
-    received.replace_rulings(conn, to.id, after.values())
     active = {id_ for id_, row in before.items() if row.withdrawn is None}
     unlisted = say("tree_sync.unlisted")
     ended = [replace(before[id_], withdrawn=unlisted) for id_ in sorted(active - after.keys())]
-    for row in (*after.values(), *ended):
-        if (row.withdrawn is None) != (row.id in active):
-            _announce(conn, actor, row)
+    news = [
+        row for row in (*after.values(), *ended) if (row.withdrawn is None) != (row.id in active)
+    ]
+    earlier_values = _values_in_force(conn, actor, news)
+    received.replace_rulings(conn, to.id, after.values())
+    values = _values_in_force(conn, actor, news)
+    by_document = defaultdict[tuple[object, ...], list[ReceivedRulingRow]](list)
+    for row in news:
+        by_document[row.remote_id, row.source, row.effective_from, row.withdrawn].append(row)
+    changed = {id_: value for id_, value in earlier_values.items() if values[id_] != value}
+    for rows in by_document.values():
+        _announce(conn, actor, rows, changed)
     return True
 
 
-def _announce(conn: Connection, actor: Actor, row: ReceivedRulingRow) -> None:
-    """Writes an audit entry when a committee imposes or withdraws a rule setting.
+def _bound_bodies(conn: Connection, row: ReceivedRulingRow) -> list[str]:
+    links = received.links(conn, row.peer_id).values()
+    return [link.body_id for link in links if row.remote_id in link.bound_by]
 
-    Also notifies leaders and administrators, unless it has expired or is unknown to this release.
+
+def _values_in_force(
+    conn: Connection, actor: Actor, rows: Sequence[ReceivedRulingRow]
+) -> dict[str, RuleValue]:
+    """Returns, by ruling, the value of its rule for the first of our bodies that it binds."""
+    book = rulings.RuleBook(conn)
+    values = {}
+    for row in rows:
+        if _is_known(row) and (bound := _bound_bodies(conn, row)):
+            rules = book.of_body(min(bound), max(actor.today, row.effective_from))
+            values[row.id] = next((r.value for r in rules.entries if r.key == row.key), None)
+    return values
+
+
+def _announce(
+    conn: Connection,
+    actor: Actor,
+    rows: Sequence[ReceivedRulingRow],
+    earlier_values: Mapping[str, RuleValue],
+) -> None:
+    """Logs each rule setting that one document of a committee imposes or withdraws.
+
+    Also notifies leaders and administrators, except of what has expired or is unknown to this
+    release. `earlier_values` has the rulings that changed a value here.
     """
-    rule = next(
-        (rule for rule in rules_at(row.effective_from).entries if rule.key == row.key), None
-    )
+    notices = []
+    for row in rows:
+        words = _ruling_words(row)
+        if row.withdrawn is None:
+            actor.audit(conn, "rule.receive", say("people.ruling_audit", **words))
+        else:
+            actor.audit(conn, "rule.withdraw", say("people.ruling_withdrawn_audit", **words))
+        if row.id in earlier_values:
+            words["before"] = format_value(row.key, earlier_values[row.id])
+        if _is_known(row) and (row.until is None or actor.today < row.until):
+            code = "ruling_received" if row.withdrawn is None else "ruling_lifted"
+            notices.append(RuleNotice(code, words))
+    bound = tree_on(conn, actor.today).subtree(_bound_bodies(conn, rows[0]))
+    to = leaders_and_administrators(conn, bound, actor.today)
+    notify_of_document(conn, to, notices, actor.now)
+
+
+def _rule_of(row: ReceivedRulingRow) -> Rule | None:
+    return next((r for r in rules_at(row.effective_from).entries if r.key == row.key), None)
+
+
+def _is_known(row: ReceivedRulingRow) -> bool:
+    """Returns whether this release has the ruling's rule and accepts its value."""
+    rule = _rule_of(row)
     ruling = Ruling(row.key, rulings.value_of(row), row.effective_from, row.source, binding=True)
-    known = rule and rulings.is_rule_value(row.value) and ruling.fits(rule)
-    words = {
+    return rule is not None and rulings.is_rule_value(row.value) and ruling.fits(rule)
+
+
+def _ruling_words(row: ReceivedRulingRow) -> dict[str, str]:
+    rule = _rule_of(row)
+    value = rulings.value_of(row)
+    return {
         "body": row.body_name,
+        "key": row.key,
         "rule": neutral_note(rule) if rule else row.key,
-        "value": format_value(row.key, ruling.value) if known else say("tree_sync.unknown"),
+        "value": format_value(row.key, value) if _is_known(row) else say("tree_sync.unknown"),
         "day": f"{row.effective_from:%d/%m/%Y}",
         "document": row.source,
         "reason": row.withdrawn or "",
     }
-    if row.withdrawn is None:
-        actor.audit(conn, "rule.receive", say("people.ruling_audit", **words))
-    else:
-        actor.audit(conn, "rule.withdraw", say("people.ruling_withdrawn_audit", **words))
-    if known and (row.until is None or actor.today < row.until):
-        tree, links = tree_on(conn, actor.today), received.links(conn, row.peer_id).values()
-        bound = tree.subtree(link.body_id for link in links if row.remote_id in link.bound_by)
-        code = "ruling_received" if row.withdrawn is None else "ruling_lifted"
-        to = leaders_and_administrators(conn, bound, actor.today)
-        notify_accounts(conn, code, to, words, actor.now)

@@ -11,6 +11,7 @@ from server.base.model import Done
 from server.base.names import name_order
 from server.http.call import Call
 from server.notebook.notices import files, models, queries
+from server.notebook.notices.grouping import group_headings
 from server.notebook.notices.models import NoticeReader
 from server.notebook.notices.wording import notice_text
 from server.store import revocations
@@ -159,6 +160,7 @@ def _inbox(conn: Connection, call: Call, unread: bool) -> list[models.Notice]:
     account_id = call.principal.account_id or ""
     rows = list(accounts.unseen_notices(conn, account_id))
     rows += [] if unread else accounts.seen_notices(conn, account_id, MAX_RECEIVED)
+    headings = group_headings(rows)
     of_system = [
         models.Notice(
             id=row.id,
@@ -166,6 +168,7 @@ def _inbox(conn: Connection, call: Call, unread: bool) -> list[models.Notice]:
             at=row.created_at,
             link=row.params.get("link", ""),
             read=row.seen_at is not None,
+            group=headings.get(row.id, ""),
         )
         for row in rows
     ]

@@ -30,6 +30,7 @@ class Notice(Model):
     link: str = ""  # the page where it is read or can be dealt with
     sender: str = ""  # empty: the system
     read: bool = False
+    group: InterfaceText = ""  # the heading that it shares with like unread notices
 
 
 class Notices(Model):

@@ -4,10 +4,10 @@ import re
 from collections.abc import Callable, Mapping
 
 from server.base.interface_text import approval_subject
-from server.base.texts import say, stored_text
+from server.base.texts import catalogue, say, stored_text
 from server.documents.issuing.kinds import stored_title
 from voting.rules_english import rule_words
-from voting.translatable import Translatable, transform, translate
+from voting.translatable import Translatable, join, transform, translate, with_english
 
 
 def notice_text(code: str, params: Mapping[str, object]) -> str:
@@ -16,7 +16,27 @@ def notice_text(code: str, params: Mapping[str, object]) -> str:
         for name, read in _GENERATED.items()
         if isinstance(text := params.get(name), str)
     }
+    if isinstance(changes := params.get("changes"), list):
+        generated["changes"] = join(map(_rule_change, changes), "")
+    if params.get("by") in ("", say("pair.command_line")):
+        return _by_command_line(code, {**params, **generated})
     return say(f"notice.{code}", **{**params, **generated})
+
+
+def _by_command_line(code: str, params: Mapping[str, object]) -> str:
+    """Words a notice of what was done without an account, so that it addresses no comrade."""
+    author = say("pair.command_line")
+    text = say(f"notice.{code}", **{**params, "by": author})
+    plain = text.replace(say("pair.comrade", name=author), author)
+    plain = plain.replace(say("pair.comrade_within", name=author), author.lower())
+    return with_english(plain, text)
+
+
+def _rule_change(change: Mapping[str, str]) -> str:
+    """Words one changed rule, by its short question if it is among the first questions."""
+    question = f"rule_question.{change['key']}"
+    rule = say(question) if question in catalogue() else rule_words(change["rule"])
+    return say("ruling_change.one", rule=rule, value=_rule_value(change["value"]))
 
 
 def _each(text: str, separator: str, read: Callable[[str], str]) -> str:

@@ -23,10 +23,6 @@ export const member = {
   draftOpen: 'Dự thảo: mời đọc và góp ý',
   draftWithdrawn: 'Dự thảo đã được rút lại',
   noDocuments: 'Chưa có tài liệu',
-  noticeOpen: 'Mở',
-  notices: 'Thông báo:',
-  oldestNotice: 'Thông báo cũ nhất trong {n} thông báo',
-  noticeSeen: 'Đã xem',
 
   agenda: 'Chương trình',
   agendaAsSummoned: 'Chương trình khi triệu tập',

@@ -6,7 +6,8 @@
   import Button from '$lib/ui/Button.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { notices as words } from '$texts/vi/notices';
-  import NoticeRows from './NoticeRows.svelte';
+  import { groupNotices } from '$features/accounts/notices/groups';
+  import NoticeRows from '$features/accounts/notices/NoticeRows.svelte';
 
   const t = texts(words);
   const received = resource(() => get('/api/me/notices/all'));
@@ -16,7 +17,7 @@
 <Loaded of={received}>
   {#snippet children({ notices })}
     {@const shown = notices.filter((one, i) => i < most || !one.read)}
-    {#if shown.length}<NoticeRows notices={shown} onseen={received.reload} />
+    {#if shown.length}<NoticeRows groups={groupNotices(shown)} onseen={received.reload} />
     {:else}<p class="second">{t('none')}</p>{/if}
     {#if shown.length < notices.length}
       <Button onclick={() => (most = Infinity)}>{t('earlier')}</Button>

@@ -6,15 +6,17 @@
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import { notices as words } from '$texts/vi/notices';
-  import NoticeRows from './NoticeRows.svelte';
+  import { newestFirst } from '$features/accounts/notices/groups';
+  import NoticeRows from '$features/accounts/notices/NoticeRows.svelte';
 
   const SHOWN = 3;
   const unread = resource(() => get('/api/me/notices')).poll(60_000);
-  const notices = $derived([...(unread.value?.notices ?? [])].reverse());
+  const groups = $derived(newestFirst(unread.value?.notices));
+  const hidden = $derived(groups.slice(SHOWN).flat().length);
 </script>
 
 {#if unread.outage}<ErrorText text={unread.outage} />{/if}
-{#if notices.length}<NoticeRows notices={notices.slice(0, SHOWN)} onseen={unread.reload} />{/if}
-{#if notices.length > SHOWN}<Button small kind="quiet" href="/thong-bao"
-    >{texts(words)('more', { n: notices.length - SHOWN })}</Button
-  >{/if}
+{#if groups.length}<NoticeRows groups={groups.slice(0, SHOWN)} onseen={unread.reload} />{/if}
+{#if hidden}
+  <Button small kind="quiet" href="/thong-bao">{texts(words)('more', { n: hidden })}</Button>
+{/if}
