@@ -50,6 +50,7 @@ from server.oversight.dispatches import routes as dispatches
 from server.oversight.enrolment import routes as enrolment
 from server.oversight.exchange import routes as exchange
 from server.oversight.exports import routes as exports
+from server.oversight.first_month import routes as first_month
 from server.oversight.monthly_summaries import routes as monthly_summaries
 from server.oversight.portal import routes as portal
 from server.oversight.register import routes as register
@@ -112,6 +113,7 @@ ROUTES = [
     *enrolment.ROUTES,
     *exchange.ROUTES,
     *exports.ROUTES,
+    *first_month.ROUTES,
     *monthly_summaries.ROUTES,
     *portal.ROUTES,
     *register.ROUTES,

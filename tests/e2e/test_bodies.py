@@ -100,7 +100,7 @@ async def test_administrator_reorganises_province_and_appoints_commune_administr
         await expect(rosters).to_have_count(30)
         await expect(local.get_by_role("alert")).to_have_count(0)
         await press(local, "Quy định")
-        await expect(local.get_by_role("button", name="Xác nhận cả 12 câu")).to_be_visible()
+        await expect(local.get_by_role("button", name="Xác nhận cả 10 câu")).to_be_visible()
 
         await press(page, "Cấp ủy")
         await page.get_by_label("Tìm theo tên").fill("muong")

@@ -38,7 +38,7 @@ NOT_EDITS = """
     CheckedDevices BoxBallotBody BoxShareBody KeyPartBody KeyRoundBody
     EndBody MergeBody MoveBody MoveCells NewBodyBody NewStaffBody SplitBody
     ConfirmChangeBody DismissChangeBody SuccessorBody SecurityLogFilter SecurityLogSearch
-    InvitationsBody LatePiece ListConfirmation ReferralBody RestoreConfirmation
+    FirstAnswersBody InvitationsBody LatePiece ListConfirmation ReferralBody RestoreConfirmation
     PassBody RulingBody SeenKeyBody SendBody SignBody InviteGuestBody VisitBody WithdrawalBody
 
     Adjourn AddNote AgreeMinutes AgreeScore AllowChat AnswerGuest BeginStep CastBallot CheckIn

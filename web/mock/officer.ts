@@ -185,6 +185,7 @@ export function rules(): RulesInForce {
       {
         key: 'online.secret_ballot_allowed',
         topic: 'Biểu quyết',
+        cost: '',
         text: 'Có được bỏ phiếu kín trên máy?',
         choices: [
           { value: 'true', words: 'có' },
@@ -194,6 +195,7 @@ export function rules(): RulesInForce {
       {
         key: 'quorum.attendance_floor',
         topic: 'Biểu quyết',
+        cost: '',
         text: 'Có đặt thêm tỷ lệ dự họp tối thiểu?',
         choices: [
           { value: '', words: 'không đặt' },

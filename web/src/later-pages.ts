@@ -167,6 +167,12 @@ export const laterPages: readonly Page[] = [
     guide: 'can-bo#dang-ky-may-cua-dang-vien',
   },
   {
+    path: '/cap-tren/thang-dau/:peer/:cell',
+    load: officer('firstMonth'),
+    place: 'board',
+    guide: 'can-bo#thang-dau-cua-mot-chi-bo',
+  },
+  {
     path: '/cap-tren/hop-thu',
     load: officer('inbox'),
     place: 'inbox',

@@ -286,6 +286,7 @@ class RuleQuestion(Model):
     topic: InterfaceText
     text: InterfaceText
     choices: list[RuleChoice]
+    cost: InterfaceText = ""  # what the members gain and risk by the answer
 
 
 class RulesInForce(Model):
@@ -311,6 +312,15 @@ class RulingBody(Model):
     number: str
     date: Day
     binding: bool = False
+
+
+class FirstAnswersBody(Model):
+    """A body's answers to its first questions, and the document in which it decided them."""
+
+    settings: list[RuleSetting] = Field(min_length=1, max_length=200)
+    effective_from: Day
+    number: str
+    date: Day
 
 
 class WithdrawalBody(Model):

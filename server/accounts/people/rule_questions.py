@@ -7,6 +7,7 @@ from voting.rules import RuleValue
 
 # The questions that one document answers, by topic and in order.
 QUESTIONS = {
+    "signing_in": ("factor.passkey_alone",),
     "meetings": (
         "online.authorisation_required",
         "eligibility.counts_probationary",
@@ -24,6 +25,9 @@ QUESTIONS = {
         "quorum.attendance_floor",
     ),
 }
+
+# The questions that state what each answer costs.
+WITH_COST = frozenset({"factor.passkey_alone"})
 
 # Offered for the questions that take a number or a share. A ruling may set any other value.
 USUAL_ANSWERS: dict[str, tuple[RuleValue, ...]] = {

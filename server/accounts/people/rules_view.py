@@ -17,7 +17,13 @@ from server.accounts.people.models import (
     RulingListed,
 )
 from server.accounts.people.retention_warnings import shortening_warning
-from server.accounts.people.rule_questions import QUESTIONS, TECHNICAL, USUAL_ANSWERS, USUAL_SHARES
+from server.accounts.people.rule_questions import (
+    QUESTIONS,
+    TECHNICAL,
+    USUAL_ANSWERS,
+    USUAL_SHARES,
+    WITH_COST,
+)
 from server.base.texts import UnknownText, say
 from server.base.tree import Tree
 from server.store.accounts.rulings import Level, RuleBook, resolve_levels
@@ -115,6 +121,7 @@ def _questions(rules: Sequence[RuleListed]) -> Iterator[RuleQuestion]:
                 key=rule.key,
                 topic=say(f"rule_topic.{topic}"),
                 text=say(f"rule_question.{rule.key}"),
+                cost=say(f"rule_cost.{rule.key}") if rule.key in WITH_COST else "",
                 choices=rule.choices or list(dict.fromkeys([*usual, current])),
             )
 

@@ -196,7 +196,7 @@ def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: da
     )
     store.put(conn, message.sender, receipt, now)
     if message.kind == "permit" and message.until:
-        day = message.at.astimezone(VIETNAM).date()
+        day = message.signed_on or message.at.astimezone(VIETNAM).date()
         permit = AuthorisationRow(
             message.id, message.cell_id, message.issuer, message.number, day, message.until, now
         )

@@ -100,7 +100,9 @@ async def send(call: Call[dispatch_models.SendBody]) -> Done:
     """Sends a dispatch, permit or revocation to all the chosen cells, atomically."""
     body = call.body
     await _require_complete(call, body)
-    fields = body.model_dump(exclude={"cells", "bodies"})
+    fields = body.model_dump(exclude={"cells", "bodies", "signed_on"})
+    if body.kind == "permit" and body.signed_on:
+        fields["signed_on"] = body.signed_on
 
     def write(conn: Connection) -> None:
         sender = Sender(conn, call)
@@ -125,6 +127,8 @@ async def _require_complete(call: Call, body: dispatch_models.SendBody) -> None:
     if body.kind == "permit":
         if len(body.number) < 2 or body.until is None or body.until < call.actor.today:
             raise BadInput("dispatch_permit")
+        if body.signed_on and body.signed_on > call.actor.today:
+            raise BadInput("document_in_future")
         await require_step_up(call.services, call.principal, call.now)
     if body.kind == "revocation":
         await require_step_up(call.services, call.principal, call.now)

@@ -58,6 +58,7 @@ class Dispatch(Model):
     moment: AwareDatetime | None = None  # in the session
     number: OneLine = ""
     until: date | None = None  # a permit's last day
+    signed_on: date | None = None  # a permit's own date; earlier releases take the day of `at`
     file: Digest = ""  # SHA-256 of the PDF enclosed
     report: Digest = ""  # of the sealed report that was read
     rests_on: dict[str, Digest] = Field(
@@ -150,6 +151,7 @@ class SendBody(Model):
     text: Paragraphs = Field(default="", max_length=MAX_DISPATCH_TEXT)
     number: OneLine = Field(default="", max_length=160)
     until: date | None = None
+    signed_on: date | None = None
     file: Digest = ""
 
 

@@ -158,7 +158,7 @@ async def test_ruling_can_confirm_current_value_of_every_adjustable_rule(
 async def test_one_document_confirms_the_questions_and_no_other_rule(desk: Desk, people: list[Any]):
     before = await desk("GET", "/api/rules")
     answers = {question.key: question.choices[-1].value for question in before.questions}
-    assert len(answers) == 12
+    assert len(answers) == 13
     settings = [{"key": key, "value": value} for key, value in answers.items()]
     body = {"settings": settings, "effective_from": "2026-11-02", **DOCUMENT}
     after = await desk("POST", RULINGS, body)
@@ -172,3 +172,14 @@ async def test_technical_defaults_are_never_marked_unconfirmed(desk: Desk, peopl
     technical = [rule for rule in (await desk("GET", "/api/rules")).rules if rule.technical]
     assert {rule.key for rule in technical} == TECHNICAL
     assert {(rule.confidence, rule.unconfirmed) for rule in technical} == {("default", False)}
+
+
+async def test_one_document_makes_one_notice_that_names_each_change(desk: Desk, people: list[Any]):
+    answers = {FLOOR: "600", "session.min_minutes": "120"}
+    settings = [{"key": key, "value": value} for key, value in answers.items()]
+    await desk("POST", RULINGS, {**ruling(FLOOR, "600"), "settings": settings})
+    desk.principal = Principal("account", account_id=people[1].account_id)
+    notices = (await desk("GET", "/api/me/notices")).notices
+    [text] = [notice.text for notice in notices if CITED in notice.text]
+    assert "Nay là: 600 giây" in text
+    assert "Nay là: 120 phút" in text

@@ -6,6 +6,7 @@ export const officerPages = {
   cells: () => import('./register/Cells.svelte'),
   cell: () => import('./desk/Cell.svelte'),
   hall: () => import('./enrolment/HallPage.svelte'),
+  firstMonth: () => import('./first_month/FirstMonth.svelte'),
   inbox: () => import('./inbox/Inbox.svelte'),
   behind: () => import('./monthly_summaries/Behind.svelte'),
   draft: () => import('./monthly_summaries/Draft.svelte'),

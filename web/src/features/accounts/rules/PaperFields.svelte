@@ -14,8 +14,9 @@
     tried: boolean;
     /** One row, without hints. */
     compact?: boolean;
+    withIssuer?: boolean;
   }
-  let { paper = $bindable(), tried, compact = false }: Props = $props();
+  let { paper = $bindable(), tried, compact = false, withIssuer = true }: Props = $props();
   const t = texts(admin);
   let unreadable = $state(false);
   const missing = (text: string) => (tried && !text.trim() ? t('ruling.missing') : '');
@@ -29,13 +30,15 @@
     maxlength={160}
     error={missing(paper.number)}
   />
-  <Field
-    label={t('ruling.issuer')}
-    hint={t('ruling.issuer.hint')}
-    bind:value={paper.issuer}
-    maxlength={160}
-    error={missing(paper.issuer)}
-  />
+  {#if withIssuer}
+    <Field
+      label={t('ruling.issuer')}
+      hint={t('ruling.issuer.hint')}
+      bind:value={paper.issuer}
+      maxlength={160}
+      error={missing(paper.issuer)}
+    />
+  {/if}
   <DateField
     label={t('ruling.date')}
     hint={dayInWords(paper.date)}

@@ -1,6 +1,5 @@
 <!-- One legal question: what its answer rests on, and the control that changes it. -->
 <script lang="ts">
-  import Lock from '@lucide/svelte/icons/lock';
   import { lookUp } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
@@ -19,18 +18,19 @@
   }
   let { question, number, value, onanswer }: Props = $props();
   const id = $props.id();
-  const { rule, text, choices } = $derived(question);
+  const { rule, text, choices, cost } = $derived(question);
   const changed = $derived(value !== rule.value);
   const coming = $derived(rule.rulings.findLast((ruling) => ruling.coming));
   const warning = $derived(retentionWarning(rule, value));
   let choosing = $state(false);
 </script>
 
-<li class={{ changed }}>
+<li class={{ changed, wide: cost }}>
   <span class="number">{number}</span>
   <div class="text">
     <b {id}>{text}</b>
     <p>
+      {cost}
       {#if rule.open_to === 'several'}{t('question.list', {
           items: answerInWords(question, value),
         })}{/if}
@@ -47,9 +47,7 @@
     </p>
     {#if warning}<p role="status"><strong>{warning}</strong></p>{/if}
   </div>
-  {#if rule.open_to === 'confirmation'}
-    <p class="answer fixed"><Lock size={18} />{t('question.fixed', { value: rule.words })}</p>
-  {:else if rule.open_to === 'one'}
+  {#if rule.open_to === 'one'}
     <div class="answer" role="radiogroup" aria-labelledby={id}>
       {#each choices as choice (choice.value)}
         <label class={{ chosen: choice.value === value }}>
@@ -90,14 +88,16 @@
 <style>
   li {
     display: flex;
-    flex: auto;
     flex-wrap: wrap;
     align-items: center;
     gap: 4px 10px;
     padding: 2px 14px;
-    border-top: 1px solid var(--line);
+    box-shadow: -1px -1px var(--line);
     font-size: 1rem;
     line-height: 1.3;
+  }
+  .wide {
+    grid-column: 1 / -1;
   }
   .changed {
     background: var(--warn-tint);
@@ -135,12 +135,6 @@
   button,
   select {
     padding: 0 12px;
-  }
-  .fixed {
-    gap: 8px;
-    border: 0;
-    background: none;
-    font-weight: 400;
   }
   label {
     position: relative;

@@ -1,7 +1,7 @@
 <!-- The legal questions that one document answers. It confirms no other rule. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { RulesInForce } from '$lib/api/types';
+  import type { RulesInForce, RulingBody } from '$lib/api/types';
   import { inEnglish } from '$lib/i18n/language';
   import { Action } from '$lib/state/action.svelte';
   import { resource } from '$lib/state/resource.svelte';
@@ -11,37 +11,54 @@
   import Printed from '$lib/ui/Printed.svelte';
   import { forRecord, t } from '$texts/vi/rulings';
   import StepUp from '../identity/StepUp.svelte';
+  import FixedAnswers from './FixedAnswers.svelte';
   import PaperFields from './PaperFields.svelte';
-  import { answerInWords, citation, questionsOf, type Paper, type Question } from './questions';
+  import {
+    answerInWords,
+    citation,
+    countQuestions,
+    isFixed,
+    questionsOf,
+    type Paper,
+    type Question,
+  } from './questions';
   import RuleQuestion from './RuleQuestion.svelte';
-  import { enterRuling, loadVietnameseRules } from './ruling-routes';
   import { METHOD_RULE } from './secret-ruling';
   import SecretLimits from './SecretLimits.svelte';
 
   interface Props {
-    bodyId: string;
     rules: RulesInForce;
     /** The answers that were chosen and not yet recorded, by rule. */
     answers: Record<string, string>;
     paper: Paper;
-    onruled: (rules: RulesInForce) => void;
+    /** An officer's: the document is their own body's, and always binds. */
+    ownDocument?: boolean;
+    loadVietnamese: () => Promise<RulesInForce>;
+    enter: (ruling: RulingBody) => Promise<unknown>;
   }
-  let { bodyId, rules, answers = $bindable(), paper = $bindable(), onruled }: Props = $props();
+  let {
+    rules,
+    answers = $bindable(),
+    paper = $bindable(),
+    ownDocument = false,
+    loadVietnamese,
+    enter,
+  }: Props = $props();
   const action = new Action({ stepUp: true });
   const questions = $derived(questionsOf(rules));
+  const fixed = $derived(questions.filter(isFixed));
+  const count = $derived(countQuestions(questions));
   /** The draft decision is always Vietnamese. Its words are loaded again after each ruling. */
-  const vietnamese = resource(
-    () => (inEnglish ? (void rules, loadVietnameseRules(bodyId)) : null),
-    { clear: true },
-  );
+  const vietnamese = resource(() => (inEnglish ? (void rules, loadVietnamese()) : null), {
+    clear: true,
+  });
   const printed = $derived(inEnglish ? vietnamese.value : rules);
-  const topics = $derived(new Set(questions.map((question) => question.topic)));
   const answerTo = ({ key, rule }: Question) => answers[key] ?? rule.value;
   const changed = $derived(questions.filter((row) => answerTo(row) !== row.rule.value).length);
   let binding = $state(true);
   let tried = $state(false);
   let recorded = $state('');
-  let documentCard: HTMLElement;
+  let documentCard: HTMLElement | undefined;
 
   async function confirm() {
     const cited = citation(paper);
@@ -50,58 +67,54 @@
       const settings = questions.map((row) => ({ key: row.key, value: answerTo(row) }));
       const ruling = { ...cited, settings, binding: binding && rules.can_bind };
       await action.run(async () => {
-        onruled(await enterRuling(bodyId, ruling));
+        await enter(ruling);
         [answers, recorded, tried] = [{}, cited.number, false];
         paper = { issuer: cited.issuer, number: '', date: '', since: '' };
       });
     }
     await tick();
-    if (tried) documentCard.scrollIntoView({ block: 'center' });
+    if (tried) documentCard?.scrollIntoView({ block: 'center' });
   }
 </script>
 
-<div class="topics">
-  {#each topics as topic (topic)}
-    <section>
-      <h3>{topic}</h3>
-      <ol>
-        {#each questions as question, index (question.key)}
-          {#if question.topic === topic}
-            <RuleQuestion
-              {question}
-              number={index + 1}
-              value={answerTo(question)}
-              onanswer={(value: string) => (answers = { ...answers, [question.key]: value })}
-            />
-          {/if}
-        {/each}
-      </ol>
-    </section>
-  {/each}
-</div>
+<section>
+  <ol>
+    {#each questions.filter((question) => !isFixed(question)) as question, index (question.key)}
+      <RuleQuestion
+        {question}
+        number={index + 1}
+        value={answerTo(question)}
+        onanswer={(value: string) => (answers = { ...answers, [question.key]: value })}
+      />
+    {/each}
+    {#if fixed.length}<li><FixedAnswers questions={fixed} /></li>{/if}
+  </ol>
+</section>
 {#if answers[METHOD_RULE] === 'true'}<SecretLimits />{/if}
 <section class="document" bind:this={documentCard}>
   <div>
-    <h3>{t('questions.document', { n: questions.length })}</h3>
-    {#if rules.can_bind}
+    <h3>{t('questions.document', { n: count })}</h3>
+    {#if ownDocument}
+      <p class="meta">{t('questions.issuer', { body: paper.issuer })}</p>
+    {:else if rules.can_bind}
       <label><input type="checkbox" bind:checked={binding} />{t('below.binding')}</label>
     {/if}
     <ErrorText text={action.error || vietnamese.error} />
   </div>
-  <PaperFields bind:paper {tried} compact />
+  <PaperFields bind:paper {tried} compact withIssuer={!ownDocument} />
 </section>
 <NextStepBar
   brief={!recorded}
   title={recorded && !changed
     ? t('questions.recorded', { number: recorded })
-    : t('questions.summary', { kept: questions.length - changed, changed })}
-  detail={t('questions.scope')}
+    : t('questions.summary', { kept: count - changed, changed })}
+  detail={t(ownDocument ? 'questions.once' : 'questions.scope')}
 >
   {#snippet others()}{#if printed}<Button onclick={() => print()}>{t('questions.print')}</Button
       >{/if}{/snippet}
   {#snippet step()}
     <Button kind="primary" busy={action.busy} onclick={confirm}>
-      {t('questions.confirm', { n: questions.length })}
+      {t('questions.confirm', { n: count })}
     </Button>
   {/snippet}
 </NextStepBar>
@@ -114,7 +127,7 @@
       {@const answer = answerInWords(question, answerTo(question), forRecord('question.none'))}
       <p>{index + 1}. {question.text} <b>{answer}</b></p>
     {/each}
-    {#if binding && rules.can_bind}<p>{forRecord('binding')}</p>{/if}
+    {#if ownDocument || (binding && rules.can_bind)}<p>{forRecord('binding')}</p>{/if}
     {#if questions.some((row) => row.key === METHOD_RULE && answerTo(row) === 'true')}
       <SecretLimits printed />
     {/if}
@@ -122,13 +135,9 @@
 {/if}
 
 <style>
-  .topics {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(28rem, 100%), 1fr));
-    gap: 12px;
-  }
   section {
     display: flex;
+    flex: none;
     flex-direction: column;
     overflow: hidden;
     border: 1px solid var(--line);
@@ -138,21 +147,23 @@
   h3 {
     font-size: 1.0625rem;
   }
-  .topics h3 {
-    padding: 4px 14px;
-  }
   ol {
-    display: flex;
-    flex: 1;
-    flex-direction: column;
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(max(28rem, 40%), 100%), 1fr));
     margin: 0;
     padding: 0;
+    list-style: none;
+  }
+  li {
+    display: grid;
+  }
+  .meta {
+    margin: 0;
   }
   .document {
     flex-flow: row wrap;
     align-items: center;
     gap: 4px 16px;
-    margin-block: -8px;
     padding: 6px 14px 8px;
   }
   .document > div {

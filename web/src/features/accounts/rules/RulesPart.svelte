@@ -18,10 +18,10 @@
   import { t as inTree } from '$texts/vi/rulings';
   import { matchesText } from '$lib/i18n/search';
   import Loaded from '$lib/ui/Loaded.svelte';
-  import type { Paper } from './questions';
+  import { countQuestions, questionsOf, type Paper } from './questions';
   import RuleQuestions from './RuleQuestions.svelte';
   import RulingDialog from './RulingDialog.svelte';
-  import { loadRules } from './ruling-routes';
+  import { enterRuling, loadRules, loadVietnameseRules } from './ruling-routes';
   import { BAR_RULES, METHOD_RULE } from './secret-ruling';
 
   let { readonly = false }: { readonly?: boolean } = $props();
@@ -42,10 +42,10 @@
   const all = $derived(rules.value?.rules ?? []);
   const titleOf = (name: typeof view) =>
     inTree(`view.${name}`, {
-      n: (name === 'legal'
-        ? all.filter((rule) => rule.unconfirmed)
-        : (rules.value?.questions ?? [])
-      ).length,
+      n:
+        name === 'legal' || !rules.value
+          ? all.filter((rule) => rule.unconfirmed).length
+          : countQuestions(questionsOf(rules.value)),
     });
   const bars = $derived(
     deciding?.key === METHOD_RULE ? all.filter((one) => BAR_RULES.includes(one.key)) : [],
@@ -79,13 +79,13 @@
     </div>
     {#if view === 'questions'}
       <RuleQuestions
-        {bodyId}
         rules={value}
         bind:answers={
           () => answersByBody[bodyId] ?? {}, (answers) => (answersByBody[bodyId] = answers)
         }
         bind:paper
-        onruled={(answer) => (rules.value = answer)}
+        loadVietnamese={() => loadVietnameseRules(bodyId)}
+        enter={async (ruling) => (rules.value = await enterRuling(bodyId, ruling))}
       />
     {:else}
       <p>

@@ -42,3 +42,9 @@ export function citation({ issuer, number, date, since, sinceUnreadable }: Paper
   if (sinceUnreadable || ![issuer, number, date].every((text) => text.trim())) return null;
   return { issuer, number, date, effective_from: since || date };
 }
+
+export const isFixed = ({ rule }: Question) => rule.open_to === 'confirmation';
+
+/** The fixed ones count only where nothing else is left to confirm. */
+export const countQuestions = (questions: Question[]) =>
+  questions.filter((question) => !isFixed(question)).length || questions.length;

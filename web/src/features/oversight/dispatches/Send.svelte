@@ -4,8 +4,7 @@
   import SendIcon from '@lucide/svelte/icons/send';
   import { Action } from '$lib/state/action.svelte';
   import { ApiError, get, post } from '$lib/api/client';
-  import { upload } from '$lib/api/files';
-  import type { Addressee, Preview } from '$lib/api/types';
+  import type { Addressee } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/state/resource.svelte';
   import { keepUnsent } from '$lib/state/unsent.svelte';
@@ -16,10 +15,11 @@
   import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import { dispatches, forRecord } from '$texts/vi/dispatches';
   import Loaded from '$lib/ui/Loaded.svelte';
-  import Lazy from '$lib/ui/Lazy.svelte';
-  import { ACCEPTED, needsPreview, uploadForm } from '$features/documents/papers/attachment-files';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import { addressed, choicesOf, countCells, onlyCells } from './addressees';
+  import { Enclosure } from './enclosure.svelte';
+  import EnclosureField from './EnclosureField.svelte';
+  import EnclosurePreview from './EnclosurePreview.svelte';
 
   let { to, onsent }: { to?: Addressee; onsent?: () => void } = $props();
   const t = texts(dispatches);
@@ -37,20 +37,7 @@
   let whom = $state<'all' | 'some'>('some');
   let chosen = $state<string[]>([]);
   let said = $state({ ...BLANK });
-  let files = $state.raw<FileList | null>(null);
-  let preview = $state.raw<Preview | null>(null);
-  /** The hash of the chosen files, once the server has them. */
-  let file = '';
-
-  async function enclose(form: FormData) {
-    file = (await upload('/api/officer/enclosures', form)).sha256;
-  }
-
-  async function confirm(id: string) {
-    await enclose(uploadForm([], { preview: id }));
-    preview = null;
-    void action.run(send);
-  }
+  const enclosure = new Enclosure();
 
   async function send() {
     const whither = to
@@ -58,25 +45,21 @@
       : offered && addressed(offered, whom === 'all' ? null : chosen);
     if (!whither?.cells.length && !whither?.bodies.length)
       throw new ApiError('nobody', t('send.nobody'));
-    const picked = file || kind === 'revocation' ? [] : Array.from(files ?? []);
-    if (await needsPreview(picked)) {
-      preview = await upload('/api/officer/previews', uploadForm(picked));
-      return;
-    }
-    if (picked.length) await enclose(uploadForm(picked));
+    if (kind === 'revocation') enclosure.choose(null);
+    if (!(await enclosure.upload())) return;
     const own = {
       title: kind === 'permit' || kind === 'revocation' ? forRecord(`kind.${kind}`) : said.title,
-      until: kind === 'permit' ? said.until : null,
+      until: kind === 'permit' && said.until ? said.until : null,
+      file: enclosure.sha256,
     };
-    await post('/api/officer/dispatches', { ...said, ...own, ...whither, kind, file });
+    await post('/api/officer/dispatches', { ...said, ...own, ...whither, kind });
     said = { ...BLANK };
     step = 'sent';
     onsent?.();
   }
 
   function open() {
-    files = null;
-    file = '';
+    enclosure.choose(null);
     action.error = '';
     step = 'open';
   }
@@ -123,10 +106,7 @@
       maxlength={4000}
       bind:value={said.text}
     />
-    {#if kind !== 'revocation'}<label>
-        <b>{t('send.file')}</b>
-        <input type="file" accept={ACCEPTED} multiple bind:files onchange={() => (file = '')} />
-      </label>{/if}
+    {#if kind !== 'revocation'}<EnclosureField label={t('send.file')} {enclosure} />{/if}
     {#if !to}
       <Loaded of={known}>
         {#snippet children(all)}
@@ -158,24 +138,5 @@
     {/if}
   </FormDialog>
 {/if}
-{#if preview}
-  {@const { id } = preview}
-  <Lazy
-    of={() => import('$features/documents/papers/PaperPreview.svelte')}
-    given={{
-      preview,
-      act: t('send.go'),
-      onconfirm: () => confirm(id),
-      onclose: () => (preview = null),
-    }}
-  />
-{/if}
+<EnclosurePreview {enclosure} onconfirmed={() => void action.run(send)} />
 <StepUp {action} />
-
-<style>
-  input {
-    width: 100%;
-    min-height: 48px;
-    padding-top: 8px;
-  }
-</style>

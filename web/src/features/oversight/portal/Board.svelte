@@ -14,10 +14,13 @@
   import Tabs from '$lib/ui/Tabs.svelte';
   import WorkPage from '$lib/ui/WorkPage.svelte';
   import { desk } from '$texts/vi/desk';
+  import { t as firstMonth } from '$texts/vi/first-month';
   import { t } from '$texts/vi/officer';
   import Notices from '$features/accounts/identity/Notices.svelte';
   import { cellPath } from '../desk/measures';
   import Send from '../dispatches/Send.svelte';
+  import { addressOf, nextStep } from '../first_month/steps';
+  import StepStrip from '../first_month/StepStrip.svelte';
   import { useInbox } from '../inbox/inbox.svelte';
   import { written } from '../monthly_summaries/month';
   import Cards from './Cards.svelte';
@@ -34,6 +37,8 @@
   const inbox = useInbox();
   const feed = followBoard();
   const board = $derived(feed.board);
+  const firstMonths = resource(() => get('/api/officer/first-months')).poll(30_000);
+  const newCells = $derived(firstMonths.value?.cells ?? []);
 
   const query = $derived(new URLSearchParams(router.search));
   const latest = $derived(board?.month.split('/').reverse().join('-') ?? '');
@@ -94,7 +99,7 @@
       />{/snippet}
     {#snippet chips()}
       <Button small kind="quiet" href="/cap-tren/lich">{t('calendar')}</Button>
-      <Send />
+      <Send onsent={firstMonths.reload} />
     {/snippet}
     {#if feed.link === 'lost'}<Banner
         title={say('board.lost', { time: clock(board.updated_at) })}
@@ -102,6 +107,9 @@
     <Notices />
     <ErrorText text={known ? period.outage : period.error} />
     <Cards rows={cardRows(sessions)} {next} />
+    {#each newCells as cell (addressOf(cell))}<StepStrip month={cell} />{/each}
+    {#if firstMonths.value?.more}<p class="meta">{firstMonth('more')}</p>{/if}
+    <ErrorText text={firstMonths.outage} />
     {#if others.length}
       <Card rows>
         <details>
@@ -153,6 +161,13 @@
     <NextStepBar title={t('step.inbox', { n: inbox.items.length })} brief>
       {#snippet step()}<Button kind="primary" href="/cap-tren/hop-thu">{t('open.inbox')}</Button
         >{/snippet}
+    </NextStepBar>
+  {:else if newCells[0]}
+    {@const cell = newCells[0]}
+    <NextStepBar title="{firstMonth('of')} {cell.cell_name}" brief>
+      {#snippet step()}
+        <Button kind="primary" href={addressOf(cell)}>{firstMonth(nextStep(cell))}</Button>
+      {/snippet}
     </NextStepBar>
   {/if}
 {/if}

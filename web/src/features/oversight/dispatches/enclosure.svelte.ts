@@ -1,0 +1,37 @@
+/** The file of a dispatch, from choosing it until the server has it. */
+import { upload } from '$lib/api/files';
+import type { Preview } from '$lib/api/types';
+import { needsPreview, uploadForm } from '$features/documents/papers/attachment-files';
+
+export class Enclosure {
+  /** A converted file that the officer must look at before it is sent. */
+  preview = $state.raw<Preview | null>(null);
+  /** The hash of the chosen files, once the server has them. */
+  sha256 = '';
+  #files: File[] = [];
+
+  choose(files: FileList | null) {
+    this.#files = Array.from(files ?? []);
+    this.sha256 = '';
+  }
+
+  /** Uploads the chosen files, if any. Resolves to false if their preview must be confirmed first. */
+  async upload(): Promise<boolean> {
+    if (this.sha256 || !this.#files.length) return true;
+    if (await needsPreview(this.#files)) {
+      this.preview = await upload('/api/officer/previews', uploadForm(this.#files));
+      return false;
+    }
+    await this.#store(uploadForm(this.#files));
+    return true;
+  }
+
+  async confirm(preview: Preview) {
+    await this.#store(uploadForm([], { preview: preview.id }));
+    this.preview = null;
+  }
+
+  async #store(form: FormData) {
+    this.sha256 = (await upload('/api/officer/enclosures', form)).sha256;
+  }
+}
