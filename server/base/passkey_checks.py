@@ -48,8 +48,13 @@ def creation_options(
     user_name: str,
     display_name: str,
     held: Iterable[str] = (),
+    discoverable: bool = False,
 ) -> dict[str, Any]:
-    """Returns WebAuthn options for creating a passkey, excluding the credentials in `held`."""
+    """Returns WebAuthn options for creating a passkey, excluding the credentials in `held`.
+
+    With `discoverable`, the device must be able to offer it without being told the account.
+    """
+    resident = ResidentKeyRequirement.REQUIRED if discoverable else ResidentKeyRequirement.PREFERRED
     options = webauthn.generate_registration_options(
         rp_id=host_of(origin),
         rp_name=site or host_of(origin),
@@ -60,7 +65,7 @@ def creation_options(
         timeout=int(LASTS.total_seconds() * 1000),
         authenticator_selection=AuthenticatorSelectionCriteria(
             authenticator_attachment=AuthenticatorAttachment.PLATFORM,
-            resident_key=ResidentKeyRequirement.PREFERRED,
+            resident_key=resident,
             user_verification=VERIFIED,
         ),
         exclude_credentials=_descriptors(held),

@@ -31,6 +31,7 @@ from server.base.model import Done
 from server.base.names import sign_in_number
 from server.base.qr_codes import qr_svg
 from server.base.user_text import one_line
+from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.security_events import concerns
@@ -47,7 +48,13 @@ async def installation(call: Call) -> models.Installation:
     arguments = call.actor.today, call.principal.cell_id, session_id if is_id else ""
     witness = await call.services.database.read(countersigner_of, *arguments)
     alone = await call.services.database.read(rulings.is_allowed_anywhere, sign_in.PASSKEY_ALONE)
-    return describe_installation(call.services, witness, alone)
+    described = describe_installation(call.services, witness, alone)
+    if alone or call.principal.complete:
+        return described
+    lacking = await call.services.database.read(
+        accounts.any_with_password_hash, passwords.NO_PASSWORD
+    )
+    return described.model_copy(update={"passwords_to_choose": lacking})
 
 
 async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, models.FactorStep]:
@@ -77,8 +84,13 @@ async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, 
         call.acting_as(new.account_id).audit(conn, "sign_in.password")
 
     await database.write(begin)
-    step = await database.read(sign_in.next_step, account.id, account.name)
+    step = await database.read(sign_in.next_step, account.id)
     return with_cookie(call, step, token)
+
+
+async def show_step(call: Call) -> models.FactorStep:
+    """Lists the second factors again, as a card may have been issued since the password."""
+    return await call.services.database.read(sign_in.next_step, account_of(call))
 
 
 async def give_factor(call: Call[models.CodeBody]) -> Annotated[Response, models.Me]:
@@ -174,7 +186,9 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     await database.write(throttling.count_attempt, tries, call.now)
     account = await database.read(accounts.by_id, account_id)
     assert account is not None
-    if not await passwords.verify_password(account.password_hash, body.old_password):
+    if account.password_hash == passwords.NO_PASSWORD:
+        await require_step_up(call.services, call.principal, call.now)
+    elif not await passwords.verify_password(account.password_hash, body.old_password):
         raise Forbidden("wrong_old_password")
     passwords.check_password_policy(body.new_password, account.phone)
     hashed = await passwords.hash_password(body.new_password)
@@ -290,9 +304,12 @@ def _remove(conn: Connection, call: Call) -> str:
     row = next((factor for factor in confirmed if factor.id == factor_id), None)
     if row is None:
         raise NotFound
-    usable = {row.id for row in sign_in.usable_factors(conn, account_id) if row.kind != "recovery"}
-    if row.kind != "recovery" and not usable - {factor_id}:
+    others = {one.kind for one in sign_in.usable_factors(conn, account_id) if one.id != factor_id}
+    if row.kind != "recovery" and not others - {"recovery"}:
         raise Conflict("last_way_in")
+    account = accounts.by_id(conn, account_id)
+    if account and account.password_hash == passwords.NO_PASSWORD and "passkey" not in others:
+        raise Conflict("last_way_in").with_message("last_passkey")
     factors.revoke_one(conn, factor_id, call.now)
     if row.kind == "recovery":
         recovery_codes.decline(conn, account_id, call.now)

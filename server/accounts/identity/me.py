@@ -6,15 +6,16 @@ from datetime import datetime, timedelta
 from starlette.requests import HTTPConnection
 from starlette.responses import Response
 
-from server.accounts.identity import models, recovery_codes
+from server.accounts.identity import models, passwords, recovery_codes
 from server.accounts.identity.installation import (
     Countersigner,
     countersigner_of,
     describe_installation,
 )
-from server.accounts.identity.sign_in import PASSKEY_ALONE, factor_choices
+from server.accounts.identity.sign_in import PASSKEY_ALONE, factor_choices, may_unlock_alone
 from server.base.errors import NotSignedIn
 from server.base.model import Model
+from server.base.names import is_generated_number
 from server.base.texts import say
 from server.base.times import vietnam_day
 from server.http import idle_lock
@@ -43,6 +44,9 @@ class AccountFacts:
     has_bodies: bool
     passkey_alone: bool
     recovery_codes_due: bool
+    has_password: bool
+    unlock_alone: bool
+    secretary_phone: str | None
 
 
 def load_account_facts(conn: Connection, principal: Principal, now: datetime) -> AccountFacts:
@@ -53,6 +57,7 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
     cells = {c: name for c in wanted if (name := accounts.cell_name(conn, c)) is not None}
     cell_name = cells.get(principal.cell_id or "")
     staff_roles = _staff_roles(conn, principal, now)
+    allowed_anywhere = rulings.is_allowed_anywhere(conn, PASSKEY_ALONE)
     return AccountFacts(
         name=account.name,
         phone=account.phone,
@@ -64,9 +69,18 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
         factors=factor_choices(conn, account.id),
         staff_roles=staff_roles,
         has_bodies=bool(staff_roles) and administration.has_bodies(conn),
-        passkey_alone=rulings.is_allowed_anywhere(conn, PASSKEY_ALONE),
+        passkey_alone=allowed_anywhere,
         recovery_codes_due=bool(staff_roles) and recovery_codes.are_due(conn, account.id),
+        has_password=account.password_hash != passwords.NO_PASSWORD,
+        unlock_alone=allowed_anywhere and may_unlock_alone(conn, account.id, vietnam_day(now)),
+        secretary_phone=secretary_phone(conn, principal.cell_id, account.id),
     )
+
+
+def secretary_phone(conn: Connection, cell_id: str | None, account_id: str) -> str | None:
+    """Returns the number of the cell's secretary, or else of a deputy, but never one's own."""
+    numbers = accounts.leaders_phones(conn, cell_id, but=account_id) if cell_id else []
+    return next((number for number in numbers if not is_generated_number(number)), None)
 
 
 def _staff_roles(conn: Connection, principal: Principal, now: datetime) -> list[models.RoleHeld]:
@@ -108,6 +122,9 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
         stepped_up_until=stepped_up + facts.step_up_lasts if stepped_up else None,
         factors=facts.factors,
         recovery_codes_due=facts.recovery_codes_due,
+        has_password=facts.has_password,
+        unlock_alone=facts.unlock_alone,
+        secretary_phone=facts.secretary_phone,
         csrf=csrf_token(services.keys, principal.sign_in_id or ""),
         installation=describe_installation(services, facts.witness, facts.passkey_alone),
     )

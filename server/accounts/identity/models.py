@@ -60,6 +60,8 @@ class Installation(Model):
     demo: bool
     sso_label: str | None = None  # what people call the OpenID provider, if there is one
     passkey_alone: bool = False  # some body here lets a passkey sign in without the password
+    # Only before signing in: no body allows that any more, but somebody still has no password.
+    passwords_to_choose: bool = False
     compact_audio: bool = False  # true with our media engine, whose data saver uses less
     gateway: bool = False  # the SIP gateway is switched on
     web_bundle: str  # SHA-256 of the web bundle served
@@ -90,6 +92,7 @@ class FactorStep(Model):
     enrol: bool
     administrator: bool = False  # so that the page can name the way back in from the host
     officer: bool = False  # so that the page can say whom to ask for a reset
+    member: bool = False  # the cell's leaders can let them back in
 
 
 class CodeBody(Model):
@@ -152,6 +155,9 @@ class Me(Model):
     stepped_up_until: datetime | None
     factors: list[FactorChoice]  # second factors available for a step-up
     recovery_codes_due: bool = False  # for staff only: the pages are to offer recovery codes
+    has_password: bool = True
+    unlock_alone: bool = False  # the rules in force let this account's passkeys sign in alone
+    secretary_phone: str | None = None  # whom to call for help; for the secretary, the deputy
     csrf: str
     installation: Installation
 
@@ -197,7 +203,7 @@ class SignIns(Model):
 
 
 class NewPasswordBody(Model):
-    old_password: str
+    old_password: str  # ignored for an account without one, which needs a recent second factor
     new_password: str
 
 
@@ -208,6 +214,34 @@ class OneTimeLinkBody(Model):
     new_password: str
     name: str | None = None
     phone: str | None = None
+
+
+class LinkToken(Model):
+    token: str = Field(repr=False)
+
+
+class LinkPreview(Model):
+    """What the page of an unused link shows and asks for."""
+
+    purpose: str
+    name: str  # empty for the first administrator
+    cell_name: str | None
+    secretary_phone: str | None
+    unlock_alone: bool  # a passkey suffices, without a password
+    card_number: int | None  # which code of the account's card comes next
+    passkey: PasskeyQuestion  # to create a passkey with
+
+
+class LinkSignInBody(LinkToken):
+    new_password: str | None = Field(default=None, repr=False)
+    credential: dict[str, Any] | None = None  # the answer to the preview's `passkey`
+    card_code: str | None = Field(default=None, repr=False)
+    name: str | None = None  # of the first administrator
+    phone: str | None = None
+
+
+class LinkSignIn(Model):
+    step: FactorStep | None  # what is still to do; null once signed in
 
 
 class Invitation(Model):

@@ -2,17 +2,19 @@
 
 The challenge carries its expiry and a MAC, so asking for one stores nothing. It also determines the
 id of the sign-in that it creates, so it can be used only once.
+
+Whoever never had a password, and may no longer do without one, chooses it here.
 """
 
 import hmac
 import re
-from datetime import date
 from typing import Annotated
 
 from pydantic import Field
 from starlette.responses import Response
 
-from server.accounts.identity import models, sign_in, throttling
+from server.accounts.identity import models, passwords, sign_in, throttling
+from server.accounts.identity.access_grants import notify_accounts
 from server.accounts.identity.me import describe_device, with_cookie
 from server.accounts.identity.passkeys import advance_counter, page_origin
 from server.accounts.identity.queries import control, factors
@@ -24,9 +26,8 @@ from server.base.model import Done
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.security_events import concerns
-from server.store.accounts import accounts, permissions, sign_ins
-from server.store.accounts.rulings import RuleBook
-from server.store.bodies import administration
+from server.store.accounts import accounts, sign_ins
+from server.store.caller import Actor
 from server.store.database import Connection
 
 _CREDENTIAL_ID = re.compile(r"[A-Za-z0-9_-]{1,1400}")
@@ -38,6 +39,7 @@ class PasskeyAloneQuestion(models.PasskeyQuestion):
 
 class PasskeyAloneAnswer(models.PasskeyAnswer):
     challenge: str = Field(max_length=200)
+    new_password: str | None = Field(default=None, repr=False)  # after `password_to_choose`
 
 
 async def authentication_options(call: Call) -> PasskeyAloneQuestion:
@@ -56,35 +58,68 @@ async def enter(call: Call[PasskeyAloneAnswer]) -> Annotated[Response, Done]:
     sign_in_id = _sign_in_id(call)
     row = await database.read(_usable_passkey, str(body.credential.get("id")))
     if row is None:
-        raise NotSignedIn("passkey_wrong")
+        raise NotSignedIn("passkey_wrong").with_message("passkey_removed")
     concerns(call.request, row.account_id)
     counter = passkey_checks.check_assertion(
         body.credential, body.challenge.encode(), page_origin(call), row.host, row.public_key
     )
     if counter is None:
         raise NotSignedIn("passkey_wrong")
+    first_password = await _first_password(call, row.account_id)
     token, device = keys.token(), describe_device(call.request)
     new = sign_in.NewSignIn(
-        sign_in_id, row.account_id, token_hash(token), device, passkey_alone=True
+        sign_in_id, row.account_id, token_hash(token), device, passkey_alone=not first_password
     )
 
     def create(conn: Connection) -> bool:
         control.lock(conn, row.account_id)
         if sign_ins.exists(conn, new.id) or not _usable_passkey(conn, row.credential_id):
             raise Conflict("passkey_late")
-        if not _is_allowed(conn, row.account_id, call.actor.today):
-            raise Forbidden("passkey_needs_password")
+        _require_allowed(conn, call, row.account_id)
         if not advance_counter(conn, row, counter, call):
             return False  # commits the warning to the owner
         sign_in.begin(conn, new, call.principal.sign_in_id, call.now)
         sign_in.complete(conn, new.id, new.token_hash, call.now)
-        call.acting_as(row.account_id).audit(conn, "sign_in.passkey_alone")
+        owner = call.acting_as(row.account_id)
+        owner.audit(conn, "sign_in.passkey_alone")
+        if first_password:
+            _set_first_password(conn, owner, first_password)
         return True
 
     if not await database.write(create):
         raise NotSignedIn("passkey_copied")
     await database.write(throttling.record_success, tries, call.now)
     return with_cookie(call, Done(), token)
+
+
+async def _first_password(call: Call[PasskeyAloneAnswer], account_id: str) -> str | None:
+    """Returns the hash of the password that the request chooses, if it chooses one."""
+    if call.body.new_password is None:
+        return None
+    account = await call.services.database.read(accounts.by_id, account_id)
+    assert account is not None
+    passwords.check_password_policy(call.body.new_password, account.phone)
+    return await passwords.hash_password(call.body.new_password)
+
+
+def _require_allowed(conn: Connection, call: Call[PasskeyAloneAnswer], account_id: str) -> None:
+    """Raises Refused unless the rules allow a passkey alone, or a first password comes with it."""
+    account = accounts.by_id(conn, account_id)
+    assert account is not None
+    has_password = account.password_hash != passwords.NO_PASSWORD
+    chooses = call.body.new_password is not None
+    allowed = sign_in.may_unlock_alone(conn, account_id, call.actor.today)
+    if has_password and (chooses or not allowed):
+        raise Forbidden("passkey_needs_password")
+    if not chooses and not allowed:
+        raise Conflict("password_to_choose")
+
+
+def _set_first_password(conn: Connection, owner: Actor, password_hash: str) -> None:
+    account_id = owner.account_id or ""
+    accounts.change_password(conn, account_id, password_hash, owner.now)
+    notify_accounts(conn, "given_first_password", [account_id], {}, owner.now)
+    owner.audit(conn, "password.change")
 
 
 def _with_mac(call: Call, text: str) -> str:
@@ -110,12 +145,3 @@ def _usable_passkey(conn: Connection, credential_id: str) -> AccountPasskey | No
         return None
     held = factors.passkeys(conn, account.id)
     return next((row for row in held if row.credential_id == credential_id), None)
-
-
-def _is_allowed(conn: Connection, account_id: str, today: date) -> bool:
-    book = RuleBook(conn)
-    memberships = permissions.memberships_by_account(conn, [account_id])[account_id]
-    rule_sets = [book.of_cell(("", cell_id), today) for _, cell_id in memberships]
-    for _, body_id in administration.staff_roles(conn, account_id):
-        rule_sets.append(book.of_body(body_id, today))
-    return bool(rule_sets) and all(rules.flag(sign_in.PASSKEY_ALONE) for rules in rule_sets)

@@ -24,6 +24,7 @@ from server.accounts.identity.queries.factors import AccountPasskey
 from server.base import passkey_checks
 from server.base.errors import BadInput, Conflict, Forbidden, NotSignedIn
 from server.base.keys import new_id
+from server.base.passkey_checks import NewPasskey
 from server.http.call import Call
 from server.store.accounts import accounts, sign_ins
 from server.store.caller import Actor
@@ -54,35 +55,41 @@ async def registration_options(call: Call) -> models.PasskeyQuestion:
 async def register_passkey(call: Call[models.PasskeyAnswer]) -> Annotated[Response, models.Me]:
     """Stores a new passkey, which also completes this sign-in."""
     await require_may_add_factor(call)
-    database, account_id = call.services.database, account_of(call)
-    challenge = await _consume_challenge(call)
-    credential = passkey_checks.check_creation(call.body.credential, challenge, page_origin(call))
-    if credential is None:
+    passkey = checked_creation(call, call.body.credential, await _consume_challenge(call))
+    label = describe_device(call.request)
+
+    def write(conn: Connection) -> None:
+        store_passkey(conn, call.actor, passkey, label)
+        _notify_and_audit(conn, call.actor, "given_passkey", label)
+
+    await call.services.database.write(write)
+    return await complete_sign_in(call, "passkey")
+
+
+def checked_creation(call: Call, credential: dict[str, Any], challenge: bytes) -> NewPasskey:
+    passkey = passkey_checks.check_creation(credential, challenge, page_origin(call))
+    if passkey is None:
         raise BadInput("passkey_unusable")
+    return passkey
+
+
+def store_passkey(conn: Connection, owner: Actor, passkey: NewPasskey, label: str) -> None:
+    account_id = owner.account_id or ""
+    if factors.passkey_owner(conn, passkey.credential_id):
+        raise Conflict("passkey_known")
+    if len(factors.passkeys(conn, account_id)) >= MAX_PASSKEYS:
+        raise Conflict("passkeys_many", most=MAX_PASSKEYS)
     factor = {
         "id": new_id(),
         "account_id": account_id,
         "kind": "passkey",
         "secret": b"",  # the private key stays on the phone
-        "label": describe_device(call.request),
-        "created_at": call.now,
-        "confirmed_at": call.now,
+        "label": label,
+        "created_at": owner.now,
+        "confirmed_at": owner.now,
     }
-    passkey = {"factor_id": factor["id"], **asdict(credential)}
-    await database.write(_store_passkey, call.actor, factor, passkey)
-    return await complete_sign_in(call, "passkey")
-
-
-def _store_passkey(
-    conn: Connection, actor: Actor, factor: dict[str, Any], passkey: dict[str, Any]
-) -> None:
-    if factors.passkey_owner(conn, passkey["credential_id"]):
-        raise Conflict("passkey_known")
-    if len(factors.passkeys(conn, factor["account_id"])) >= MAX_PASSKEYS:
-        raise Conflict("passkeys_many", most=MAX_PASSKEYS)
     factors.create(conn, factor)
-    factors.create_passkey(conn, passkey)
-    _notify_and_audit(conn, actor, "given_passkey", factor["label"])
+    factors.create_passkey(conn, {"factor_id": factor["id"], **asdict(passkey)})
 
 
 async def authentication_options(call: Call) -> models.PasskeyQuestion:
@@ -116,7 +123,7 @@ async def _check(call: Call[models.PasskeyAnswer]) -> None:
     row = next((key for key in passkeys if key.credential_id == assertion.get("id")), None)
     refused = Forbidden if call.principal.complete else NotSignedIn
     if row is None:
-        raise refused("passkey_wrong")
+        raise refused("passkey_wrong").with_message("passkey_removed")
     origin = page_origin(call)
     counter = passkey_checks.check_assertion(assertion, challenge, origin, row.host, row.public_key)
     if counter is None:

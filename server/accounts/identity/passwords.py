@@ -14,6 +14,8 @@ from argon2.exceptions import InvalidHashError, VerificationError
 from server.base.errors import BadInput
 from server.base.names import fold_for_matching, normalized
 
+# Stored for an account that is in use with a passkey alone. Null would mean that it has no access.
+NO_PASSWORD = "!"
 SHORTEST = 10  # characters; the second factor guards against guessing
 LONGEST = 200
 AT_ONCE = 2  # concurrent hashes, 64 MiB each (RFC 9106, second recommended option)
@@ -120,10 +122,9 @@ async def verify_password(password_hash: str | None, password: str) -> bool:
     if len(normalized("NFC", password)) > LONGEST:
         return False
     loop = asyncio.get_running_loop()
-    valid = await loop.run_in_executor(
-        _hashing_pool, _verify, password_hash or _DUMMY_HASH, password
-    )
-    return valid and password_hash is not None
+    stored = None if password_hash == NO_PASSWORD else password_hash
+    valid = await loop.run_in_executor(_hashing_pool, _verify, stored or _DUMMY_HASH, password)
+    return valid and stored is not None
 
 
 def _verify(password_hash: str, password: str) -> bool:

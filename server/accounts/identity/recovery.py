@@ -7,10 +7,8 @@ from server.accounts.identity import (
     codes,
     consent,
     models,
-    passwords,
     second_person,
     sign_in,
-    throttling,
 )
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.installation import one_time_link_url
@@ -19,95 +17,18 @@ from server.accounts.messages.timing import INVITATION_LASTS
 from server.base.account_control import Power
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound
 from server.base.keys import Keyring, new_id, token_hash
-from server.base.model import Done
-from server.base.names import normalise_name, normalise_phone
-from server.base.times import vietnam_day
 from server.base.user_text import one_line
 from server.http.call import Call
-from server.http.client_addresses import client_address
 from server.http.services import Services
-from server.store.accounts import accounts, people, permissions, sign_ins
+from server.store.accounts import accounts, people
 from server.store.accounts.accounts import NamedReset
 from server.store.bodies import administration
 from server.store.caller import Actor
 from server.store.database import Connection
-from server.store.tables.accounts import AccountRow, OneTimeLinkRow
+from server.store.tables.accounts import AccountRow
 
 RESET_LINK_LASTS = timedelta(days=1)
 HOST_RESET = "host_reset"  # the purpose of a link from `chibo reset-administrator`
-
-
-async def use_one_time_link(call: Call[models.OneTimeLinkBody]) -> Done:
-    """Sets the password of the account the link is for, or makes the first administrator."""
-    body = call.body
-    database, keys = call.services.database, call.services.keys
-    tries = [throttling.key(keys, throttling.LINK, client_address(call.request))]
-    await database.write(throttling.count_attempt, tries, call.now)
-    phone = normalise_phone(body.phone or "") or ""
-    passwords.check_password_policy(body.new_password, phone)
-    hashed = await passwords.hash_password(body.new_password)
-    name = normalise_name(body.name or "") or ""
-    link = await database.write(_use_link, call, hashed, name, phone)
-    if link.purpose == HOST_RESET and link.account_id:  # a command cannot write to a session's log
-        await revoke_device_keys(call.services, link.account_id, "reset", call.now)
-    if link.account_id:
-        tries += await database.read(_failed_sign_in_keys, call, link.account_id)
-    await database.write(throttling.record_success, tries, call.now)
-    return Done()
-
-
-def _failed_sign_in_keys(conn: Connection, call: Call, account_id: str) -> list[throttling.Key]:
-    """Returns the throttle keys of the owner's attempts with the credentials that they had lost."""
-    keys = call.services.keys
-    source = client_address(call.request)
-    account = accounts.by_id(conn, account_id)
-    assert account is not None
-    return [
-        throttling.key(keys, throttling.SOURCE_ACCOUNT, source, account.phone),
-        throttling.key(keys, throttling.SOURCE_ACCOUNT, source, account_id),
-        throttling.key(keys, throttling.FACTOR, account_id),
-    ]
-
-
-def _use_link(
-    conn: Connection, call: Call[models.OneTimeLinkBody], hashed: str, name: str, phone: str
-) -> OneTimeLinkRow:
-    body, now = call.body, call.now
-    used = accounts.use_link(conn, token_hash(body.token), now)
-    if used is None:
-        raise BadInput("link_unknown")
-    account_id, issuer_id = used.account_id or "", used.given_by
-    control.lock(conn, account_id)
-    if issuer_id and not control.allows(conn, issuer_id, "link", account_id, vietnam_day(now)):
-        raise BadInput("link_unknown")  # its issuer, or the account, holds another role by now
-    agreed = second_person.require_link_approved(conn, account_id, used.id)
-    if used.purpose == "first_administrator":
-        if not name or not phone:
-            raise BadInput("name_and_phone_needed")
-        if accounts.count_administrators(conn):
-            raise Conflict("administrator_exists")
-        account_id = _administrator(conn, name, phone, now)
-    elif account := accounts.by_id(conn, account_id):
-        passwords.check_password_policy(
-            body.new_password, account.phone
-        )  # if this raises, the link stays valid
-    accounts.set_password(conn, account_id, hashed)
-    sign_ins.revoke_all(conn, account_id, now)
-    if issuer_id:
-        consent.after_link(conn, Actor(issuer_id, now, new_id), account_id, agreed)
-    call.acting_as(account_id).audit(conn, f"link.{used.purpose}")
-    return used
-
-
-def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> str:
-    known = people.account_by_phone(conn, phone)
-    account_id = str(known.id) if known else new_id()
-    if known is None:
-        people.create_account(conn, account_id, phone, name, now)
-    if ("administrator", None) not in permissions.roles_held(conn, account_id):
-        values = {"id": new_id(), "account_id": account_id, "role": "administrator"}
-        people.grant_role(conn, {**values, "cell_id": None, "granted_at": now})
-    return account_id
 
 
 async def invite(call: Call) -> models.Invitation:

@@ -1,12 +1,13 @@
 """Routes for sign-in, second factors and account recovery."""
 
-from server.accounts.identity import api, passkey_alone, passkeys, recovery, single_sign_on
+from server.accounts.identity import api, links, passkey_alone, passkeys, recovery, single_sign_on
 from server.accounts.identity.activity import report_activity
 from server.http.routing import Route, StepUp, Who
 
 ROUTES = [
     Route("GET", "/api/installation", Who.ANYONE, api.installation),
     Route("POST", "/api/sign-in/password", Who.ANYONE, api.give_password, logs="sign_in.password"),
+    Route("GET", "/api/sign-in/step", Who.PASSWORD_GIVEN, api.show_step, when_locked="open"),
     Route("POST", "/api/sign-in/factor", Who.PASSWORD_GIVEN, api.give_factor, logs="sign_in.*"),
     Route("POST", "/api/sign-in/totp", Who.PASSWORD_GIVEN, api.begin_totp),
     Route("POST", "/api/sign-in/totp/confirm", Who.PASSWORD_GIVEN, api.confirm_totp, logs="factor.totp"),
@@ -35,7 +36,9 @@ ROUTES = [
     Route("POST", "/api/me/password", Who.SIGNED_IN, api.change_password, logs="password.change", when_locked="refused"),
     Route("GET", "/api/me/sign-ins", Who.SIGNED_IN, api.list_sign_ins, when_locked="refused"),
     Route("DELETE", "/api/me/sign-ins/{sign_in_id}", Who.SIGNED_IN, api.revoke_sign_in, logs="sign_in.revoke", when_locked="refused"),
-    Route("POST", "/api/one-time-link", Who.ANYONE, recovery.use_one_time_link, logs="link.*"),
+    Route("POST", "/api/one-time-link", Who.ANYONE, links.use_one_time_link, logs="link.*"),
+    Route("POST", "/api/one-time-link/preview", Who.ANYONE, links.preview_link),
+    Route("POST", "/api/one-time-link/sign-in", Who.ANYONE, links.sign_in_by_link, logs="link.*"),
     Route("POST", "/api/members/{member_id}/invitation", Who.INVITER_OF_MEMBER, recovery.invite, logs="invite"),
     Route("POST", "/api/members/{member_id}/card", Who.SECRETARY_OF_MEMBER, recovery.issue_card, logs="factor.card"),
     Route("POST", "/api/members/{member_id}/reset", Who.SECRETARY_OF_MEMBER, recovery.request_reset, logs="reset.request"),

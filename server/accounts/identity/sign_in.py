@@ -1,7 +1,7 @@
 """The steps of signing in, each one database transaction."""
 
 from dataclasses import asdict, dataclass
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 
 from server.accounts.identity import codes
 from server.accounts.identity.models import FactorChoice, FactorStep
@@ -9,7 +9,8 @@ from server.accounts.identity.queries import factors
 from server.base.errors import BadInput
 from server.base.keys import Keyring
 from server.store import revocations
-from server.store.accounts import sign_ins
+from server.store.accounts import accounts, permissions, sign_ins
+from server.store.accounts.rulings import RuleBook
 from server.store.bodies.administration import ADMINISTRATORS, staff_roles
 from server.store.database import Connection
 from server.store.federation import restore_waits
@@ -37,14 +38,25 @@ def begin(conn: Connection, new: NewSignIn, replaces: str | None, now: datetime)
     sign_ins.create(conn, asdict(new), now, PENDING_SIGN_IN_LASTS)
 
 
-def next_step(conn: Connection, account_id: str, name: str) -> FactorStep:
+def may_unlock_alone(conn: Connection, account_id: str, today: date) -> bool:
+    """Returns whether every Party body of the account lets a passkey replace the password."""
+    book = RuleBook(conn)
+    memberships = permissions.memberships_by_account(conn, [account_id])[account_id]
+    rule_sets = [book.of_cell(("", cell_id), today) for _, cell_id in memberships]
+    for _, body_id in staff_roles(conn, account_id):
+        rule_sets.append(book.of_body(body_id, today))
+    return bool(rule_sets) and all(rules.flag(PASSKEY_ALONE) for rules in rule_sets)
+
+
+def next_step(conn: Connection, account_id: str) -> FactorStep:
     roles = {role for role, _ in staff_roles(conn, account_id)}
     return FactorStep(
-        name=name,
+        name=accounts.name_of(conn, account_id),
         factors=factor_choices(conn, account_id),
         enrol=not factors.confirmed(conn, account_id),
         administrator=any(role in ADMINISTRATORS for role in roles),
         officer="officer" in roles,
+        member=bool(permissions.memberships(conn, account_id)),
     )
 
 

@@ -44,6 +44,11 @@ def set_password(conn: Connection, account_id: str, password_hash: str) -> None:
     )
 
 
+def any_with_password_hash(conn: Connection, password_hash: str) -> bool:
+    query = select(account.c.id).filter_by(password_hash=password_hash, disabled=False)
+    return conn.scalar(query.limit(1)) is not None
+
+
 def cell_name(conn: Connection, cell_id: str) -> str | None:
     return conn.execute(select(cell_table.c.name).where(cell_table.c.id == cell_id)).scalar()
 
@@ -73,6 +78,22 @@ def leaders_of(conn: Connection, cell_id: str) -> Sequence[str]:
     return conn.execute(query).scalars().all()
 
 
+def leaders_phones(conn: Connection, cell_id: str, but: str) -> Sequence[str]:
+    """Returns the sign-in numbers of a cell's leaders except one, the secretary's first."""
+    query = (
+        select(account.c.phone)
+        .join(role, role.c.account_id == account.c.id)
+        .where(
+            role.c.cell_id == cell_id,
+            role.c.role.in_(("secretary", "deputy")),
+            role.c.ended_at.is_(None),
+            account.c.id != but,
+        )
+        .order_by(role.c.role != "secretary", account.c.phone)
+    )
+    return conn.scalars(query).all()
+
+
 def create_link(conn: Connection, values: Mapping[str, Any]) -> None:
     """Stores a one-time link and invalidates all other unused links of the account."""
     end_links(conn, values["account_id"], values["created_at"])
@@ -86,6 +107,11 @@ def end_links(conn: Connection, account_id: str | None, now: datetime) -> None:
         .where(one_time_link.c.account_id == account_id, one_time_link.c.used_at.is_(None))
         .values(used_at=now)
     )
+
+
+def unused_link(conn: Connection, token_hash: str, now: datetime) -> OneTimeLinkRow | None:
+    query = select(one_time_link).filter_by(token_hash=token_hash, used_at=None)
+    return fetch_first(conn, OneTimeLinkRow, query.where(one_time_link.c.expires_at > now))
 
 
 def use_link(conn: Connection, token_hash: str, now: datetime) -> OneTimeLinkRow | None:

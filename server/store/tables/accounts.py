@@ -46,7 +46,8 @@ class AccountRow:
     id: Key
     phone: Annotated[str, Sql(20, unique=True)]
     name: str
-    password_hash: str | None  # argon2id; null until the one-time link is used
+    # argon2id, or "!" for whoever only unlocks their phone; null until the one-time link is used
+    password_hash: str | None
     disabled: Flag
     created_at: dt.datetime
 
