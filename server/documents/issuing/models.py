@@ -122,7 +122,7 @@ class PassBody(Model):
 class SignBody(Model):
     sha256: str = Field(max_length=64)  # of the file that was shown
     way: Literal["server", "token"]
-    secret: str = Field(min_length=1, max_length=400, repr=False)  # password or PIN
+    secret: str = Field(max_length=400, repr=False)  # password or PIN; empty without a password
 
 
 class ShownDocument(Model):
@@ -133,7 +133,7 @@ class ShownDocument(Model):
 class SignAllBody(Model):
     documents: list[ShownDocument] = Field(min_length=1, max_length=30)  # in signing order
     way: Literal["server", "token"]
-    secret: str = Field(min_length=1, max_length=400, repr=False)  # password or PIN
+    secret: str = Field(max_length=400, repr=False)  # password or PIN; empty without a password
 
 
 class SignedAll(Model):

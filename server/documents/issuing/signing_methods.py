@@ -13,7 +13,9 @@ from server.base.errors import BadInput, Forbidden
 from server.documents.issuing.models import Way
 from server.documents.issuing.signature_status import SERVER_KEY
 from server.documents.signatures import personal_keys
+from server.documents.signatures.authority import CertificateAuthority
 from server.documents.signatures.messages import Pkcs11Token, SoftwareKey
+from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.store.accounts import accounts
 from voting.rules import RuleSet
@@ -36,16 +38,27 @@ async def signing_key(
     services = call.services
     if way not in offered:
         raise BadInput("sign_way")
+    if way == "token" and not secret:  # the token would count it as a wrong PIN
+        raise BadInput("sign_pin_missing")
     tries = [throttling.key(services.keys, throttling.SIGN_IN, call.principal.sign_in_id or "")]
     await services.database.write(throttling.count_attempt, tries, call.now)
     key: SoftwareKey | Pkcs11Token = Pkcs11Token(services.config.signing.module, secret)
     if way == "server":
-        account = await services.database.read(accounts.by_id, call.principal.account_id or "")
-        if account is None or not await passwords.verify_password(account.password_hash, secret):
-            raise Forbidden("sign_password")
-        key = await personal_keys.unlock_personal_key(services, call.actor, name, secret)
+        key = await _personal_key(call, secret, name)
     yield key
     await services.database.write(throttling.record_success, tries, call.now)
+
+
+async def _personal_key(call: Call, password: str, name: str) -> SoftwareKey:
+    services = call.services
+    account = await services.database.read(accounts.by_id, call.principal.account_id or "")
+    if account and account.password_hash == passwords.NO_PASSWORD:
+        await require_step_up(services, call.principal, call.now)
+        # No password could encrypt this key, so it is never stored.
+        return CertificateAuthority(services.keys).issue_personal_key(name, call.now)
+    if account is None or not await passwords.verify_password(account.password_hash, password):
+        raise Forbidden("sign_password")
+    return await personal_keys.unlock_personal_key(services, call.actor, name, password)
 
 
 async def signed_upload(call: Call) -> bytes:

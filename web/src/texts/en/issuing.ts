@@ -64,7 +64,7 @@ export const issuing = {
   'number.word': 'No.',
   'sign.busy': 'Signing…',
   'sign.way': 'How to sign',
-  'way.server': 'With password',
+  'way.server': 'With my key on the server',
   'way.token': 'Signing device at the server',
   'way.outside': 'My USB signing token',
   'secret.server': 'Sign-in password',

@@ -75,7 +75,7 @@ export const issuing = {
   'number.word': 'Số',
   'sign.busy': 'Đang ký…',
   'sign.way': 'Cách ký',
-  'way.server': 'Bằng mật khẩu',
+  'way.server': 'Bằng khóa trên máy chủ',
   'way.token': 'Thiết bị ký ở máy chủ',
   'way.outside': 'USB ký số của tôi',
   'secret.server': 'Mật khẩu đăng nhập',

@@ -4,6 +4,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { t } from './issued';
+  import { needsSecret } from './signing-secret';
 
   let { way, value = $bindable() }: { way: 'server' | 'token'; value: string } = $props();
 
@@ -13,13 +14,15 @@
   }
 </script>
 
-<Field
-  label={t(`secret.${way}`)}
-  hint={t(`help.${way}`)}
-  type="password"
-  autocomplete={way === 'server' ? 'current-password' : 'one-time-code'}
-  bind:value
-/>
+{#if needsSecret(way)}
+  <Field
+    label={t(`secret.${way}`)}
+    hint={t(`help.${way}`)}
+    type="password"
+    autocomplete={way === 'server' ? 'current-password' : 'one-time-code'}
+    bind:value
+  />
+{/if}
 {#if self.installation?.demo && way === 'server'}
   <Button kind="quiet" wide onclick={fill}>{t('sign.demo')}</Button>
 {/if}

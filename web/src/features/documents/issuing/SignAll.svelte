@@ -19,6 +19,7 @@
   import Due from './Due.svelte';
   import { named, standing, t as issuing } from './issued';
   import SecretField from './SecretField.svelte';
+  import { needsSecret } from './signing-secret';
   import { signable, type Signable } from './to-sign';
 
   type Way = 'server' | 'token';
@@ -79,7 +80,7 @@
   function submit(event: SubmitEvent) {
     event.preventDefault();
     if (!waiting.every(isSeen)) action.error = t('unread');
-    else if (!secret) action.error = issuing('secret.missing');
+    else if (!secret && needsSecret(byWay)) action.error = issuing('secret.missing');
     else if (byWay) {
       // Fixed now: the list may grow while the second factor is asked for.
       const [batch, by] = [waiting, byWay];

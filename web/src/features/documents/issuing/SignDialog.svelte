@@ -9,6 +9,7 @@
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import { t } from './issued';
   import SecretField from './SecretField.svelte';
+  import { needsSecret } from './signing-secret';
 
   type Way = NonNullable<IssuedDocuments['ways']>[number];
   interface Props {
@@ -40,7 +41,7 @@
       const form = new FormData();
       form.set('file', file);
       await onfile(form);
-    } else if (way !== 'outside' && secret) {
+    } else if (way !== 'outside' && (secret || !needsSecret(way))) {
       await onsecret(way, secret);
     } else {
       action.error = t(way === 'outside' ? 'outside.missing' : 'secret.missing');
