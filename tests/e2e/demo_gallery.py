@@ -10,7 +10,7 @@ SAMPLE = "Hội nghị bất thường"  # the title of the sample session
 # field's label and what is typed into it. The texts must hold on any date, and whether or not the
 # demo has finished signing its past months.
 SCREENS: dict[str, tuple[str, str, str, *tuple[str | tuple[str, str], ...]]] = {
-    "dang-nhap": (NOBODY, "/dang-nhap", "Quên mật khẩu? Gọi 0900 000 131"),
+    "dang-nhap": (NOBODY, "/dang-nhap", "Tôi không vào được"),
     "phong-hop": (NOBODY, "/phong-hop", "Mã ghép máy"),
     "trang-dang-vien": (MEMBER, "/", "Dọn đường bản sáng thứ Bảy"),
     "huong-dan": (MEMBER, "/huong-dan/dang-vien", "Trước buổi họp"),

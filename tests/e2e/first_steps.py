@@ -17,7 +17,7 @@ from server.store.database import Database
 from server.store.schema import upgrade
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.screens import NARROWEST, PATIENCE, picture
-from tests.e2e.signing_in import UNLOCK, add_lock
+from tests.e2e.signing_in import add_lock, choose_password
 from tests.support.live_session import application
 from tests.support.settings import settings
 from tests.support.stack import ROOT
@@ -61,7 +61,7 @@ async def new_device(browser: Browser) -> Page:
 async def enter(browser: Browser, origin: str, link: str, name: str, phone: str) -> Page:
     """Follows a one-time link and signs in. Staff pass their recovery codes on the way."""
     page = await set_up_account(browser, origin, link, name, phone)
-    await page.wait_for_url(lambda url: "/dang-nhap" not in url.partition("?")[0])
+    await page.wait_for_url(lambda url: "/mot-lan" not in url)
     if "/ma-du-phong" in page.url:
         await press(page, "Tôi đã chép xong")
     return page
@@ -74,14 +74,7 @@ async def set_up_account(browser: Browser, origin: str, link: str, name: str, ph
     if "dau-tien" in link:
         await page.get_by_label("Họ và tên").fill(name)
         await page.get_by_label("Số điện thoại").fill(phone)
-    await page.get_by_label("Mật khẩu mới", exact=True).fill(PASSWORD)
-    await page.get_by_label("Nhập lại").fill(PASSWORD)
-    await page.get_by_role("button", name="Lưu mật khẩu").click()
-    await page.get_by_role("link", name="Đăng nhập").click()
-    await page.get_by_label("Số điện thoại").fill(phone)
-    await page.get_by_label("Mật khẩu", exact=True).fill(PASSWORD)
-    await page.get_by_role("button", name="Đăng nhập").click()
-    await page.get_by_role("button", name=UNLOCK).click()
+    await choose_password(page, PASSWORD)
     return page
 
 

@@ -21,6 +21,7 @@ from playwright.async_api import (
 from playwright.async_api import TimeoutError as Unfinished
 
 from tests.e2e.eyes import barriers, flaws
+from tests.e2e.signing_in import submit_password
 from tests.support.chromium import LEAN
 from tests.support.drive import RECORDER_BEHIND
 from tests.support.stack import DemoPerson, Stack, next_codes
@@ -201,9 +202,7 @@ class Screen:
 
     async def sign_in(self) -> None:
         page = self.page
-        await page.get_by_label("Số điện thoại").fill(self.person.phone)
-        await page.get_by_label("Mật khẩu", exact=True).fill(self.person.password)
-        await self.press("Đăng nhập")
+        await submit_password(page, self.person.phone, self.person.password)
         me = await self._give_code("Đăng nhập", "**/api/sign-in/factor")
         if not me["recovery_codes_due"]:
             return

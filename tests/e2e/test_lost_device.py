@@ -28,7 +28,7 @@ async def test_administrator_returns_with_a_recovery_code(tmp_path: Path) -> Non
         await press(page, "Dùng mã dự phòng trên giấy")
         await page.get_by_label("Mã dự phòng").fill(codes[0])
         await press(page, "Đăng nhập")
-        await expect(page.get_by_role("heading", name="Lần sau chỉ cần mở khóa")).to_be_visible()
+        await expect(page.get_by_role("heading", name="Mở khóa máy thay cho mã")).to_be_visible()
         await press(page, UNLOCK)
         await expect(page).to_have_url(f"{origin}/tai-khoan")
 

@@ -20,6 +20,7 @@ from server.base.times import VIETNAM
 from tests.e2e.display_modes import in_every_mode
 from tests.e2e.eyes import barriers
 from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen, chromium
+from tests.e2e.signing_in import choose_password
 from tests.support.stack import ROOT, Stack, fetch
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(300), pytest.mark.slow(slice=10)]
@@ -119,15 +120,9 @@ async def a_newcomer_gets_in(stack: Stack, browser: Browser, chung: Screen) -> N
     phone = await Screen.open(stack, browser, SEN, PHONE, "/dang-nhap")
     await phone.page.goto("about:blank")
     await phone.page.goto(link)
-    await phone.page.get_by_label("Mật khẩu mới", exact=True).fill(PASSWORD)
-    await phone.page.get_by_label("Nhập lại mật khẩu mới").fill(PASSWORD)
+    await phone.sees("Chào đồng chí Mùa Thị Dợ")
     await phone.look("25-one-time-link")
-    await phone.press("Lưu mật khẩu")
-    await phone.sees("Đã lưu mật khẩu")
-    await phone.press("Đăng nhập")
-    await phone.page.get_by_label("Số điện thoại").fill("0900000151")
-    await phone.page.get_by_label("Mật khẩu", exact=True).fill(PASSWORD)
-    await phone.press("Đăng nhập")
+    await choose_password(phone.page, PASSWORD)
     await with_a_new_authenticator(phone)
     no_complaints(phone)
     await phone.context.close()
@@ -237,7 +232,7 @@ async def test_member_signs_out_other_device_and_resets_password_after_admin_app
     await sen.press("Đăng xuất máy đó")
     await sen.sees("Đã đăng xuất máy đó.")
     await elsewhere.page.reload()
-    await elsewhere.sees("Mời đồng chí nhập số điện thoại")
+    await elsewhere.sees("Tôi không vào được")
     chung = await signed_in(stack, browser, SECRETARY, DESKTOP)
     await chung.go_to("Đảng viên")
     await chung.page.get_by_label("Tìm theo tên").fill("Sen")
@@ -258,13 +253,7 @@ async def test_member_signs_out_other_device_and_resets_password_after_admin_app
     link = await van.page.locator("p.link").inner_text()
     await sen.page.goto("about:blank")
     await sen.page.goto(link)
-    await sen.page.get_by_label("Mật khẩu mới", exact=True).fill(PASSWORD)
-    await sen.page.get_by_label("Nhập lại mật khẩu mới").fill(PASSWORD)
-    await sen.press("Lưu mật khẩu")
-    await sen.press("Đăng nhập")
-    await sen.page.get_by_label("Số điện thoại").fill(sen.person.phone)
-    await sen.page.get_by_label("Mật khẩu", exact=True).fill(PASSWORD)
-    await sen.press("Đăng nhập")
+    await choose_password(sen.page, PASSWORD)
     await with_a_new_authenticator(sen)  # whoever lost one factor may have lost both
     no_complaints(sen, elsewhere, chung, van)
     await everything_an_administrator_sees(van)

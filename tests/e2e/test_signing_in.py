@@ -54,7 +54,7 @@ async def test_passkey_replaces_sign_in_code(origin: str) -> None:
         page = await browser.new_page(viewport={"width": 390, "height": 844})
         await add_lock(page)
         title = page.get_by_role("heading", level=1)
-        for heading in ("Lần sau chỉ cần mở khóa máy", "Mở khóa để đăng nhập"):
+        for heading in ("Mở khóa máy thay cho mã", "Mở khóa để đăng nhập"):
             await page.context.clear_cookies()
             await give_password(page, f"{origin}/dang-nhap")
             await expect(title).to_have_text(heading, timeout=PATIENCE)
@@ -93,7 +93,7 @@ async def test_passkey_alone_signs_in_and_the_roll_call_records_it(tmp_path: Pat
         await page.context.clear_cookies()
 
         await page.goto(f"{origin}/phien/{SESSION}/phong")
-        unlock = page.get_by_role("button", name="Vào bằng vân tay")
+        unlock = page.get_by_role("button", name="Tôi là")
         await expect(unlock).to_be_in_viewport()
         await picture(page, "passkey-alone")
         await unlock.click()
@@ -110,7 +110,7 @@ async def test_passkey_alone_signs_in_and_the_roll_call_records_it(tmp_path: Pat
     assert alone == ["device-certified", "checked-in"]
 
 
-async def test_summons_link_reaches_room_within_three_presses(tmp_path: Path) -> None:
+async def test_summons_link_reaches_room_within_two_presses(tmp_path: Path) -> None:
     config = Config.load(settings(tmp_path, CHIBO_WEB_DIST=str(ROOT / "web/dist")))
     await settle(config)
     database, phone = Database(config.database_url), "0900000004"
@@ -139,22 +139,24 @@ async def test_summons_link_reaches_room_within_three_presses(tmp_path: Path) ->
         assert await presses_to_the_room() == 2
 
         await page.context.clear_cookies()  # the sign-in has run out
-        await give_password(page, link, phone)
-        await page.get_by_role("button", name=UNLOCK).click()
-        assert await presses_to_the_room() == 3
+        await page.goto(link)
+        await page.get_by_label("Mật khẩu", exact=True).fill(PASSWORD)
+        await page.get_by_role("button", name="Tôi là").click()  # the lock opens by itself
+        assert await presses_to_the_room() == 2
 
 
 async def test_sign_in_page_inside_zalo_offers_url_for_external_browser(origin: str) -> None:
     async with chromium() as browser:
         page = await browser.new_page(user_agent="Mozilla/5.0 (iPhone) AppleWebKit/605 Zalo iOS/5")
-        refused = "{ writeText: () => Promise.reject(new Error('not here')) }"
-        await page.add_init_script(
-            f"Object.defineProperty(navigator, 'clipboard', {{ value: {refused} }})"
-        )
         await page.goto(f"{origin}/dang-nhap")
-        await expect(page.get_by_text("bên trong Zalo")).to_be_visible(timeout=PATIENCE)
-        await page.get_by_role("button", name="Chép địa chỉ trang").click()
+        leave = page.get_by_role("link", name="Mở bằng Safari")
+        await expect(leave).to_be_visible(timeout=PATIENCE)
+        await expect(page.get_by_role("textbox")).to_have_count(0)
+        await picture(page, "inside-zalo")
+        await leave.click()  # this browser, like some apps, ignores the address
         await expect(page.get_by_text(f"{origin}/dang-nhap")).to_be_visible()
+        await page.get_by_role("button", name="tiếp tục ở đây").dispatch_event("click")
+        await expect(page.get_by_label("Số điện thoại")).to_be_visible()
 
 
 async def test_unsent_text_survives_a_reload_until_sending_or_sign_out(tmp_path: Path) -> None:

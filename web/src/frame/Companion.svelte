@@ -1,6 +1,8 @@
 <!-- Runs beside every page once that has loaded: installation, upgrades, push, offline reading. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { forgetMember } from '$features/accounts/identity/remembered';
+  import SignedInHere from '$features/accounts/identity/SignedInHere.svelte';
   import { speechSessions } from '$features/recordings/late-speech/sessions.svelte';
   import { self } from '$lib/state/me.svelte';
   import { eraseOldUnsent, eraseOwnUnsent } from '$lib/state/unsent.svelte';
@@ -52,6 +54,7 @@
   });
 
   addEventListener('signed-out', () => void device.forget());
+  addEventListener('signed-out', forgetMember);
   addEventListener('signed-out', eraseAtSignOut);
   addEventListener('signed-out', eraseOwnUnsent);
   addEventListener('signed-out', () => sessionStorage.clear()); // unsent hands, roll and counts
@@ -64,6 +67,7 @@
   });
 </script>
 
+{#if self.me}<SignedInHere me={self.me} />{/if}
 {#if self.me?.locks_when_idle}
   <Lazy of={() => import('./idle/IdleLock.svelte')} given={{}} />
 {/if}

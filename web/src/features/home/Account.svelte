@@ -24,6 +24,7 @@
   import Factors from '$features/accounts/identity/Factors.svelte';
   import SignInHistory from '$features/accounts/identity/SignInHistory.svelte';
   import SsoLink from '$features/accounts/identity/SsoLink.svelte';
+  import StepUp from '$features/accounts/identity/StepUp.svelte';
   import OtherLanguage from '$lib/ui/OtherLanguage.svelte';
   import ThemeChoice from './ThemeChoice.svelte';
 
@@ -34,7 +35,7 @@
   const list = $derived(signIns.value?.sign_ins ?? []);
   const onBoard = resource(() => holdsPart(self.me?.account_id));
   const signingOut = new Action({ concurrent: true });
-  const saving = new Action();
+  const saving = new Action({ stepUp: true });
   const trouble = $derived(signingOut.error || signIns.error);
   let done = $state('');
 
@@ -58,6 +59,7 @@
       await post('/api/me/password', { old_password: old, new_password: fresh });
       old = fresh = '';
       done = t('passwordSaved');
+      self.take(await get('/api/me'));
       void signIns.reload();
     });
   }
@@ -119,12 +121,16 @@
   <section>
     <h2>{t('password')}</h2>
     <form onsubmit={savePassword} novalidate>
-      <Field
-        label={t('oldPassword')}
-        type="password"
-        autocomplete="current-password"
-        bind:value={old}
-      />
+      {#if self.me?.has_password === false}
+        <p class="second">{e('noPasswordLead')}</p>
+      {:else}
+        <Field
+          label={t('oldPassword')}
+          type="password"
+          autocomplete="current-password"
+          bind:value={old}
+        />
+      {/if}
       <Field
         label={t('newPassword')}
         type="password"
@@ -162,6 +168,7 @@
   {#if onBoard.value}<Banner title={b('holdsPart')}>{b('holdsPartWhy')}</Banner>{/if}
   <Button kind="quiet" wide onclick={leave}>{t('signOut')}</Button>
 </main>
+<StepUp action={saving} />
 
 <style>
   section,

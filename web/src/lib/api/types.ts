@@ -18,6 +18,7 @@ export type IssuedVersion = S['IssuedVersion'];
 
 export type FirstStepsState = S['FirstStepsState'];
 export type Installation = S['Installation'];
+export type LinkPreview = S['LinkPreview'];
 export type LateSpeech = S['LateSpeech'];
 export type SigningKey = S['SigningKey'];
 export type KeyAcceptance = S['KeyAcceptance'];

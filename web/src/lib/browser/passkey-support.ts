@@ -1,5 +1,4 @@
 /** Detects whether this browser and device support passkeys. */
-import type { Me } from '$lib/api/types';
 import { inApp } from './in-app';
 
 /** Browsers inside other apps cannot, and no passkey belongs to an address made of numbers. */
@@ -22,9 +21,8 @@ export async function hasPlatformAuthenticator(): Promise<boolean> {
 
 const OFFERED = 'lock-offered';
 
-/** Once on each device that has a lock, to whoever does not use it yet. */
-export async function shouldOfferPasskey(me: Me): Promise<boolean> {
-  if (me.factors.some((one) => one.kind === 'passkey')) return false;
+/** Once on each device that has a lock. */
+export async function shouldOfferPasskey(): Promise<boolean> {
   if (localStorage.getItem(OFFERED) || !(await hasPlatformAuthenticator())) return false;
   localStorage.setItem(OFFERED, '1');
   return true;

@@ -213,7 +213,7 @@ export const admin = {
   'audit.do.invite.cards': 'Downloaded invitation cards',
   'audit.do.list.confirm': 'Approved the import of the organisation’s list',
   'audit.do.link.first_administrator': 'Created the first administrator',
-  'audit.do.link.invitation': 'Set a first password',
+  'audit.do.link.invitation': 'Used an invitation',
   'audit.do.link.reset': 'Reset a password',
   'audit.do.reset.request': 'Requested a password reset',
   'audit.do.reset.approve': 'Approved a password reset',

@@ -33,4 +33,6 @@ export const app = {
   offlineOff: 'Delete saved copies',
   offlineFailed:
     'Could not save. Please check your connection and the device’s free space, then press again.',
+  signedIn: 'You are signed in.',
+  nextTimeUnlock: 'Next time, just unlock your device.',
 };

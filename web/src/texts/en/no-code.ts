@@ -11,7 +11,7 @@ export const noCode = {
   onHost: 'No way left? Run this on the server to get a new link:',
   askAdministrator: 'No way left? Ask an administrator to reset your password.',
   noneTitle: 'You have no code to use here',
-  none: 'Your code card is used up, or this browser cannot unlock the device. Call the helper, or ask the cell’s secretary for a new card.',
+  none: 'Your code card is used up, or this browser cannot unlock the device. The secretary will help you.',
   cardTitle: 'Enter code number {number} on the card',
   cardTitleAny: 'Enter the next code on the card',
   cardLead: 'Each code works only once. Cross this one out on the card after signing in.',
@@ -20,4 +20,8 @@ export const noCode = {
   factorTitle: 'Confirm that it is you',
   factorWhy: 'To make sure that it is you, please confirm once more.',
   factorAct: 'Confirm',
+  noneForStaff: 'This browser cannot unlock the device. Use your registered device.',
+  codeTitle: 'Enter your sign-in code',
+  codeLead: 'Open your authenticator app and read the 6 digits on the line',
+  codeTime: 'The code changes in {seconds} s.',
 };

@@ -219,7 +219,7 @@ export const admin = {
   'audit.do.invite.cards': 'Tải thẻ mời',
   'audit.do.list.confirm': 'Đồng ý nhập danh sách của tổ chức',
   'audit.do.link.first_administrator': 'Lập người quản trị đầu tiên',
-  'audit.do.link.invitation': 'Đặt mật khẩu lần đầu',
+  'audit.do.link.invitation': 'Dùng lời mời đăng nhập lần đầu',
   'audit.do.link.reset': 'Đặt lại mật khẩu',
   'audit.do.reset.request': 'Đề nghị cấp lại mật khẩu',
   'audit.do.reset.approve': 'Đồng ý cấp lại mật khẩu',

@@ -36,6 +36,8 @@ export const app = {
   offlineOn: 'Lưu trên máy này',
   offlineOff: 'Xóa bản đã lưu',
   offlineFailed: 'Máy chưa lưu được. Mời đồng chí xem lại mạng và chỗ trống trên máy, rồi bấm lại.',
+  signedIn: 'Đồng chí đã đăng nhập.',
+  nextTimeUnlock: 'Lần sau chỉ cần mở khóa máy.',
 } as const;
 
 export const t = texts(app);

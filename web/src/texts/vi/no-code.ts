@@ -12,7 +12,7 @@ export const noCode = {
   onHost: 'Không còn cách nào? Chạy lệnh này trên máy chủ để nhận đường dẫn mới:',
   askAdministrator: 'Không còn cách nào? Mời đồng chí nhờ người quản trị cấp lại mật khẩu.',
   noneTitle: 'Đồng chí chưa có mã để dùng ở đây',
-  none: 'Thẻ mã đã dùng hết, hoặc trình duyệt này không mở khóa được máy. Mời đồng chí gọi người hỗ trợ, hoặc xin bí thư chi bộ thẻ mã mới.',
+  none: 'Thẻ mã đã dùng hết, hoặc trình duyệt này không mở khóa được máy. Bí thư sẽ giúp đồng chí.',
   cardTitle: 'Nhập mã số {number} trên thẻ',
   cardTitleAny: 'Nhập mã tiếp theo trên thẻ',
   cardLead: 'Mỗi mã chỉ dùng một lần. Mời đồng chí gạch mã này trên thẻ sau khi đăng nhập.',
@@ -21,4 +21,8 @@ export const noCode = {
   factorTitle: 'Xác nhận lại là đồng chí',
   factorWhy: 'Để chắc chắn là đồng chí, mời đồng chí xác nhận lại một lần.',
   factorAct: 'Xác nhận',
+  noneForStaff: 'Trình duyệt này không mở khóa được máy. Mời đồng chí dùng máy đã ghi.',
+  codeTitle: 'Nhập mã đăng nhập',
+  codeLead: 'Mời đồng chí mở ứng dụng tạo mã, đọc 6 số ở dòng',
+  codeTime: 'Còn {seconds} giây, sau đó mã đổi số mới.',
 } as const;

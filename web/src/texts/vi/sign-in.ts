@@ -9,14 +9,9 @@ export const signIn = {
   phoneMissing: 'Mời đồng chí nhập số điện thoại.',
   passwordMissing: 'Mời đồng chí nhập mật khẩu.',
 
-  changePerson: 'Dùng số điện thoại khác',
-  codeTitle: 'Nhập mã đăng nhập',
-  codeLead: 'Mời đồng chí mở ứng dụng tạo mã, đọc 6 số ở dòng',
+  changePerson: 'Người khác đăng nhập',
   codeLabel: 'Mã đăng nhập, 6 số',
   codeMissing: 'Mã có 6 số. Mời đồng chí nhập đủ.',
-  codeTime: 'Còn',
-  codeSeconds: '{seconds} giây',
-  codeThen: ', sau đó mã đổi số mới.',
   recoveryLabel: 'Mã dự phòng',
 
   demoFill: 'Điền giúp',

@@ -1,59 +1,133 @@
-<!-- Sign-in steps that only some need, loaded lazily: leaving an in-app browser, the first
-     second factor, and the offer of a passkey. -->
+<!-- Sign-in steps that are loaded lazily: leaving an in-app browser, the remembered member, the
+     first second factor, the offer of a passkey, and going on. -->
 <script lang="ts">
-  import type { FactorStep, Me } from '$lib/api/types';
-  import Lazy from '$lib/ui/Lazy.svelte';
-  import { texts } from '$lib/i18n';
+  import { onMount, untrack } from 'svelte';
+  import { ApiError, get } from '$lib/api/client';
+  import type { FactorKind, FactorStep, Me } from '$lib/api/types';
+  import { inApp } from '$lib/browser/in-app';
   import { hasPlatformAuthenticator, shouldOfferPasskey } from '$lib/browser/passkey-support';
+  import { texts } from '$lib/i18n';
   import { self } from '$lib/state/me.svelte';
-  import InApp from '$lib/ui/InApp.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import { entry } from '$texts/vi/entry';
+  import { signIn } from '$texts/vi/sign-in';
+  import { hasUnlockedHere } from './device-memory';
+  import { finishSignIn } from './finish';
+  import OpenInBrowser from './OpenInBrowser.svelte';
+  import { forgetMember, remembered } from './remembered';
+  import Returning from './Returning.svelte';
+  import { returnPath } from './return-path';
+  import TextButton from './TextButton.svelte';
 
   interface Props {
     step: FactorStep | null;
-    entering: Me | null;
-    /** Signed in with a recovery code, so the registered device is probably lost. */
-    recovered: boolean;
-    onback: () => void;
-    onenter: (me: Me) => void;
+    /** `typed` is the kind of code that they typed, if they did not unlock this device. */
+    entering: { me: Me; typed?: FactorKind } | null;
+    onstep: (step: FactorStep | null) => void;
+    onenter: (me: Me, typed?: FactorKind) => void;
+    onleaving: (leaving: boolean) => void;
   }
-  let { step, entering, recovered, onback, onenter }: Props = $props();
+  let { step, entering, onstep, onenter, onleaving }: Props = $props();
   const e = texts(entry);
+  const s = texts(signIn);
   const WAITS_MS = 10 * 60_000; // so long the server knows the password was right
+  const member = $derived(remembered());
+  let leaving = $state(!!inApp(navigator.userAgent));
   let late = $state(false);
   let offering = $state(false);
+
+  function startAgain() {
+    late = true;
+    onstep(null);
+  }
+
+  function changePerson() {
+    forgetMember();
+    onstep(null);
+  }
+
+  function finish(me: Me) {
+    void finishSignIn(me, returnPath(), !!step?.enrol);
+  }
+
+  /** A card may have been issued since the password was given. */
+  async function refreshStep(kept: FactorStep) {
+    try {
+      const current = await get('/api/sign-in/step');
+      if (step === kept && JSON.stringify(current) !== JSON.stringify(kept)) onstep(current);
+    } catch (error) {
+      if (step === kept && error instanceof ApiError && !error.retryable) startAgain();
+    }
+  }
+
+  async function isPasskeyWorthOffering(me: Me, typed?: FactorKind): Promise<boolean> {
+    if (!typed || hasUnlockedHere(me)) return false;
+    return typed === 'recovery' ? hasPlatformAuthenticator() : shouldOfferPasskey();
+  }
+
+  onMount(() => {
+    if (step) void refreshStep(step);
+  });
+
+  $effect(() => onleaving(leaving));
 
   $effect(() => {
     if (!step || step.enrol) return; // who writes down recovery codes is not hurried
     late = false;
-    const timer = setTimeout(() => {
-      late = true;
-      onback();
-    }, WAITS_MS);
+    const timer = setTimeout(startAgain, WAITS_MS);
     return () => clearTimeout(timer);
   });
 
   $effect(() => {
-    const me = entering;
-    if (!me) return;
-    const offer = recovered ? hasPlatformAuthenticator() : shouldOfferPasskey(me);
-    void offer.then((worth) => (worth ? (offering = true) : onenter(me)));
+    if (!entering) return;
+    const { me, typed } = entering;
+    void untrack(() => isPasskeyWorthOffering(me, typed)).then((worth) => {
+      if (worth) offering = true;
+      else finish(me);
+    });
   });
 </script>
 
-<InApp />
-{#if entering && offering}
-  {@const me = entering}
-  <Lazy of={() => import('./PasskeyStep.svelte')} given={{ onenter, onlater: () => onenter(me) }} />
+{#if leaving}
+  <OpenInBrowser onstay={() => (leaving = false)} />
+{:else if entering}
+  {@const me = entering.me}
+  {#if offering}
+    <Lazy
+      of={() => import('./PasskeyStep.svelte')}
+      given={{ onenter: finish, onlater: () => finish(me) }}
+    />
+  {/if}
 {:else if step?.enrol}
-  <Lazy of={() => import('./FirstFactor.svelte')} given={{ step, onback, onenter }} />
-{:else if late && !step}
-  <p role="alert">{e('late')}</p>
-{:else if !step && !entering && self.installation?.demo}
-  <a href="/trinh-dien">{e('demoOthers')}</a>
+  <Lazy
+    of={() => import('./FirstFactor.svelte')}
+    given={{ step, onstep, onenter, onchange: changePerson }}
+  />
+{:else if step}
+  <div class="person">
+    <b>{step.name}</b>
+    <TextButton onclick={changePerson}>{s('changePerson')}</TextButton>
+  </div>
+{:else}
+  {#if late}
+    <p role="alert">{e('late')}</p>
+  {:else if self.installation?.demo}
+    <a href="/trinh-dien">{e('demoOthers')}</a>
+  {/if}
+  {#if member}<Returning {member} {onstep} {onenter} />{/if}
 {/if}
 
 <style>
+  .person {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    padding: 4px 8px 4px 16px;
+    border: 1px solid var(--line);
+    border-radius: var(--r-control);
+    background: var(--surface);
+  }
   a {
     display: flex;
     align-items: center;

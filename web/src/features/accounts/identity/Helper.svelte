@@ -1,4 +1,4 @@
-<!-- The helper to call when signing in fails. -->
+<!-- The helper whom staff call when signing in fails. -->
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone';
   import { texts } from '$lib/i18n';
@@ -6,7 +6,6 @@
   import { self } from '$lib/state/me.svelte';
   import { operator } from '$texts/vi/operator';
 
-  let { forgot = false }: { forgot?: boolean } = $props();
   const t = texts(operator);
 </script>
 
@@ -15,11 +14,7 @@
   <a href="tel:{self.installation.helper_phone}">
     <Phone size={24} />
     <span>
-      <span class="what">
-        {#if forgot}{t('forgot')} {t('callHelper', { phone: number })}{:else}{t('callHelp', {
-            phone: number,
-          })}{/if}
-      </span>
+      <span class="what">{t('callHelp', { phone: number })}</span>
       <span class="meta">{self.installation.helper_name}</span>
     </span>
   </a>

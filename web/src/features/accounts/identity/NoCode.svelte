@@ -1,4 +1,4 @@
-<!-- Help for somebody without a code or passkey: pictures, another factor, whom to call. It is
+<!-- Help for somebody without a code or passkey: pictures, another factor, the way back. It is
      loaded after the step itself. -->
 <script lang="ts">
   import Lazy from '$lib/ui/Lazy.svelte';
@@ -11,7 +11,7 @@
   import { texts } from '$lib/i18n';
   import { self } from '$lib/state/me.svelte';
   import { noCode } from '$texts/vi/no-code';
-  import Helper from './Helper.svelte';
+  import CannotGetIn from './CannotGetIn.svelte';
 
   interface Props {
     kind: FactorKind | undefined;
@@ -29,7 +29,7 @@
 {:else}
   <div>
     <h1>{t('noneTitle')}</h1>
-    <p class="second">{t('none')}</p>
+    <p class="second">{t(step.member ? 'none' : 'noneForStaff')}</p>
   </div>
 {/if}
 <div>
@@ -58,13 +58,12 @@
     {/each}
     {#if step.administrator}
       <li class="host">{t('onHost')} <code>sudo chibo reset-administrator</code></li>
-    {:else if step.officer && !self.installation?.helper_phone}
+    {:else if step.officer}
       <li class="host">{t('askAdministrator')}</li>
-    {:else}
-      <li><Helper /></li>
     {/if}
   </ul>
 </div>
+<CannotGetIn member={step.member ?? !!self.me?.member_id} primary={!kind} />
 
 <style>
   li + li {

@@ -1,98 +1,75 @@
-<!-- The page of a one-time link: first administrator, new member, or an approved reset. -->
+<!-- The page of a one-time link. Opening it spends nothing, and a spent link says so at once. -->
 <script lang="ts">
-  import { Action } from '$lib/state/action.svelte';
-  import Button from '$lib/ui/Button.svelte';
-  import Field from '$lib/ui/Field.svelte';
-  import { post } from '$lib/api/client';
-  import { texts } from '$lib/i18n';
+  import { ApiError, post } from '$lib/api/client';
+  import type { LinkPreview } from '$lib/api/types';
   import { inApp } from '$lib/browser/in-app';
-  import InApp from '$lib/ui/InApp.svelte';
+  import { hasPlatformAuthenticator } from '$lib/browser/passkey-support';
+  import { texts } from '$lib/i18n';
+  import { self } from '$lib/state/me.svelte';
+  import { Remembered } from '$lib/state/remembered.svelte';
+  import { resource } from '$lib/state/resource.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
   import { entry } from '$texts/vi/entry';
-  import { signIn } from '$texts/vi/sign-in';
+  import CannotGetIn from './CannotGetIn.svelte';
+  import EntryForm from './EntryForm.svelte';
   import EntryPage from './EntryPage.svelte';
-  import Helper from './Helper.svelte';
+  import LinkForm from './LinkForm.svelte';
+  import OpenInBrowser from './OpenInBrowser.svelte';
 
-  const t = texts(signIn);
-  const e = texts(entry);
-  // Behind the #, so that it reaches no server's log; taken out of the address at once.
-  const token = location.hash.slice(1);
-  /** Whoever sets the installation up says who they are; all others are known already. */
-  const first = location.search === '?dau-tien';
-  // Not inside Zalo and its kind, whose way out to a browser takes the address along.
-  if (token && !inApp(navigator.userAgent)) history.replaceState(null, '', location.pathname);
+  const t = texts(entry);
+  const SPENT = ['link_over', 'administrator_exists'];
+  // The token comes behind the #, so that it reaches no server's log. The tab keeps it for a reload.
+  const keptToken = new Remembered('link', '', 'tab');
+  const token = location.hash.slice(1) || keptToken.value;
+  keptToken.value = token;
+  let leaving = $state(!!inApp(navigator.userAgent));
 
-  let name = $state('');
-  let phone = $state('');
-  let password = $state('');
-  let again = $state('');
-  let wrong = $state({ password: '', again: '' });
-  const action = new Action();
-  let done = $state(false);
+  $effect(() => {
+    // Not inside Zalo and its kind, whose way out to a browser takes the address along.
+    if (!leaving) history.replaceState(null, '', location.pathname + location.search);
+  });
 
-  async function save(event: SubmitEvent) {
-    event.preventDefault();
-    wrong = {
-      password: password.length < 10 ? e('passwordShort') : '',
-      again: password === again ? '' : e('passwordsDiffer'),
-    };
-    if (wrong.password || wrong.again) return;
-    await action.run(async () => {
-      await post('/api/one-time-link', {
-        token,
-        new_password: password,
-        ...(first ? { name: name.trim(), phone: phone.trim() } : {}),
-      });
-      history.replaceState(null, '', location.pathname);
-      done = true;
-    });
+  async function open(): Promise<{ link: LinkPreview | null; lock: boolean }> {
+    const lock = await hasPlatformAuthenticator();
+    try {
+      return { link: await post('/api/one-time-link/preview', { token }), lock };
+    } catch (error) {
+      if (error instanceof ApiError && SPENT.includes(error.code)) return { link: null, lock };
+      throw error;
+    }
   }
+
+  const opened = resource(() => (leaving ? null : open()));
 </script>
 
+<svelte:window onhashchange={() => location.reload()} />
+
 <EntryPage>
-  {#if done}
-    <h1>{e('linkDone')}</h1>
-    <p class="second">{e('linkDoneLead')}</p>
-    <Button kind="primary" wide href="/dang-nhap">{t('enter')}</Button>
-  {:else if !token}
-    <h1>{e('linkNone')}</h1>
-    <p class="second">{e('linkNoneLead')}</p>
-    <Helper />
+  {#if leaving}
+    <OpenInBrowser onstay={() => (leaving = false)} />
   {:else}
-    <InApp />
-    <h1>{e('linkTitle')}</h1>
-    <p class="second">{first ? e('linkFirst') : e('linkLead')}</p>
-    <form onsubmit={save} novalidate>
-      {#if first}
-        <Field label={e('linkName')} autocomplete="name" bind:value={name} />
-        <Field label={e('linkPhone')} type="tel" autocomplete="username" bind:value={phone} />
-      {/if}
-      <Field
-        label={e('newPassword')}
-        type="password"
-        autocomplete="new-password"
-        bind:value={password}
-        error={wrong.password}
-      />
-      <Field
-        label={e('newPasswordAgain')}
-        type="password"
-        autocomplete="new-password"
-        bind:value={again}
-        error={wrong.again || action.error}
-      />
-      {#if action.code === 'link_unknown'}
-        <Button kind="primary" wide href="/dang-nhap">{t('enter')}</Button>
-      {:else}
-        <Button kind="primary" type="submit" wide busy={action.busy}>{e('linkSave')}</Button>
-      {/if}
-    </form>
+    <Loaded of={opened}>
+      {#snippet children({ link, lock })}
+        {#if link}
+          <LinkForm {token} {link} {lock} onover={opened.reload} />
+        {:else}
+          <EntryForm>
+            <h1>{t(token ? 'linkOver' : 'linkNone')}</h1>
+            <p class="second">{t(token ? 'linkOverLead' : 'linkNoneLead')}</p>
+            {#if token && !self.me}
+              <Banner title={t('linkNeverUsed')}>{t('linkTellSender')}</Banner>
+            {/if}
+            {#snippet buttons()}
+              <CannotGetIn />
+              <Button kind="primary" wide href={self.me ? '/' : '/dang-nhap'}>
+                {t(self.me ? 'toHome' : 'toSignIn')}
+              </Button>
+            {/snippet}
+          </EntryForm>
+        {/if}
+      {/snippet}
+    </Loaded>
   {/if}
 </EntryPage>
-
-<style>
-  form {
-    display: flex;
-    flex-direction: column;
-    gap: 20px;
-  }
-</style>

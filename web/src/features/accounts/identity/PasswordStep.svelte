@@ -10,12 +10,14 @@
   import { texts } from '$lib/i18n';
   import { phone as grouped } from '$lib/i18n/phone';
   import { self } from '$lib/state/me.svelte';
+  import { Remembered } from '$lib/state/remembered.svelte';
   import { signIn } from '$texts/vi/sign-in';
 
   let { onstep, onenter }: { onstep: (step: FactorStep) => void; onenter: (me: Me) => void } =
     $props();
   const t = texts(signIn);
-  let phone = $state('');
+  // Kept for the tab, because changing the language reloads the page.
+  const typed = new Remembered('typed-number', '', 'tab');
   let password = $state('');
   const action = new Action();
   let wrong = $state({ phone: '', password: '' });
@@ -23,24 +25,28 @@
   async function submit(event: SubmitEvent) {
     event.preventDefault();
     wrong = {
-      phone: phone.trim() ? '' : t('phoneMissing'),
+      phone: typed.value.trim() ? '' : t('phoneMissing'),
       password: password ? '' : t('passwordMissing'),
     };
     action.error = '';
     if (wrong.phone || wrong.password) return;
-    const body = { phone: phone.replace(/\s/g, ''), password };
-    await action.run(async () => onstep(await post('/api/sign-in/password', body)));
+    const body = { phone: typed.value.replace(/\s/g, ''), password };
+    await action.run(async () => {
+      onstep(await post('/api/sign-in/password', body));
+      typed.forget();
+    });
   }
 
   function onfill(mine: { phone: string; password: string }) {
-    ({ phone, password } = mine);
+    typed.value = mine.phone;
+    password = mine.password;
     action.error = wrong.phone = wrong.password = '';
   }
 </script>
 
 <div class="head">
   <h1>{t('title')}</h1>
-  {#if self.installation?.passkey_alone}
+  {#if self.installation?.passkey_alone || self.installation?.passwords_to_choose}
     <Lazy of={() => import('./PasskeyAlone.svelte')} given={{ onenter }} />
   {/if}
   <p class="second">{t('lead')}</p>
@@ -51,8 +57,8 @@
     type="tel"
     inputmode="tel"
     autocomplete="username"
-    onblur={() => (phone = grouped(phone))}
-    bind:value={phone}
+    onblur={() => (typed.value = grouped(typed.value))}
+    bind:value={typed.value}
     error={wrong.phone}
   />
   <Field
@@ -67,8 +73,7 @@
     <Lazy of={() => import('./OtherWays.svelte')} given={{ onfill }} />
   {/if}
 </form>
-<hr class="rule" />
-<Lazy of={() => import('./Helper.svelte')} given={{ forgot: true }} />
+<Lazy of={() => import('./CannotGetIn.svelte')} given={{}} />
 <OtherLanguage />
 
 <style>

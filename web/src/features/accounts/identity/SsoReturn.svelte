@@ -5,14 +5,12 @@
   import { get, post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/state/me.svelte';
-  import { go } from '$lib/browser/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { sso } from '$texts/vi/sso';
   import StepUp from './StepUp.svelte';
   import EntryPage from './EntryPage.svelte';
-  import Helper from './Helper.svelte';
-  import { onward } from './onward';
-  import { viaRecoveryCodes } from './recovery-codes';
+  import CannotGetIn from './CannotGetIn.svelte';
+  import { continueAtSignIn, finishSignIn } from './finish';
 
   const t = texts(sso);
   const label = self.installation?.sso_label ?? '';
@@ -32,15 +30,8 @@
       return;
     }
     const { step, return_to: path } = await post('/api/sign-in/sso/callback', body);
-    if (step) {
-      self.take(null);
-      sessionStorage.setItem('factor-step', JSON.stringify(step)); // where SignIn goes on
-      return go(`/dang-nhap?ve=${encodeURIComponent(path)}`, { replace: true });
-    }
-    const me = await get('/api/me');
-    self.take(me);
-    const target = path.startsWith('/phien/') ? await onward(path).catch(() => path) : path;
-    go(viaRecoveryCodes(me, target, false), { replace: true });
+    if (step) continueAtSignIn(step, path);
+    else await finishSignIn(await get('/api/me'), path, false);
   }
 
   onMount(() => {
@@ -62,7 +53,7 @@
     <Button kind="primary" wide href={linking ? '/tai-khoan' : '/dang-nhap'}>
       {t(linking ? 'toAccount' : 'toSignIn')}
     </Button>
-    <Helper />
+    {#if !linking}<CannotGetIn />{/if}
   {/if}
 </EntryPage>
 <StepUp {action} />

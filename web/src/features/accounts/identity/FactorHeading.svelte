@@ -1,11 +1,15 @@
-<!-- Second factors other than the authenticator app: a passkey, or codes on paper. -->
+<!-- Says which second factor is asked for. For a passkey, it also holds the button. -->
 <script lang="ts">
   import type { FactorChoice, FactorKind, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { supportsPasskeys } from '$lib/browser/passkey-support';
+  import { reactiveNow } from '$lib/state/clock.svelte';
+  import { self } from '$lib/state/me.svelte';
   import { entry } from '$texts/vi/entry';
   import { noCode } from '$texts/vi/no-code';
+  import { hasUnlockedHere } from './device-memory';
   import PasskeyButton from './PasskeyButton.svelte';
+  import { remembered } from './remembered';
 
   interface Props {
     kind: FactorKind;
@@ -20,6 +24,8 @@
   const e = texts(entry);
   const next = $derived(ways.find((one) => one.kind === kind)?.next_number);
   const here = supportsPasskeys();
+  const steppingUp = $derived(path === '/api/me/factor');
+  const secondsLeft = $derived(30 - (Math.floor(reactiveNow() / 1000) % 30));
 
   $effect(() => {
     if (kind === 'passkey' && !here) onnone();
@@ -28,13 +34,20 @@
 
 {#if kind === 'passkey' && here}
   <div>
-    <h1>{e('unlockTitle')}</h1>
+    <h1>{e(steppingUp ? 'unlockToConfirm' : 'unlockTitle')}</h1>
     <p class="second">{e('unlockLead')}</p>
   </div>
   <PasskeyButton
-    path={path === '/api/me/factor' ? '/api/me/passkey' : '/api/sign-in/passkey'}
+    path={steppingUp ? '/api/me/passkey' : '/api/sign-in/passkey'}
+    atOnce={!steppingUp && !!remembered() && hasUnlockedHere()}
     {onenter}
   />
+{:else if kind === 'totp'}
+  <div>
+    <h1>{t('codeTitle')}</h1>
+    <p class="second">{t('codeLead')} <b>{self.installation?.name ?? 'Họp chi bộ'}</b>.</p>
+    <p class="second">{t('codeTime', { seconds: secondsLeft })}</p>
+  </div>
 {:else if kind === 'recovery'}
   <div>
     <h1>{t('recoveryTitle')}</h1>
