@@ -55,6 +55,8 @@ class Sessions(Protocol):
         joins_as: str | None = None,
     ) -> State: ...
 
+    async def record_recoveries(self, session_id: str, now: datetime) -> None: ...
+
     async def revoke_keys(
         self,
         session_id: str,

@@ -160,6 +160,13 @@ ENTRY_SHAPES: Mapping[str, Shape] = {
         "cause": one_of("disconnected", "permitted", "unpermitted"),
         "reason": str,
     },
+    "account-recovered": {
+        "person": str,
+        "at": TIME,
+        "how": one_of("call", "in_person", ""),
+        "verifier": str,
+        "approver": str,
+    },
     "adjourned": {"reason": str, "until": ANY_TIME},
     "agenda-approved": {},
     "all-muted": {"spared": [str]},

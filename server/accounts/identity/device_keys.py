@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Literal
 
 from server.http.services import Services
+from server.store.meeting import recoveries
 from server.store.meeting import sessions as store
 
 
@@ -17,7 +18,10 @@ async def revoke_device_keys(
     sign_in_id: str | None = None,
     but: str | None = None,
 ) -> None:
-    """Revokes, in unfinished sessions, the device keys of one sign-in or of all except `but`."""
+    """Revokes, in unfinished sessions, the device keys of one sign-in or of all except `but`.
+
+    A reset is also stated in each unfinished session that summons the account's owner.
+    """
     rows = await services.database.read(store.device_keys_of, account_id, sign_in_id)
     keys_by_person = defaultdict(set)
     for row in rows:
@@ -25,3 +29,6 @@ async def revoke_device_keys(
             keys_by_person[row.session_id, row.person].add(row.key_id)
     for (session_id, person), keys in keys_by_person.items():
         await services.session.revoke_keys(session_id, person, keys, by, now)
+    if by == "reset":
+        for session_id in await services.database.read(recoveries.unfinished_sessions, account_id):
+            await services.session.record_recoveries(session_id, now)

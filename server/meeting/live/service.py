@@ -26,6 +26,7 @@ from server.meeting.live.context import (
 )
 from server.meeting.live.hub import SessionHub, SessionSubscription
 from server.meeting.live.media import MediaReconciler
+from server.meeting.live.recoveries import log_recoveries
 from server.meeting.live.screens import ViewThrottle
 from server.session.law import requests, system
 from server.session.law.case import CommandContext, Events, ExternalFacts, Lookup, RecorderFacts
@@ -181,6 +182,8 @@ class SessionService:
             await log_lost_withdrawals(self, self._database, author, known)
             await carry_over_corrections(self, self._database, author, known)
             known = await self.log.state(session_id)
+        if command in ("open", "close", *ENDING_COMMANDS):
+            await self.record_recoveries(session_id, now)
         facts = await self._facts(command, body, caller, known, now)
 
         def decided(fresh: State, time: datetime) -> Events:
@@ -288,6 +291,7 @@ class SessionService:
             event = events.DeviceCertified(person, key.key_id, spki, body.label, by, factor_at)
             return [with_sign_in(case, event)]
 
+        await self.record_recoveries(session_id, now)
         done = await self.log.append(session_id, person, None, now, decided)
         certificate = done.state.members[person].certificate(key.key_id)
         assert certificate is not None
@@ -319,6 +323,9 @@ class SessionService:
 
         done = await self.log.append(session_id, events.SYSTEM, None, now, decided, notify)
         self.media.apply_entries(session_id, done.lines)
+
+    async def record_recoveries(self, session_id: str, now: datetime) -> None:
+        await log_recoveries(self.log, self._database, session_id, now)
 
     async def revoke_keys(
         self,

@@ -158,10 +158,13 @@ def _draw(conn: Connection, services: CoreServices, report: ReportToConfirm) -> 
         devices = devices_of(conn, confirmation.member_id) if confirmation.member_id else []
         return any(device.id in independent for device in devices)
 
-    unreached = [row for row in queries.of_session(conn, session_id) if not is_reached(row)]
+    asked = queries.of_session(conn, session_id)
+    unreached = [row for row in asked if not is_reached(row)]
     drawn = draw_sample(
         unreached, lambda person: services.keys.mac("sample", f"{session_id}/{person}".encode())
     )
-    for row in unreached:
-        if row.id in drawn and not row.sampled:
+    for row in asked:
+        # After a recovery, the enrolled phone may be lost, or in the hands of somebody else.
+        is_called = row.id in drawn or "recovered_at" in row.statement
+        if is_called and not row.sampled:
             queries.put(conn, replace(row, sampled=True))

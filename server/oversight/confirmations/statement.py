@@ -137,6 +137,7 @@ class MemberStatement(Model):
     left_at: str | None
     votes: tuple[StatedVote, ...]
     by_telephone: bool | None = Field(default=None, exclude_if=not_)  # at any time
+    recovered_at: tuple[str, ...] | None = Field(default=None, exclude_if=not_)  # their account
     # None in a link, for somebody who was not summoned, and from a release without it.
     record: StatedRecord | None = Field(default=None, exclude_if=not_)
 
@@ -195,7 +196,9 @@ def statement_of(state: State, person: str, record: SessionRecord | None = None)
     """
     member, record = state.members[person], record or SessionRecord(state)
     frame = statement_of_outsider(state, member.line.name)
-    frame = frame.model_copy(update={"record": _record(record, person)})
+    recovered_at = tuple(entry.at for entry in state.recoveries if entry.person == person)
+    own_facts = {"record": _record(record, person), "recovered_at": recovered_at or None}
+    frame = frame.model_copy(update=own_facts)
     opened = [motion for motion in state.motions.values() if motion.opened_at is not None]
     opened.sort(key=lambda motion: motion.opened_seq)
     if not member.attended:

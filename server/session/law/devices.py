@@ -1,12 +1,13 @@
 """Limits and revokes members' device keys in a session. Earlier signatures stay valid."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from typing import Literal
 
 from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import RevokeDevice
-from server.session.log.events import DeviceKeyRevoked
+from server.session.log.events import AccountRecovered, DeviceKeyRevoked
+from server.session.log.stages import ENDED
 from server.session.log.state import Certificate, State
 
 MAX_DEVICE_KEYS = 60  # a private window makes a new one at each reload
@@ -39,4 +40,16 @@ def revocations(
         DeviceKeyRevoked(person, c.key_id, by)
         for c in state.members[person].certificates
         if c.key_id in keys and c.revoked_at is None
+    ]
+
+
+def unstated_recoveries(state: State, approved: Iterable[AccountRecovered]) -> Events:
+    """Returns the recoveries of the roster's members that an unfinished log does not state."""
+    if state.stage in ENDED:
+        return []
+    stated = {(recovery.person, recovery.at) for recovery in state.recoveries}
+    return [
+        recovery
+        for recovery in approved
+        if recovery.person in state.members and (recovery.person, recovery.at) not in stated
     ]

@@ -60,6 +60,22 @@ class DeviceKeyRevoked:
 
 
 @dataclass(frozen=True, slots=True)
+class AccountRecovered:
+    """Two people gave a member's account new credentials, `at` a time since the summons.
+
+    `verifier` and `approver` are names, and empty after a reset on the host. `how` is the
+    verifier's word, and empty if they were not asked.
+    """
+
+    TYPE: ClassVar[str] = "account-recovered"
+    person: str
+    at: str
+    how: Literal["call", "in_person", ""]
+    verifier: str
+    approver: str
+
+
+@dataclass(frozen=True, slots=True)
 class CheckedIn:
     """A member was checked in by the actor; `statement` and `signature` only if a device signed.
 
@@ -157,6 +173,7 @@ PeopleEvent = (
     | Disconnected
     | DeviceCertified
     | DeviceKeyRevoked
+    | AccountRecovered
     | CheckedIn
     | CheckInStruck
     | Vouched

@@ -49,6 +49,8 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
                 replace(c, revoked_at=now) if c.key_id == key_id else c for c in member.certificates
             )
             return _with(state, person, replace(member, certificates=certificates))
+        case events.AccountRecovered():
+            return replace(state, recoveries=(*state.recoveries, logged.event))
         case events.CheckedIn():
             return _checked_in(state, logged.event, logged)
         case events.CheckInStruck(person):

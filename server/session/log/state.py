@@ -18,6 +18,7 @@ from server.session.log.call_state import CallStep, TelephoneCall
 from server.session.log.drafts import Draft
 from server.session.log.events import (
     AbsenceExplained,
+    AccountRecovered,
     AgendaLine,
     AllMuted,
     Authorisation,
@@ -500,6 +501,7 @@ class State:
     roll: tuple[int, int] | None = None  # voters present of the base, when the roll was finished
     roll_at: datetime | None = None  # when it was finished
     standings: tuple[tuple[datetime, StandingNoted], ...] = ()  # noted since the convening
+    recoveries: tuple[AccountRecovered, ...] = ()
     struck: tuple[tuple[str, Interval], ...] = ()  # entries taken back after the roll was finished
     corrected_steps: tuple[CorrectedStep, ...] = ()
     agenda_approved_at: datetime | None = None

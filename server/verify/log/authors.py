@@ -75,6 +75,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "disconnected": (SYSTEM,),
     "device-certified": ("self",),
     "device-key-revoked": ("self", SYSTEM),
+    "account-recovered": (SYSTEM,),
     "checked-in": ("self", "chair", "secretary"),
     "check-in-struck": ("chair", "secretary"),
     "vouched": ("chair", "secretary"),

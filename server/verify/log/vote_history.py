@@ -55,6 +55,8 @@ class HeldVote:
     sheet: Data = field(default_factory=dict)  # of a secret vote, once it is counted
     box_voters: set[str] = field(default_factory=set)
     box_new_keys: set[str] = field(default_factory=set)  # whose last ballot a new key signed
+    # Those who signed a ballot with a key that was certified after their account's recovery.
+    recovered_voters: set[str] = field(default_factory=set)
     opened_by: list[str] = field(default_factory=list)  # of the counting board, its box
     secret_in_favour: int | None = None  # of a single question, once it is counted
     for_names: Sequence[int] = ()  # of an election, once it is counted; the highest first
@@ -159,6 +161,7 @@ class History:
     put_out: dict[str, list[VerifiedEntry]] = field(default_factory=dict)  # by member
     noted_gone: dict[str, VerifiedEntry] = field(default_factory=dict)  # last, by somebody else
     corrections: list[VerifiedEntry] = field(default_factory=list)
+    recoveries: list[VerifiedEntry] = field(default_factory=list)
     # The base and who else was present, if voters attended the roll call only by telephone.
     roll_without_callers: tuple[Base, set[str]] | None = None
 
@@ -208,6 +211,8 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 history.terms |= {name: value for name, value in data.items() if value}
             case "device-certified":
                 certified.setdefault(data["key_id"], entry.seq)
+            case "account-recovered":
+                history.recoveries.append(entry)
             case "removed" | "standing-noted" if data.get("standing") != "as_convened":
                 history.put_out.setdefault(data["person"], []).append(entry)
             case "readmitted" | "item-reopened" | "item-added":
@@ -233,16 +238,24 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 new = certified[key] > vote.opening.seq
                 cast = Cast(Choice(ballot["choice"]), entry.seq, key, new)
                 vote.casts.setdefault(ballot["member"], []).append(cast)
+                _note_recovered_voter(history, vote, ballot["member"], certified[key])
             case "box-ballot":
                 vote, member = history.votes[data["motion"]], data["ballot"]["member"]
                 new = certified[data["ballot"]["device"]] > vote.opening.seq
                 vote.box_voters.add(member)
                 (vote.box_new_keys.add if new else vote.box_new_keys.discard)(member)
+                _note_recovered_voter(history, vote, member, certified[data["ballot"]["device"]])
             case _ if data.get("motion") in history.votes:
                 _continue(history.votes[data["motion"]], entry, data, history)
             case _:
                 pass
     return history
+
+
+def _note_recovered_voter(history: History, vote: HeldVote, person: str, key_seq: int) -> None:
+    earlier = (entry for entry in history.recoveries if entry.seq < key_seq)
+    if any((entry.data or {})["person"] == person for entry in earlier):
+        vote.recovered_voters.add(person)
 
 
 def _kept_out(history: History) -> frozenset[str]:

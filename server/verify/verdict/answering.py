@@ -41,6 +41,7 @@ from server.verify.verdict.corrections import correction_grounds
 from server.verify.verdict.lawful import attendance, session_grounds
 from server.verify.verdict.lawful_votes import vote_grounds
 from server.verify.verdict.points import is_pending, with_points
+from server.verify.verdict.recoveries import recovery_grounds
 from server.verify.verdict.vote_witnesses import Recorded
 from server.verify.verdict.witnesses import alarmed, disputes, witnesses_answer
 from voting.kinds import ONE_ROOM
@@ -76,7 +77,7 @@ def answer(
     try:
         history = read_history(log)
         own = [*vote_grounds(history), *session_grounds(history), *correction_grounds(history)]
-        own = _not_replaced(own, grounds)
+        own = _not_replaced([*own, *recovery_grounds(history)], grounds)
         first = _lawful(history, _of(own, "lawful"), _of(grounds, "lawful"), intact.tone == "bad")
         more = _of([*grounds, *own], "witnesses")
         third, votes = witnesses_answer(history, _recorded(manifest, known), outside, more)

@@ -10,6 +10,7 @@ from server.verify.catalogue import phrase
 from server.verify.log.session_times import Span, clip_spans, merge_spans, span_of
 from server.verify.log.vote_history import HeldVote, History
 from server.verify.recording.manifest import is_voice, person_of
+from server.verify.verdict.recoveries import recovered_ballot_grounds
 from voting.ballot import Choice
 from voting.decision import DecisionKind
 from voting.electorate import Exclusion
@@ -74,7 +75,11 @@ def weigh_vote(
     """Assesses a result by its `direct` witnesses. `earlier`: an earlier release asked them."""
     support = _Support(history, vote, direct, earlier)
     ballots = _Ballots(history, vote, recorded, set(direct), support.vouched)
-    grounds = (*ballots.grounds(), *support.grounds())
+    # Where nobody is shown their choice, members can still confirm that they themselves voted.
+    hides_choices = vote.secret or STATE_SECRET in support.contents
+    confirmed = set(direct) if hides_choices else support.vouched
+    recovered = recovered_ballot_grounds(history, vote, confirmed)
+    grounds = (*recovered, *ballots.grounds(), *support.grounds())
     missing, in_favour = support.missing, ballots.in_favour
     tone: Tone = "open" if missing else "good"
     label = "counted" if vote.secret else "passed" if ballots.passed else "rejected"
@@ -232,7 +237,8 @@ class _Ballots:
         self.bare_hands = {who for who in self.hands - covered if not recorded.shows(who)}
         self.new_keys = vote.only_from_new_key - direct
         unvouched = (self.unseen | self.bare_hands | self.callers) - direct
-        self.doubtful = unvouched | self.new_keys | self.changed.keys()
+        recovered = vote.recovered_voters - direct
+        self.doubtful = unvouched | self.new_keys | self.changed.keys() | recovered
 
     def decided_by(self, people: set[str]) -> bool:
         """Whether the result could flip if these people's ballots were forged."""

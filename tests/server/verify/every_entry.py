@@ -61,6 +61,8 @@ def spoken() -> Meeting:
     m.give("p02", "take-chair").connect("p01").give("p02", "hand-chair", person="p01")
     barred = {"standing": "suspended", "since": "2026-12-01", "document": "15-QĐ/ĐU"}
     m.give("p03", "note-standing", person="p07", **barred)
+    recovery = events.AccountRecovered("p05", to_text(m.now), "call", "Bí thư", "Phó bí thư")
+    m.append([recovery], events.SYSTEM)
     return m.give("p04", "revoke-device", key_id=m.keys["p04"].key_id)
 
 

@@ -6,6 +6,7 @@ from datetime import timedelta
 from itertools import groupby
 
 from server.base.texts import say
+from server.base.times import from_text
 from server.session.log import events
 from server.session.log.state import Attendance, Place, State
 from server.session.minutes.amendments import amendment_sentence
@@ -21,6 +22,7 @@ from server.session.minutes.current.sentences import (
     joined,
     period_text,
     text,
+    time_and_day,
     time_in,
     vote_names,
 )
@@ -46,6 +48,7 @@ def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
         *guest_departures(record),
         *_places(record),
         *call_sentences(state),
+        *recovery_sentences(state),
         *interruption_sentences(record),
     ):
         yield circumstance(line)
@@ -245,6 +248,23 @@ def standing_sentences(state: State) -> Iterator[str]:
             document=quoted(noted(state, "standing", (note.person, at), note.document).brief()),
             since=note.since and day_text(note.since),
         )
+
+
+def recovery_sentences(state: State) -> Iterator[str]:
+    return (_recovery_sentence(state, recovery) for recovery in state.recoveries)
+
+
+def _recovery_sentence(state: State, recovery: events.AccountRecovered) -> str:
+    people = text("recovered.on_host")
+    if recovery.verifier and recovery.approver:
+        people = text(
+            "recovered.two_people",
+            verifier=recovery.verifier,
+            how=text(f"recovered.{recovery.how or 'unstated'}"),
+            approver=recovery.approver,
+        )
+    time = time_and_day(from_text(recovery.at))
+    return text("recovered.sentence", name=state.name(recovery.person), time=time, people=people)
 
 
 def roll_mistakes(record: SessionRecord) -> Iterator[tuple[str, bool]]:

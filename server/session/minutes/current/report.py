@@ -160,6 +160,7 @@ def _points(facts: SessionFacts) -> Iterator[str]:
     yield from attendance.absence_sentences(record, record.before_approval)
     yield from attendance.uncounted_sentences(record)
     yield from attendance.standing_sentences(state)
+    yield from attendance.recovery_sentences(state)
     yield from (words for words, matters in attendance.roll_mistakes(record) if matters)
     lowered = (s for s in state.corrected_steps if isinstance(s.event, events.HandLowered))
     yield from (correction_sentence(state, step) for step in lowered)

@@ -17,6 +17,7 @@ from server.http.services import Services
 from server.session.law.devices import MAX_DEVICE_KEYS
 from server.session.law.refusal import Unlawful
 from server.session.log import events
+from server.store.accounts import accounts
 from server.store.database import Connection
 from server.store.meeting import events as event_store
 from server.store.tables.accounts import account, sign_in
@@ -151,6 +152,22 @@ async def test_account_reset_revokes_members_device_keys(town: Any):
     assert done.status_code == 200, done.text
     expected = {"person": "p02", "key_id": lost.key.key_id, "by": "reset"}
     assert await revocations(services) == [("system", expected)]
+    (recovery,) = (await services.session.state(SESSION)).recoveries
+    assert (recovery.person, recovery.how, recovery.approver) == ("p02", "", "A")
+
+
+async def test_recovery_that_the_log_missed_is_stated_once_before_the_next_device_key(town: Any):
+    people, services = town
+    now = datetime.now(UTC)
+    for reset_id, approved_at in (("before the summons", now - timedelta(days=90)), ("new", now)):
+        row = {"id": reset_id, "account_id": "account2", "reason": "", "requested_at": approved_at}
+        row |= {"approved_at": approved_at, "secretary_id": "account1", "verified_by": "in_person"}
+        await services.database.write(accounts.request_reset, row)
+    await people["p02"].certify()
+    await people["p03"].certify()
+    lines = await services.database.read(event_store.entries_after, SESSION, 0)
+    types = [line.type for line in lines if line.type in ("account-recovered", "device-certified")]
+    assert types == ["account-recovered", "device-certified", "device-certified"]
 
 
 async def administrator(services: Services, like: dict[str, str]) -> dict[str, str]:

@@ -15,6 +15,8 @@ export const confirm = {
   unfinished: 'The session stopped partway.',
   present: 'Present for {n}/{of} min.',
   away: 'Absent {periods}.',
+  recovered:
+    'Your account was recovered at {time} on {day}. If you did not ask for that, report it as wrong.',
   afar: 'When asking to meet online, the cell declared about you: {reason}',
   'missed.vote': 'Why did you not vote?',
   'missed.vote.by_choice': 'I chose not to vote',

@@ -16,6 +16,8 @@ export const confirm = {
   unfinished: 'Buổi họp dừng giữa chừng.',
   present: 'Có mặt {n}/{of} phút.',
   away: 'Vắng {periods}.',
+  recovered:
+    'Tài khoản của đồng chí được cấp lại lúc {time} ngày {day}. Nếu đồng chí không nhờ việc này, hãy báo là chưa đúng.',
   afar: 'Khi xin họp trực tuyến, chi bộ khai về đồng chí: {reason}',
   'missed.vote': 'Vì sao đồng chí không biểu quyết?',
   'missed.vote.by_choice': 'Tôi tự không biểu quyết',

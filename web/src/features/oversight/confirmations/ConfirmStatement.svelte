@@ -68,6 +68,9 @@
     {@const reason = lookUp(circumstances, `circumstance.${record.circumstance}`)}
     <p>{t('afar', { reason: reason ?? record.circumstance })}</p>
   {/if}
+  {#each statement.recovered_at ?? [] as at (at)}
+    <p><b>{t('recovered', { time: clock(at), day: day(at) })}</b></p>
+  {/each}
   {@render why('session', 'session')}
 </div>
 {#if statement.votes.length}
