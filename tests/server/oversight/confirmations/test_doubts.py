@@ -2,7 +2,10 @@
 
 import pytest
 
+from server.base.times import to_text
+from server.oversight.confirmations.asking import ask_members
 from server.oversight.verdict.stored import VerdictChecker
+from server.session.log import events
 from server.store.federation import verdicts
 from server.store.tables.oversight import inbox
 from tests.server.oversight.confirmations.members import (
@@ -48,6 +51,20 @@ async def test_officer_must_still_call_members_who_confirmed_via_cell_given_cont
         call = {"id": (await listed(officer))[6]["id"], "answer": "confirmed"}
         ok(await officer.post(f"{WITNESSES}/call", json=call))
         assert await to_call(officer) == {4, 5}
+
+
+async def test_officer_must_call_an_enrolled_member_whose_account_was_recovered(pair: Pair):
+    cell, committee = pair
+    meeting = meeting_of(cell).gather().open().roll_call().to_items().to_vote()
+    recovery = events.AccountRecovered("p03", to_text(meeting.now), "call", "Bí thư", "Phó bí thư")
+    meeting.append([recovery], events.SYSTEM)
+    await registered(committee, 6)
+    async with await committee.officer() as officer, visitor(committee) as http:
+        for number in (2, 3):
+            await Phone(http, number).enrolled(officer)
+        await delivered(pair, meeting.voted(p01="approve", p02="approve").to_close())
+        await ask_members(committee.services)
+        assert await to_call(officer) & {2, 3} == {3}
 
 
 @pytest.mark.parametrize(("work", "recess", "code"), [(5, 40, "far_too_short"), (40, 0, "short")])
