@@ -255,20 +255,10 @@ def rotate_key(_options: argparse.Namespace) -> int:
 
 def rotate_recording_key(_options: argparse.Namespace) -> int:
     """Replaces the key that decrypts this installation's recordings."""
-    from contextlib import closing
-
     from server.recordings.keys.session_keys import rotate
-    from server.store.composition import build_core
-    from server.store.database import Database
-    from server.store.installation_keys import require_keys
-    from server.store.schema import require_current
+    from server.store.composition import existing_core
 
-    config = installed_settings()
-    with closing(Database(config.database_url)) as database:
-        database.write_blocking(require_current)
-        database.write_blocking(require_keys, config)
-    services = build_core(config)
-    with closing(services.database):
+    with existing_core(installed_settings()) as services:
         show(asyncio.run(rotate(services)))
     return 0
 

@@ -1,24 +1,18 @@
 """`chibo reset-administrator`."""
 
-from contextlib import closing
-
 from server.accounts.identity.host_reset import reset_administrator
 from server.base.texts import say
 from server.base.times import hour_vi
 from server.config import Config
 from server.ops.backup.restored_copy import require_original
 from server.store.caller import Actor
-from server.store.composition import build_core
-from server.store.installation_keys import require_keys
-from server.store.schema import require_current
+from server.store.composition import existing_core
 
 
 def issue_link(config: Config, phone: str | None) -> str:
     """Resets the administrator's account, and returns the link with instructions."""
-    services = build_core(config)
-    with closing(services.database) as database:
-        database.write_blocking(require_current)
-        database.write_blocking(require_keys, config)
+    with existing_core(config) as services:
+        database = services.database
         database.write_blocking(require_original, config)  # `take-over` would end the link
         host = Actor(None, services.clock(), services.new_id, command=True)
         link = database.write_blocking(reset_administrator, config, services.keys, host, phone)

@@ -3,7 +3,7 @@
 import asyncio
 from argparse import Namespace
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
@@ -23,11 +23,9 @@ from server.ops.onboarding.outcome import Outcome
 from server.store.accounts import accounts, people
 from server.store.bodies.administration import Managed, managed_by
 from server.store.caller import Actor
-from server.store.composition import build_core
+from server.store.composition import existing_core
 from server.store.core import CoreServices
-from server.store.database import Connection, Database
-from server.store.installation_keys import require_keys
-from server.store.schema import require_current
+from server.store.database import Connection
 from voting.translatable import join
 
 
@@ -161,11 +159,7 @@ def _as_administrator(config: Config, phone: str | None) -> Iterator[tuple[CoreS
 
     Access to the installation's key files counts as the second factor.
     """
-    with closing(Database(config.database_url)) as database:
-        database.write_blocking(require_current)
-        database.write_blocking(require_keys, config)
-    services = build_core(config)
-    with closing(services.database):
+    with existing_core(config) as services:
         now = services.clock()
         nobody = Actor(None, now, services.new_id, stepped_up_at=now, command=True)
         account_id = services.database.write_blocking(_administrator, nobody, phone)
