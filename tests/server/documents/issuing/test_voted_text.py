@@ -89,6 +89,12 @@ def test_pdf_and_docx_print_adopted_text_verbatim(held, course):
     assert (finding.level, finding.sentence) == ("ok", phrase("issuing.verbatim"))
 
 
+def test_unreadable_log_is_not_blamed_on_a_difference_of_releases(held, course):
+    record, pdf = issued(course, version_of(course, {}))
+    finding = compare_with_log(record, pdf, lines(held.entries[:12]) + b"{}\n")
+    assert finding.sentence == phrase("issuing.unreadable_source")
+
+
 def test_amendment_vote_yields_no_decision_document_or_notice_entry(course):
     assert [name for name in issuable_names(course) if name.startswith("decision")] == []
     assert (
