@@ -15,6 +15,7 @@ Power = Literal[
     "link",  # issue a link that sets the password; checked again when it is used
     "contact",  # change the name, the number, or the address for an invitation
     "vouch",  # ask for a reset; checked again when it is approved
+    "recover",  # verify the member and start a recovery; checked again when it is approved
     "administer",  # approve a reset, or give a role in a body
     "consent",  # let another cell share or manage the account
 ]
@@ -101,6 +102,8 @@ def may(giver: Giver, power: Power, account: Account) -> bool:
         case "vouch":
             colleagues = giver.is_staff and bool(account.staff_roles) and not account.cells
             return own or colleagues or (leads and stays)
+        case "recover":
+            return not own and stays and (outranks or administers)
         case "administer":
             return administers
         case "consent":

@@ -34,6 +34,7 @@ exchange: answer_referral forward_received pass_referral receive_petition refer_
 films: request_film stop_film
 fleet: receive_health
 identity: authentication_options begin_link begin_sign_in begin_totp decline_recovery_codes
+    ask_for_recovery find_waiting_browser show_recovery_progress
     preview_link registration_options rename_factor report_activity
 issuing: fix_version pass_on sign_all sign_here take_signed write_draft
 live: certify_device live media_token propose_kind receive_worker_event relay remind

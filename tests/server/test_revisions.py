@@ -48,7 +48,7 @@ NOT_EDITS = """
     PostponeItem ProposeMatter ProposeMotion Reason RemovePerson ReserveOpinion RevokeDevice Say
     TaskCommand VoidVote AmendmentCommand EnterHands MarkAllInRoom ShowPaper RequestBox AddItem
     CallCommand HoldTelephones Vouch ExplainAbsence
-    NewRoomSystem TelephoneCodeFor
+    NewRoomSystem TelephoneCodeFor RecoveryCodeBody StartRecoveryBody
 """
 OTHERWISE_GUARDED = {
     "CommentBody",  # only its author writes a comment

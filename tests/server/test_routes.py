@@ -465,7 +465,9 @@ async def test_idle_lock_leaves_only_unlocking_and_the_rights_of_a_member(world:
     await write(lambda conn: conn.execute(people_tables.role.delete().where(added)))
     unlocking = {"/api/me", "/api/me/activity", "/api/me/factor", "/api/me/passkey"}
     assert {route.path for route in admitted["officer"] + admitted["administrator"]} == unlocking
-    closed = re.compile(r"/api/me/(approvals|factors|recovery-codes|sign-ins|password|sso$|data)")
+    closed = re.compile(
+        r"/api/me/(approvals|recoveries|factors|recovery-codes|sign-ins|password|sso$|data)"
+    )
     for name in members:
         own = [r for r in routes if name in MAY[r.who] and not closed.match(r.path)]
         assert admitted[name] == own

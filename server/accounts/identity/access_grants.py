@@ -9,7 +9,7 @@ revoked, and those concerned are notified of who did it. The grantor must have t
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Protocol
+from typing import Protocol, get_args
 
 from server.accounts.identity.queries import control, factors, outside_identities
 from server.base.account_control import Power
@@ -20,6 +20,7 @@ from server.base.times import vietnam_day
 from server.http.authenticate import step_up_lifetime
 from server.store.accounts import accounts, sign_ins
 from server.store.database import Connection
+from server.store.tables.accounts import FactorKind
 
 End = Callable[[Connection, str, datetime], object]
 MEMBER, SELF, ROOM, PEER = "a member", "oneself", "the meeting room", "another installation"
@@ -49,11 +50,17 @@ class PrivilegeGrant:
     to: str
     gives: str
     ends: tuple[End, ...] = ()
-    power: Power | None = None  # None if it gives no way into an account
+    power: Power | None = None  # None if it opens no account, or if its route checks more
 
 
 def _cards(conn: Connection, account_id: str, now: datetime) -> None:
     factors.revoke(conn, account_id, now, "card")
+
+
+def _factors_but_cards(conn: Connection, account_id: str, now: datetime) -> None:
+    for kind in get_args(FactorKind):
+        if kind != "card":
+            factors.revoke(conn, account_id, now, kind)
 
 
 LINKS: tuple[End, ...] = (accounts.end_links,)
@@ -64,6 +71,7 @@ ALL = (
     outside_identities.unlink,
     sign_ins.revoke_all,
 )
+ALL_BUT_CARDS = tuple(_factors_but_cards if end is factors.revoke else end for end in ALL)
 INVITING = "POST /api/members/{member_id}/invitation"
 ENROLLING = "POST /api/sign-in/totp/confirm"
 PAIRING_ROOM = "POST /api/sessions/{session_id}/room-pairing"
@@ -79,6 +87,17 @@ ASKED = PrivilegeGrant(
 )
 RESET = PrivilegeGrant(
     "reset", "POST /api/admin/resets/{reset_id}/approve", MEMBER, "a new link", ALL, "administer"
+)
+RECOVERY_ASKED = PrivilegeGrant(
+    "recovery_asked",
+    "POST /api/members/{member_id}/recovery",
+    MEMBER,
+    "half of a recovery",
+    power="recover",
+)
+# Its power is that of whoever started it. Who may approve depends on that person.
+RECOVERY = PrivilegeGrant(
+    "recovery", "POST /api/me/recoveries/{recovery_id}", MEMBER, "a new link", ALL_BUT_CARDS
 )
 NUMBER = PrivilegeGrant(
     "number", "PUT /api/members/{member_id}", MEMBER, "a number to sign in with", LINKS, "contact"
@@ -135,6 +154,7 @@ PRIVILEGE_GRANTS = (
     TELEPHONE_CODE,
     RECOVERY_CODES,
     *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),
+    *(RECOVERY_ASKED, RECOVERY),
     *STAFF_GRANTS,
     *(PASSKEY, OUTSIDE_IDENTITY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS, PEER_BODY),
 )

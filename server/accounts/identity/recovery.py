@@ -33,7 +33,7 @@ HOST_RESET = "host_reset"  # the purpose of a link from `chibo reset-administrat
 
 async def invite(call: Call) -> models.Invitation:
     """Creates a link to set a first password. Raises Conflict after a password or a reset."""
-    return await invite_account(call, await _account(call, "link"))
+    return await invite_account(call, await account_of_member(call, "link"))
 
 
 async def invite_account(call: Call, account: AccountRow) -> models.Invitation:
@@ -78,13 +78,13 @@ async def issue_card(call: Call) -> models.Card:
     A member with a role outside the cell gets none: one leader alone would create a second factor
     for more than that leader is responsible for.
     """
-    account, secret = await _account(call, "card"), codes.new_secret()
+    account, secret = await account_of_member(call, "card"), codes.new_secret()
     keys, actor = call.services.keys, call.actor
     await call.services.database.write(_write_card, keys, actor, account, secret)
     return models.Card(member_name=account.name, first_number=1, codes=codes.card_codes(secret))
 
 
-async def _account(call: Call, power: Power) -> AccountRow:
+async def account_of_member(call: Call, power: Power) -> AccountRow:
     """Returns the account of the member in the URL. `prepare_grant` checks the permission."""
 
     def read(conn: Connection) -> AccountRow:
@@ -104,7 +104,7 @@ async def _account(call: Call, power: Power) -> AccountRow:
 async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
     """Records a leader's request to reset a member's account, for an administrator to approve."""
     database, actor = call.services.database, call.actor
-    reason, account = valid_reason(call.body.reason), await _account(call, "vouch")
+    reason, account = valid_reason(call.body.reason), await account_of_member(call, "vouch")
 
     def ask(conn: Connection) -> str:
         access_grants.prepare_grant(conn, access_grants.ASKED, actor, account.id)
@@ -176,7 +176,7 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
         raise Conflict("reset_done")
     accounts.close_request_notices(conn, "reset_waits", reset_id, call.now)
     account_id, actor = row.account_id, call.actor
-    to_notify = {*_leaders(conn, account_id), *accounts.administrator_ids(conn)}
+    to_notify = {*leaders_over(conn, account_id), *accounts.administrator_ids(conn)}
     if row.secretary_id:
         to_notify.add(row.secretary_id)
     if row.staff_requester_id:
@@ -193,7 +193,7 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     return account_id
 
 
-def _leaders(conn: Connection, account_id: str) -> set[str]:
+def leaders_over(conn: Connection, account_id: str) -> set[str]:
     cells = {line.cell_id for line in people.members_of_account(conn, account_id)}
     return {leader for cell_id in cells for leader in accounts.leaders_of(conn, cell_id)}
 

@@ -1,6 +1,15 @@
 """Routes for sign-in, second factors and account recovery."""
 
-from server.accounts.identity import api, links, passkey_alone, passkeys, recovery, single_sign_on
+from server.accounts.identity import (
+    api,
+    links,
+    passkey_alone,
+    passkeys,
+    recovery,
+    recovery_helping,
+    recovery_waiting,
+    single_sign_on,
+)
 from server.accounts.identity.activity import report_activity
 from server.http.routing import Route, StepUp, Who
 
@@ -44,4 +53,11 @@ ROUTES = [
     Route("POST", "/api/members/{member_id}/reset", Who.SECRETARY_OF_MEMBER, recovery.request_reset, logs="reset.request"),
     Route("GET", "/api/admin/resets", Who.ANY_ADMINISTRATOR, recovery.list_resets),
     Route("POST", "/api/admin/resets/{reset_id}/approve", Who.ANY_ADMINISTRATOR, recovery.approve_reset, StepUp.RECENT, logs="reset.approve"),
+    Route("POST", "/api/recovery", Who.ANYONE, recovery_waiting.ask_for_recovery),
+    Route("POST", "/api/recovery/progress", Who.ANYONE, recovery_waiting.show_recovery_progress),
+    Route("GET", "/api/members/{member_id}/recovery", Who.INVITER_OF_MEMBER, recovery_helping.show_recovery_facts),
+    Route("POST", "/api/members/{member_id}/recovery/browser", Who.INVITER_OF_MEMBER, recovery_helping.find_waiting_browser),
+    Route("POST", "/api/members/{member_id}/recovery", Who.INVITER_OF_MEMBER, recovery_helping.start_recovery, logs="recovery.start"),
+    Route("GET", "/api/me/recoveries", Who.SIGNED_IN, recovery_helping.list_recoveries, when_locked="refused"),
+    Route("POST", "/api/me/recoveries/{recovery_id}", Who.SIGNED_IN, recovery_helping.decide_recovery, logs="recovery.approve recovery.refuse", when_locked="refused"),
 ]  # fmt: skip

@@ -1,4 +1,4 @@
-"""Alerts that tell a member of an unread notice or reply, with a link and no content."""
+"""Alerts that tell a member of an unread notice or reply, or of a recovery, without content."""
 
 from datetime import datetime
 
@@ -10,6 +10,8 @@ from server.accounts.messages.wording import without_diacritics
 from server.base.texts import say
 from server.config import Config
 
+WARNINGS = ("recovery", "recovered")  # sent at night too, and without a link
+
 
 def is_obsolete(message: NewsMessage, now: datetime) -> bool:
     """Returns whether the message is obsolete: already read, expired, or its recipient left."""
@@ -20,6 +22,8 @@ def is_obsolete(message: NewsMessage, now: datetime) -> bool:
 def skip_or_postpone(message: NewsMessage, to: str, now: datetime) -> dict[str, object] | None:
     if not to:
         return {"state": "failed", "error": say(f"outgoing.error.no_{message.way}")}
+    if message.kind in WARNINGS:
+        return None
     if (later := defer_past_quiet_hours(now, now + NEWS_LIFETIME)) > now:
         return {"next_try_at": later, "error": say("outgoing.error.night")}
     return None
@@ -35,5 +39,7 @@ def sms_text(config: Config, message: NewsMessage) -> str:
 
 
 def _say(part: str, config: Config, message: NewsMessage) -> str:
-    line, link = say(f"outgoing.news.{message.kind}"), config.public_url + PAGES[message.kind]
-    return say(f"outgoing.news.{part}", line=line, link=link)
+    line = say(f"outgoing.news.{message.kind}")
+    if message.kind in WARNINGS:
+        return say("outgoing.news.warning", line=line)
+    return say(f"outgoing.news.{part}", line=line, link=config.public_url + PAGES[message.kind])

@@ -7,6 +7,7 @@ from typing import Literal
 from server.accounts.messages.queries import messages
 from server.accounts.messages.timing import NEWS_LIFETIME, reminders
 from server.base.keys import new_id
+from server.store.accounts.app_devices import push_copies
 from server.store.caller import Actor
 from server.store.database import Connection
 
@@ -58,12 +59,12 @@ def resend_to_new_address(conn: Connection, actor: Actor, member_id: str, way: s
 
 def enqueue_news(
     conn: Connection,
-    kind: Literal["notice", "answer"],
+    kind: Literal["notice", "answer", "recovered"],
     member_ids: Collection[str],
     at: datetime,
     now: datetime,
 ) -> None:
-    """Queues alerts that a notice or answer dated `at` is unread, replacing unsent alerts.
+    """Queues alerts of a notice, an answer or a recovery dated `at`, replacing unsent alerts.
 
     Nothing is queued for old news, such as what a restored cell fetches again.
     """
@@ -78,6 +79,14 @@ def enqueue_news(
         for way in CHANNELS
     ]
     messages.put(conn, rows)
+
+
+def enqueue_push(
+    conn: Connection, kind: Literal["recovery"], member_ids: Collection[str], now: datetime
+) -> None:
+    """Queues an alert for the members' subscribed devices only."""
+    alert = {"kind": kind, "starts_at": now, "due_at": now}
+    push_copies(conn, [{"member_id": member_id, **alert} for member_id in member_ids])
 
 
 def _enqueue(

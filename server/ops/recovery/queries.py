@@ -79,9 +79,10 @@ def _password(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome |
 
 
 def _reset(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
-    if _was_reset_since(conn, lost.subject, lost.at):
-        return None
     usable = update(factor).filter_by(account_id=lost.subject, revoked_at=None)
+    if _was_reset_since(conn, lost.subject, lost.at):  # a recovery may have kept an older card
+        conn.execute(usable.where(factor.c.created_at <= lost.at).values(revoked_at=now))
+        return None
     conn.execute(usable.values(revoked_at=now))
     conn.execute(delete(outside_identity).filter_by(account_id=lost.subject))
     return _password(conn, lost, now)
@@ -89,9 +90,9 @@ def _reset(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | No
 
 def _factor(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | None:
     account_id = conn.scalar(select(factor.c.account_id).filter_by(id=lost.subject))
+    conn.execute(update(factor).filter_by(id=lost.subject).values(revoked_at=lost.at))
     if account_id is None or _was_reset_since(conn, account_id, lost.at):
         return None
-    conn.execute(update(factor).filter_by(id=lost.subject).values(revoked_at=lost.at))
     _end_additions(conn, account_id, lost.at, now)
     # Without any factor, the password alone would enrol a new one.
     return None if factors.confirmed(conn, account_id) else _require_reset(conn, account_id, now)

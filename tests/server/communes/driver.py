@@ -188,6 +188,30 @@ class Driver:
                     return answer.json()["link"]
         return None
 
+    def recover(self, person: str, cell: str) -> str | None:
+        """Returns the link that a waiting browser gets, or None if the cell may not help it in.
+
+        The secretaries all try to approve before the administrator does.
+        """
+        browser, secretary = Browser(self.servers["cells"]), self.official("secretary", cell)
+        notices = secretary.get("/me/notices")
+        asked = browser.post("/recovery")
+        assert secretary.get("/me/notices") == notices, "a stranger has alerted a leader"
+        secret = {"secret": asked["secret"]}
+        untouched = browser.post("/recovery/progress", secret)
+        body = {"code": asked["code"], "verified_by": "in_person"}
+        started = secretary.send("POST", f"{self._member_path(person, cell)}/recovery", body)
+        if not accepted(started):
+            assert browser.post("/recovery/progress", secret) == untouched
+            return None
+        decision = "POST", f"/me/recoveries/{started.json()['id']}", {"approve": True}
+        outsiders = [self.official("secretary", other) for other in CELLS]
+        outsiders += [self.official("administrator", of) for of in COMMUNES if of != cell[0]]
+        assert not any(accepted(outsider.send(*decision)) for outsider in outsiders)
+        assert browser.post("/recovery/progress", secret)["link"] is None
+        ok(self.official("administrator", "cells").send(*decision))
+        return browser.post("/recovery/progress", secret)["link"]
+
     def use_link(self, link: Credential) -> tuple[Login, str] | None:
         """Redeems a one-time link. Returns the new login and cookie, or None if refused."""
         browser, password = Browser(self.servers["cells"]), f"mat khau de thu {link.number}"

@@ -5,7 +5,8 @@ Access
 2. One cell manages an account. Another gets or shares it only by a transfer or with consent.
 3. Only the managing cell hands out links and cards. They open no other cell until that cell has
    agreed, and unused links end when another cell takes over.
-4. A reset ends every earlier credential, and a new card or link the one before.
+4. A reset ends every earlier credential, and a new card or link the one before. So does a
+   recovery, which only the managing cell starts and only a second person above it approves.
 
 Replication
 5. Once idle and connected, each side holds what either holds, except what it has destroyed.

@@ -204,6 +204,12 @@ class Communes:
     def reset(self, person: str, cell: str) -> None:
         self._hand_out("link", person, cell, self.driver.ask_for_link(person, cell))
 
+    @step(5, ever_entered, EITHER)
+    def recover(self, person: str, cell: str, consent: bool) -> None:
+        """The link lasts only minutes, so the waiting browser uses it at once."""
+        if self._hand_out("link", person, cell, self.driver.recover(person, cell)):
+            self.use_link(self.model.handed_out[-1], consent)
+
     @step(8, links, EITHER)
     def use_link(self, link: Credential, consent: bool) -> None:
         secrets = self.driver.use_link(link)

@@ -29,6 +29,7 @@ from tests.support.installations import Installation
 T = TypeVar("T")
 POLL_INTERVAL = timedelta(minutes=16)  # longer than every poll and backoff
 MAX_ROUNDS = 12
+RETRIED = {"message"}  # these servers have no mail server or SMS gateway
 DECODING_JOBS = {"paper_texts", "recording_samples"}  # they start processes, and copy nothing
 # Idle workers write these too.
 ROUTINE_TOPICS = {"outbox", "peer_backoff", "comparison", "peer_health", "audit_key", "formats"}
@@ -139,7 +140,7 @@ def work_until_idle(clock: Clock, *servers: Server) -> None:
             clock.now += POLL_INTERVAL
             for server in servers:
                 server.work()
-            news = {topic.partition("/")[0] for topic in written} - ROUTINE_TOPICS
+            news = {topic.partition("/")[0] for topic in written} - ROUTINE_TOPICS - RETRIED
             unsent = [row for server in servers if server.reachable for row in server.unsent()]
             news |= {"review" for server in servers if server.reachable and server.unreviewed}
             if not news and not unsent:

@@ -23,6 +23,12 @@ HISTORIES = {
         ("bring_back", "An", "A1", "administrator", True),
         ("reset", "An", "B1"),
     ],
+    "a host cell recovers a guest, and a restore revives what a recovery ended": [
+        ("add", "An", "B1", "guest", True),
+        ("recover", "An", "B1", True),
+        ("recover", "An", "A1", False),
+        ("restore", "cells", True, True),
+    ],
     "a restore revives an expelled member and a lost phone, and lifts restrictions": [
         ("expel", "An", "A1"),
         ("reset", "Bình", "B1"),

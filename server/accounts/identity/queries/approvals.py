@@ -5,7 +5,7 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, Select, exists, func, insert, or_, select, update
+from sqlalchemy import CompoundSelect, Connection, Select, exists, func, insert, or_, select, update
 
 from server.store.accounts.accounts import close_request_notices
 from server.store.bodies.administration import ADMINISTRATORS
@@ -84,13 +84,23 @@ def active_members(conn: Connection, cell_id: str) -> set[str]:
     return _with_password(conn, select(member.c.account_id).where(*here))
 
 
+def link_giver_ids(account_ids: Collection[str]) -> CompoundSelect[Any]:
+    """Selects everybody who may have held a link that sets one of these accounts' passwords.
+
+    The code of a recovery may have come from a browser of either person, so its approver counts.
+    """
+    issuers = select(one_time_link.c.given_by).where(one_time_link.c.account_id.in_(account_ids))
+    recovered = reset.c.account_id.in_(account_ids), reset.c.verified_by != ""
+    return issuers.union(select(reset.c.administrator_id).where(*recovered))
+
+
 def link_issuers(conn: Connection, account_ids: Collection[str], cell_id: str) -> dict[str, bool]:
     """Maps each issuer of these accounts' password links to whether they were ever an
     administrator.
 
     The cell's current and former leaders are omitted unless they were administrators too.
     """
-    issuers = select(one_time_link.c.given_by).where(one_time_link.c.account_id.in_(account_ids))
+    issuers = link_giver_ids(account_ids)
     roles = conn.execute(select(role).where(role.c.account_id.in_(issuers))).all()
     administrators = {row.account_id for row in roles if row.role in ADMINISTRATORS}
     leaders = {row.account_id for row in roles if row.cell_id == cell_id} - administrators

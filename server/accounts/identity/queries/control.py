@@ -17,7 +17,6 @@ from server.store.bodies.administration import Managed
 from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.rows import fetch_all
 from server.store.tables.accounts import account as account_table
-from server.store.tables.accounts import one_time_link
 from server.store.tables.people import MemberRow, member
 from voting.translatable import join
 
@@ -134,5 +133,4 @@ def refusal(conn: Connection, power: Power, account_id: str, day: date) -> Refus
 
 def link_givers(conn: Connection, account_id: str) -> set[str]:
     """Returns everybody who has issued a link that sets the account's password."""
-    query = select(one_time_link.c.given_by).filter_by(account_id=account_id)
-    return set(filter(None, conn.scalars(query)))
+    return set(filter(None, conn.scalars(approvals.link_giver_ids([account_id]))))

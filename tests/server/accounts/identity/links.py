@@ -1,4 +1,9 @@
-"""Uses an invitation or recovery link, and enrols an authenticator app."""
+"""Waits for a recovery, uses an invitation or recovery link, and enrols an authenticator app."""
+
+from dataclasses import dataclass
+from typing import Any
+
+import httpx
 
 from tests.support.site import Browser
 from tests.support.village import Village
@@ -30,3 +35,30 @@ async def enrol_app(village: Village, phone: str, password: str = NEW) -> tuple[
     codes = (await browser.ok("POST", "/api/sign-in/totp/confirm", code))["codes"]
     browser.csrf = (await browser.ok("GET", "/api/me"))["csrf"]
     return browser, codes
+
+
+@dataclass
+class Waiting:
+    """A browser that shows a code for a recovery. `entry` is the URL of a roster entry."""
+
+    browser: Browser
+    secret: str
+    code: str
+
+    async def progress(self) -> Any:
+        return await self.browser.ok("POST", "/api/recovery/progress", {"secret": self.secret})
+
+    async def type_as(self, leader: Browser, entry: str) -> httpx.Response:
+        return await leader("POST", f"{entry}/recovery", {"code": self.code, "verified_by": "call"})
+
+    async def typed_by(self, leader: Browser, entry: str) -> str:
+        """Returns the URL at which the second person decides."""
+        answer = await self.type_as(leader, entry)
+        assert answer.status_code == 200, answer.text
+        return f"/api/me/recoveries/{answer.json()['id']}"
+
+
+async def waiting(village: Village) -> Waiting:
+    browser = village.browser()
+    asked = await browser.ok("POST", "/api/recovery")
+    return Waiting(browser, asked["secret"], asked["code"])

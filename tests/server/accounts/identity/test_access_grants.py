@@ -252,6 +252,8 @@ async def test_access_grants_need_step_up_and_notify_recipient(hands: Hands):
     tested_elsewhere = {
         access_grants.PAIRING,
         access_grants.TELEPHONE_CODE,
+        access_grants.RECOVERY_ASKED,
+        access_grants.RECOVERY,
         *access_grants.STAFF_GRANTS,
     }
     assert {*acts, *tested_elsewhere} == set(access_grants.PRIVILEGE_GRANTS)
@@ -297,12 +299,14 @@ def test_routes_returning_secrets_are_listed_as_privilege_grants() -> None:
     redeemed = {
         "POST /api/sign-in/totp",
         "POST /api/sessions/{session_id}/media-token",
+        "POST /api/recovery/progress",
         "POST /api/room-device",
         "POST /api/room-device/screen",
         "POST /api/peer/vault/{session_id}",  # a cell's own session key, wrapped to that cell
     }
     # A cell's number in the Party's lists; a code that opens nothing until a key is confirmed.
     harmless = {"POST /api/cells", "PUT /api/cells/{cell_id}", "POST /api/admin/peers/code"}
+    harmless.add("POST /api/recovery")  # its code opens nothing until two people have agreed
     harmless.add("POST /api/peer/boxes/{box}/key")  # the public half of a trustee's key
     harmless.add("POST /api/sessions/{session_id}/telephone/my-code")  # the caller's own
     # A guest's link leads only to the waiting room, from which the chair admits them.

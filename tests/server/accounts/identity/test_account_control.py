@@ -22,6 +22,9 @@ async def attempt(
     number = {"name": SEN["name"], "phone": "0900000199"}
     bodies = {grants.NUMBER: SEN | number, grants.STAFF_NUMBER: number}
     bodies |= dict.fromkeys((grants.ASKED, grants.STAFF_ASKED), LOST)
+    if grant is grants.RECOVERY_ASKED:
+        code = (await who.ok("POST", "/api/recovery"))["code"]
+        bodies[grant] = {"code": code, "verified_by": "call"}
     method, path = grant.route.format(member_id=Path(cell.entry).name, **ids).split()
     return await who(method, path, bodies.get(grant))
 
@@ -29,7 +32,8 @@ async def attempt(
 def test_only_grants_that_open_no_account_need_no_authority_over_it() -> None:
     personal = (g for g in grants.PRIVILEGE_GRANTS if g.to in (grants.MEMBER, grants.SELF))
     names = {grant.name for grant in personal if not grant.power}
-    assert names == {"entry", "return", "role", "telephone_code"}
+    checked_by_route = {"recovery"}  # see test_helping_back_in.py
+    assert names == {"entry", "return", "role", "telephone_code", *checked_by_route}
 
 
 @pytest.mark.parametrize("tie", ["former", "guest", "older guest"])

@@ -1,0 +1,94 @@
+"""Queries for the browsers that wait for a recovery, and for what the leaders are warned of."""
+
+from collections.abc import Collection
+from dataclasses import asdict, dataclass
+from datetime import datetime
+
+from sqlalchemy import Connection, delete, select, update
+
+from server.accounts.identity.tables import RecoveryRequestRow, RecoveryState, recovery_request
+from server.base.texts import say
+from server.store.meeting import presence
+from server.store.meeting.sessions import NOT_ENDED
+from server.store.rows import fetch_all, fetch_first, insert_if_absent
+from server.store.tables.accounts import account, audit
+from server.store.tables.meeting import session, summons
+from server.store.tables.people import member
+
+
+def create(conn: Connection, row: RecoveryRequestRow) -> bool:
+    """Stores a request. Returns False if another one has its code."""
+    return insert_if_absent(conn, recovery_request, asdict(row))
+
+
+def find(conn: Connection, **having: str) -> RecoveryRequestRow | None:
+    return fetch_first(conn, RecoveryRequestRow, select(recovery_request).filter_by(**having))
+
+
+def typed(conn: Connection, now: datetime, **having: str) -> list[RecoveryRequestRow]:
+    """Returns the unexpired requests whose code somebody has typed, oldest first."""
+    unexpired = recovery_request.c.verified_at.is_not(None), recovery_request.c.expires_at > now
+    query = select(recovery_request).filter_by(**having).where(*unexpired)
+    return fetch_all(conn, RecoveryRequestRow, query.order_by(recovery_request.c.verified_at))
+
+
+def advance(conn: Connection, row: RecoveryRequestRow, to: RecoveryState, **values: object) -> bool:
+    """Moves a request to its next state. Returns False if somebody else has moved it."""
+    unchanged = update(recovery_request).filter_by(id=row.id, state=row.state)
+    return conn.execute(unchanged.values(state=to, **values)).rowcount == 1
+
+
+def forget_expired(conn: Connection, before: datetime) -> None:
+    conn.execute(delete(recovery_request).where(recovery_request.c.expires_at < before))
+
+
+@dataclass(frozen=True, slots=True)
+class Seat:
+    """An account's place on the roster of a session that has not ended."""
+
+    session_id: str
+    person: str
+    account_id: str | None
+
+
+_SEATS = (
+    select(summons.c.session_id, summons.c.person, member.c.account_id)
+    .join(member, member.c.id == summons.c.member_id)
+    .join(session, session.c.id == summons.c.session_id)
+    .where(session.c.stage.in_(NOT_ENDED), session.c.head_seq > 0)
+)
+
+
+def seats_of(conn: Connection, account_ids: Collection[str]) -> list[Seat]:
+    return fetch_all(conn, Seat, _SEATS.where(member.c.account_id.in_(account_ids)))
+
+
+def account_at(conn: Connection, session_id: str, person: str) -> str | None:
+    query = _SEATS.where(summons.c.session_id == session_id, summons.c.person == person)
+    seat = fetch_first(conn, Seat, query)
+    return seat.account_id if seat else None
+
+
+def in_session(conn: Connection, account_ids: Collection[str]) -> set[str | None]:
+    """Returns those of the accounts that have a device connected to a session."""
+    seats = seats_of(conn, account_ids)
+    devices = presence.devices(conn, {seat.session_id for seat in seats})
+    connected = {(device.session, device.person) for device in devices}
+    return {seat.account_id for seat in seats if (seat.session_id, seat.person) in connected}
+
+
+def last_number_change(
+    conn: Connection, account_id: str, since: datetime
+) -> tuple[datetime, str] | None:
+    """Returns when and by whom the account's number was last edited, from the security log."""
+    names_number = audit.c.subject.contains(say("member_field.phone"), autoescape=True)
+    in_roster = (audit.c.action == "member.change") & names_number
+    query = (
+        select(audit.c.at, account.c.name)
+        .outerjoin(account, account.c.id == audit.c.account_id)
+        .where(audit.c.about_id == account_id, audit.c.at > since)
+        .where(in_roster | (audit.c.action == "staff.change"))
+        .order_by(audit.c.at.desc())
+    )
+    row = conn.execute(query.limit(1)).first()
+    return (row.at, row.name or "") if row else None

@@ -1,0 +1,303 @@
+"""The leaders' side of a recovery: one verifies the member and types the code, another approves.
+
+The first has every right that the account has, or administers it. At least one of the two leads
+the cell that manages the account. Neither sees the link that the approval creates.
+"""
+
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+
+from server.accounts.identity import access_grants, links, recovery, second_person, throttling
+from server.accounts.identity import recovery_models as models
+from server.accounts.identity.device_keys import revoke_device_keys
+from server.accounts.identity.queries import control, recoveries, throttle
+from server.accounts.identity.recovery_waiting import STEP_LASTS, hash_of_code, link_token
+from server.accounts.identity.tables import RecoveryRequestRow
+from server.accounts.messages.queue import enqueue_news, enqueue_push
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Refused
+from server.base.keys import Keyring, new_id
+from server.base.names import is_generated_number
+from server.base.texts import say
+from server.http.call import Call
+from server.http.services import Services
+from server.store.accounts import accounts
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.tables.accounts import AccountRow
+
+TYPING = throttling.Limit("recovery-code", 10, timedelta(seconds=30))
+NUMBER_WATCHED = timedelta(days=90)
+
+
+@dataclass(frozen=True, slots=True)
+class Approvers:
+    asked: list[str]  # the cell's other leaders, else the administrators
+    reserves: list[str]  # administrators who are not asked, in case no leader can be reached
+
+    def __contains__(self, account_id: str | None) -> bool:
+        return account_id in self.asked or account_id in self.reserves
+
+
+def _approvers(conn: Connection, verifier_id: str | None, account_id: str, day: date) -> Approvers:
+    leaders = control.holders(conn, "vouch", account_id, day)
+    administrators = []
+    if verifier_id in leaders:
+        administrators = control.holders(conn, "administer", account_id, day)
+    others = [leader for leader in leaders if leader != verifier_id]
+    reserves = [person for person in administrators if person not in leaders]
+    return Approvers(others, reserves) if others else Approvers(reserves, [])
+
+
+def _require_may_start(conn: Connection, actor: Actor, account_id: str) -> None:
+    """Raises Refused, naming who can help, unless the actor may start and somebody can approve."""
+    if not control.allows(conn, actor.account_id, "recover", account_id, actor.today):
+        raise _refusal(conn, actor, account_id)
+    if _approvers(conn, actor.account_id, account_id, actor.today).asked:
+        return
+    if control.holders(conn, "vouch", account_id, actor.today):
+        raise Conflict("recovery_without_approver")
+    raise control.refusal(conn, "vouch", account_id, actor.today)
+
+
+def _refusal(conn: Connection, actor: Actor, account_id: str) -> Refused:
+    if actor.account_id == account_id:
+        return Forbidden("recovery_own")
+    if not control.allows(conn, actor.account_id, "vouch", account_id, actor.today):
+        return control.refusal(conn, "vouch", account_id, actor.today)
+    if starters := control.holders(conn, "recover", account_id, actor.today):
+        return Forbidden("recovery_outranked", names=control.names(conn, starters))
+    return Forbidden("recovery_only_at_host")
+
+
+async def _account_to_recover(call: Call) -> AccountRow:
+    account = await recovery.account_of_member(call, "recover")
+    await call.services.database.read(_require_may_start, call.actor, account.id)
+    return account
+
+
+async def show_recovery_facts(call: Call) -> models.RecoveryFacts:
+    """Returns the number to call back, the warnings and who would approve the member's recovery."""
+    account = await _account_to_recover(call)
+    return await call.services.database.read(_facts, call.actor, call.actor.account_id, account.id)
+
+
+def _facts(
+    conn: Connection, reader: Actor, verifier_id: str | None, account_id: str
+) -> models.RecoveryFacts:
+    account = accounts.by_id(conn, account_id)
+    assert account is not None
+    approvers = _approvers(conn, verifier_id, account_id, reader.today)
+    connected = recoveries.in_session(conn, [account_id, *approvers.asked])
+    change = recoveries.last_number_change(conn, account_id, reader.now - NUMBER_WATCHED)
+    return models.RecoveryFacts(
+        name=account.name,
+        phone=None if is_generated_number(account.phone) else account.phone,
+        in_session=account_id in connected,
+        number_change=models.NumberChange(at=change[0], by=change[1]) if change else None,
+        approvers=[
+            models.RecoveryApprover(name=accounts.name_of(conn, id_), in_session=id_ in connected)
+            for id_ in approvers.asked
+        ],
+        reserves=[accounts.name_of(conn, id_) for id_ in approvers.reserves],
+    )
+
+
+async def find_waiting_browser(call: Call[models.RecoveryCodeBody]) -> models.WaitingBrowser:
+    """Describes the browser that shows a code, without using the code. Rate limited."""
+    await _account_to_recover(call)
+    return models.WaitingBrowser.from_row(await _request_with_code(call))
+
+
+async def _request_with_code(call: Call[models.RecoveryCodeBody]) -> RecoveryRequestRow:
+    database, keys = call.services.database, call.services.keys
+    code_hash = hash_of_code(keys, call.body.code)
+    attempt = throttling.key(keys, TYPING, call.actor.account_id or "")
+    await database.write(throttling.count_attempt, [attempt], call.now)
+    row = await database.read(lambda conn: recoveries.find(conn, code_hash=code_hash))
+    if row is None or row.state != "shown" or row.expires_at <= call.now:
+        raise BadInput("recovery_code_unknown")
+    # Anybody can get a right code, so one must not clear the earlier failures.
+    await database.write(throttle.refund_attempt, [attempt.hash])
+    return row
+
+
+async def start_recovery(call: Call[models.StartRecoveryBody]) -> models.Recovery:
+    """Records that the caller has verified the member behind a code, and asks a second person."""
+    account = await _account_to_recover(call)
+    if call.body.verified_by == "call" and is_generated_number(account.phone):
+        raise BadInput("recovery_without_number")
+    row = await _request_with_code(call)
+    return await call.services.database.write(_start, call, account, row)
+
+
+def _start(
+    conn: Connection,
+    call: Call[models.StartRecoveryBody],
+    account: AccountRow,
+    row: RecoveryRequestRow,
+) -> models.Recovery:
+    actor, now = call.actor, call.now
+    access_grants.prepare_grant(conn, access_grants.RECOVERY_ASKED, actor, account.id)
+    for earlier in recoveries.typed(conn, now, account_id=account.id, state="verified"):
+        _end(conn, earlier, now)
+    verification = {
+        "account_id": account.id,
+        "verifier_id": actor.account_id,
+        "verified_by": call.body.verified_by,
+        "verified_at": now,
+    }
+    if not recoveries.advance(conn, row, "verified", **verification, expires_at=now + STEP_LASTS):
+        raise BadInput("recovery_code_unknown")
+    words = {"by": accounts.name_of(conn, actor.account_id), "name": account.name}
+    words |= {"link": second_person.PAGE, "request": row.id}
+    asked = _approvers(conn, actor.account_id, account.id, actor.today).asked
+    access_grants.notify_accounts(conn, "recovery_waits", asked, words, now)
+    # The approval will end the old devices' subscriptions, so they are told now.
+    enqueue_push(conn, "recovery", _home_entries(conn, account.id), now)
+    actor.audit(conn, "recovery.start", account.name, account.id)
+    return _view(conn, actor, _request(conn, row.id))
+
+
+def _home_entries(conn: Connection, account_id: str) -> list[str]:
+    home = control.load(conn, account_id).home
+    return [home.id] if home else []
+
+
+def _end(conn: Connection, row: RecoveryRequestRow, now: datetime) -> bool:
+    accounts.close_request_notices(conn, "recovery_waits", row.id, now)
+    return recoveries.advance(conn, row, "ended")
+
+
+async def list_recoveries(call: Call) -> models.Recoveries:
+    """Lists the recoveries that wait for the caller's approval, and those that they started."""
+    return await call.services.database.read(_recoveries, call.actor)
+
+
+def _recoveries(conn: Connection, actor: Actor) -> models.Recoveries:
+    shown = [
+        _view(conn, actor, row)
+        for row in recoveries.typed(conn, actor.now)
+        if _is_own(conn, actor, row) or (row.state == "verified" and _may_decide(conn, actor, row))
+    ]
+    return models.Recoveries(recoveries=shown)
+
+
+def _is_own(conn: Connection, actor: Actor, row: RecoveryRequestRow) -> bool:
+    return row.verifier_id == actor.account_id and _verifier_has_right(conn, row, actor.today)
+
+
+def _may_decide(conn: Connection, actor: Actor, row: RecoveryRequestRow) -> bool:
+    if not _verifier_has_right(conn, row, actor.today):
+        return False
+    return actor.account_id in _approvers(conn, row.verifier_id, row.account_id or "", actor.today)
+
+
+def _verifier_has_right(conn: Connection, row: RecoveryRequestRow, day: date) -> bool:
+    return control.allows(conn, row.verifier_id, "recover", row.account_id or "", day)
+
+
+def _view(conn: Connection, reader: Actor, row: RecoveryRequestRow) -> models.Recovery:
+    return models.Recovery.from_row(
+        row,
+        member=_facts(conn, reader, row.verifier_id, row.account_id or ""),
+        browser=models.WaitingBrowser.from_row(row),
+        verifier=accounts.name_of(conn, row.verifier_id),
+        own=row.verifier_id == reader.account_id,
+    )
+
+
+def _request(conn: Connection, request_id: str) -> RecoveryRequestRow:
+    row = recoveries.find(conn, id=request_id)
+    if row is None or row.account_id is None:
+        raise NotFound
+    return row
+
+
+async def decide_recovery(call: Call[models.RecoveryDecisionBody]) -> models.Recoveries:
+    """Approves or refuses a recovery. Approving ends all of the member's credentials but the card.
+
+    Whoever started the recovery can only withdraw it.
+    """
+    services, actor, request_id = call.services, call.actor, call.path["recovery_id"]
+    if call.body.approve:
+        row = await services.database.read(_open_request, actor, request_id)
+        account_id = row.account_id or ""
+        chairs = await _chairs(services, account_id)
+        await services.database.write(_approve, services.keys, actor, request_id, chairs)
+        await revoke_device_keys(services, account_id, "reset", call.now)
+    else:
+        await services.database.write(_refuse, actor, request_id)
+    return await list_recoveries(call)
+
+
+def _open_request(conn: Connection, actor: Actor, request_id: str) -> RecoveryRequestRow:
+    row = _request(conn, request_id)
+    if not (_is_own(conn, actor, row) or _may_decide(conn, actor, row)):
+        raise NotFound
+    if row.state != "verified" or row.expires_at <= actor.now:
+        raise Conflict("approval_over")
+    return row
+
+
+async def _chairs(services: Services, account_id: str) -> set[str]:
+    """Returns the chairs of the sessions that the member is summoned to and that have not ended."""
+    chairs = set()
+    for seat in await services.database.read(recoveries.seats_of, [account_id]):
+        state = await services.session.state(seat.session_id)
+        chair = await services.database.read(recoveries.account_at, seat.session_id, state.chair)
+        if chair:
+            chairs.add(chair)
+    return chairs
+
+
+def _refuse(conn: Connection, actor: Actor, request_id: str) -> None:
+    row = _open_request(conn, actor, request_id)
+    if not _end(conn, row, actor.now):
+        raise Conflict("approval_over")
+    name = accounts.name_of(conn, row.account_id)
+    words = {"by": accounts.name_of(conn, actor.account_id), "name": name}
+    told = {row.verifier_id or "", row.account_id or ""} - {actor.account_id or ""}
+    access_grants.notify_accounts(conn, "recovery_refused", told, words, actor.now)
+    actor.audit(conn, "recovery.refuse", name, row.account_id)
+
+
+def _approve(
+    conn: Connection, keys: Keyring, actor: Actor, request_id: str, chairs: set[str]
+) -> None:
+    now = actor.now
+    account_id = _request(conn, request_id).account_id or ""
+    control.lock(conn, account_id)
+    row = _open_request(conn, actor, request_id)
+    if row.verifier_id == actor.account_id:
+        raise Forbidden("second_person_needed")
+    account = control.load(conn, account_id)
+    other_cell_decides = any(cell_id != account.managing_cell for _, cell_id in account.offices)
+    expires_at = now + (recovery.RESET_LINK_LASTS if other_cell_decides else STEP_LASTS)
+    if not recoveries.advance(conn, row, "approved", expires_at=expires_at):
+        raise Conflict("approval_over")
+    accounts.close_request_notices(conn, "recovery_waits", row.id, now)
+    told = {*chairs, *recovery.leaders_over(conn, account_id), row.verifier_id or ""}
+    asker = accounts.name_of(conn, row.verifier_id)
+    access_grants.prepare_grant(conn, access_grants.RECOVERY, actor, account_id, told, asker=asker)
+    enqueue_news(conn, "recovered", _home_entries(conn, account_id), now, now)
+    _record_reset(conn, actor, row)
+    # The verifier is the issuer, because using the link checks the issuer's rights again.
+    issuer = Actor(row.verifier_id, now, new_id)
+    token = link_token(keys, row)
+    link_id = recovery.write_link(conn, issuer, account_id, links.RECOVERY, token, expires_at)
+    second_person.ask_about_reset(conn, issuer, account_id, link_id)
+    actor.audit(conn, "recovery.approve", accounts.name_of(conn, account_id), account_id)
+
+
+def _record_reset(conn: Connection, approver: Actor, row: RecoveryRequestRow) -> None:
+    values = {
+        "id": row.id,
+        "account_id": row.account_id,
+        "reason": say("recovery_request.reason"),
+        "requested_at": row.verified_at,
+        "secretary_id": row.verifier_id,
+        "verified_by": row.verified_by,
+        "administrator_id": approver.account_id,
+        "approved_at": approver.now,
+    }
+    accounts.request_reset(conn, values)
