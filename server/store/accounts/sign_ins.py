@@ -4,16 +4,17 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Connection, delete, insert, select, update
+from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.store.accounts.app_devices import UNUSED, forget_revoked
 from server.store.rows import fetch_all
 from server.store.tables.accounts import SignInRow, app_device, sign_in
-from server.store.tables.meeting import telephone_code
+from server.store.tables.meeting import session, summons, telephone_code
 from server.store.tables.people import member
 
 IDLE = timedelta(hours=12)
-LONGEST = timedelta(days=7)
+USUAL = timedelta(days=7)  # exceeded only after a fresh second factor, or around a session
+LONGEST = timedelta(days=14)
 
 
 def create(
@@ -54,22 +55,43 @@ def complete_by_provider(
 
 def touch(conn: Connection, sign_in_id: str, now: datetime) -> None:
     """Restarts a sign-in's idle timeout, up to its maximum lifetime."""
-    begun = select(sign_in.c.created_at).where(sign_in.c.id == sign_in_id)
-    created = conn.execute(begun).scalar()
-    if created is not None:
-        conn.execute(
-            update(sign_in)
-            .where(sign_in.c.id == sign_in_id)
-            .values(last_seen_at=now, expires_at=min(now + IDLE, created + LONGEST))
+    own = select(*sign_in.c["account_id", "created_at", "factor_at", "expires_at"]).filter_by(
+        id=sign_in_id
+    )
+    row = conn.execute(own).first()
+    if row is None:
+        return
+    limit = max(row.created_at + USUAL, (row.factor_at or row.created_at) + IDLE)
+    expires_at = now + IDLE
+    if expires_at > limit and not _has_session_near(conn, row.account_id, now):
+        expires_at = max(limit, row.expires_at)  # what a session has granted is kept
+    values = {"last_seen_at": now, "expires_at": min(expires_at, row.created_at + LONGEST)}
+    conn.execute(update(sign_in).filter_by(id=sign_in_id).values(**values))
+
+
+def _has_session_near(conn: Connection, account_id: str, now: datetime) -> bool:
+    """Returns whether the account is summoned to a session that runs, or begins within `IDLE`."""
+    begins_at = func.coalesce(session.c.opened_at, session.c.starts_at)
+    query = (
+        select(session.c.id)
+        .join(summons, summons.c.session_id == session.c.id)
+        .join(member, member.c.id == summons.c.member_id)
+        .where(
+            member.c.account_id == account_id,
+            session.c.closed_at.is_(None),
+            begins_at.between(now - IDLE, now + IDLE),
         )
+    )
+    return conn.scalar(query.limit(1)) is not None
 
 
 def record_step_up(conn: Connection, sign_in_id: str, now: datetime) -> None:
     conn.execute(
         update(sign_in)
         .where(sign_in.c.id == sign_in_id)
-        .values(factor_at=now, provider_factor=False, stepped_up_at=now, last_seen_at=now)
+        .values(factor_at=now, provider_factor=False, stepped_up_at=now)
     )
+    touch(conn, sign_in_id, now)
 
 
 def record_activity(conn: Connection, sign_in_id: str, at: datetime) -> None:

@@ -86,15 +86,6 @@ def test_setting_is_off_in_the_demo_and_refuses_short_periods(tmp_path: Path):
         Config.load(settings(tmp_path, CHIBO_STAFF_IDLE_MINUTES="4"))
 
 
-async def test_repeating_the_factor_does_not_extend_seven_days(site: Village):
-    page = await site.signed_in(SECRETARY)
-    for _ in range(15):
-        site.clock.forward(hours=11)
-        await page.ok("POST", "/api/sign-in/factor", {"kind": "totp", "code": site.code(SECRETARY)})
-    site.clock.forward(hours=3)
-    assert (await page("GET", "/api/me")).status_code == 401
-
-
 async def test_staff_are_dormant_45_days_after_their_last_use_or_appointment(village: Village):
     await village.person(OFFICER, "Lò Văn An", "officer")  # appointed a day ago
     await village.person(MEMBER, "Quàng Văn Thịnh", "officer")
