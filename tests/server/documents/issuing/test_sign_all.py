@@ -3,7 +3,10 @@
 import asyncio
 from unittest.mock import patch
 
+from server.accounts.identity.passwords import NO_PASSWORD
 from server.base.errors import Unavailable
+from server.documents.signatures.queries import key_of
+from server.store.accounts import accounts
 from tests.server.documents.issuing.office import ISSUED, PASSWORD, reported
 from tests.server.documents.issuing.signing import shown_to, signs
 from tests.support.installations import ok
@@ -78,3 +81,13 @@ async def test_batch_is_finished_after_the_signer_disconnects(pair):
     assert meanwhile == shown
     await until(all_signed)
     assert not (await chair.documents())["resolution"]["versions"][0]["waits_for"]
+
+
+async def test_only_a_member_without_a_password_signs_without_one(pair):
+    database = pair[0].services.database
+    _, _, scribe, _ = await reported(pair[0])
+    shown = await shown_to(scribe)
+    assert (await signs(scribe, shown, "")).json()["code"] == "sign_password"
+    await database.write(accounts.set_password, "p03", NO_PASSWORD)
+    assert ok(await signs(scribe, shown, ""))["signed"] == ["minutes"]
+    assert await database.read(key_of, "p03") is None

@@ -61,8 +61,9 @@
   }
 
   async function isPasskeyWorthOffering(me: Me, typed?: FactorKind): Promise<boolean> {
-    if (!typed || hasUnlockedHere(me)) return false;
-    return typed === 'recovery' ? hasPlatformAuthenticator() : shouldOfferPasskey();
+    // After a recovery code, the registered device is probably lost.
+    if (typed === 'recovery') return hasPlatformAuthenticator();
+    return !!typed && !hasUnlockedHere(me) && shouldOfferPasskey();
   }
 
   onMount(() => {
