@@ -15,7 +15,7 @@ from server.accounts.identity.queries import approvals, control, factors
 from server.accounts.messages.queries import invitations
 from server.base.errors import Conflict, Forbidden, NotFound, Refused
 from server.base.texts import say
-from server.store.accounts import accounts, people
+from server.store.accounts import accounts, people, sign_ins
 from server.store.bodies.administration import administrators_over
 from server.store.bodies.tree import body_of_cell, tree_on
 from server.store.caller import Actor
@@ -134,7 +134,11 @@ def after_link(conn: Connection, giver: Actor, account_id: str, agreed: Collecti
 
 
 def before_staff_role(conn: Connection, account_id: str, now: datetime) -> None:
-    """Revokes the code cards and mailed links of an account that has no password yet."""
+    """Revokes the code cards and mailed links of an account that has no password yet.
+
+    Also ends sign-ins by a passkey alone, which the role's body may not allow.
+    """
+    sign_ins.expire_passkey_alone(conn, account_id, now)
     if not _has_password(conn, account_id):
         factors.revoke(conn, account_id, now, "card")
         for member in control.entries_of(conn, account_id):

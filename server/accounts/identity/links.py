@@ -28,7 +28,6 @@ from server.base.times import vietnam_day
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.store.accounts import accounts, people, permissions, sign_ins
-from server.store.bodies.administration import staff_roles
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.tables.accounts import OneTimeLinkRow
@@ -64,7 +63,7 @@ def _preview(conn: Connection, call: Call[models.LinkToken]) -> models.LinkPrevi
     account = accounts.by_id(conn, account_id)
     memberships = permissions.memberships_by_account(conn, [account_id])[account_id]
     cell_id = memberships[0][1] if memberships else None
-    unlock_alone = _needs_no_password(conn, account_id, call.now)
+    unlock_alone = sign_in.may_lack_password(conn, account_id, call.actor.today)
     choices = sign_in.factor_choices(conn, account_id)
     options = passkey_checks.creation_options(
         passkeys.page_origin(call),
@@ -121,7 +120,9 @@ async def sign_in_by_link(
     def write(conn: Connection) -> tuple[str, models.FactorStep | None]:
         account_id = _spend(conn, call, body.token, chosen, keeps_card=body.card_code is not None)
         alone = body.new_password is None
-        if alone and not (passkey and _needs_no_password(conn, account_id, call.now)):
+        if alone and not (
+            passkey and sign_in.may_lack_password(conn, account_id, call.actor.today)
+        ):
             raise BadInput("password_needed")
         device = describe_device(call.request)
         new = sign_in.NewSignIn(
@@ -163,13 +164,6 @@ def _require_still_allowed(conn: Connection, link: OneTimeLinkRow, now: datetime
     if link.purpose == FIRST_ADMINISTRATOR and accounts.count_administrators(conn):
         raise Conflict("administrator_exists")
     return second_person.require_link_approved(conn, account_id, link.id)
-
-
-def _needs_no_password(conn: Connection, account_id: str, now: datetime) -> bool:
-    """Staff always choose a password, because their recovery codes work only after one."""
-    if staff_roles(conn, account_id):
-        return False
-    return sign_in.may_unlock_alone(conn, account_id, vietnam_day(now))
 
 
 def _challenge(call: Call, link: OneTimeLinkRow) -> bytes:

@@ -106,12 +106,12 @@ def _require_allowed(conn: Connection, call: Call[PasskeyAloneAnswer], account_i
     """Raises Refused unless the rules allow a passkey alone, or a first password comes with it."""
     account = accounts.by_id(conn, account_id)
     assert account is not None
-    has_password = account.password_hash != passwords.NO_PASSWORD
+    today = call.actor.today
     chooses = call.body.new_password is not None
-    allowed = sign_in.may_unlock_alone(conn, account_id, call.actor.today)
-    if has_password and (chooses or not allowed):
-        raise Forbidden("passkey_needs_password")
-    if not chooses and not allowed:
+    if account.password_hash != passwords.NO_PASSWORD:
+        if chooses or not sign_in.may_unlock_alone(conn, account_id, today):
+            raise Forbidden("passkey_needs_password")
+    elif not chooses and not sign_in.may_lack_password(conn, account_id, today):
         raise Conflict("password_to_choose")
 
 

@@ -48,6 +48,11 @@ def may_unlock_alone(conn: Connection, account_id: str, today: date) -> bool:
     return bool(rule_sets) and all(rules.flag(PASSKEY_ALONE) for rules in rule_sets)
 
 
+def may_lack_password(conn: Connection, account_id: str, today: date) -> bool:
+    """Staff always have a password, because their recovery codes work only after one."""
+    return not staff_roles(conn, account_id) and may_unlock_alone(conn, account_id, today)
+
+
 def next_step(conn: Connection, account_id: str) -> FactorStep:
     roles = {role for role, _ in staff_roles(conn, account_id)}
     return FactorStep(

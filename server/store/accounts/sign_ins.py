@@ -182,6 +182,13 @@ def supersede(conn: Connection, sign_in_id: str, account_id: str, now: datetime)
         end(conn, sign_in_id, now)
 
 
+def expire_passkey_alone(conn: Connection, account_id: str, now: datetime) -> None:
+    """Ends the account's sign-ins without a password, as `supersede` ends a browser's own."""
+    alone = update(sign_in).filter_by(account_id=account_id, passkey_alone=True)
+    running = alone.where(sign_in.c.expires_at > now)
+    conn.execute(running.values(expires_at=now, token_hash=sign_in.c.id))
+
+
 def revoke_all(conn: Connection, account_id: str, now: datetime, but: str | None = None) -> int:
     """Revokes all of an account's sign-ins except `but`, and returns their number.
 

@@ -10,10 +10,10 @@ from server.base.keys import new_id
 from server.store.accounts import people
 from server.store.caller import Actor
 from tests.server.accounts.identity.links import NEW, token_of
-from tests.server.accounts.identity.test_passkeys import ALONE, allow_alone, answer_alone
+from tests.server.accounts.identity.unlocking import ALONE, allow_alone, answer_alone
 from tests.support.phone import Phone, options_of
 from tests.support.site import Browser
-from tests.support.village import MEMBER, SECRETARY, Village
+from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village
 
 PREVIEW = "/api/one-time-link/preview"
 ENTER = "/api/one-time-link/sign-in"
@@ -165,6 +165,16 @@ async def test_withdrawn_ruling_makes_the_member_choose_a_password(village: Vill
     for more in ({}, {"new_password": "một mật khẩu của người khác"}):
         answer = await answer_alone(browser, phone) | more
         assert await refusal(browser, ALONE, answer) == "passkey_needs_password"
+
+
+async def test_staff_role_ends_the_sign_in_and_needs_a_password(village: Village) -> None:
+    browser, phone = await without_password(village)
+    village.clock.forward(minutes=1)
+    administrator = await village.signed_in(ADMINISTRATOR)
+    roles = f"/api/members/{village.members[MEMBER]}/roles"
+    await administrator.ok("PUT", roles, {"roles": ["administrator"]})
+    assert (await browser("GET", "/api/me")).status_code == 401
+    assert await refusal(browser, ALONE, await answer_alone(browser, phone)) == "password_to_choose"
 
 
 async def test_first_password_needs_a_recent_factor(village: Village) -> None:

@@ -9,12 +9,12 @@ from webauthn.helpers import bytes_to_base64url
 from server.accounts.identity.queries import factors
 from server.store.accounts import people
 from server.store.tables.accounts import account
+from tests.server.accounts.identity.unlocking import ALONE, allow_alone, answer_alone
 from tests.support.phone import Phone, options_of
 from tests.support.site import PASSWORD, Browser
 from tests.support.village import ADMINISTRATOR, MEMBER, SECRETARY, Village
 
 MAKE, UNLOCK = "/api/sign-in/new-passkey", "/api/sign-in/passkey"
-ALONE = "/api/sign-in/passkey-alone"
 
 
 async def half_way(village: Village, phone: str) -> tuple[Browser, dict[str, Any]]:
@@ -206,20 +206,6 @@ async def test_passkey_is_refused_on_other_origin(village: Village) -> None:
     other = {"Origin": "http://127.0.0.1:8000", "Host": "127.0.0.1:8000"}
     answer = await browser("POST", f"{UNLOCK}/question", headers=other)
     assert answer.json()["code"] == "passkey_elsewhere"
-
-
-async def allow_alone(village: Village, value: str = "true") -> None:
-    day = f"{village.clock():%Y-%m-%d}"
-    ruling = {"settings": [{"key": "factor.passkey_alone", "value": value}], "effective_from": day}
-    document = {"issuer": "Đảng ủy xã Thử", "number": "12-QĐ/ĐU", "date": day}
-    village.clock.forward(minutes=1)
-    administrator = await village.signed_in(ADMINISTRATOR)
-    await administrator.ok("POST", "/api/admin/rulings", ruling | document)
-
-
-async def answer_alone(browser: Browser, phone: Phone) -> dict[str, Any]:
-    question = await browser.ok("POST", f"{ALONE}/question")
-    return {"credential": phone.unlock(options_of(question)), "challenge": question["challenge"]}
 
 
 async def refusal_alone(village: Village, answer: dict[str, Any]) -> str:
