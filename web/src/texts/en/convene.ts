@@ -108,6 +108,7 @@ export const convene = {
   'permit.issuer': 'Issuer',
   'permit.number': 'Document number',
   'permit.date': 'Date of issue',
+  'permit.no_day': 'The document lacks a date. Write both dates like 03/12/2026.',
   'permit.valid': 'Valid until the end of',
   'csv.title': 'Import member list',
   'csv.help':

@@ -23,6 +23,7 @@ export const staff = {
   'dormant.help': 'For anyone no longer in the role, press “Edit”, then “End role”.',
   'dormant.since': 'Unused since {day}',
   'dormant.never': 'Never used',
+  saveFirst: 'The changed name or number is not saved yet. Press Save first.',
   signOut: 'Sign out all devices',
   signedOut: 'All devices are signed out.',
   invite: 'Invite to first sign-in',

@@ -115,6 +115,7 @@ export const convene = {
   'permit.issuer': 'Cơ quan ban hành',
   'permit.number': 'Số văn bản',
   'permit.date': 'Ngày ban hành',
+  'permit.no_day': 'Văn bản còn thiếu ngày. Mời đồng chí viết cả hai ngày như 03/12/2026.',
   'permit.valid': 'Có hiệu lực đến hết ngày',
 
   'csv.title': 'Nhập danh sách đảng viên',

@@ -23,6 +23,7 @@ export const staff = {
   'dormant.help': 'Ai không còn làm nhiệm vụ, mời đồng chí bấm “Sửa” rồi “Cho thôi”.',
   'dormant.since': 'Không dùng từ {day}',
   'dormant.never': 'Chưa dùng lần nào',
+  saveFirst: 'Tên hoặc số điện thoại vừa sửa chưa được lưu. Mời đồng chí bấm Lưu trước.',
   signOut: 'Đăng xuất mọi máy',
   signedOut: 'Đã đăng xuất mọi máy.',
   invite: 'Mời đăng nhập lần đầu',

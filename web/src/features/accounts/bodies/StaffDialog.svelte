@@ -40,6 +40,9 @@
     },
   );
 
+  /** The other actions end by closing the dialog. */
+  const blocked = $derived(edit.dirty ? t('saveFirst') : '');
+
   function show(next: typeof step) {
     action.error = '';
     step = next;
@@ -93,7 +96,7 @@
         <li>
           <div>{words(held)}</div>
           {#if held.role !== 'administrator' || self.has('administrator')}
-            <Button small kind="quiet" onclick={() => show(held)}>
+            <Button small kind="quiet" {blocked} onclick={() => show(held)}>
               {t('end')}<span class="sr"> {words(held)}</span>
             </Button>
           {/if}
@@ -101,7 +104,7 @@
       {/each}
     </Rows>
     {#if person.managed && !person.cell_id && person.state !== 'new' && person.account_id !== self.me?.account_id}
-      <div><Button small onclick={() => show('reset')}>{t('reset')}</Button></div>
+      <div><Button small {blocked} onclick={() => show('reset')}>{t('reset')}</Button></div>
       <div><Button small onclick={signOut}>{t('signOut')}</Button></div>
       {#if signedOut}<p role="status">{t('signedOut')}</p>{/if}
     {/if}

@@ -4,7 +4,7 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
-  import { get, post } from '$lib/api/client';
+  import { ApiError, get, post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
   import { resource } from '$lib/state/resource.svelte';
@@ -36,6 +36,7 @@
 
   const add = () =>
     action.run(async () => {
+      if (!date || !valid) throw new ApiError('no_day', t('permit.no_day'));
       await post(`/api/cells/${cell}/authorisations`, {
         issuer: issuer.trim(),
         number: number.trim(),
