@@ -174,6 +174,7 @@ const plain: Record<string, () => unknown> = {
   '/api/decision-kind': () => ({ decision: null, words: '' }),
   '/api/rules': rules,
   '/api/admin/alarms': alarms,
+  '/api/admin/resets': () => ({ resets: [] }),
   '/api/admin/first-steps': { state: null },
   '/api/admin/jobs': jobs,
   '/api/admin/peers': () => ({ ours: '', bodies: [], peers: [] }),

@@ -35,11 +35,12 @@
       : t('place'),
   );
 
-  const others = [
-    { href: '/thong-bao', label: t('notices') },
+  let unread = $state(0);
+  const others = $derived([
+    { href: '/thong-bao', label: unread ? t('notices.unread', { n: unread }) : t('notices') },
     { href: '/y-kien', label: t('opinions') },
     { href: '/hop-thu', label: t('rehearsal') },
-  ];
+  ]);
 
   const preparing = new Action();
   let copying = $state(false);
@@ -86,7 +87,7 @@
           <OwnAction />
           <Running />
           <Due />
-          <Unread />
+          <Unread oncount={(n) => (unread = n)} />
           <Lazy of={() => import('$features/notebook/privacy/NewNotice.svelte')} given={{}} />
         </div>
       </div>

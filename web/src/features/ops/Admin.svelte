@@ -81,6 +81,11 @@
   );
   setup.poll(() => part === 'start' && 5000);
 
+  const resets = resource(() => (parts.includes('resets') ? get('/api/admin/resets') : null));
+  resets.poll(10_000);
+  const waiting = $derived(resets.value?.resets.filter((one) => !one.approved_by_administrator));
+  const markOf = (one: Part) => (one === 'resets' ? waiting?.length : 0);
+
   const alarms = resource(() => (whole ? get('/api/admin/alarms') : null)).poll(30_000);
   /** The checklist has its own step for the first backup. */
   const found = $derived(
@@ -95,7 +100,7 @@
       label={t('sections')}
       panel="part"
       bind:value={() => part, open}
-      tabs={tabs.map((value) => ({ value, label: t(`tab.${value}`) }))}
+      tabs={tabs.map((value) => ({ value, label: t(`tab.${value}`), mark: markOf(value) }))}
     />
   {/if}
   <div

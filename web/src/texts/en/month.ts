@@ -11,6 +11,7 @@ export const month = {
   'attention.all': 'Show {n} more',
   more: 'More',
   notices: 'Notices',
+  'notices.unread': 'Notices ({n})',
   opinions: 'Ask or comment',
   rehearsal: 'Rehearsal',
   'mode.online': 'online',

@@ -14,6 +14,7 @@ export const month = {
   'attention.all': 'Xem thêm {n} việc',
   more: 'Việc khác',
   notices: 'Thông báo',
+  'notices.unread': 'Thông báo ({n})',
   opinions: 'Hỏi, góp ý',
   rehearsal: 'Họp thử',
 

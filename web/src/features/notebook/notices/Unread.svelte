@@ -9,10 +9,12 @@
   import { newestFirst } from '$features/accounts/notices/groups';
   import NoticeRows from '$features/accounts/notices/NoticeRows.svelte';
 
+  let { oncount }: { oncount?: (unread: number) => void } = $props();
   const SHOWN = 3;
   const unread = resource(() => get('/api/me/notices')).poll(60_000);
   const groups = $derived(newestFirst(unread.value?.notices));
   const hidden = $derived(groups.slice(SHOWN).flat().length);
+  $effect(() => oncount?.(unread.value?.notices.length ?? 0));
 </script>
 
 {#if unread.outage}<ErrorText text={unread.outage} />{/if}
