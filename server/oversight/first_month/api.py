@@ -1,4 +1,4 @@
-"""Handlers for a new cell's first month, which lasts until one of its reports is accepted."""
+"""Handlers for a new cell's first month, which lasts until its first report arrives."""
 
 from functools import cache
 from itertools import islice
@@ -26,9 +26,9 @@ async def list_first_months(call: Call) -> FirstMonths:
         sender = Sender(conn, call)
         addressees = sender.addressees().cells
         names = {(to.peer_id, to.cell_id): to.name for to in addressees if to.cell_id}
-        settled = queries.with_accepted_report(conn, names)
+        reported = queries.with_report(conn, names)
         progress = _Progress(conn, sender)
-        months = (progress.of(cell, name) for cell, name in names.items() if cell not in settled)
+        months = (progress.of(cell, name) for cell, name in names.items() if cell not in reported)
         unfinished = (month for month in months if not month.is_finished())
         listed = list(islice(unfinished, MAX_LISTED + 1))
         return FirstMonths(cells=listed[:MAX_LISTED], more=len(listed) > MAX_LISTED)

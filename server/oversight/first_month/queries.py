@@ -9,12 +9,12 @@ from server.store.accounts.scopes import among_cells
 from server.store.tables.oversight import followed, inbox
 
 
-def with_accepted_report(conn: Connection, cells: Collection[Cell]) -> set[Cell]:
+def with_report(conn: Connection, cells: Collection[Cell]) -> set[Cell]:
     same = (inbox.c.peer_id == followed.c.peer_id) & (inbox.c.session_id == followed.c.session_id)
     query = (
         select(*followed.c["peer_id", "cell_id"])
         .join(inbox, same)
-        .where(inbox.c.state == "accepted", among_cells(followed, cells))
+        .where(among_cells(followed, cells))
         .distinct()
     )
     return {(row.peer_id, row.cell_id) for row in conn.execute(query)}

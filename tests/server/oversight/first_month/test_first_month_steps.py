@@ -9,7 +9,6 @@ import pytest
 
 from server.base.times import vietnam_day
 from server.oversight.enrolment.devices import signed_statement
-from server.store.tables.oversight import inbox
 from tests.server.oversight.desk.dispatches import send
 from tests.support.correspondence import exchange, of_cell
 from tests.support.installations import Pair, meeting_of, ok, send_once
@@ -126,7 +125,7 @@ async def test_authorisation_enters_the_cells_file_with_its_own_date(
     assert (await month(officer))["authorisation"] == {"number": "26-CV/ĐU", "until": f"{day(90)}"}
 
 
-async def test_sent_authorisation_is_not_the_cells_own_claim(pair: Pair):
+async def test_sent_authorisation_is_not_the_cells_claim_and_its_report_ends_the_month(pair: Pair):
     meeting = meeting_of(pair[0]).gather("p02", "p03", "p04").open().roll_call()
     meeting.to_items().to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
     cited = meeting.state.convened.authorisation
@@ -135,13 +134,11 @@ async def test_sent_authorisation_is_not_the_cells_own_claim(pair: Pair):
     async with await pair[1].officer() as officer:
         until = max(f"{day()}", cited.valid_until)
         ok(await send(officer, "permit", "Đồng ý", number=cited.number, until=until))
+        assert len(ok(await officer.get(LIST))["cells"]) == 1
         await delivered(pair, meeting)
         codes = {ground["code"] for ground in (await first_answer(officer))["grounds"]}
+        assert "committee_register.permit_ours" in codes
         assert "committee_register.permit_unchecked" not in codes
-
-        assert len(ok(await officer.get(LIST))["cells"]) == 1
-        accept = inbox.update().values(state="accepted")
-        await pair[1].services.database.write(lambda conn: conn.execute(accept))
         assert ok(await officer.get(LIST))["cells"] == []
 
 

@@ -145,6 +145,7 @@ export const admin = {
   'ruling.issuer.hint': 'Example: Đảng ủy xã Mường Tha',
   'ruling.date': 'Date of issue',
   'ruling.since': 'Applies from',
+  'ruling.since.optional': 'Applies from (if later)',
   'ruling.since.hint': 'Leave empty for the date of issue.',
   'ruling.missing': 'Please fill in this field.',
   'ruling.also': 'This document also confirms other rules',

@@ -150,6 +150,7 @@ export const admin = {
   'ruling.issuer.hint': 'Ví dụ: Đảng ủy xã Mường Tha',
   'ruling.date': 'Ngày ban hành',
   'ruling.since': 'Áp dụng từ ngày',
+  'ruling.since.optional': 'Áp dụng từ (nếu khác)',
   'ruling.since.hint': 'Để trống là từ ngày ban hành.',
   'ruling.missing': 'Mời đồng chí ghi mục này.',
   'ruling.also': 'Văn bản này còn xác nhận quy định khác',

@@ -47,7 +47,7 @@
     error={tried && unreadable ? texts(later)('when.no_day') : missing(paper.date)}
   />
   <DateField
-    label={t('ruling.since')}
+    label={t(withIssuer ? 'ruling.since' : 'ruling.since.optional')}
     hint={dayInWords(paper.since) || t('ruling.since.hint')}
     bind:value={paper.since}
     bind:unreadable={paper.sinceUnreadable}

@@ -159,4 +159,9 @@
     appearance: none;
     cursor: pointer;
   }
+  @media (max-width: 599px) {
+    li {
+      padding-block: 8px;
+    }
+  }
 </style>

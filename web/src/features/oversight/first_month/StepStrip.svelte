@@ -20,7 +20,10 @@
   <p><span class="meta">{t('of')}</span> <b>{month.cell_name}</b></p>
   <ol>
     {#each stepsOf(month) as step, index (step.name)}
-      <li aria-current={step.name === current ? 'step' : undefined}>
+      <li
+        class={{ past: step.done && current && step.name !== current }}
+        aria-current={step.name === current ? 'step' : undefined}
+      >
         {#if step.done || step.name === current}
           <div>{@render content(step, index + 1)}</div>
         {:else}
@@ -100,5 +103,11 @@
     border-color: var(--ink);
     background: var(--ink);
     color: var(--surface);
+  }
+  /* On a phone the open step's form needs the room. */
+  @media (max-width: 599px) {
+    .past {
+      display: none;
+    }
   }
 </style>
