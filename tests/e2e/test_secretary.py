@@ -23,7 +23,7 @@ async def notices_are_on_the_first_screen(page: Page) -> None:
     await expect(page.get_by_role("region", name="Việc trong tháng")).to_be_visible()
     for size in (PHONE, DESKTOP):
         await page.set_viewport_size(size)
-        for name in ("Thông báo", "Hỏi, góp ý", "Họp thử"):
+        for name in ("Thông báo (1)", "Hỏi, góp ý", "Họp thử"):
             await expect(page.get_by_role("link", name=name, exact=True)).to_be_in_viewport(ratio=1)
 
 

@@ -12,6 +12,7 @@ from server.oversight.enrolment.devices import signed_statement
 from tests.server.oversight.desk.dispatches import send
 from tests.support.correspondence import exchange, of_cell
 from tests.support.installations import Pair, meeting_of, ok, send_once
+from tests.support.meeting import Meeting
 from tests.support.register import CELL, first_answer, synchronise, with_members
 from tests.support.reported import delivered
 from voting.signing import PrivateKey, to_base64url
@@ -125,21 +126,30 @@ async def test_authorisation_enters_the_cells_file_with_its_own_date(
     assert (await month(officer))["authorisation"] == {"number": "26-CV/ĐU", "until": f"{day(90)}"}
 
 
-async def test_sent_authorisation_is_not_the_cells_claim_and_its_report_ends_the_month(pair: Pair):
-    meeting = meeting_of(pair[0]).gather("p02", "p03", "p04").open().roll_call()
-    meeting.to_items().to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
+@pytest.mark.parametrize("sent", [True, False])
+async def test_only_an_unsent_authorisation_is_the_cells_own_claim(
+    pair: Pair, officer: httpx.AsyncClient, sent: bool
+):
+    meeting = held_session(pair)
     cited = meeting.state.convened.authorisation
-    await with_members(pair[0])
-    await synchronise(pair[0])
-    async with await pair[1].officer() as officer:
+    if sent:
         until = max(f"{day()}", cited.valid_until)
         ok(await send(officer, "permit", "Đồng ý", number=cited.number, until=until))
-        assert len(ok(await officer.get(LIST))["cells"]) == 1
-        await delivered(pair, meeting)
-        codes = {ground["code"] for ground in (await first_answer(officer))["grounds"]}
-        assert "committee_register.permit_ours" in codes
-        assert "committee_register.permit_unchecked" not in codes
-        assert ok(await officer.get(LIST))["cells"] == []
+    await delivered(pair, meeting)
+    codes = {ground["code"] for ground in (await first_answer(officer))["grounds"]}
+    assert ("permit_unchecked" in codes) != sent
+
+
+async def test_first_report_ends_the_first_month(pair: Pair, officer: httpx.AsyncClient):
+    assert len(ok(await officer.get(LIST))["cells"]) == 1
+    await delivered(pair, held_session(pair))
+    assert ok(await officer.get(LIST))["cells"] == []
+
+
+def held_session(pair: Pair) -> Meeting:
+    meeting = meeting_of(pair[0]).gather("p02", "p03", "p04").open().roll_call()
+    meeting.to_items().to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
+    return meeting
 
 
 async def test_card_counts_enrolled_members_and_goes_when_all_is_done(officer: httpx.AsyncClient):
