@@ -49,13 +49,13 @@ async def red(chair: Screen, label: str, *in_dialog: str) -> None:
 
 
 async def score(chair: Screen) -> None:
-    """Gives each judged criterion one point. This typing is not counted as presses."""
+    """Gives all judged criteria one level. None has points before that."""
     await red(chair, "Chấm điểm")
     fields = chair.page.get_by_role("dialog").get_by_role("spinbutton")
     await fields.first.wait_for()
     for field in await fields.all():
         await expect(field).to_have_value("")
-        await field.fill("1")
+    await chair.press("Đạt một nửa")
     await chair.press("Ghi vào biên bản")
 
 

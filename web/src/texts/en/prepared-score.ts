@@ -13,4 +13,8 @@ export const t = {
   ended: 'The session has ended. Its score is in the minutes.',
   unscored: 'This kind of session is not scored.',
   filled: 'Filled in from the advance score.',
+  all: 'Give one level to all, then correct the exceptions:',
+  'all.half': 'Half met',
+  'all.most': 'Mostly met',
+  'all.full': 'Fully met',
 };

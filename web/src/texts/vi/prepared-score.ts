@@ -16,4 +16,8 @@ export const t = texts({
   ended: 'Buổi họp đã kết thúc. Điểm của buổi họp ghi trong biên bản.',
   unscored: 'Loại buổi họp này không chấm điểm.',
   filled: 'Đã điền theo điểm chấm trước.',
+  all: 'Chấm chung một mức, rồi sửa tiêu chí nào khác:',
+  'all.half': 'Đạt một nửa',
+  'all.most': 'Đạt phần lớn',
+  'all.full': 'Đạt đủ',
 } as const);

@@ -9,6 +9,7 @@
   import { t as beforehand } from '$texts/vi/prepared-score';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import ActDialog from '$features/session/console/ActDialog.svelte';
+  import ScoreAll from './ScoreAll.svelte';
   import ScoreInput from './ScoreInput.svelte';
   import ScoreLines from './ScoreLines.svelte';
 
@@ -54,6 +55,11 @@
 
 <ActDialog {controller} title={t('score.claim')} command="claim-score" {body} {edit} {onclose}>
   <p class="second">{t('score.help')} {prepared.length ? beforehand('filled') : ''}</p>
+  <ScoreAll
+    criteria={lines.filter((one) => !one.whole)}
+    {points}
+    onfill={(filled) => Object.assign(points, filled)}
+  />
   <ScoreLines {lines}>
     {#snippet judged({ key, label, most })}
       <ScoreInput {label} {most} bind:value={points[key]} />

@@ -15,6 +15,7 @@
   import { t as course } from '$texts/vi/course';
   import { fieldValue } from '$texts/vi/edit';
   import { t } from '$texts/vi/prepared-score';
+  import ScoreAll from './ScoreAll.svelte';
   import ScoreInput from './ScoreInput.svelte';
 
   type Sheet = components['schemas']['PreparedScore'];
@@ -84,6 +85,11 @@
 <form onsubmit={save} novalidate>
   <section class="judged">
     <h2>{t('judged')}</h2>
+    <ScoreAll
+      criteria={open}
+      points={edit.form}
+      onfill={(filled) => Object.assign(edit.form, filled)}
+    />
     {@render list(judged)}
   </section>
   <section>
