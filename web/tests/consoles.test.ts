@@ -272,6 +272,8 @@ describe('the agenda of a draft', () => {
     expect(missing(draft)).toBeNull();
     expect(total(draft.lines)).toBeGreaterThanOrEqual(90);
     expect(missing({ ...draft, place: ' ' })).toBe('place');
+    const online = { ...draft, mode: 'online' as const, place: '' };
+    expect([missing(online), bodyOf(online).place]).toEqual([null, 'Trực tuyến']);
     expect(missing({ ...draft, lines: [] })).toBe('items');
     expect(missing({ ...draft, lines: [newItem({ title: 'Bầu', kind: 'vote' })] })).toBe('motion');
     expect(missing({ ...draft, lines: [newItem({ title: 'Việc', minutes: '0' })] })).toBe('items');

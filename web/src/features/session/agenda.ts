@@ -3,6 +3,10 @@
  */
 import type { AgendaItemBody, Authorisation, SessionBody, SessionDetail } from '$lib/api/types';
 import { localTime, moment, toIso } from '$lib/ui/date-input';
+import { forRecord } from '$texts/vi/convene';
+
+/** Stands in the summons of a wholly online session that names no place. */
+const ONLINE_PLACE = forRecord('draft.place.online');
 
 export interface DraftItem {
   /** Only this page's: keeps the line's fields together while lines move. */
@@ -157,7 +161,7 @@ export const draftOf = (session: SessionDetail): Draft => ({
   title: session.title,
   starts: localTime(new Date(session.starts_at)),
   month: monthOf(session),
-  place: session.place,
+  place: session.place === ONLINE_PLACE ? '' : session.place,
   mode: session.mode,
   kind: session.kind,
   participants: session.participants ?? [],
@@ -166,12 +170,14 @@ export const draftOf = (session: SessionDetail): Draft => ({
   lines: itemsOf(session),
 });
 
+const placeOf = ({ place, mode }: Draft) => place.trim() || (mode === 'online' ? ONLINE_PLACE : '');
+
 export type Missing = 'title' | 'starts' | 'place' | 'items' | 'motion';
 
 export function missing(draft: Draft): Missing | null {
   if (draft.title.trim().length < 3) return 'title';
   if (Number.isNaN(Date.parse(draft.starts))) return 'starts';
-  if (draft.place.trim().length < 2) return 'place';
+  if (placeOf(draft).length < 2) return 'place';
   if (!draft.lines.length) return 'items';
   for (const line of draft.lines.map(withheld)) {
     const minutes = Number.parseInt(line.minutes, 10);
@@ -187,7 +193,7 @@ export const bodyOf = (draft: Draft, stored: SessionDetail | null = null): Sessi
   title: draft.title.trim(),
   starts_at: toIso(draft.starts),
   month: draft.month,
-  place: draft.place.trim(),
+  place: placeOf(draft),
   mode: draft.mode,
   kind: draft.kind,
   participants: draft.participants,

@@ -144,7 +144,7 @@ export const convene = {
   'draft.name': 'Session title',
   'draft.starts': 'Starts at',
   'draft.place': 'Place',
-  'draft.place.hint': 'Online: “Trực tuyến”',
+  'draft.place.hint': 'Leave empty if wholly online',
   'draft.mode': 'Format',
   'draft.mode.online': 'Fully online',
   'draft.mode.in_room': 'In one room, not recorded',

@@ -153,7 +153,7 @@ export const convene = {
   'draft.name': 'Tên buổi họp',
   'draft.starts': 'Bắt đầu lúc',
   'draft.place': 'Địa điểm',
-  'draft.place.hint': 'Nơi họp, hoặc “Trực tuyến”',
+  'draft.place.hint': 'Họp trực tuyến thì để trống',
   'draft.mode': 'Hình thức',
   'draft.mode.online': 'Trực tuyến hoàn toàn',
   'draft.mode.in_room': 'Họp tập trung, không ghi hình',
@@ -318,5 +318,6 @@ export const convene = {
 } as const;
 
 export const forRecord = texts({
+  'draft.place.online': 'Trực tuyến',
   'draft.name.value': 'Sinh hoạt chi bộ thường kỳ tháng {month} năm {year}',
 });
