@@ -1,4 +1,4 @@
-"""HTTP handler for a member's home page: tasks, resolutions, and what to sign or confirm."""
+"""HTTP handlers for a member's home page: tasks, resolutions, and what to sign or confirm."""
 
 from datetime import datetime
 
@@ -18,6 +18,7 @@ from server.store.accounts import permissions
 from server.store.database import Connection
 from server.store.federation import routing
 from server.store.meeting import convening
+from server.store.tables.federation import PeerRow
 
 RESOLUTIONS_SHOWN = 3
 
@@ -42,6 +43,40 @@ class MemberHome(Model):
     resolutions: list[HeldSession]  # signed ones, the newest first
 
 
+class ConfirmingPage(Model):
+    committee: str
+    url: str
+
+
+class SessionConfirming(Model):
+    """Where members confirm a session that has just ended. The same for every member."""
+
+    page: ConfirmingPage | None
+
+
+def _confirming_url(committee: PeerRow) -> str:
+    return f"{committee.url.rstrip('/')}/xac-nhan"
+
+
+async def show_confirming(call: Call) -> SessionConfirming:
+    """Names the committee's page even before it has the report, for which that page waits."""
+    session_id = call.path["session_id"]
+
+    def read(conn: Connection) -> ConfirmingPage | None:
+        session = convening.session_by_id(conn, session_id)
+        if not (session and session.opened_at and session.closed_at):
+            return None
+        if call.now - session.closed_at >= LINK_LIFETIME:
+            return None
+        committees = routing.committees_of_sessions(conn, [session_id], call.actor.today)
+        committee = committees.get(session_id)
+        if not (committee and committee.url):
+            return None
+        return ConfirmingPage(committee=committee.name, url=_confirming_url(committee))
+
+    return SessionConfirming(page=await call.services.database.read(read))
+
+
 async def show_home(call: Call) -> MemberHome:
     account_id, database = call.principal.account_id or "", call.services.database
     signers = [member for member, _ in await database.read(permissions.memberships, account_id)]
@@ -63,7 +98,7 @@ async def show_home(call: Call) -> MemberHome:
             tasks=own_open_tasks(conn, account_id, call.actor.today),
             signatures=signatures,
             confirmations=[
-                ToConfirm.from_row(session, url=f"{committee.url.rstrip('/')}/xac-nhan")
+                ToConfirm.from_row(session, url=_confirming_url(committee))
                 for session in held
                 if (committee := committees.get(session.id))
                 and committee.url

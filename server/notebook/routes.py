@@ -6,6 +6,7 @@ from server.notebook import home, library, numbering, papers
 
 ROUTES = [
     Route("GET", "/api/me/home", Who.SIGNED_IN, home.show_home),
+    Route("GET", "/api/sessions/{session_id}/confirming", Who.PARTICIPANT, home.show_confirming),
     Route("GET", "/api/me/documents", Who.SIGNED_IN, library.list_signed),
     Route("POST", "/api/cells/{cell_id}/library", Who.CELL_MEMBER, papers.list_papers),
     Route("GET", "/api/papers/{paper_id}", Who.PAPER_READER, papers.show_paper),

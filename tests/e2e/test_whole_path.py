@@ -268,7 +268,7 @@ async def to_the_close(meeting: Meeting) -> None:
     assert passed == [False, True]
     await meeting.sen.sees("Buổi họp đã bế mạc")
     await meeting.sen.look("12-closed")
-    await meeting.sen.press("Về trang buổi họp")
+    await meeting.sen.sees("Xác nhận với cấp trên")
     await meeting.sen.sees("Biên bản đã đọc tại buổi họp")
 
 

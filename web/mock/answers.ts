@@ -203,6 +203,9 @@ const bySession: Record<string, (id: string) => unknown> = {
   drafts: preparedDrafts,
   'resolutions/m5/versions/1': () => ({ ...draft(), version: 1 }),
   '': (id) => ({ ...detail(stages[id] ?? 'convened'), i_lead: !id.startsWith('dang-vien') }),
+  confirming: () => ({
+    page: { committee: 'Đảng ủy xã Mường Tha', url: 'https://cap-tren.example/xac-nhan' },
+  }),
   'task-reports': notebook.taskReports,
   'draft-sources': () => ({ sources: [] }),
   view: (id) => scenes[id]?.(),

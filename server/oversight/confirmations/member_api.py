@@ -18,6 +18,7 @@ from server.oversight.confirmations.testimony import is_current
 from server.oversight.enrolment.devices import passkeys_of, verify_proof
 from server.oversight.enrolment.queries.devices import IssuedDevice
 from server.store.database import Connection
+from server.store.federation import peers
 
 CHALLENGE_PERIOD = 900  # seconds; a challenge is good in its own period and in the next
 
@@ -89,9 +90,13 @@ async def list_own(call: Call[models.OwnStatementsBody]) -> models.OwnStatements
     def read(conn: Connection) -> models.OwnStatements:
         unexpired = queries.of_member(conn, body.member_id, call.now)
         rows = [row for row in unexpired if _speaks_for(conn, device, row)]
+        member = register.member(conn, body.member_id)
+        peer = peers.peer_by_id(conn, member.peer_id) if member else None
+        cell_url = peer.url if peer else ""
         return models.OwnStatements(
             statements=[
-                models.OwnStatement.from_row(row, answer=_own_answer(conn, row)) for row in rows
+                models.OwnStatement.from_row(row, answer=_own_answer(conn, row), cell_url=cell_url)
+                for row in rows
             ]
         )
 

@@ -48,6 +48,8 @@ class OwnStatement(Model):
     id: str
     statement: MemberStatement
     answer: Reply | None  # given on a device
+    session_id: str
+    cell_url: str  # of the cell's installation, for the way back
 
 
 class OwnStatements(Model):

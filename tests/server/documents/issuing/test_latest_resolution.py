@@ -20,6 +20,8 @@ async def test_home_page_shows_pending_signature_then_signed_resolution(pair):
     home = ok(await member("GET", "/api/me/home"))
     assert (home["signatures"], home["resolutions"]) == ([], [])
     assert [link["url"] for link in home["confirmations"]] == [f"{pair[1].url}/xac-nhan"]
+    page = ok(await member("GET", f"/api/sessions/{SESSION}/confirming"))["page"]
+    assert page["url"] == home["confirmations"][0]["url"]
     ok(await chair.sign("resolution"))
     assert [row["id"] for row in ok(await member("GET", "/api/me/home"))["resolutions"]] == [
         SESSION

@@ -8,8 +8,9 @@
   import { t as work } from '$texts/vi/work';
   import Progress from '$features/notebook/tasks/Progress.svelte';
   import type { Task } from '$lib/api/types';
+  import { toCommittee } from '$features/session/confirming';
   import { markOf, type OtherAction } from '$features/session/current-action';
-  import { markFollowed } from './followed.svelte';
+  import { markFollowed } from '$features/session/followed.svelte';
   import TopCard from './TopCard.svelte';
 
   interface Props {
@@ -49,8 +50,8 @@
     <Button {kind} wide href="/phien/{action.signatures.session_id}/ky">{t('signAct')}</Button>
   {:else if action.kind === 'confirm'}
     <p class="second">{t('confirmWhy', { host: new URL(action.session.url).host })}</p>
-    <Button {kind} wide href={action.session.url} target="_blank" onclick={follow}>
-      {t('confirmAct')}
+    <Button {kind} wide href={toCommittee(action.session.url, action.session.id)} target="_blank">
+      {t('confirmPage')}
     </Button>
     <Button kind="quiet" wide onclick={follow}>{t('confirmHide')}</Button>
   {:else if action.kind === 'resolution'}

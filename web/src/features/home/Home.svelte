@@ -17,7 +17,7 @@
   import TaskRows from '$features/notebook/tasks/TaskRows.svelte';
   import ActionCard from './ActionCard.svelte';
   import { currentAction, markOf, nextSession } from '$features/session/current-action';
-  import { followed, markFollowed } from './followed.svelte';
+  import { followed, markFollowed } from '$features/session/followed.svelte';
   import NextSession from './NextSession.svelte';
 
   const common = texts(ui);

@@ -5,7 +5,7 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import ActionCard from './ActionCard.svelte';
   import { otherAction } from '$features/session/current-action';
-  import { followed } from './followed.svelte';
+  import { followed } from '$features/session/followed.svelte';
 
   const loaded = resource(() => get('/api/me/home'));
   // The month's list has the signatures, and leaders know the resolution.

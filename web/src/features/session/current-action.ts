@@ -29,7 +29,8 @@ const REPORT_MS = 7 * DAY_MS;
 /** An older resolution is no news, as on a new phone. */
 const NEWS_MS = 30 * DAY_MS;
 
-export const markOf = (kind: 'confirm' | 'resolution', session: string) => `${kind}/${session}`;
+export const markOf = (kind: 'confirm' | 'answered' | 'resolution', session: string) =>
+  `${kind}/${session}`;
 
 /** Nobody opened it, and its day has passed. */
 const lapsed = (session: SessionListed, now: number) =>

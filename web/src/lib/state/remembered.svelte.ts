@@ -27,6 +27,11 @@ export class Remembered<T> {
     }
   }
 
+  /** Reads what another tab has stored. */
+  refresh() {
+    this.#value = this.#read();
+  }
+
   forget() {
     this.value = this.initial;
   }

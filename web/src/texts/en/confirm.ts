@@ -92,7 +92,19 @@ export const confirm = {
   waits: '{session}: awaiting confirmation',
   nothing: 'No session awaits your confirmation yet.',
   'nothing.later': 'Please open this page again after each session.',
-  stranger: 'This device is not enrolled with the upper committee.',
+  stranger: 'This device is not enrolled with the upper committee',
   'stranger.how':
-    'Please open the link in the upper committee’s message, or see an officer to enrol your device.',
+    'Ask an officer for an enrolment card; the cell cannot enrol you. You can then confirm the latest session.',
+  'stranger.link': 'If the upper committee sent you a message, open its link.',
+  'stranger.wrong': 'If something is wrong, tell the officer at once.',
+  'stranger.card': 'I have an enrolment card',
+  'stranger.call': 'Call the upper committee',
+  'held.first': 'You can answer on this device once an officer has checked it.',
+  'held.counts':
+    'The upper committee has your answer, but must still check this device. Show this number to an officer.',
+  awaited: 'The upper committee has no record about you yet',
+  'awaited.how':
+    'Waiting for the cell’s report; this page opens it when it arrives. You can also close the page and return later.',
+  later: 'Later',
+  finish: 'Done, back to the cell',
 };

@@ -23,7 +23,7 @@ export const enrol = {
   'held.notDone': 'Enrolment is not complete.',
   'held.updates': 'This page will say when the officer has checked it.',
   'held.later':
-    'If no officer is here, just close the page. The number shows again when you confirm a session.',
+    'If no officer is here, just close the page. The number shows again after you confirm a session.',
   revoked: 'This device was revoked',
   'revoked.how': 'Please ask an officer for a new code.',
   another: 'Enter another code',

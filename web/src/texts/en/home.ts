@@ -7,9 +7,7 @@ export const home = {
   sign: 'Please sign: {documents}',
   signAct: 'Read and sign',
   confirm: 'Please confirm the session of {day} to the upper committee',
-  confirmWhy:
-    'Confirm at {host}. If your device is not enrolled, use the link that the upper committee sends.',
-  confirmAct: 'Open upper committee’s page',
+  confirmWhy: 'You confirm at {host}, not through the cell.',
   confirmHide: 'Stop reminding me',
   confirmPage: 'Confirm to the upper committee',
   resolution: 'The resolution of {day} is signed',

@@ -70,7 +70,6 @@ export const roomSheets = {
   removedWhy: 'The reason is in the log. If this is a mistake, call the chair.',
   toSession: 'Back to session page',
   closedTitle: 'The session has closed',
-  closedWhy: 'Thank you. The results and minutes remain on the session page.',
   minutesRead: 'Minutes as read in the session',
   adjournedTitle: 'The session is adjourned',
   adjournedWhy: 'You will receive a new date.',
@@ -79,4 +78,10 @@ export const roomSheets = {
   abandonedTitle: 'The session was abandoned',
   abandonedWhy:
     'This session stopped before the end of its agenda. Results already announced stand.',
+  confirm: 'Confirm to the upper committee',
+  'confirm.left': 'One thing is left.',
+  'confirm.why': 'Read what is recorded about you, and tell {committee} whether it is right.',
+  answered: 'You have answered the upper committee.',
+  'answered.thanks': 'That is all. Thank you.',
+  toHome: 'To the home page',
 };

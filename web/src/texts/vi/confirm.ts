@@ -93,7 +93,19 @@ export const confirm = {
   waits: '{session}: chờ xác nhận',
   nothing: 'Chưa có buổi họp nào chờ đồng chí xác nhận.',
   'nothing.later': 'Sau mỗi buổi họp, mời đồng chí mở lại trang này.',
-  stranger: 'Máy này chưa đăng ký với cấp trên.',
+  stranger: 'Máy này chưa đăng ký với cấp trên',
   'stranger.how':
-    'Mời đồng chí mở liên kết trong tin nhắn của cấp trên, hoặc gặp cán bộ cấp trên để đăng ký máy.',
+    'Mời đồng chí xin cán bộ cấp trên thẻ đăng ký; chi bộ không đăng ký hộ được. Đăng ký xong, đồng chí xác nhận được buổi họp vừa qua.',
+  'stranger.link': 'Nếu cấp trên đã gửi tin nhắn hoặc thư, đồng chí mở liên kết trong đó.',
+  'stranger.wrong': 'Thấy điều gì chưa đúng, mời đồng chí nói ngay với cán bộ.',
+  'stranger.card': 'Tôi có thẻ đăng ký',
+  'stranger.call': 'Gọi cấp trên',
+  'held.first': 'Cán bộ xem xong, đồng chí mới trả lời được trên máy này.',
+  'held.counts':
+    'Cấp trên đã nhận câu trả lời, nhưng còn cần xem máy này. Mời đồng chí đưa số dưới đây cho cán bộ.',
+  awaited: 'Cấp trên chưa có phần ghi về đồng chí',
+  'awaited.how':
+    'Đang chờ báo cáo của chi bộ; có là trang này tự mở. Đồng chí cũng có thể đóng trang và quay lại sau.',
+  later: 'Để sau',
+  finish: 'Xong, về trang chi bộ',
 } as const;

@@ -23,7 +23,7 @@ export const enrol = {
   'held.notDone': 'Chưa đăng ký xong.',
   'held.updates': 'Cán bộ xem xong, máy sẽ tự báo.',
   'held.later':
-    'Nếu cán bộ không ở đây, đồng chí cứ đóng trang. Số này sẽ hiện lại khi đồng chí xác nhận buổi họp.',
+    'Nếu cán bộ không ở đây, đồng chí cứ đóng trang. Số này sẽ hiện lại sau khi đồng chí xác nhận buổi họp.',
   revoked: 'Máy này đã bị thu hồi',
   'revoked.how': 'Mời đồng chí xin cán bộ cấp trên mã mới.',
   another: 'Nhập mã khác',

@@ -69,7 +69,6 @@ export const roomSheets = {
   removedWhy: 'Lý do đã ghi trong nhật ký. Nếu nhầm, mời đồng chí gọi chủ trì.',
   toSession: 'Về trang buổi họp',
   closedTitle: 'Buổi họp đã bế mạc',
-  closedWhy: 'Cảm ơn đồng chí. Kết quả và biên bản còn ở trang buổi họp.',
   minutesRead: 'Biên bản đã đọc tại buổi họp',
   adjournedTitle: 'Buổi họp đã hoãn',
   adjournedWhy: 'Đồng chí sẽ nhận lịch mới.',
@@ -77,4 +76,10 @@ export const roomSheets = {
   endReason: 'Lý do: {reason}',
   abandonedTitle: 'Buổi họp đã dừng',
   abandonedWhy: 'Buổi họp này dừng khi chưa hết chương trình. Kết quả đã công bố vẫn giữ nguyên.',
+  confirm: 'Xác nhận với cấp trên',
+  'confirm.left': 'Còn một việc.',
+  'confirm.why': 'Xem phần ghi về đồng chí, rồi báo {committee} là đúng hay chưa.',
+  answered: 'Đã trả lời cấp trên.',
+  'answered.thanks': 'Xong việc. Cảm ơn đồng chí.',
+  toHome: 'Về trang chính',
 } as const;

@@ -14,7 +14,7 @@ export const witnesses = {
   confirmed: 'Xác nhận {way}',
   disputed: 'Báo sai {way}',
   'way.device': 'trên máy riêng',
-  'way.doubted': 'trên máy chưa được kiểm tra',
+  'way.doubted': 'trên máy chưa được công nhận',
   'way.verified_contact': 'qua số, e-mail đã xác minh',
   'way.cell_contact': 'qua số, e-mail do chi bộ cung cấp',
   'way.call': 'khi cán bộ hỏi',

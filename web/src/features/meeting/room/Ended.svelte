@@ -9,6 +9,7 @@
   import KeyChange from '$features/session/KeyChange.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';
+  import ConfirmStep from '../summons/ConfirmStep.svelte';
   import Outcome from '../summons/Outcome.svelte';
 
   let { view, live }: { view: SessionView; live: LiveSession } = $props();
@@ -22,7 +23,7 @@
   <Header />
   <h1 data-focus>{s(`${how}Title`)}</h1>
   <p class="second">{view.title}</p>
-  <p>{s(`${how}Why`)}</p>
+  {#if how !== 'closed'}<p>{s(`${how}Why`)}</p>{/if}
   {#if view.adjourned_until}
     <p>
       {s('adjournedUntil', {
@@ -34,5 +35,9 @@
   {#if view.end_reason}<p>{s('endReason', { reason: view.end_reason })}</p>{/if}
   <Outcome {view} />
   <KeyChange {live} />
-  <Button kind="primary" wide href="/phien/{view.id}">{s('toSession')}</Button>
+  <ConfirmStep id={view.id}>
+    {#snippet otherwise()}
+      <Button kind="primary" wide href="/phien/{view.id}">{s('toSession')}</Button>
+    {/snippet}
+  </ConfirmStep>
 </main>

@@ -12,17 +12,23 @@
   import Loaded from '$lib/ui/Loaded.svelte';
   import { confirm } from '$texts/vi/confirm';
   import { opinions } from '$texts/vi/opinions';
+  import { backToCell, sessionIn } from '$features/session/confirming';
   import CommitteePage from '../enrolment/CommitteePage.svelte';
   import ConfirmDispute from './ConfirmDispute.svelte';
   import ConfirmStatement from './ConfirmStatement.svelte';
   import LeaveApp from '../enrolment/LeaveApp.svelte';
   import { missedIn, open, send, type Asked, type Missed } from './confirm';
-  import type { Device } from '../enrolment/device';
+  import { ownEnrolments, type Device } from '../enrolment/device';
+  import HeldNumber from '../enrolment/HeldNumber.svelte';
+  import NotEnrolled from './NotEnrolled.svelte';
 
   let { token = '' }: { token?: string } = $props();
   const t = texts(confirm);
   const opened = resource(() => open(token));
+  const own = resource(ownEnrolments);
   const action = new Action();
+  /** The session from whose closing screen the member came. */
+  const wanted = sessionIn(location.search);
 
   let chosen = $state('');
   let disputing = $state(false);
@@ -32,12 +38,27 @@
   const given = $state<Record<string, Testimony['answer']>>({});
 
   const all = $derived(opened.value?.asked ?? []);
-  const asked = $derived(all.find((one) => one.id === chosen) ?? all[0]);
+  const first = $derived(wanted ? all.find((one) => one.session_id === wanted) : all[0]);
+  const asked = $derived(all.find((one) => one.id === chosen) ?? first);
+  const held = $derived(own.value?.filter((one) => one.state === 'held') ?? []);
+  const heldHere = $derived(held.filter((one) => one.member_id === asked?.device?.memberId));
+  const stranger = $derived(!!opened.value && !asked && !opened.value.enrolled);
+  const helper = $derived(self.installation?.helper_phone);
+  // Waits for a late report, or for the officer's check.
+  opened.poll(() => !asked && (stranger ? held.length > 0 : !!wanted) && 4000);
+  own.poll(() => held.length > 0 && 6000);
   const answerOf = (one: Asked) => given[one.id] ?? one.answer;
   const answer = $derived(asked && answerOf(asked));
   let missed: Missed = $derived(asked && !answer ? missedIn(asked.statement) : {});
   /** A tally sheet or a preselected answer is not confirmed from above it. */
   const mustScroll = $derived(asked?.statement.votes.some((vote) => vote.count || missed[vote.at]));
+  /** On a shared phone, the cell's page may be signed in as any of its members. */
+  const allAnswered = $derived(
+    all.filter((one) => one.session_id === asked?.session_id).every(answerOf),
+  );
+  const back = $derived(
+    asked?.cell_url ? backToCell(asked.cell_url, asked.session_id, allAnswered) : '',
+  );
   const locked = $derived(opened.value?.locked);
 
   const unlock = (device: Device) =>
@@ -70,37 +91,52 @@
 
 <svelte:head><title>{t('title')}</title></svelte:head>
 
+{#snippet otherSessions()}
+  {@const others = all.filter((one) => one !== asked)}
+  {#if others.length}<h2>{t('others')}</h2>{/if}
+  {#each others as one (one.id)}
+    <Button kind="quiet" small wide onclick={() => show(one)}>{label(one)}</Button>
+  {/each}
+{/snippet}
+
+{#snippet heldNumbers()}
+  {#each heldHere as enrolment (enrolment.member_id)}
+    <p>{t('held.counts')}</p>
+    <HeldNumber {enrolment} />
+  {/each}
+{/snippet}
+
 <CommitteePage
   committee={opened.value?.committee ?? self.installation?.name ?? ''}
   member={asked?.statement.name}
-  pinned={Boolean(asked) && !answer && !disputing && !mustScroll}
+  pinned={Boolean(asked) && !disputing && (answer ? !!back : !mustScroll)}
 >
   <Loaded of={opened}>
-    {#snippet children({ enrolled })}
-      {#if !asked}
-        <h1>{t(enrolled ? 'nothing' : 'stranger')}</h1>
-        <p>{t(enrolled ? 'nothing.later' : 'stranger.how')}</p>
-        {#if !enrolled}<LeaveApp />{/if}
-      {:else if disputing}
-        <ConfirmDispute bind:about bind:words />
-      {:else}
-        <p class="done" role="status">
-          {#if answer}<CircleCheck size={28} /><b>{t(`done.${answer}`)}</b>{/if}
-        </p>
-        <ConfirmStatement statement={asked.statement} page bind:missed />
-        {#if !asked.device && !answer}
-          {#if asked.statement.votes.length}<p class="note">{t('bare')}</p>{/if}
-          <LeaveApp />
-        {/if}
-        {#if !answer}<p class="note">{t('direct')}</p>{/if}
-        {#if all.length > 1}
-          <h2>{t('others')}</h2>
-          {#each all.filter((one) => one !== asked) as one (one.id)}
-            <Button kind="quiet" small wide onclick={() => show(one)}>{label(one)}</Button>
-          {/each}
-        {/if}
+    {#if stranger}
+      <NotEnrolled {held} />
+    {:else if !asked}
+      <h1>{t(wanted ? 'awaited' : 'nothing')}</h1>
+      <p role="status">{t(wanted ? 'awaited.how' : 'nothing.later')}</p>
+      {@render otherSessions()}
+    {:else if disputing}
+      <ConfirmDispute bind:about bind:words />
+    {:else}
+      <p class="done" role="status">
+        {#if answer}<CircleCheck size={28} /><b>{t(`done.${answer}`)}</b>{/if}
+      </p>
+      {#if answer}{@render heldNumbers()}{/if}
+      <ConfirmStatement statement={asked.statement} page bind:missed />
+      {#if !asked.device && !answer}
+        {#if asked.statement.votes.length}<p class="note">{t('bare')}</p>{/if}
+        <LeaveApp />
       {/if}
-    {/snippet}
+      {#if !answer}<p class="note">{t('direct')}</p>{/if}
+      {#if !answer && back}<Button kind="quiet" small wide href={back}>{t('later')}</Button>{/if}
+      {@render otherSessions()}
+    {/if}
+    {#if !stranger && !disputing && (!asked || answer)}
+      <Button kind="quiet" small wide href="/gop-y">{texts(opinions)('committee.title')}</Button>
+    {/if}
   </Loaded>
 
   {#snippet foot()}
@@ -129,16 +165,18 @@
           >{t('yes')}</Button
         >
       {/if}
+      {#if answer && back}<Button kind="primary" wide href={back}>{t('finish')}</Button>{/if}
       <Button wide onclick={() => show(asked, true)}
         >{t(answer === 'disputed' ? 'more' : 'no')}</Button
       >
+    {:else if stranger}
+      {#if !held.length}
+        <Button kind={helper ? 'second' : 'primary'} wide href="/dang-ky"
+          >{t('stranger.card')}</Button
+        >
+      {/if}
+      {#if helper}<Button kind="primary" wide href="tel:{helper}">{t('stranger.call')}</Button>{/if}
     {/if}
-    {#if opened.value && !disputing && (!asked || answer)}<Button
-        kind="quiet"
-        small
-        wide
-        href="/gop-y">{texts(opinions)('committee.title')}</Button
-      >{/if}
   {/snippet}
 </CommitteePage>
 

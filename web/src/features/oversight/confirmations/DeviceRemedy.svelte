@@ -17,10 +17,24 @@
     'confirmation_nobody_enrolled',
   ];
   const states = (codes: string[]) => answer.grounds.some(({ code }) => codes.includes(code));
+  /** The answer's own sentence names these only while nothing weightier does. */
+  const unsaid = $derived(
+    answer.grounds.filter(
+      ({ code, sentence, point }) =>
+        TO_CHECK.includes(code) && !point && !answer.sentence.includes(sentence),
+    ),
+  );
 </script>
 
 {#if states(TO_CHECK)}
+  {#each unsaid as ground (ground.sentence)}<p>{ground.sentence}</p>{/each}
   <div><Button small href={hall}>{t('remedy.check')}</Button></div>
 {:else if answer.tone !== 'good' && states(TO_ENROL)}
   <div><Button small href={hall}>{t('remedy.enrol')}</Button></div>
 {/if}
+
+<style>
+  p {
+    font-size: 1rem;
+  }
+</style>

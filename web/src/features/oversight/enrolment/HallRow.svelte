@@ -64,7 +64,8 @@
     min-height: 58px;
     padding-right: 8px;
     font-size: 1rem;
-    box-shadow: 1px 1px 0 var(--line);
+    border: solid var(--line);
+    border-width: 0 1px 1px 0;
   }
   .held {
     background: var(--warn-tint);

@@ -4,7 +4,10 @@ import { self } from '$lib/state/me.svelte';
 import { Remembered } from '$lib/state/remembered.svelte';
 
 const KEPT = 20;
-const marks = new Remembered<Record<string, string[]>>('actions-followed', {});
+const KEY = 'actions-followed';
+const marks = new Remembered<Record<string, string[]>>(KEY, {});
+// The way back from the committee's page opens in another tab.
+addEventListener('storage', ({ key }) => key === KEY && marks.refresh());
 const account = () => self.me?.account_id ?? '';
 
 export const followed = (): string[] => marks.value[account()] ?? [];
