@@ -175,7 +175,7 @@ const plain: Record<string, () => unknown> = {
   '/api/rules': rules,
   '/api/admin/alarms': alarms,
   '/api/admin/resets': () => ({ resets: [] }),
-  '/api/admin/first-steps': { state: null },
+  '/api/admin/first-steps': () => ({ state: null }),
   '/api/admin/jobs': jobs,
   '/api/admin/peers': () => ({ ours: '', bodies: [], peers: [] }),
   ...desk.answers,
