@@ -29,6 +29,7 @@ const statement = (name: string): MemberStatement => ({
   by_telephone: null,
   came_at: '2026-12-03T12:30:00.000Z',
   left_at: '2026-12-03T14:05:00.000Z',
+  recovered_at: null,
   record: null,
   votes: [vote('13:24'), { ...vote('13:39'), own: 'secret' }],
 });
