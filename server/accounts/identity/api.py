@@ -90,7 +90,9 @@ async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, 
 
 async def show_step(call: Call) -> models.FactorStep:
     """Lists the second factors again, as a card may have been issued since the password."""
-    return await call.services.database.read(sign_in.next_step, account_of(call))
+    by_provider = bool(call.principal.sso_issuer)
+    read = call.services.database.read
+    return await read(sign_in.next_step, account_of(call), by_provider=by_provider)
 
 
 async def give_factor(call: Call[models.CodeBody]) -> Annotated[Response, models.Me]:

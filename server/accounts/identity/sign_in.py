@@ -53,12 +53,13 @@ def may_lack_password(conn: Connection, account_id: str, today: date) -> bool:
     return not staff_roles(conn, account_id) and may_unlock_alone(conn, account_id, today)
 
 
-def next_step(conn: Connection, account_id: str) -> FactorStep:
+def next_step(conn: Connection, account_id: str, *, by_provider: bool = False) -> FactorStep:
+    """Only a password, and not single sign-on, lets somebody add their first second factor."""
     roles = {role for role, _ in staff_roles(conn, account_id)}
     return FactorStep(
         name=accounts.name_of(conn, account_id),
         factors=factor_choices(conn, account_id),
-        enrol=not factors.confirmed(conn, account_id),
+        enrol=not by_provider and not factors.confirmed(conn, account_id),
         administrator=any(role in ADMINISTRATORS for role in roles),
         officer="officer" in roles,
         member=bool(permissions.memberships(conn, account_id)),

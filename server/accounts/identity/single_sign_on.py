@@ -95,8 +95,7 @@ async def finish_sign_in(call: Call[SsoCallbackBody]) -> Annotated[Response, Sso
         if factor_at is not None:
             sign_ins.complete_by_provider(conn, new.id, factor_at, call.now)
             return None
-        choices = sign_in.factor_choices(conn, account.id)
-        return models.FactorStep(name=account.name, factors=choices, enrol=False)
+        return sign_in.next_step(conn, account.id, by_provider=True)
 
     answer = SsoSignedIn(
         step=await call.services.database.write(enter), return_to=attempt.return_to
