@@ -210,7 +210,7 @@ async def test_summons_and_documents_are_readable_offline_until_sign_out(cell: C
         await page.context.clear_cookies()
         cell.line.lead_to(cell.address)
         await page.evaluate("dispatchEvent(new Event('online'))")
-        await expect(page.get_by_label("Số điện thoại")).to_be_visible()
+        await expect(page.get_by_role("button", name="Tôi là")).to_be_visible()
         kept = " ".join(await page.evaluate(KEPT))
         assert session["documents"][0]["id"] in kept
         assert wrong not in kept

@@ -46,7 +46,7 @@ async def everybody_signs_in(months: Months) -> None:
     sen = await months.arrive(SEN, PHONE)
     await add_lock(sen.page)
     await sen.from_menu("Tài khoản")
-    await sen.press("Ghi máy này để lần sau chỉ cần mở khóa")
+    await sen.press("Ghi máy này để mở khóa thay cho mã")
     await sen.prove()
     await sen.press(UNLOCK)
     await sen.sees("Đã ghi máy này.")
@@ -137,10 +137,8 @@ async def signs_in_again(screen: Screen, address: str = "") -> None:
     if screen.person.name != SEN:
         await screen.sign_in()
         return
-    await screen.page.get_by_label("Số điện thoại").fill(screen.person.phone)
     await screen.page.get_by_label("Mật khẩu", exact=True).fill(screen.person.password)
-    await screen.press("Đăng nhập")
-    await screen.press(UNLOCK)
+    await screen.press(f"Tôi là {SEN}")  # her phone then asks to be unlocked
 
 
 async def she_reads_the_resolution_and_reports(months: Months) -> None:

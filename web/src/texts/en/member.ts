@@ -116,7 +116,7 @@ export const member = {
   'factor.recovery': 'Recovery codes on paper',
   factorSince: 'since {time}, {day}',
   codesLeft: '{count} left',
-  addLock: 'Add this device, to just unlock it next time',
+  addLock: 'Add this device, to unlock it instead of typing a code',
   lockAdded: 'This device has been added.',
   lockName: 'Device name',
   rename: 'Rename',

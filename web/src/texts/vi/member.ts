@@ -120,7 +120,7 @@ export const member = {
   'factor.recovery': 'Mã dự phòng trên giấy',
   factorSince: 'từ {time}, {day}',
   codesLeft: 'Còn {count} mã',
-  addLock: 'Ghi máy này để lần sau chỉ cần mở khóa',
+  addLock: 'Ghi máy này để mở khóa thay cho mã',
   lockAdded: 'Đã ghi máy này.',
   lockName: 'Tên máy',
   rename: 'Đổi tên',
