@@ -56,6 +56,7 @@ async def score(chair: Screen) -> None:
     for field in await fields.all():
         await expect(field).to_have_value("")
     await chair.press("Đạt một nửa")
+    await chair.picture("score-filled")
     await chair.press("Ghi vào biên bản")
 
 

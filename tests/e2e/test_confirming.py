@@ -123,5 +123,11 @@ async def test_members_confirm_and_dispute_session_from_emailed_links(
         await officer.look("confirm-call")
         await officer.press("Ghi lại")
         await officer.sees("Xác nhận khi cán bộ hỏi")
+
+        await officer.page.goto("/cap-tren/chi-bo/installation1/cell1/dang-ky-may")
+        await officer.press("Đảng viên 06")
+        await officer.press("Gửi qua thư điện tử")
+        await officer.sees("không gửi được SMS hay Zalo")  # before anything is typed
+        await officer.look("enrol-contact")
         for screen in (own, other, officer):
             assert screen.troubles + screen.complaints == []

@@ -157,3 +157,14 @@ async def test_verdict_states_only_true_reason_and_remedy_that_is_still_possible
         checked = await third_answer(case.officer)
         assert checked["headline"].startswith("1/")
         assert stated_reasons(checked) == {}
+
+
+async def test_dispute_from_held_device_is_not_blamed_on_the_cells_contact(case: Case) -> None:
+    phones = [await Phone(case.http, n).enrolled(case.officer, "card") for n in (1, 2, 3)]
+    await mailed(case.committee, case.office)
+    ok(await phones[0].answers("disputed"))
+    own = await Phone(case.http, 1).enrolled(case.officer)
+    ok(await own.answers("confirmed"))
+    keys = {row["key"] for row in (await third_answer(case.officer))["grounds"]}
+    assert "confirmations.two_answers_device" in keys
+    assert "confirmations.two_answers" not in keys
