@@ -76,6 +76,38 @@ async def appoint(page: Page, button: str, name: str, phone: str) -> str:
     return await shown_link(page)
 
 
+async def invite_members(leader: Page) -> str:
+    """Sends one link through Zalo and prints the other invitations. Returns that link."""
+    await press_red(leader, "Mời đảng viên")
+    await expect(leader.get_by_text("Cần 3, còn thiếu 3")).to_be_visible()
+    await press_red(leader, "Mời đồng chí Bình qua Zalo")
+    link = await shown_link(leader)
+    await well_made(leader, "who-is-in")
+    await press(leader, "In 3 giấy mời kèm thẻ")
+    await expect(leader.get_by_text("Đã tạo 3 giấy mời")).to_be_visible()
+    paper = await leader.pdf(prefer_css_page_size=True)
+    (ARTEFACTS / "invitations.pdf").write_bytes(paper)
+    sheets = [sheet.get_textpage().get_text_bounded() for sheet in pypdfium2.PdfDocument(paper)]
+    assert [len(re.findall(r"\d \d{3} \d{3}\s", sheet + " ")) >= 30 for sheet in sheets] == [
+        True
+    ] * 3
+    await expect(leader.locator(".printed .qr svg")).to_have_count(3)
+    await press_red(leader, "Về Tháng này")
+    return link
+
+
+async def enter_reasons(leader: Page) -> None:
+    await press_red(leader, "Ghi lý do")
+    for name in ("Lò Văn Chung", "Hà Thị Mến", "Cà Văn Bình", "Lường Thị Sen"):
+        await leader.get_by_label(name, exact=True).select_option("work_far_from_home")
+    await well_made(leader, "first-steps-reasons")
+    await press(leader, "Lưu")
+    await expect(steps(leader).get_by_role("listitem").nth(1)).to_have_class(re.compile("done"))
+    await expect(leader.locator(".button.primary:visible")).to_have_text(
+        re.compile("Chuẩn bị|Soạn")
+    )
+
+
 async def record_backup(folder: Path) -> None:
     with closing(Database(Config.load(settings(folder)).database_url)) as database:
         await database.write(record_outcome, "", datetime.now(UTC))
@@ -101,29 +133,14 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
         await well_made(page, "first-steps-leaders")
         await press_red(page, "Mời đồng chí Hà Thị Mến")
         leader = await enter(browser, cell, own, "Lò Văn Chung", "0900000202")
-        await expect(steps(leader).get_by_role("listitem")).to_have_count(4)
+        await expect(steps(leader)).to_contain_text("Đang chờ cán bộ cấp trên gửi văn bản")
         await well_made(leader, "first-steps-secretary")
-        await press(leader, "Ghi văn bản")
-        await press(leader, "Thêm văn bản")
-        await leader.get_by_label("Số văn bản").fill("12-CV/ĐU")
-        await leader.get_by_label("Ngày ban hành").fill("01/01/2026")
-        await leader.get_by_label("Có hiệu lực đến hết ngày").fill("31/12/2099")
-        await leader.get_by_label("Có hiệu lực đến hết ngày").press("Enter")
-        await expect(leader.get_by_role("listitem").filter(has_text="12-CV/ĐU")).to_be_visible()
-        await press(leader, "Tháng này")
-        await expect(steps(leader).get_by_role("listitem").first).to_have_class(re.compile("done"))
-        await expect(steps(leader)).to_contain_text("Đã ghi 0, cần 4 đồng chí")
-        await press(leader, "Đảng viên")
-        await press(leader, "Sửa Lò Văn Chung", "Cấp thẻ mã")
-        card = leader.get_by_role("dialog", name="Thẻ mã của đồng chí Lò Văn Chung")
-        await expect(card.get_by_role("listitem")).to_have_count(30)
-        codes = await card.locator("li b").all_inner_texts()
-        (ARTEFACTS / "card.pdf").write_bytes(paper := await leader.pdf(prefer_css_page_size=True))
-        (sheet,) = pypdfium2.PdfDocument(paper)
-        printed = sheet.get_textpage().get_text_bounded().replace(" ", "")
-        assert all(code in printed for code in codes)
-        await press(leader, "Xong", "Tháng này", "Soạn buổi họp")
-        await expect(leader.get_by_label("Tên buổi họp")).to_be_visible()
+        link = await invite_members(leader)
+        await enter_reasons(leader)
+        await enter(browser, cell, link, "Cà Văn Bình", "0900000206")
+        await press(leader, "Ai đã vào được?")
+        row = leader.get_by_role("listitem").filter(has_text="Cà Văn Bình")
+        await expect(row).to_contain_text(re.compile("Đã vào.*Chưa thử.*Đăng ký cấp trên: Chưa"))
 
         await record_backup(tmp_path / "cell")
         await page.reload()

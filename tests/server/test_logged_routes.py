@@ -42,7 +42,7 @@ live: certify_device live media_token propose_kind receive_worker_event relay re
 monthly_summaries: choose_topic receive_summary sign_here take_signed write_draft
 notebook: enter_numbers list_papers mark_read
 notices: mark_seen open_notice receive_report remind send upload_file withdraw
-onboarding: upload_list
+onboarding: remind_of_test upload_list
 opinions: answer ask_for_link open_opinion send
 peers: exchange_formats receive_address set_peer_contact
 people: change_cell create_authorisation create_cell delete_cell preview_csv

@@ -74,6 +74,12 @@ export const laterPages: readonly Page[] = [
   { path: '/dang-vien', load: roster, place: 'members', guide: 'bi-thu#danh-sach-dang-vien' },
   { path: '/dang-vien/nhap', load: importing, place: 'members' },
   {
+    path: '/dang-vien/vao-duoc',
+    load: () => import('$features/ops/onboarding/WhoIsIn.svelte'),
+    place: 'members',
+    guide: 'bi-thu#lan-dau',
+  },
+  {
     path: '/dang-vien/ban-giao',
     load: () => import('$features/notebook/roster/Handover.svelte'),
     place: 'members',

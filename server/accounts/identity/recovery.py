@@ -80,7 +80,7 @@ async def issue_card(call: Call) -> models.Card:
     """
     account, secret = await account_of_member(call, "card"), codes.new_secret()
     keys, actor = call.services.keys, call.actor
-    await call.services.database.write(_write_card, keys, actor, account, secret)
+    await call.services.database.write(write_card, keys, actor, account, secret)
     return models.Card(member_name=account.name, first_number=1, codes=codes.card_codes(secret))
 
 
@@ -215,7 +215,7 @@ def write_link(
     return link_id
 
 
-def _write_card(
+def write_card(
     conn: Connection, keys: Keyring, giver: Actor, account: AccountRow, secret: str
 ) -> None:
     account_id = account.id

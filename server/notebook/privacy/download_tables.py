@@ -58,7 +58,8 @@ LEFT_OUT = {
     "duties": "approval reset revocation held_revocation access_line cell_officer reading_grant"
     " stated_purpose filing disposal kept_recording peer_destruction ruling ruling_withdrawal"
     " tree_change list_import installation peer upkeep",
-    "delivery": "notice message read_mark notice_read_mark presence reminder rehearsal_device",
+    "delivery": "notice message read_mark notice_read_mark presence reminder rehearsal_device"
+    " media_check",
 }
 
 NAMES_NOBODY = (

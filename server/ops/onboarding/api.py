@@ -33,18 +33,20 @@ async def show_list(call: Call) -> models.LatestList:
 async def upload_list(call: Call) -> models.LatestList:
     """Stores an uploaded member list for the worker to check. Nothing is imported yet.
 
-    The form has the `file`, and optionally the default `kind` of membership and `offices`: a JSON
-    object that maps each of `unclear_offices` to `secretary`, `deputy` or `none`.
+    The form has the `file`, and optionally the default `kind` of membership, the `cell` of a list
+    that names none, and `offices`: a JSON object that maps each of `unclear_offices` to
+    `secretary`, `deputy` or `none`.
     """
     assert isinstance(call.request, Request)
     try:
         with translate_os_errors():
-            async with call.request.form(max_files=1, max_fields=2) as form:
+            async with call.request.form(max_files=1, max_fields=3) as form:
                 file, kind = form.get("file"), form.get("kind", "")
                 if not isinstance(file, UploadFile) or kind not in ("", *stored_lists.KINDS):
                     raise BadInput("file_missing")
                 name, data = shorten(one_line(file.filename or ""), 120), await file.read()
                 offices = _OFFICES.validate_json(str(form.get("offices") or "{}"))
+                cell_name = one_line(str(form.get("cell") or "")[:300])
     except (MultiPartException, HTTPException, ValidationError):
         raise BadInput("bad_upload") from None
     list_id = call.services.new_id()
@@ -53,6 +55,7 @@ async def upload_list(call: Call) -> models.LatestList:
         "id": list_id,
         "file_name": name,
         "kind": kind,
+        "cell_name": cell_name,
         "offices": offices,
         "file": sealed,
         "state": "checking",

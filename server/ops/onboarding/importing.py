@@ -45,6 +45,7 @@ class ListFile:
     data: bytes
     kind: MemberKind | None = None
     offices: dict[str, OfficeAnswer] | None = None  # by unclear title
+    cell_name: str = ""  # for rows that name no cell
 
 
 def check_list(database: Database, actor: Actor, file: ListFile) -> Outcome:
@@ -98,12 +99,18 @@ class _Import:
         self._at_committee = installation is not None and installation.kind == "committee"
         self._actor, self._file, self._sqlite = actor, file, database.sqlite
         self._listed: Organisation = read_organisation(
-            file.data, actor.today, file.kind, officers=self._at_committee, answers=file.offices
+            file.data,
+            actor.today,
+            file.kind,
+            officers=self._at_committee,
+            answers=file.offices,
+            cell_name=file.cell_name,
         )
         listed = self._listed
         self.outcome = Outcome(
             listed.findings, listed.notes, Counter(), listed.asks_kind, listed.unclear_offices
         )
+        self.outcome.asks_cell = listed.asks_cell
         self.outcome.counts["passed"] = listed.passed
         self._writes, self._to_decide = RosterWrites(), Counter[str]()
         self._audit: list[tuple[str, str | None]] = []

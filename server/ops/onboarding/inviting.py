@@ -60,10 +60,7 @@ def invite(
         most=AT_ONCE + 1,
     )
     people = {invitee.account_id: invitee for invitee in candidates[:AT_ONCE]}
-    unenrolled, cells = (
-        invitations.lock_without_password(conn, people),
-        invitations.cells_of(conn, people),
-    )
+    unenrolled = invitations.lock_without_password(conn, people)
     # For everybody else, the query has already checked that the actor administers their cell.
     unclear = invitations.shared_among(conn, people) | {key for key in people if people[key].leads}
     invited = {
@@ -77,14 +74,21 @@ def invite(
     }
     if not invited:
         return models.InvitationsMade(invited=0, more=False)
-    _write_links(conn, keys, actor, request.way, invited)
-    words = {"by": accounts.name_of(conn, actor.account_id)}
-    to = [invitee.account_id for invitee in invited.values()]
-    access_grants.notify_accounts(conn, "given_invitation", to, words, now)
-    _involve_second_persons(conn, actor, invited, cells)
+    issue_links(conn, keys, actor, request.way, invited)
     body, way = managed.tree.bodies[body_id].name, say(f"invitations.way.{request.way}")
     actor.audit(conn, "invite.list", say("invitations.audit", body=body, n=len(invited), way=way))
     return models.InvitationsMade(invited=len(invited), more=len(candidates) > AT_ONCE)
+
+
+def issue_links(
+    conn: Connection, keys: Keyring, actor: Actor, way: Way, invited: dict[str, Invitee]
+) -> None:
+    """Stores links under the given ids, and tells those concerned. Checks no permission."""
+    _write_links(conn, keys, actor, way, invited)
+    words = {"by": accounts.name_of(conn, actor.account_id)}
+    to = [invitee.account_id for invitee in invited.values()]
+    access_grants.notify_accounts(conn, "given_invitation", to, words, actor.now)
+    _involve_second_persons(conn, actor, invited, invitations.cells_of(conn, to))
 
 
 def _stages(*, again: bool) -> tuple[Stage, ...]:

@@ -55,6 +55,7 @@ class ListSummary(Model):
     findings: list[ListFinding]  # the first few, the gravest first
     notes: list[InterfaceText]
     asks_kind: bool = False  # the list does not say who is official
+    asks_cell: bool = False  # the list names no cell
     unclear_offices: list[str] = Field(default_factory=list)  # titles, the most frequent first
     cells: list[ListedCell] = Field(default_factory=list)  # empty if the file has more than a few
 

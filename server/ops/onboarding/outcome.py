@@ -22,6 +22,7 @@ class Outcome:
     counts: Counter[str] = field(default_factory=Counter)
     asks_kind: bool = False
     unclear_offices: Counter[str] = field(default_factory=Counter)
+    asks_cell: bool = False
     cells: list[ListedCell] = field(default_factory=list)
 
     def add(self, severity: Severity, source: Source, code: str, /, **words: object) -> None:
@@ -54,5 +55,6 @@ class Outcome:
             notes=self.notes,
             asks_kind=self.asks_kind,
             unclear_offices=[title for title, _ in self.unclear_offices.most_common(ASKED)],
+            asks_cell=self.asks_cell,
             cells=self.cells,
         )

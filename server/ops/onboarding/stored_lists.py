@@ -36,9 +36,8 @@ def handle_list(database: Database, keys: Keyring, list_id: str, now: datetime) 
     sealed = database.write_blocking(list_imports.content, list_id, "file")
     if due is None or sealed is None or due.state not in list_imports.BUSY:
         return
-    file = ListFile(
-        due.file_name, keys.decrypt(sealed, f"list/{due.id}"), KINDS.get(due.kind), due.offices
-    )
+    data = keys.decrypt(sealed, f"list/{due.id}")
+    file = ListFile(due.file_name, data, KINDS.get(due.kind), due.offices, due.cell_name)
     actor = Actor(due.account_id, now, new_id, stepped_up_at=now)
 
     def record_imported(conn: Connection, outcome: Outcome) -> None:

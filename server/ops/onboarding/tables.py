@@ -20,6 +20,7 @@ class ListImportRow:
     findings: bytes | None  # encrypted CSV
     changed_at: dt.datetime
     offices: Any | None  # the importer's answers, by unclear title
+    cell_name: Annotated[str, Sql(default="")]  # for rows that name no cell
 
 
 list_import = table("list_import", ListImportRow)

@@ -113,7 +113,7 @@ DECLARATIONS = (
     Declaration(
         "harmless", "sign_ins", "sign_in device_key stated_purpose throttle recovery_request"
     ),
-    Declaration("harmless", "live_state", "presence reminder caption rehearsal_device"),
+    Declaration("harmless", "live_state", "presence reminder caption rehearsal_device media_check"),
     Declaration("harmless", "shown_again", "privacy_notice privacy_showing"),
     # A message that was waiting at the backup may be sent twice.
     Declaration(

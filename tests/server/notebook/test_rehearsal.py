@@ -226,3 +226,25 @@ async def test_leader_sees_latest_device_test_of_a_member_who_never_joined(cell:
         rows = (await cell.shown())["people"]
         assert [row["device_test"] for row in rows[1:4]] == [None, outcome, None]
     assert (await cell.browsers[2]("POST", path, {"outcome": "camera"})).is_client_error
+
+
+async def test_device_test_makes_a_member_ready_and_spares_them_the_reminder(cell: Cell) -> None:
+    secretary, access = cell.browsers[0], "/api/cells/cell1/access"
+    for browser in cell.browsers[2:4]:
+        me = await browser.ok("GET", "/api/me")
+        await cell.site.person(me["phone"], me["name"])
+    await cell.start()
+    for browser, outcome in zip(cell.browsers[2:], ("passed", "no_sound"), strict=False):
+        await browser.ok(
+            "POST", f"/api/sessions/{cell.id}/device-test/result", {"outcome": outcome}
+        )
+    members = (await secretary.ok("GET", access))["members"]
+    tested = {row["device_test"]: row["ready"] for row in members if row["device_test"]}
+    assert tested == {"passed": True, "no_sound": False}
+    assert (await secretary("POST", f"{access}/remind")).json()["code"] == "device_test_no_session"
+
+    await cell.summon(starts_at=cell.site.clock() + timedelta(days=3))
+    for _ in range(2):
+        await secretary.ok("POST", f"{access}/remind")
+    notices = [await browser.ok("GET", "/api/me/notices") for browser in cell.browsers[2:4]]
+    assert [str(listed).count("thử máy") for listed in notices] == [0, 1]

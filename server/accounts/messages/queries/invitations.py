@@ -23,7 +23,7 @@ from sqlalchemy import (
 )
 
 from server.store.bodies.administration import ADMINISTRATORS
-from server.store.bodies.tree import OWN_BODY, on_day
+from server.store.bodies.tree import OWN_BODY, body_of_cell, on_day
 from server.store.rows import Values, fetch_all
 from server.store.tables.accounts import account, approval, factor, one_time_link, reset
 from server.store.tables.bodies import cell_body
@@ -190,13 +190,27 @@ def not_in_yet(
     return fetch_all(conn, Invitee, select(people).where(people.c.stage != "in"))
 
 
+def of_cell(conn: Connection, cell_id: str, today: date, now: datetime) -> dict[str, Invitee]:
+    """Returns a cell's own current members by their ids."""
+    people = _people([body_of_cell(conn, ("", cell_id), today)], today, now)
+    rows = fetch_all(conn, Invitee, select(people).where(people.c.cell_id == cell_id))
+    return {row.member_id: row for row in rows}
+
+
+def issuer_of(conn: Connection, token_hash: str) -> str | None:
+    issuer: str | None = conn.scalar(
+        select(one_time_link.c.given_by).filter_by(token_hash=token_hash)
+    )
+    return issuer
+
+
 def leaders(
     conn: Connection, bodies: Collection[str], today: date, now: datetime, *, most: int
 ) -> list[Invitee]:
     """Returns cells' secretaries and deputies. Those who have set up their account come first."""
     people = _people(bodies, today, now)
-    of_cell = role.c.account_id == people.c.account_id, role.c.cell_id == people.c.cell_id
-    holds_office = exists().where(*of_cell, role.c.ended_at.is_(None))
+    in_cell = role.c.account_id == people.c.account_id, role.c.cell_id == people.c.cell_id
+    holds_office = exists().where(*in_cell, role.c.ended_at.is_(None))
     is_secretary = holds_office.where(role.c.role == "secretary")
     order = people.c.stage != "in", people.c.cell_name, ~is_secretary, people.c.name
     query = select(people).where(holds_office).order_by(*order).limit(most)

@@ -11,7 +11,13 @@ from server.accounts.people.lists import cells as lists_cells
 from server.accounts.people.lists import party_cells
 from server.accounts.people.lists.decoding import is_lossy
 from server.accounts.people.lists.offices import Office, OfficeAnswer, offices_in
-from server.accounts.people.lists.places import Place, PlaceTracker, are_namesakes, normalise_code
+from server.accounts.people.lists.places import (
+    Place,
+    PlaceTracker,
+    Unit,
+    are_namesakes,
+    normalise_code,
+)
 from server.accounts.people.lists.rows import TableReader, is_person, section_after, with_name
 from server.accounts.people.lists.sheets import MB, Limits, Sheet, UnreadableSheet, sheets_of_file
 from server.accounts.people.lists.table import Row, Table, find_table
@@ -71,6 +77,7 @@ class Organisation:
     findings: list[Finding] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)  # about the file as a whole
     asks_kind: bool = False
+    asks_cell: bool = False  # it has members, and names no cell at all
     unclear_offices: Counter[str] = field(default_factory=Counter)  # rows by title, as written
     passed: int = 0  # rows of people whom this kind of installation does not store
 
@@ -82,17 +89,23 @@ def read_organisation(
     *,
     officers: bool = False,
     answers: Mapping[str, OfficeAnswer] | None = None,
+    cell_name: str = "",
 ) -> Organisation:
-    """Parses an organisation's list, keeping its officers if `officers`, else its members."""
+    """Parses an organisation's list, keeping its officers if `officers`, else its members.
+
+    Members whose rows name no cell belong to `cell_name`, if it is given.
+    """
     try:
         tables, unread = _tables(sheets_of_file(data, LIMITS))
     except UnreadableSheet as error:
         return _refused(str(error))
-    reading = _Reading(today, kind, officers, answers or {})
+    reading = _Reading(today, kind, officers, answers or {}, cell_name)
     sheets_are_units = sum(party_cells.may_name_a_cell(table.sheet) for table in tables) > 1
     for table in tables:
         reading.read(table, PlaceTracker(table, sheets_are_units=sheets_are_units))
     parsed = reading.listing
+    if reading.has_row_without_cell and not any(place.cell for place in parsed.places):
+        return replace(_refused("names_no_cell"), asks_cell=True)
     if unread:
         parsed.notes.append(say("list.sheets_passed", sheets=shorten(", ".join(unread), 300)))
     parsed.notes = list(dict.fromkeys(parsed.notes))[:20]
@@ -123,7 +136,7 @@ def _tables(sheets: list[Sheet]) -> tuple[list[Table], list[str]]:
 
 def _refused(code: str) -> Organisation:
     limits = {"mb": MAX_FILE // MB, "sheets": MAX_SHEETS, "rows": f"{MAX_ROWS:,}".replace(",", ".")}
-    own = code in ("too_large", "no_header", "not_a_table")  # a cell's page words these otherwise
+    own = code in ("too_large", "no_header", "not_a_table", "names_no_cell")
     text = say(f"list.{code}", **limits) if own else say(f"csv.{code}")
     return Organisation(findings=[Finding("error", Source(), text)])
 
@@ -135,8 +148,11 @@ class _Reading:
         kind: MemberKind | None,
         officers: bool,
         answers: Mapping[str, OfficeAnswer],
+        cell_name: str,
     ) -> None:
         self.listing = Organisation()
+        self.has_row_without_cell = False
+        self._cell = Unit(party_cells.key_of(cell_name), cell_name) if cell_name else None
         self._today, self._kind, self._officers = today, kind, officers
         self._answers = answers  # by unclear title
         self._owners: dict[str, Place] = {}  # by code
@@ -155,6 +171,8 @@ class _Reading:
             if _is_person(row, table):
                 place = tracker.follow_person(row)
                 section = section if was.cell is None or place == was else None
+                if self._cell and place.cell is None:
+                    place = replace(place, cell=self._cell)
                 self._add_place(place, row, source)
                 self._add_person(reader, row, source, place, section)
             elif not _repeats_header(row) and tracker.follow_heading(row):
@@ -208,6 +226,8 @@ class _Reading:
         in_no_cell = place.cell is None or not row.cells.get("party_cell", "x")
         only_officer = in_no_cell if "officer" in offices else bool(written) and not place.cell
         has_left = not lists_cells.has_no_phone(row.cells.get("left", ""))
+        if place.cell is None and not self._officers and "officer" not in offices:
+            self.has_row_without_cell = True
         if self._officers:
             if has_left or not (only_officer or "officer" in offices):
                 listing.passed += 1

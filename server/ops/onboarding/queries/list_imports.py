@@ -22,6 +22,7 @@ class StoredList:
     id: str
     file_name: str
     kind: str
+    cell_name: str
     offices: dict[str, OfficeAnswer] | None
     state: State
     summary: dict[str, Any] | None

@@ -51,3 +51,14 @@ async def test_only_an_installation_in_use_loses_its_checklist(province: Provinc
     assert await state(province) is not None
     await province.hold_session(AN)
     assert await state(province) is None
+
+
+async def test_list_that_names_no_cell_asks_for_its_name(province: Province) -> None:
+    unnamed = "\n".join(line.split(";", 2)[2] for line in ONE_CELL.splitlines())
+    asking = (await province.check(unnamed))["summary"]
+    assert (asking["asks_cell"], asking["errors"]) == (True, 1)
+
+    done = await province.confirm(await province.check(unnamed, cell="bản Nà Lúa"))
+    assert done["state"] == "imported"
+    assert done["summary"]["cells"][0]["name"] == "Chi bộ bản Nà Lúa"
+    assert {role for *_, role in await province.roster()} == {"secretary", "deputy", None}

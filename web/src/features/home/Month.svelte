@@ -11,6 +11,7 @@
   import Loaded from '$lib/ui/Loaded.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import Sections from '$lib/ui/Sections.svelte';
+  import type { Step } from '$lib/ui/steps';
   import { month } from '$texts/vi/month';
   import CopyDialog from '$features/meeting/convening/CopyDialog.svelte';
   import OwnAction from './OwnAction.svelte';
@@ -26,7 +27,8 @@
   const loaded = resource(() => get(`/api/cells/${cell.id}/month`));
   const view = $derived(loaded.value);
   loaded.poll(() => (view?.session?.stage === 'closed' ? 10_000 : 30_000));
-  const sessions = resource(() => (view?.is_new ? get('/api/sessions') : null));
+  /** A new cell's first step that comes before the month's own. */
+  let firstStep = $state.raw<Step | undefined>();
   const counted = $derived(view?.tasks.filter((task) => task.key !== 'next') ?? []);
   const offered = $derived(view?.tasks.find((task) => task.key === view.step?.task));
   const title = $derived(
@@ -68,13 +70,10 @@
   </div>
   <Loaded of={loaded}>
     {#snippet children(view)}
-      {#if view.is_new && sessions.value}
+      {#if view.is_new}
         <Lazy
           of={() => import('$features/notebook/checklist/FirstSteps.svelte')}
-          given={{
-            cell: cell.id,
-            sessions: sessions.value.sessions.filter((one) => one.cell_id === cell.id),
-          }}
+          given={{ cell: cell.id, onnext: (step?: Step) => (firstStep = step) }}
         />
       {/if}
       <div class="columns">
@@ -94,7 +93,12 @@
     {/snippet}
   </Loaded>
 </main>
-{#if view?.step && offered}
+{#if view?.is_new && firstStep?.act}
+  {@const { label, href, press } = firstStep.act}
+  <NextStepBar title={firstStep.label} detail={firstStep.help} brief>
+    {#snippet step()}<Button kind="primary" {href} onclick={press}>{label}</Button>{/snippet}
+  </NextStepBar>
+{:else if view?.step && offered}
   <NextStepBar
     title={preparing.error || view.step.title}
     detail={preparing.error ? '' : view.step.detail}

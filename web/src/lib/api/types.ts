@@ -16,6 +16,9 @@ export type IssuedDocuments = S['IssuedDocuments'];
 export type IssuedDocument = S['IssuedDocument'];
 export type IssuedVersion = S['IssuedVersion'];
 
+export type CellAccess = S['CellAccess'];
+export type MemberAccess = S['MemberAccess'];
+export type MemberInvitation = S['MemberInvitation'];
 export type FirstStepsState = S['FirstStepsState'];
 export type Installation = S['Installation'];
 export type LinkPreview = S['LinkPreview'];

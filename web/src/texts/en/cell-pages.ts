@@ -14,6 +14,7 @@ export const cellPages = {
   members: 'Members',
   counts: '{official} official, {probationary} probationary',
   'members.work': 'Member matters',
+  access: 'Who can get in?',
   dues: 'Dues',
   groups: 'Party groups',
   handover: 'Handover',

@@ -18,6 +18,8 @@ export const onboarding = {
   'list.imported': 'Imported at {time}, {day}.',
   'list.import': 'Import list',
   'list.invite': 'Invite to sign in',
+  'list.cell': 'Cell name',
+  'list.cell.hint': 'The file names no cell.',
   'list.all_official': 'Anyone with no type given is an official member',
   'list.office': 'Which role is “{title}”?',
   'list.office.open': 'Not sure, leave as is',

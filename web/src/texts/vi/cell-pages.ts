@@ -16,6 +16,7 @@ export const cellPages = {
   members: 'Đảng viên',
   counts: '{official}\u00a0chính\u00a0thức, {probationary}\u00a0dự\u00a0bị',
   'members.work': 'Việc về đảng viên',
+  access: 'Ai đã vào được?',
   dues: 'Đảng phí',
   groups: 'Tổ đảng',
   handover: 'Bàn giao',

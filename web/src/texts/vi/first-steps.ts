@@ -10,16 +10,22 @@ export const firstSteps = {
     'Bấm “Tạo mã ghép”, rồi đọc địa chỉ {address} và mã cho người quản trị máy chủ của chi bộ. Khi bên kia ghép xong, mở lại trang này, hai bên đọc mã đối chiếu cho nhau.',
 
   // The secretary, whose cell has not met here yet.
-  permit: 'Ghi văn bản cấp trên cho phép họp trực tuyến',
+  invite: 'Mời đảng viên đăng nhập',
+  'invite.help': '{n}/{of} đồng chí đã vào.',
+  'invite.do': 'Mời đảng viên',
+  'invite.show': 'Ai đã vào được?',
+  reasons: 'Ghi lý do không họp tập trung được',
+  'reasons.help': 'Đã ghi {away}, cần {needed} đồng chí mới được họp trực tuyến.',
+  'reasons.do': 'Ghi lý do',
+  'reasons.save': 'Lưu',
+  'reasons.cancel': 'Thôi',
+  permit: 'Cấp trên cho phép họp trực tuyến',
+  'permit.awaited': 'Đang chờ cán bộ cấp trên gửi văn bản. Văn bản sẽ tự vào hồ sơ chi bộ.',
+  'permit.paper': 'Tôi có bản giấy',
+  'permit.unpaired': 'Máy chủ chưa kết nối với cấp trên, nên mời đồng chí tự ghi văn bản.',
   'permit.do': 'Ghi văn bản',
-  reasons: 'Ghi lý do của các đồng chí không họp tập trung được',
-  'reasons.help':
-    'Đã ghi {away}, cần {needed} đồng chí mới được họp trực tuyến. Bấm “Sửa” bên tên, rồi chọn “Lý do không họp tập trung được”.',
-  cards: 'Mời đảng viên đăng nhập, cấp thẻ mã',
-  'cards.help':
-    'Còn {n} đồng chí. Bấm “Sửa” bên tên, rồi “Mời đăng nhập lần đầu”; ai không quen mở khóa bằng điện thoại thì “Cấp thẻ mã”.',
-  'cards.do': 'Mở danh sách',
-  summons: 'Soạn và triệu tập buổi họp đầu tiên',
-  'summons.do': 'Soạn buổi họp',
-  'summons.go_on': 'Soạn tiếp',
+  enrol: 'Đảng viên đăng ký máy với cấp trên',
+  'enrol.help':
+    'Hẹn cán bộ cấp trên gặp cả chi bộ một lần. Chưa đăng ký vẫn họp được, nhưng lời xác nhận sau họp chưa được tính là độc lập.',
+  'enrol.count': 'Đã đăng ký {n}/{of}.',
 } as const;

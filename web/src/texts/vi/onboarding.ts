@@ -19,6 +19,8 @@ export const onboarding = {
   'list.imported': 'Đã nhập lúc {time}, {day}.',
   'list.import': 'Nhập danh sách',
   'list.invite': 'Mời đăng nhập',
+  'list.cell': 'Tên chi bộ',
+  'list.cell.hint': 'Tệp không ghi tên chi bộ.',
   'list.all_official': 'Ai không ghi loại đều là chính thức',
   'list.office': '“{title}” là chức vụ gì?',
   'list.office.open': 'Chưa rõ, để nguyên',

@@ -19,7 +19,7 @@
   const t = texts(convene);
   const STANDINGS = ['exempt', 'suspended', 'detained'] as const;
   /** Why a member cannot come to one place, in the order of 03-HD/TW II.1.1. */
-  const CIRCUMSTANCES = [
+  export const CIRCUMSTANCES = [
     'none',
     'abroad',
     'offices_in_several_provinces',

@@ -1,22 +1,35 @@
-<!-- A cell leader's checklist up to the first session. -->
+<!-- A cell leader's checklist up to the first summons. The page's bar offers its next step. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
-  import type { SessionListed } from '$lib/api/types';
   import { resource } from '$lib/state/resource.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import NextSteps from '$lib/ui/NextSteps.svelte';
-  import { leadersSteps } from '$features/accounts/people/first-steps';
+  import { nextStep, type Step } from '$lib/ui/steps';
+  import { leadersSteps } from './first-steps';
+  import ReasonsDialog from './ReasonsDialog.svelte';
 
-  let { cell, sessions }: { cell: string; sessions: SessionListed[] } = $props();
+  let { cell, onnext }: { cell: string; onnext: (step?: Step) => void } = $props();
+  let entersReasons = $state(false);
   const found = resource(async () => {
-    const [{ authorisations }, { members }, eligibility] = await Promise.all([
+    const [{ members }, { authorisations }, eligibility, enrolment] = await Promise.all([
+      get(`/api/cells/${cell}/access`),
       get(`/api/cells/${cell}/authorisations`),
-      get(`/api/cells/${cell}/members`),
       get(`/api/cells/${cell}/eligibility`),
+      get(`/api/cells/${cell}/enrolment`),
     ]);
-    return [authorisations, members, eligibility] as const;
-  });
+    return { members, permits: authorisations, eligibility, enrolment };
+  }).poll(30_000);
+  const steps = $derived(
+    found.value ? leadersSteps(found.value, () => (entersReasons = true)) : [],
+  );
+  $effect(() => onnext(nextStep(steps)));
+
+  function closeReasons() {
+    entersReasons = false;
+    void found.reload();
+  }
 </script>
 
 <ErrorText text={found.error} />
-{#if found.value}<NextSteps steps={leadersSteps(...found.value, sessions)} />{/if}
+<NextSteps {steps} quiet />
+{#if entersReasons}<ReasonsDialog {cell} onclose={closeReasons} />{/if}

@@ -18,6 +18,7 @@
     about && t('counts', { official: about.official, probationary: about.probationary }),
   );
   const sections = [
+    { href: '/dang-vien/vao-duoc', label: t('access') },
     { href: '/dang-phi', label: t('dues') },
     { href: '/dang-vien/to-dang', label: t('groups') },
     { href: '/dang-vien/ban-giao', label: t('handover') },

@@ -8,9 +8,10 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { setup as words } from '$texts/vi/setup';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
+  import { isInvited } from '$features/accounts/people/invitees';
   import PrivateLink from '$features/accounts/people/PrivateLink.svelte';
   import { addressOf } from '../parts';
-  import { isInvited, type Setup } from './setup';
+  import type { Setup } from './setup';
 
   interface Props {
     leaders: Setup['leaders'];

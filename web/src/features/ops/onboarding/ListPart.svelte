@@ -13,6 +13,7 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
+  import Field from '$lib/ui/Field.svelte';
   import FileButton from '$lib/ui/FileButton.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -44,6 +45,7 @@
   const changes = $derived(counts.some(([name]) => name !== 'unchanged' && name !== 'passed'));
 
   const main = $derived(!step || step.isNext ? 'primary' : 'second');
+  const asks = $derived(summary?.asks_kind || summary?.asks_cell);
   const imported = $derived(latest?.state === 'imported');
   $effect(() => {
     if (imported) untrack(() => step?.onimported());
@@ -53,6 +55,8 @@
   let file = $state.raw<File | null>(null);
   let sent = $state(0);
   let sentKind = '';
+  /** For a file that names no cell. */
+  let cellName = $state('');
 
   const OFFICES = ['secretary', 'deputy', 'none'] as const;
   /** The answers by unclear title. They also apply to a corrected file. */
@@ -70,12 +74,14 @@
       action.error = t('list.too_large', { most: bytes(MOST) });
       return;
     }
+    if (chosen !== file) cellName = '';
     file = chosen;
     sent = 0;
     sentKind = kind;
     const form = new FormData();
     form.append('file', chosen);
     form.append('kind', kind);
+    form.append('cell', cellName);
     form.append('offices', JSON.stringify(offices));
     await action.run(async () => {
       list.value = await upload('/api/admin/list', form, (part) => (sent = part));
@@ -97,7 +103,7 @@
     label={t(latest ? 'list.choose.other' : 'list.choose')}
     accept={SPREADSHEETS}
     disabled={action.busy}
-    primary={main === 'primary' && (!latest || (!!summary?.errors && !summary.asks_kind))}
+    primary={main === 'primary' && (!latest || (!!summary?.errors && !(file && asks)))}
     onchoose={send}
   />
   <Button small kind="quiet" href="/api/admin/list/template" download="">
@@ -114,7 +120,14 @@
   {#if latest.state === 'checking' || latest.state === 'importing'}
     <Banner kind="quiet" title={t(`list.${latest.state}`)}>{t('list.wait')}</Banner>
   {:else if summary}
-    {#if summary.errors}
+    {#if summary.asks_cell && file}
+      <Field
+        label={t('list.cell')}
+        hint={t('list.cell.hint')}
+        maxlength={120}
+        bind:value={cellName}
+      />
+    {:else if summary.errors}
       <Banner title={t('list.errors', { n: number(summary.errors) })}>
         {t('list.errors.next')}
       </Banner>
@@ -122,7 +135,7 @@
       {@const at = latest.changed_at}
       <Banner kind="ok" title={t('list.imported', { time: clock(at), day: day(at) })} />
     {:else}
-      <Banner kind="quiet" title={t(changes ? 'list.checked' : 'list.same')} />
+      <p class="meta" role="status">{t(changes ? 'list.checked' : 'list.same')}</p>
     {/if}
     {#if !summary.errors}
       <ListedCells cells={summary.cells ?? []} />
@@ -146,8 +159,10 @@
         {#if !step}<Button kind="primary" href={addressOf('invitations')}>{t('list.invite')}</Button
           >{/if}
       {:else if summary.asks_kind && file}
-        <Button onclick={() => file && send(file, 'official')}>{t('list.all_official')}</Button>
-      {:else if unclear.some((title) => offices[title] !== stored[title])}
+        <Button kind={main} onclick={() => file && send(file, 'official')}
+          >{t('list.all_official')}</Button
+        >
+      {:else if (summary.asks_cell && file) || unclear.some((title) => offices[title] !== stored[title])}
         {#if file}
           <Button kind={main} onclick={() => file && send(file, sentKind)}>
             {t('list.check_again')}
@@ -166,7 +181,7 @@
         </Button>
       {/if}
     </div>
-    {#if summary.findings.length}
+    {#if summary.findings.length && !(summary.asks_cell && file)}
       <Rows>
         {#each summary.findings as one, i (i)}
           <li>

@@ -6,12 +6,13 @@
   import NextSteps from '$lib/ui/NextSteps.svelte';
   import type { Step } from '$lib/ui/steps';
   import { setup as words } from '$texts/vi/setup';
+  import { isInvited } from '$features/accounts/people/invitees';
   import FirstPairing from '$features/federation/FirstPairing.svelte';
   import { addressOf } from '../parts';
   import AppointStaff from './AppointStaff.svelte';
   import InviteLeaders from './InviteLeaders.svelte';
   import ListPart from './ListPart.svelte';
-  import { holders, isDone, isInvited, STEPS, type Setup, type SetupStep } from './setup';
+  import { holders, isDone, STEPS, type Setup, type SetupStep } from './setup';
 
   let { setup, onchange }: { setup: Setup; onchange: () => unknown } = $props();
   const t = texts(words);

@@ -2,6 +2,7 @@
 import { get } from '$lib/api/client';
 import type { FirstStepsState, StaffPerson, StaffRole } from '$lib/api/types';
 import { self } from '$lib/state/me.svelte';
+import { isInvited } from '$features/accounts/people/invitees';
 
 export type SetupStep =
   'codes' | 'list' | 'pair' | 'leaders' | 'officer' | 'backup' | 'administrator';
@@ -18,10 +19,6 @@ export const STEPS: Record<Setup['kind'], SetupStep[]> = {
 
 export const holders = ({ staff }: Setup, role: StaffRole): StaffPerson[] =>
   staff.filter((person) => person.roles.some((held) => held.role === role));
-
-/** Whether an invitation is on its way to the leader, or has been used. */
-export const isInvited = ({ stage }: Setup['leaders'][number]): boolean =>
-  !['uninvited', 'expired', 'failed'].includes(stage);
 
 export function isDone(setup: Setup, step: SetupStep): boolean {
   const active = (role: StaffRole) => holders(setup, role).filter((one) => one.state === 'active');

@@ -1,0 +1,148 @@
+"""Lets a leader invite several of the cell's members at once, on paper or by message.
+
+Each member passes the same checks as for a single invitation or card.
+"""
+
+from dataclasses import dataclass
+
+from server.accounts.identity import access_grants, codes, recovery
+from server.accounts.identity.queries import control
+from server.accounts.messages.invitations import link_of, token_of
+from server.accounts.messages.queries import invitations
+from server.accounts.messages.queries.invitations import Invitee, Way
+from server.accounts.messages.timing import INVITATION_LASTS
+from server.base.errors import Conflict
+from server.base.keys import token_hash
+from server.base.qr_codes import qr_svg
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.http.call import Call
+from server.ops.onboarding import inviting
+from server.ops.onboarding.cell_access import access_of, link_approvals
+from server.ops.onboarding.cell_models import (
+    CellInvitations,
+    CellInvitationsBody,
+    MemberAccess,
+    MemberInvitation,
+)
+from server.store.accounts import accounts
+from server.store.database import Connection
+
+InvitingCall = Call[CellInvitationsBody]
+
+
+@dataclass(frozen=True, slots=True)
+class _Made:
+    invitee: Invitee
+    shows_link: bool
+    awaits_approval: bool
+    card_secret: str | None
+
+
+async def invite_members(call: InvitingCall) -> CellInvitations:
+    """Invites the chosen members, skipping those who cannot be invited in this way any more."""
+    made = await call.services.database.write(_invite, call)
+    described = await in_thread_pool(lambda: [_describe(call, one) for one in made])
+    return CellInvitations(invitations=described)
+
+
+def _invite(conn: Connection, call: InvitingCall) -> list[_Made]:
+    actor, cell_id = call.actor, call.path["cell_id"]
+    access_grants.require_recent_factor(conn, actor)
+    before = _lock_invitees(conn, call)
+    members = [
+        member
+        for member in access_of(conn, call.services.config, actor, cell_id).members
+        if member.id in before and _can_invite(member, call.body)
+    ]
+    if not members:
+        raise Conflict("nobody_to_invite")
+    linked = _give_links(conn, call, [before[one.id] for one in members if one.may_invite])
+    after = invitations.of_cell(conn, cell_id, actor.today, actor.now)
+    made = []
+    for member in members:
+        invitee = after[member.id]
+        gets_card = call.body.way == "paper" and member.may_get_card
+        made.append(
+            _Made(
+                invitee,
+                shows_link=member.id in linked and call.body.way in ("link", "paper"),
+                awaits_approval="waiting" in link_approvals(conn, invitee),
+                card_secret=_give_card(conn, call, invitee) if gets_card else None,
+            )
+        )
+    way = say(f"invitations.way.{call.body.way}")
+    cell = accounts.cell_name(conn, cell_id) or ""
+    actor.audit(conn, "invite.list", say("invitations.audit", body=cell, n=len(made), way=way))
+    return made
+
+
+def _lock_invitees(conn: Connection, call: InvitingCall) -> dict[str, Invitee]:
+    """Locks the chosen members' accounts, and then reads how far each has got."""
+
+    def chosen() -> dict[str, Invitee]:
+        found = invitations.of_cell(conn, call.path["cell_id"], call.actor.today, call.now)
+        return {key: found[key] for key in call.body.member_ids if key in found}
+
+    for account_id in sorted(invitee.account_id for invitee in chosen().values()):
+        control.lock(conn, account_id)
+    return chosen()
+
+
+def _can_invite(member: MemberAccess, request: CellInvitationsBody) -> bool:
+    if request.way == "paper":
+        return member.may_invite or member.may_get_card
+    if request.way == "link":
+        return member.may_invite
+    has_no_link = member.stage in invitations.WITHOUT_LINK
+    return member.may_invite and has_no_link and request.way in member.channels
+
+
+def _give_links(conn: Connection, call: InvitingCall, invitees: list[Invitee]) -> set[str]:
+    """Renews the caller's own valid links, and makes the missing ones. Returns whose they are.
+
+    The caller never sees somebody else's link, because who has held a link decides when a second
+    person must approve. Paper leaves such a link valid, and a private message replaces it.
+    """
+    new: dict[str, Invitee] = {}
+    renewed: list[Invitee] = []
+    for invitee in invitees:
+        was_refused = "refused" in link_approvals(conn, invitee)
+        is_valid = invitee.stage in invitations.WITH_LINK and not was_refused
+        if is_valid and invitee.link_id and _is_own(conn, call, invitee.link_id):
+            invitations.set_expiry(conn, invitee.link_id, call.now + INVITATION_LASTS)
+            renewed.append(invitee)
+        elif not is_valid or call.body.way != "paper":
+            new[call.actor.new_id()] = invitee
+    if new:
+        way: Way = call.body.way if call.body.way in ("email", "sms") else "card"
+        inviting.issue_links(conn, call.services.keys, call.actor, way, new)
+    return {invitee.member_id for invitee in (*renewed, *new.values())}
+
+
+def _is_own(conn: Connection, call: Call, link_id: str) -> bool:
+    """Returns whether the caller issued the link, and its token can be derived again."""
+    derived = token_hash(token_of(call.services.keys, link_id))
+    return invitations.issuer_of(conn, derived) == call.actor.account_id
+
+
+def _give_card(conn: Connection, call: Call, invitee: Invitee) -> str:
+    account = accounts.by_id(conn, invitee.account_id)
+    assert account is not None
+    secret = codes.new_secret()
+    recovery.write_card(conn, call.services.keys, call.actor, account, secret)
+    return secret
+
+
+def _describe(call: InvitingCall, made: _Made) -> MemberInvitation:
+    invitee = made.invitee
+    link = link_of(call.services, invitee.link_id) if made.shows_link and invitee.link_id else None
+    return MemberInvitation(
+        member_name=invitee.name,
+        phone=invitee.phone,
+        link=link,
+        qr_svg=qr_svg(link) if link and call.body.way == "paper" else None,
+        expires_at=invitee.expires_at,
+        awaits_approval=made.awaits_approval,
+        codes=codes.card_codes(made.card_secret) if made.card_secret else [],
+    )
