@@ -32,10 +32,10 @@ async def show_enrolment(call: Call) -> CellEnrolment:
 async def list_enrolled(call: Call) -> EnrolledMembers:
     """Answers for a cell of the calling installation. A device that awaits a check is left out."""
     peer_id = call.principal.peer_id or ""
-    return await call.services.database.read(_enrolled, peer_id, call.path["cell_id"])
+    return await call.services.database.read(enrolled_members, peer_id, call.path["cell_id"])
 
 
-def _enrolled(conn: Connection, peer_id: str, cell_id: str) -> EnrolledMembers:
+def enrolled_members(conn: Connection, peer_id: str, cell_id: str) -> EnrolledMembers:
     trusted = independent_devices(conn, peer_id, cell_id)
     return EnrolledMembers(
         member_ids=[
