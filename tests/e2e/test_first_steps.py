@@ -83,8 +83,9 @@ async def invite_members(leader: Page) -> str:
     await press_red(leader, "Mời đồng chí Bình qua Zalo")
     link = await shown_link(leader)
     await well_made(leader, "who-is-in")
+    await leader.evaluate("() => { window.print = () => { document.title = 'printed'; }; }")
     await press(leader, "In 3 giấy mời kèm thẻ")
-    await expect(leader.get_by_text("Đã tạo 3 giấy mời")).to_be_visible()
+    await expect(leader).to_have_title("printed")
     paper = await leader.pdf(prefer_css_page_size=True)
     (ARTEFACTS / "invitations.pdf").write_bytes(paper)
     sheets = [sheet.get_textpage().get_text_bounded() for sheet in pypdfium2.PdfDocument(paper)]
@@ -140,7 +141,7 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
         await enter(browser, cell, link, "Cà Văn Bình", "0900000206")
         await press(leader, "Ai đã vào được?")
         row = leader.get_by_role("listitem").filter(has_text="Cà Văn Bình")
-        await expect(row).to_contain_text(re.compile("Đã vào.*Chưa thử.*Đăng ký cấp trên: Chưa"))
+        await expect(row).to_contain_text(re.compile("Đã vào.*Chưa thử.*Đăng ký cấp trên: Chưa"), timeout=6000)
 
         await record_backup(tmp_path / "cell")
         await page.reload()

@@ -92,7 +92,7 @@ export const laterPages: readonly Page[] = [
     guide: 'bi-thu#danh-sach-dang-vien',
   },
   { path: '/quan-tri/chi-bo/:cell', load: roster, place: 'accounts' },
-  { path: '/quan-tri/chi-bo/:cell/nhap', load: importing, place: 'accounts' },
+  { path: '/quan-tri/chi-bo/:cell/:part', load: moved, place: 'any' },
   { path: '/chi-bo/:cell', load: moved, place: 'any' },
   { path: '/chi-bo/:cell/:part', load: moved, place: 'any' },
   { path: '/phien/:id', load: session, place: 'sessions' },

@@ -22,7 +22,8 @@
   ): string {
     if (reader.leads) return PARTS.get(part) ?? '/buoi-hop';
     if (!reader.administers) return '/buoi-hop';
-    return `/quan-tri/chi-bo/${encodeURIComponent(cell)}${part === 'nhap' ? '/nhap' : ''}`;
+    if (part === 'nhap') return '/quan-tri?phan=list';
+    return `/quan-tri/chi-bo/${encodeURIComponent(cell)}`;
   }
 
   let { cell, part }: { cell: string; part?: string } = $props();

@@ -1,6 +1,6 @@
 /** The administrator's checklist of a new installation. */
 export const setup = {
-  codes: 'Cất mã khôi phục',
+  codes: 'Cất mã dự phòng',
   'codes.help': 'Để vào được khi đồng chí mất máy hoặc đổi máy.',
   'codes.do': 'Lấy mã',
   list: 'Nhập danh sách',

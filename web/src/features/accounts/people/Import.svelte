@@ -1,4 +1,4 @@
-<!-- Import of members from a spreadsheet: every row is validated before anything is written. -->
+<!-- A leader's import into their own cell: every row is validated before anything is written. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Info from '@lucide/svelte/icons/info';
@@ -8,7 +8,6 @@
   import { post } from '$lib/api/client';
   import type { CsvLine, CsvPreview } from '$lib/api/types';
   import { cell as own } from '$lib/state/cell.svelte';
-  import { router } from '$lib/browser/router.svelte';
   import { texts } from '$lib/i18n';
   import { characterChanges } from '$lib/i18n/characters';
   import { bytes } from '$lib/i18n/written';
@@ -26,9 +25,8 @@
   import StepUp from '../identity/StepUp.svelte';
   import { SPREADSHEETS } from './spreadsheets';
 
-  /** An administrator names the cell; a leader has it at hand. */
-  let { cell = own.id }: { cell?: string } = $props();
-  const roster = router.path.replace(/\/nhap\/?$/, '');
+  const cell = own.id;
+  const roster = '/dang-vien';
   const t = texts(convene);
   /** As the server takes it. */
   const MOST = 5 * 1024 * 1024;

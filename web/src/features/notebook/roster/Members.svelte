@@ -70,7 +70,7 @@
 <div class="head">
   <h2>{t('members.title')}</h2>
   <div class="tools">
-    <Button small kind="quiet" href="{router.path}/nhap">
+    <Button small kind="quiet" href={router.path.startsWith('/quan-tri') ? '/quan-tri?phan=list' : '/dang-vien/nhap'}>
       {#snippet icon()}<FileUp size={20} />{/snippet}
       {t('members.import')}
     </Button>
