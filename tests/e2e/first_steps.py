@@ -19,6 +19,7 @@ from tests.e2e.eyes import barriers, flaws
 from tests.e2e.screens import NARROWEST, PATIENCE, picture
 from tests.e2e.signing_in import add_lock, choose_password
 from tests.support.live_session import application
+from tests.support.ports import free_port
 from tests.support.settings import settings
 from tests.support.stack import ROOT
 
@@ -29,15 +30,18 @@ PASSWORD = "hoa ban trắng 1954"
 @asynccontextmanager
 async def empty(folder: Path, **env: str) -> AsyncIterator[tuple[str, str]]:
     """Starts a new installation. Yields its URL and the first administrator's link suffix."""
-    config = Config.load(settings(folder, CHIBO_WEB_DIST=str(ROOT / "web/dist"), **env))
+    port = free_port()
+    origin = f"http://localhost:{port}"  # a paired installation calls the address that it is told
+    env = {"CHIBO_WEB_DIST": str(ROOT / "web/dist"), "CHIBO_PUBLIC_URL": origin, **env}
+    config = Config.load(settings(folder, **env))
     database = Database(config.database_url)
     await asyncio.to_thread(upgrade, database)
-    async with application(config) as address:
+    async with application(config, port):
         keys = Keyring.open(config.keys_dir)
         link = await database.write(first_administrator_link, config, keys, datetime.now(UTC))
         database.close()
         assert link is not None
-        yield f"http://localhost:{address.rsplit(':', 1)[1]}", link.partition("/mot-lan")[2]
+        yield origin, link.partition("/mot-lan")[2]
 
 
 async def work_on_list(page: Page, folder: Path) -> None:

@@ -141,7 +141,7 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
         await enter(browser, cell, link, "Cà Văn Bình", "0900000206")
         await press(leader, "Ai đã vào được?")
         row = leader.get_by_role("listitem").filter(has_text="Cà Văn Bình")
-        await expect(row).to_contain_text(re.compile("Đã vào.*Chưa thử.*Đăng ký cấp trên: Chưa"), timeout=6000)
+        await expect(row).to_contain_text(re.compile("Đã vào.*Chưa thử.*Đăng ký cấp trên: Chưa"))
 
         await record_backup(tmp_path / "cell")
         await page.reload()

@@ -35,7 +35,7 @@ NOT_EDITS = """
     AbsenceAnswerBody PhonedReplyBody PrepareMonthBody
     RecordAnswerBody RecordEntryBody ReferralAnswerBody TaskReportBody
     CallAnswerBody ReleaseDisputeBody SettleDisputeBody InviteBody RevocationBody RevokeDeviceBody
-    CheckedDevices BoxBallotBody BoxShareBody KeyPartBody KeyRoundBody
+    CellInvitationsBody CheckedDevices BoxBallotBody BoxShareBody KeyPartBody KeyRoundBody
     EndBody MergeBody MoveBody MoveCells NewBodyBody NewStaffBody SplitBody
     ConfirmChangeBody DismissChangeBody SuccessorBody SecurityLogFilter SecurityLogSearch
     FirstAnswersBody InvitationsBody LatePiece ListConfirmation ReferralBody RestoreConfirmation

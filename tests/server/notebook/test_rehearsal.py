@@ -243,7 +243,7 @@ async def test_device_test_makes_a_member_ready_and_spares_them_the_reminder(cel
     assert tested == {"passed": True, "no_sound": False}
     assert (await secretary("POST", f"{access}/remind")).json()["code"] == "device_test_no_session"
 
-    await cell.summon(starts_at=cell.site.clock() + timedelta(days=3))
+    await cell.summon(stage="convened", starts_at=cell.site.clock() + timedelta(days=3))
     for _ in range(2):
         await secretary.ok("POST", f"{access}/remind")
     notices = [await browser.ok("GET", "/api/me/notices") for browser in cell.browsers[2:4]]

@@ -58,13 +58,6 @@
         {@render fact(t('signIn'), signInMark(member), t(`stage.${stage}`))}
         {#if member.stage === 'in'}
           {@render fact(t('test'), testMark(member), t(`test.${member.device_test ?? 'none'}`))}
-        {:else if member.may_invite || member.may_get_card}
-          <span class="act">
-            <Button small kind="quiet" onclick={() => (chosenId = member.id)}>
-              {t(needsInvitation(member) ? 'choose' : 'choose.again')}
-              <span class="sr">{member.name}</span>
-            </Button>
-          </span>
         {:else}
           <span></span>
         {/if}
@@ -72,6 +65,14 @@
           {@render fact(t('enrolment'), 'done', t('enrolment.yes'))}
         {:else if enrolled}
           {@render fact(t('enrolment'), 'waits', t('enrolment.no'))}
+        {/if}
+        {#if member.may_invite || member.may_get_card}
+          <span class="act">
+            <Button small kind="quiet" onclick={() => (chosenId = member.id)}>
+              {t(needsInvitation(member) ? 'choose' : 'choose.again')}
+              <span class="sr">{member.name}</span>
+            </Button>
+          </span>
         {/if}
       </section>
     </li>
@@ -111,14 +112,11 @@
     font-weight: 600;
     color: var(--warn);
   }
-  .act {
-    order: 1;
-  }
   @media (min-width: 50em) {
     .heads,
     .member {
       display: grid;
-      grid-template-columns: repeat(4, minmax(0, 1fr));
+      grid-template-columns: repeat(5, minmax(0, 1fr));
       column-gap: 16px;
     }
     .heads {
@@ -129,7 +127,9 @@
       color: var(--ink-2);
     }
     .act {
-      order: 0;
+      grid-column: 5;
+      justify-self: end;
+      margin-block: -8px;
     }
     .label {
       position: absolute;
