@@ -220,7 +220,7 @@ async def test_administrator_records_and_withdraws_ruling_that_overrides_default
     no_complaints(van, men)
 
 
-async def test_member_signs_out_other_device_and_resets_password_after_admin_approves(
+async def test_member_signs_out_other_device_and_gets_back_in_after_admin_approves(
     stack: Stack, browser: Browser
 ) -> None:
     sen = await signed_in(stack, browser, SEN, PHONE)
@@ -240,21 +240,21 @@ async def test_member_signs_out_other_device_and_resets_password_after_admin_app
     await row.get_by_role("button").click()
     await chung.look("31-member")
     chung.complaints += await in_every_mode(chung.page, "dang-vien-sua")
-    await chung.press("Đề nghị cấp lại mật khẩu")
-    await chung.page.get_by_label("Lý do", exact=True).fill("Quên mật khẩu, đã gặp mặt")
-    await chung.page.get_by_role("button", name="Đề nghị cấp lại mật khẩu").last.click()
-    await chung.sees("Đã gửi đề nghị")
+    await elsewhere.press("Tôi không vào được")
+    code = await elsewhere.page.get_by_text(re.compile(r"^\d{4} \d{4}$")).inner_text()
+    await chung.page.get_by_role("dialog").get_by_role("button", name="Giúp vào lại").click()
+    await chung.page.get_by_role("radio", name="đang ở cạnh tôi").check()
+    await chung.page.get_by_label("Nhập mã đồng chí ấy đọc").fill(code)
+    await chung.press("Gửi đề nghị")
+    await chung.sees("Đang chờ đồng ý")
     van = await signed_in(stack, browser, ADMINISTRATOR, DESKTOP)
     await van.page.get_by_role("tab", name="Cấp lại mật khẩu").click()
-    await van.sees("Quên mật khẩu, đã gặp mặt")
+    await van.sees("Đã gặp trực tiếp")
     await van.look("32-resets")
     van.complaints += await in_every_mode(van.page, "cap-lai")
-    await van.press(re.compile("^Đồng ý cấp lại"))
-    link = await van.page.locator("p.link").inner_text()
-    await sen.page.goto("about:blank")
-    await sen.page.goto(link)
-    await choose_password(sen.page, PASSWORD)
-    await with_a_new_authenticator(sen)  # whoever lost one factor may have lost both
+    await van.press("Đồng ý cho vào lại")
+    await choose_password(elsewhere.page, PASSWORD)
+    await with_a_new_authenticator(elsewhere)  # whoever lost one factor may have lost both
     no_complaints(sen, elsewhere, chung, van)
     await everything_an_administrator_sees(van)
 

@@ -252,16 +252,15 @@ async def test_member_edit_affecting_summons_needs_reason_before_saving(page: Pa
     await page.goto("/dang-vien")
     await button(page, f"Sửa {member['name']}").click()
     await page.get_by_label("Họ và tên").fill("Lò Văn Trung")
-    await button(page, "Đề nghị cấp lại mật khẩu").click()
-    await page.get_by_label("Lý do", exact=True).fill("Quên mật khẩu")
     await reason.wait_for()
-    await button(page, "Đề nghị cấp lại mật khẩu").last.click()
+    await button(page, "Lưu").click()
     await expect(page.get_by_text("ghi lý do, ít nhất 3 ký tự")).to_be_visible()
     assert sent == []
     await reason.fill("Sửa theo căn cước")
-    await button(page, "Đề nghị cấp lại mật khẩu").last.click()
-    await expect(page.get_by_text("Đã gửi đề nghị")).to_be_visible()
-    assert sent == ["tv1", "amend", "reset"]
+    await button(page, "Lưu").click()
+    await expect(page.get_by_role("dialog")).to_be_hidden()
+    assert sent == ["tv1", "amend"]
+    await button(page, f"Sửa {member['name']}").click()
 
     # The secretary's own transfer: somebody else must amend, so no reason is asked for.
     leaves = page.get_by_label("Ngày thôi sinh hoạt tại chi bộ")
@@ -272,4 +271,4 @@ async def test_member_edit_affecting_summons_needs_reason_before_saving(page: Pa
     await expect(reason).to_have_count(0)
     await button(page, "Lưu").click()
     await expect(page.get_by_role("heading", name="Tháng")).to_be_attached()
-    assert sent[3:] == ["tv1"]
+    assert sent[2:] == ["tv1"]

@@ -165,6 +165,7 @@ const plain: Record<string, () => unknown> = {
   '/readyz': health,
   '/api/installation': () => installation,
   '/api/me/notices': notices,
+  '/api/me/recoveries': () => ({ recoveries: [] }),
   '/api/me/documents': library,
   '/api/me/app': () => ({ push_key: 'mock' }),
   ...notebook.answers,

@@ -27,6 +27,11 @@ export const laterPages: readonly Page[] = [
     open: true,
   },
   {
+    path: '/khong-vao-duoc',
+    load: () => import('$features/accounts/recovery/WaitForHelp.svelte'),
+    open: true,
+  },
+  {
     path: '/dang-nhap/sso',
     load: () => import('$features/accounts/identity/SsoReturn.svelte'),
     open: true,

@@ -10,7 +10,7 @@ export const approvals = {
   fromList: 'Approve only if you know that this is right. If unsure, ask the person directly.',
   consent: 'Approve only if the person really takes part in that cell.',
   confirm:
-    'The password or code card was issued elsewhere. Ask the member directly: can they sign in themselves? If not, go to the member list, press “Edit”, then “Request password reset”.',
+    'The password or code card was issued elsewhere. Ask the member directly: can they sign in themselves? If not, go to the member list and press “Help back in”.',
   approve: 'Approve',
   refuse: 'Refuse',
   approved: 'You have approved.',

@@ -63,19 +63,12 @@ export const convene = {
   'member.invite.copied': 'Copied.',
   'member.account': 'Ask to take over account',
   'member.card': 'Issue code card',
-  'member.card.leaders': 'The cell’s secretary or deputy handles code cards and password resets.',
-  'member.card.above':
-    'This member holds a higher role, so no code card is issued here. If their phone is lost, please request a password reset.',
+  'member.card.leaders': 'The cell’s secretary or deputy issues code cards.',
+  'member.card.above': 'This member holds a higher role, so no code card is issued here.',
   'member.card.title': 'Code card of {name}',
   'member.card.help':
     'The codes are shown only once. Print them and hand them over in person. Each works once, in order; the old card stops working.',
   'member.card.print': 'Print card',
-  'member.reset': 'Request password reset',
-  'member.reset.help':
-    'An administrator must also approve. The member and the chair are notified. Every signed-in device will be signed out.',
-  'member.reset.reason': 'Reason',
-  'member.reset.sent': 'Request sent. An administrator will review it.',
-  'member.reset.missing': 'Please enter a reason.',
   'role.secretary': 'Secretary',
   'role.deputy': 'Deputy',
   'role.officer': 'Officer',

@@ -11,7 +11,7 @@ export const approvals = {
   fromList: 'Chỉ đồng ý nếu đồng chí biết việc này là đúng. Chưa rõ thì hỏi chính người ấy.',
   consent: 'Chỉ đồng ý nếu đúng là có việc sinh hoạt ở chi bộ ấy.',
   confirm:
-    'Mật khẩu hoặc thẻ mã do nơi khác cấp. Hỏi chính đồng chí ấy: có tự đăng nhập được không? Nếu không, về danh sách đảng viên, bấm “Sửa” rồi “Đề nghị cấp lại mật khẩu”.',
+    'Mật khẩu hoặc thẻ mã do nơi khác cấp. Hỏi chính đồng chí ấy: có tự đăng nhập được không? Nếu không, về danh sách đảng viên, bấm “Giúp vào lại”.',
   approve: 'Đồng ý',
   refuse: 'Không đồng ý',
   approved: 'Đồng chí đã đồng ý.',

@@ -66,19 +66,12 @@ export const convene = {
   'member.invite.copied': 'Đã chép.',
   'member.account': 'Xin nhận tài khoản',
   'member.card': 'Cấp thẻ mã',
-  'member.card.leaders': 'Thẻ mã và cấp lại mật khẩu do bí thư, phó bí thư của chi bộ làm.',
-  'member.card.above':
-    'Đồng chí này giữ chức vụ cao hơn nên không cấp thẻ mã tại đây. Mất điện thoại thì mời đồng chí đề nghị cấp lại mật khẩu.',
+  'member.card.leaders': 'Thẻ mã do bí thư, phó bí thư của chi bộ cấp.',
+  'member.card.above': 'Đồng chí này giữ chức vụ cao hơn nên không cấp thẻ mã tại đây.',
   'member.card.title': 'Thẻ mã của đồng chí {name}',
   'member.card.help':
     'Mã chỉ hiện một lần. In ra và trao tận tay. Mỗi mã dùng một lần, theo thứ tự; thẻ cũ hết hiệu lực.',
   'member.card.print': 'In thẻ',
-  'member.reset': 'Đề nghị cấp lại mật khẩu',
-  'member.reset.help':
-    'Cần người quản trị cùng đồng ý. Đồng chí ấy và chủ trì được báo. Mọi máy đang đăng nhập sẽ bị đăng xuất.',
-  'member.reset.reason': 'Lý do',
-  'member.reset.sent': 'Đã gửi đề nghị. Người quản trị sẽ xét.',
-  'member.reset.missing': 'Mời đồng chí ghi lý do.',
   'role.secretary': 'Bí thư',
   'role.deputy': 'Phó bí thư',
   'role.officer': 'Cán bộ cấp trên',

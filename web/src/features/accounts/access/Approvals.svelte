@@ -12,8 +12,11 @@
   import { approvals } from '$texts/vi/approvals';
   import StepUp from '../identity/StepUp.svelte';
   import EntryPage from '../identity/EntryPage.svelte';
+  import { Recoveries } from '../recovery/recoveries.svelte';
+  import RecoveryRequests from '../recovery/RecoveryRequests.svelte';
 
   const t = texts(approvals);
+  const recoveries = new Recoveries();
   const waiting = resource(() => get('/api/me/approvals'));
   const action = new Action({ stepUp: true });
   let decided = $state('');
@@ -29,6 +32,7 @@
   <h1>{t('title')}</h1>
   {#if decided}<Banner kind="ok" title={decided} />{/if}
   <ErrorText text={action.error} />
+  <RecoveryRequests {recoveries} />
   <Loaded of={waiting}>
     {#snippet children(value)}
       {#each value.approvals as one (one.id)}
@@ -59,7 +63,7 @@
           {/if}
         </section>
       {:else}
-        <p>{t('none')}</p>
+        {#if !recoveries.waiting.length}<p>{t('none')}</p>{/if}
       {/each}
     {/snippet}
   </Loaded>

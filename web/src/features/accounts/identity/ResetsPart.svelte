@@ -1,4 +1,4 @@
-<!-- Account resets: the secretary asks, the administrator approves and gets a one-time link. -->
+<!-- The recoveries and resets that an administrator may approve. A reset gives them its link. -->
 <script lang="ts">
   import { Action } from '$lib/state/action.svelte';
   import { get, post } from '$lib/api/client';
@@ -13,8 +13,11 @@
   import { admin } from '$texts/vi/admin';
   import StepUp from './StepUp.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
+  import { Recoveries } from '../recovery/recoveries.svelte';
+  import RecoveryRequests from '../recovery/RecoveryRequests.svelte';
 
   const t = texts(admin);
+  const recoveries = new Recoveries();
   const resets = resource(() => get('/api/admin/resets'));
   let done = $state.raw<Reset | null>(null);
   let copied = $state(false);
@@ -35,6 +38,7 @@
   }
 </script>
 
+<RecoveryRequests {recoveries} />
 {#if done?.link}
   {@const link = done.link}
   <Card ok>
@@ -80,7 +84,7 @@
           </li>
         {/each}
       </Rows>
-    {:else}
+    {:else if !recoveries.waiting.length}
       <p class="second">{t('resets.none')}</p>
     {/if}
   {/snippet}

@@ -1,4 +1,4 @@
-<!-- The dialog that edits a member, and issues an invitation, a card of codes or a reset. -->
+<!-- The dialog that edits a member, and issues an invitation or a card of codes. -->
 <script lang="ts">
   import CreditCard from '@lucide/svelte/icons/credit-card';
   import KeyRound from '@lucide/svelte/icons/key-round';
@@ -14,14 +14,15 @@
   import { go } from '$lib/browser/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
-  import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import OthersChanges from '$lib/ui/OthersChanges.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { convene } from '$texts/vi/convene';
+  import { recovery } from '$texts/vi/recovery';
   import { t as roster } from '$texts/vi/roster';
   import StepUp from '../identity/StepUp.svelte';
+  import HelpBackIn from '../recovery/HelpBackIn.svelte';
   import CardDialog from './CardDialog.svelte';
   import InvitationLink from './InvitationLink.svelte';
   import MemberEffects from './MemberEffects.svelte';
@@ -50,9 +51,7 @@
 
   let card = $state.raw<Card | null>(null);
   let invitation = $state.raw<Invitation | null>(null);
-  let resetting = $state(false);
-  let reason = $state('');
-  let announcement = $state('');
+  let helping = $state(false);
 
   let number = $state(first?.phone ?? '');
   const dirty = $derived(edit.dirty);
@@ -87,7 +86,7 @@
       go('/', { replace: true });
     });
 
-  /** Card, invitation and reset are for the member as written here. */
+  /** Card, invitation and recovery are for the member as written here. */
   const issue = () =>
     action.run(async () => {
       if (dirty && !(await saved())) return;
@@ -108,22 +107,11 @@
       else onsaved();
     });
 
-  const reset = () =>
+  const help = () =>
     action.run(async () => {
-      if (reason.trim().length < 3) {
-        action.error = t('member.reset.missing');
-        return;
-      }
       if (dirty && !(await saved())) return;
-      await post(`/api/members/${member?.id}/reset`, { reason: reason.trim() });
-      resetting = false;
-      announcement = t('member.reset.sent');
+      helping = true;
     });
-
-  function reveal(box: HTMLElement) {
-    box.querySelector('input')?.focus();
-    box.scrollIntoView({ block: 'center' });
-  }
 
   async function remove() {
     await del(`/api/members/${member?.id}`);
@@ -135,6 +123,8 @@
   <CardDialog {card} phone={number} onclose={onsaved} />
 {:else if invitation}
   <InvitationLink {invitation} phone={number} onclose={onsaved} />
+{:else if helping && member}
+  <HelpBackIn {cell} member={member.id} onclose={onsaved} />
 {:else if deleting && member}
   <FormDialog
     title={t('member.delete.sure', { name: member.name })}
@@ -171,10 +161,10 @@
             {t('member.card')}
           </Button>
         {/if}
-        {#if powers?.leads && !resetting}
-          <Button small kind="quiet" onclick={() => (resetting = true)}>
+        {#if member.account_id !== self.me?.account_id}
+          <Button small kind="quiet" busy={action.busy} onclick={help}>
             {#snippet icon()}<KeyRound size={20} />{/snippet}
-            {t('member.reset')}
+            {texts(recovery)('open')}
           </Button>
         {/if}
         {#if !member.roles.length}
@@ -187,18 +177,7 @@
       {#if !powers?.card}
         <p class="second">{t(powers?.leads ? 'member.card.above' : 'member.card.leaders')}</p>
       {/if}
-      {#if resetting}
-        <div class="reset" {@attach reveal}>
-          <Field
-            label={t('member.reset.reason')}
-            hint={t('member.reset.help')}
-            bind:value={reason}
-          />
-          <Button small busy={action.busy} onclick={reset}>{t('member.reset')}</Button>
-        </div>
-      {/if}
     {/if}
-    {#if announcement}<p role="status"><b>{announcement}</b></p>{/if}
     <OthersChanges {edit} />
     <MemberEffects
       bind:this={effects}
@@ -221,14 +200,5 @@
     display: flex;
     flex-wrap: wrap;
     gap: 8px;
-  }
-  .reset {
-    display: flex;
-    flex-direction: column;
-    align-items: flex-start;
-    gap: 10px;
-    padding: 16px;
-    border-radius: var(--r-control);
-    background: var(--sunken);
   }
 </style>

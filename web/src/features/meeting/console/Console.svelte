@@ -18,6 +18,8 @@
   import ReviewDialog from '../followup/ReviewDialog.svelte';
   import { beginEditing } from '../resolution/unsaved.svelte';
   import MatterDialog from '$features/secret_ballots/paper/MatterDialog.svelte';
+  import { ledCell } from '../recovery/helping.svelte';
+  import RecoveryInSession from '../recovery/RecoveryInSession.svelte';
   import Removed from '../room/Removed.svelte';
   import AddItemDialog from './AddItemDialog.svelte';
   import AskDialog from './AskDialog.svelte';
@@ -145,6 +147,9 @@
         of={() => import('$features/secret_ballots/Secret.svelte')}
         given={{ live, media: media.room, above, onfactor, console }}
       />
+    {/if}
+    {#if !ended && ledCell(live.view)}
+      <RecoveryInSession view={live.view} media={media.room} {above} />
     {/if}
   </Frame>
   {#if media.needsPreview}

@@ -16,6 +16,8 @@
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { groupPeople, motionAtWork, type GroupKey } from './groups';
   import GuestPanel from '../guest/GuestPanel.svelte';
+  import HelpButton from '../recovery/HelpButton.svelte';
+  import { ledCell } from '../recovery/helping.svelte';
   import RosterRow from './RosterRow.svelte';
   import QuorumPanel from './QuorumPanel.svelte';
 
@@ -51,6 +53,7 @@
 
 <div class="column">
   <QuorumPanel {controller} />
+  {#if ledCell(controller.view)}<HelpButton inset />{/if}
   <ErrorText text={roster.outage} />
   {#each list as group (group.key)}
     {@const Icon = icons[group.key]}

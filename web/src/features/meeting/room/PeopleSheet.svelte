@@ -5,6 +5,7 @@
   import Button from '$lib/ui/Button.svelte';
   import { inGroups } from '$lib/ui/fingerprint';
   import ConnectionQuality from '$lib/ui/ConnectionQuality.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import PersonRow from './PersonRow.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
   import type { Person, SessionView } from '$lib/api/types';
@@ -12,6 +13,7 @@
   import { clock } from '$lib/i18n/format';
   import { roomStage } from '$texts/vi/room-stage';
   import { roomSheets } from '$texts/vi/room-sheets';
+  import { ledCell } from '../recovery/helping.svelte';
   import { callStatus } from '../telephone/calls';
 
   interface Props {
@@ -55,6 +57,9 @@
     <Button kind="quiet" small wide onclick={() => (onclose(), ongive('ask-chair'))}>
       {s('askChair')}
     </Button>
+  {/if}
+  {#if ledCell(view)}
+    <Lazy of={() => import('../recovery/HelpButton.svelte')} given={{ onopen: onclose }} />
   {/if}
   {#each sections as section (section.title)}
     {#if section.rows.length}

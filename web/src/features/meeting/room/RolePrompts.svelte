@@ -9,6 +9,7 @@
   import type { MediaRoom } from '$lib/media/room.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';
   import PresencePrompt from '../console/PresencePrompt.svelte';
+  import { ledCell } from '../recovery/helping.svelte';
   import PostNotice from '$features/session/PostNotice.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
@@ -82,6 +83,9 @@
     of={() => import('$features/secret_ballots/Secret.svelte')}
     given={{ live, media, above, onfactor }}
   />
+{/if}
+{#if ledCell(view)}
+  <Lazy of={() => import('../recovery/RecoveryInSession.svelte')} given={{ view, media, above }} />
 {/if}
 {#if moved}
   <div>

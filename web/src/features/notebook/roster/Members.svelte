@@ -1,6 +1,7 @@
 <!-- A cell's list of members. -->
 <script lang="ts">
   import FileUp from '@lucide/svelte/icons/file-up';
+  import KeyRound from '@lucide/svelte/icons/key-round';
   import Pencil from '@lucide/svelte/icons/pencil';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import UserPlus from '@lucide/svelte/icons/user-plus';
@@ -17,10 +18,12 @@
   import Field from '$lib/ui/Field.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { convene } from '$texts/vi/convene';
+  import { recovery } from '$texts/vi/recovery';
   import { t as years } from '$texts/vi/roster';
   import { matchesText } from '$lib/i18n/search';
   import Proposals from './Proposals.svelte';
   import MemberDialog from '$features/accounts/people/MemberDialog.svelte';
+  import HelpBackIn from '$features/accounts/recovery/HelpBackIn.svelte';
   import { sharedNames } from './namesakes';
 
   let { cell, onchange }: { cell: string; onchange: () => void } = $props();
@@ -32,6 +35,7 @@
   const namesakes = $derived(sharedNames(members ?? []));
   let wanted = $state('');
   let withLeft = $state(false);
+  let helping = $state(false);
   let editing = $state.raw<Member | 'new' | null>(null);
 
   const leads = $derived(self.has('secretary', cell) || self.has('deputy', cell));
@@ -70,7 +74,17 @@
 <div class="head">
   <h2>{t('members.title')}</h2>
   <div class="tools">
-    <Button small kind="quiet" href={router.path.startsWith('/quan-tri') ? '/quan-tri?phan=list' : '/dang-vien/nhap'}>
+    {#if members?.length}
+      <Button small kind="quiet" onclick={() => (helping = true)}>
+        {#snippet icon()}<KeyRound size={20} />{/snippet}
+        {texts(recovery)('open')}
+      </Button>
+    {/if}
+    <Button
+      small
+      kind="quiet"
+      href={router.path.startsWith('/quan-tri') ? '/quan-tri?phan=list' : '/dang-vien/nhap'}
+    >
       {#snippet icon()}<FileUp size={20} />{/snippet}
       {t('members.import')}
     </Button>
@@ -159,6 +173,7 @@
 {:else if !roster.error}
   <p class="second" role="status">{t('loading')}</p>
 {/if}
+{#if helping}<HelpBackIn {cell} onclose={() => (helping = false)} />{/if}
 {#if editing}
   <MemberDialog
     {cell}
