@@ -15,7 +15,7 @@ export const setup = {
   'leaders.none': 'Danh sách chưa ghi ai là bí thư.',
   'leaders.none.do': 'Ghi chức vụ',
   'leaders.all': 'Mời tất cả',
-  'leaders.print': 'In giấy mời',
+  'leaders.print': 'In lời mời',
   officer: 'Cử cán bộ theo dõi',
   'officer.help':
     'Cán bộ sẽ xác nhận quy định, cho phép họp trực tuyến và đăng ký máy của đảng viên. Xong khi cán bộ đã đăng nhập.',

@@ -2,7 +2,6 @@
 import { get } from '$lib/api/client';
 import type { FirstStepsState, StaffPerson, StaffRole } from '$lib/api/types';
 import { self } from '$lib/state/me.svelte';
-import { isInvited } from '$features/accounts/people/invitees';
 
 export type SetupStep =
   'codes' | 'list' | 'pair' | 'leaders' | 'officer' | 'backup' | 'administrator';
@@ -30,7 +29,7 @@ export function isDone(setup: Setup, step: SetupStep): boolean {
     case 'pair':
       return setup.is_paired;
     case 'leaders':
-      return setup.leaders.some(({ stage }) => stage === 'in') && setup.leaders.every(isInvited);
+      return setup.leaders.length > 0 && setup.leaders.every(({ stage }) => stage === 'in');
     case 'officer':
       return active('officer').length > 0;
     case 'backup':
