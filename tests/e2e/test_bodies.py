@@ -88,6 +88,7 @@ async def test_administrator_reorganises_province_and_appoints_commune_administr
         await well_made(page, "staff")
         assert await in_every_mode(page, "can-bo") == []
         await press(page, "Chi bộ")
+        await page.get_by_role("tab", name="Chi bộ và chức vụ").click()
         await expect(page.get_by_role("button", name="Xem thêm (2930)")).to_be_visible()
         await well_made(page, "cells-province")
 

@@ -144,6 +144,9 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
         await press(leader, "Ai đã vào được?")
         row = leader.get_by_role("listitem").filter(has_text="Cà Văn Bình")
         await expect(row).to_contain_text(re.compile("Đã vào.*Chưa thử.*Đăng ký cấp trên: Chưa"))
+        await well_made(leader, "who-is-in-later")
+        await press(leader, "Giúp đảng viên vào lại")
+        await expect(leader.get_by_role("dialog")).to_contain_text("Cà Văn Bình")
 
         await record_backup(tmp_path / "cell")
         await page.reload()

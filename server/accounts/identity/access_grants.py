@@ -122,6 +122,7 @@ STAFF_ASKED = replace(ASKED, route=f"POST {STAFF}/reset", power="administer")
 STAFF_RESET = replace(RESET, name="staff_reset")  # its notices also name the colleague who agreed
 STAFF_NUMBER = replace(NUMBER, route=f"PUT {STAFF}")
 LIST_INVITATIONS = replace(INVITATION, route="GET /api/admin/invitation-cards")
+CELL_INVITATIONS = replace(INVITATION, route="POST /api/cells/{cell_id}/invitations")
 STAFF_GRANTS = (STAFF_ROLE, STAFF_INVITATION, STAFF_ASKED, STAFF_NUMBER)
 AUTHENTICATOR = PrivilegeGrant("authenticator", ENROLLING, SELF, "a second factor", power="own")
 PASSKEY = PrivilegeGrant(
@@ -151,6 +152,7 @@ PEER_BODY = PrivilegeGrant(
 )
 PRIVILEGE_GRANTS = (
     LIST_INVITATIONS,
+    CELL_INVITATIONS,
     TELEPHONE_CODE,
     RECOVERY_CODES,
     *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),

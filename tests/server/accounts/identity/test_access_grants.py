@@ -252,6 +252,7 @@ async def test_access_grants_need_step_up_and_notify_recipient(hands: Hands):
     tested_elsewhere = {
         access_grants.PAIRING,
         access_grants.TELEPHONE_CODE,
+        access_grants.CELL_INVITATIONS,
         access_grants.RECOVERY_ASKED,
         access_grants.RECOVERY,
         *access_grants.STAFF_GRANTS,

@@ -12,6 +12,7 @@
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import Sections from '$lib/ui/Sections.svelte';
   import type { Step } from '$lib/ui/steps';
+  import { cellPages } from '$texts/vi/cell-pages';
   import { month } from '$texts/vi/month';
   import CopyDialog from '$features/meeting/convening/CopyDialog.svelte';
   import OwnAction from './OwnAction.svelte';
@@ -38,7 +39,9 @@
   );
 
   let unread = $state(0);
+  const isConvened = $derived(view?.session?.stage === 'convened');
   const others = $derived([
+    ...(isConvened ? [{ href: '/dang-vien/vao-duoc', label: texts(cellPages)('access') }] : []),
     { href: '/thong-bao', label: unread ? t('notices.unread', { n: unread }) : t('notices') },
     { href: '/y-kien', label: t('opinions') },
     { href: '/hop-thu', label: t('rehearsal') },

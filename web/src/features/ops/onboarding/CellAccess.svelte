@@ -16,6 +16,7 @@
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import { isInvited } from '$features/accounts/people/invitees';
   import PrivateLink from '$features/accounts/people/PrivateLink.svelte';
+  import HelpBackIn from '$features/accounts/recovery/HelpBackIn.svelte';
   import ShareText from '$features/notebook/checklist/ShareText.svelte';
   import AccessTable from './AccessTable.svelte';
   import InvitationSheets from './InvitationSheets.svelte';
@@ -40,6 +41,7 @@
   let chosenId = $state('');
   let made = $state.raw<{ way: Way; invitations: MemberInvitation[] } | null>(null);
   let reminded = $state(false);
+  let helping = $state(false);
 
   function invite(way: Way, whom: MemberAccess[]) {
     const member_ids = whom.slice(0, MOST_INVITED).map(({ id }) => id);
@@ -66,6 +68,7 @@
     {#if session && toRemind}
       <Button small busy={reminding.busy} onclick={remind}>{t('remind', { n: toRemind })}</Button>
     {/if}
+    <Button small onclick={() => (helping = true)}>{t('help')}</Button>
   {/snippet}
   <ErrorText text={reminding.error} />
   {#if reminded && session && when}
@@ -95,6 +98,7 @@
 {#if access.value}
   <InviteBar {members} isConvened={!!session} action={inviting} bind:chosenId oninvite={invite} />
 {/if}
+{#if helping}<HelpBackIn {cell} onclose={() => (helping = false)} />{/if}
 <StepUp action={inviting} />
 
 {#snippet outcome(way: Way, invitations: MemberInvitation[])}
