@@ -265,7 +265,7 @@ async def everything_an_administrator_sees(van: Screen) -> None:
         await expect(van.page.get_by_text("Đang mở…")).to_have_count(0)
         await van.look(f"33-administration-{number}")
     await van.go_to("Nhật ký")
-    await van.sees("Đặt lại mật khẩu")
+    await van.sees("Vào lại sau khi được đồng ý")
     van.complaints += await in_every_mode(van.page, "so-viec")
     await van.go_to("Chi bộ")
     await van.button(re.compile("^Chức vụ")).wait_for()

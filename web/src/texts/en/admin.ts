@@ -218,6 +218,7 @@ export const admin = {
   'audit.do.link.reset': 'Reset a password',
   'audit.do.recovery.start': 'Verified a member and asked to let them back in',
   'audit.do.recovery.approve': 'Approved letting a member back in',
+  'audit.do.link.recovery': 'Came back in after the approval',
   'audit.do.recovery.refuse': 'Stopped a request to let a member back in',
   'audit.do.reset.request': 'Requested a password reset',
   'audit.do.reset.approve': 'Approved a password reset',

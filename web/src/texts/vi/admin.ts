@@ -224,6 +224,7 @@ export const admin = {
   'audit.do.link.reset': 'Đặt lại mật khẩu',
   'audit.do.recovery.start': 'Xác minh đảng viên và đề nghị cho vào lại',
   'audit.do.recovery.approve': 'Đồng ý cho vào lại',
+  'audit.do.link.recovery': 'Vào lại sau khi được đồng ý',
   'audit.do.recovery.refuse': 'Dừng đề nghị cho vào lại',
   'audit.do.reset.request': 'Đề nghị cấp lại mật khẩu',
   'audit.do.reset.approve': 'Đồng ý cấp lại mật khẩu',
