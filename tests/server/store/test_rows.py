@@ -13,7 +13,7 @@ from server.store.rows import fetch_all, fetch_first
 
 def test_expected_tables_are_tagged_private_or_deleted_with_member() -> None:
     private = "cell_opinion dues_mark record_entry record_request self_assessment"
-    deleted = "member_period message notice_recipient record_reading"
+    deleted = "media_check member_period message notice_recipient record_reading"
     for tag, names in (("private", private), ("deleted_with_member", deleted)):
         assert sorted(table.name for table in tables_tagged(tag)) == names.split()
 
