@@ -23,7 +23,7 @@ from server.store.tables.bodies import RulingRow
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.first_steps import press
 from tests.e2e.screens import PATIENCE, chromium, picture
-from tests.e2e.signing_in import PASSWORD, add_lock, choose_password
+from tests.e2e.signing_in import LOCK, PASSWORD, add_lock, choose_password
 from tests.support.live_session import SESSION, application, settle
 from tests.support.settings import settings
 from tests.support.stack import ROOT
@@ -45,10 +45,10 @@ class Cell:
             await add_lock(page)
         return page
 
-    async def link(self, purpose: str = "invitation", query: str = "") -> str:
+    async def link(self, purpose: str = "invitation", query: str = "", account: str = ACCOUNT) -> str:
         now = datetime.now(UTC)
         token = self.services.keys.token()
-        link = (ACCOUNT, purpose, token, now + timedelta(hours=1))
+        link = (account, purpose, token, now + timedelta(hours=1))
         await self.services.database.write(write_link, Actor(None, now, new_id), *link)
         return f"{self.origin}/mot-lan{query}#{token}"
 
@@ -176,3 +176,23 @@ async def test_changing_the_language_keeps_the_typed_number(cell: Cell) -> None:
     await shows(page, "Tôi không vào được", "stranger")
     await press(page, "English")
     await expect(page.get_by_label("Phone number")).to_have_value(re.compile(r"0900\s000\s004"))
+
+
+async def test_link_that_was_used_meanwhile_creates_no_second_passkey(cell: Cell) -> None:
+    """A second one would overwrite the first, on the same phone or one that syncs with it."""
+    await cell.rule_on_unlocking_alone(allowed=True)
+    link = await cell.link()
+    late = await cell.phone(lock=False)
+    device = await late.context.new_cdp_session(late)
+    await device.send("WebAuthn.enable")
+    authenticator = await device.send("WebAuthn.addVirtualAuthenticator", {"options": LOCK})
+    await late.goto(link)
+    await late.get_by_text("Không cần mật khẩu").wait_for()
+    first = await cell.phone(lock=True)
+    await first.goto(link)
+    await press(first, "Mở khóa để bắt đầu")
+    await first.get_by_text("Đồng chí đã đăng nhập").wait_for()
+
+    await press(late, "Mở khóa để bắt đầu")
+    await late.get_by_text("Lời mời này không còn dùng được").wait_for()
+    assert (await device.send("WebAuthn.getCredentials", authenticator))["credentials"] == []

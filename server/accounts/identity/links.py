@@ -72,6 +72,7 @@ def _preview(conn: Connection, call: Call[models.LinkToken]) -> models.LinkPrevi
         user_id=account_id or link.id,
         user_name=account.phone if account else FIRST_ADMINISTRATOR,
         display_name=account.name if account else FIRST_ADMINISTRATOR,
+        held=[row.credential_id for row in factors.passkeys(conn, account_id)],
         discoverable=unlock_alone,
     )
     return models.LinkPreview(

@@ -197,3 +197,14 @@ async def test_last_passkey_stays_while_there_is_no_password(village: Village) -
     passkey = next(factor for factor in held if factor["kind"] == "passkey")
     answer = await browser("DELETE", f"/api/me/factors/{passkey['id']}")
     assert answer.json()["code"] == "last_way_in"
+
+
+async def test_link_never_lets_a_device_overwrite_its_passkey(village: Village) -> None:
+    browser, phone = await without_password(village)
+    held = (await answer_alone(browser, phone))["credential"]["id"]
+    token = village.services.keys.token()
+    expires = village.clock() + timedelta(hours=1)
+    link = ((await me_of(browser))["account_id"], "invitation", token, expires)
+    await village.services.database.write(write_link, Actor(None, village.clock(), new_id), *link)
+    preview = await browser.ok("POST", PREVIEW, {"token": token})
+    assert [one["id"] for one in preview["passkey"]["options"]["excludeCredentials"]] == [held]

@@ -61,10 +61,14 @@
   }
 
   async function createPasskey() {
-    const options = { ...link.passkey.options };
+    if (created) return created;
+    // A new passkey overwrites the account's passkey on this device, so the link must still be
+    // unused. Another tab may have used it since this page opened.
+    const current = await post('/api/one-time-link/preview', { token });
+    const options = { ...current.passkey.options };
     if (first) options.user = { ...(options.user as object), name: phone, displayName: name };
     try {
-      created ??= await createCredential({ options });
+      created = await createCredential({ options });
     } catch (error) {
       unlockFailed = true;
       throw error;
@@ -102,7 +106,7 @@
       created = undefined;
       unlockFailed = true;
     }
-    if (/^(link_unknown|password_needed)$/.test(action.code)) onover();
+    if (/^(link_over|link_unknown|password_needed)$/.test(action.code)) onover();
   }
 </script>
 
