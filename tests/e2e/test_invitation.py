@@ -1,6 +1,7 @@
 """A member comes in by an invitation, and again the next month, on a small phone."""
 
 import re
+from base64 import b64decode
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -45,7 +46,9 @@ class Cell:
             await add_lock(page)
         return page
 
-    async def link(self, purpose: str = "invitation", query: str = "", account: str = ACCOUNT) -> str:
+    async def link(
+        self, purpose: str = "invitation", query: str = "", account: str = ACCOUNT
+    ) -> str:
         now = datetime.now(UTC)
         token = self.services.keys.token()
         link = (account, purpose, token, now + timedelta(hours=1))
@@ -196,3 +199,26 @@ async def test_link_that_was_used_meanwhile_creates_no_second_passkey(cell: Cell
     await press(late, "Mở khóa để bắt đầu")
     await late.get_by_text("Lời mời này không còn dùng được").wait_for()
     assert (await device.send("WebAuthn.getCredentials", authenticator))["credentials"] == []
+
+
+async def test_shared_phone_does_not_sign_in_the_other_member(cell: Cell) -> None:
+    await cell.rule_on_unlocking_alone(allowed=True)
+    page = await cell.phone(lock=False)
+    device = await page.context.new_cdp_session(page)
+    await device.send("WebAuthn.enable")
+    authenticator = await device.send("WebAuthn.addVirtualAuthenticator", {"options": LOCK})
+    for account in ("account5", ACCOUNT):
+        await page.goto(await cell.link(account=account))
+        await press(page, "Mở khóa để bắt đầu")
+        await page.get_by_text("Lần sau chỉ cần mở khóa máy").wait_for()
+    # A virtual authenticator shows no list to choose from, so only the other's passkey is left.
+    held = (await device.send("WebAuthn.getCredentials", authenticator))["credentials"]
+    own = next(one for one in held if b64decode(one["userHandle"]) == ACCOUNT.encode())
+    removal = authenticator | {"credentialId": own["credentialId"]}
+    await device.send("WebAuthn.removeCredential", removal)
+
+    await next_month(page, cell)
+    await page.get_by_role("button", name="Tôi là").click()
+    await shows(page, "Khóa vừa chọn là của", "others-passkey")
+    await press(page, "Người khác đăng nhập", "Vào bằng vân tay, khuôn mặt hoặc mã khóa máy")
+    await page.get_by_role("button", name="Tôi đã sẵn sàng").wait_for()

@@ -34,7 +34,13 @@ const WAY_BACK = {
   administrator: 'chibo reset-administrator',
 };
 const ME = { account_id: 'sen', factors: [] };
-const MEMBER = { name: 'Sen', phone: '0900000104', secretaryPhone: null, unlockAlone: true };
+const MEMBER = {
+  accountId: 'sen',
+  name: 'Sen',
+  phone: '0900000104',
+  secretaryPhone: null,
+  unlockAlone: true,
+};
 let page: object;
 
 const soon = <T>(check: () => T) => vi.waitFor(check, { interval: 1, timeout: 20_000 });

@@ -40,6 +40,7 @@ class PasskeyAloneQuestion(models.PasskeyQuestion):
 class PasskeyAloneAnswer(models.PasskeyAnswer):
     challenge: str = Field(max_length=200)
     new_password: str | None = Field(default=None, repr=False)  # after `password_to_choose`
+    account_id: str | None = Field(default=None, max_length=64)  # of the person the page names
 
 
 async def authentication_options(call: Call) -> PasskeyAloneQuestion:
@@ -65,6 +66,9 @@ async def enter(call: Call[PasskeyAloneAnswer]) -> Annotated[Response, Done]:
     )
     if counter is None:
         raise NotSignedIn("passkey_wrong")
+    if body.account_id not in (None, row.account_id):  # a phone that two members share
+        name = await database.read(accounts.name_of, row.account_id)
+        raise Conflict("passkey_of_other", name=name)
     first_password = await _first_password(call, row.account_id)
     token, device = keys.token(), describe_device(call.request)
     new = sign_in.NewSignIn(

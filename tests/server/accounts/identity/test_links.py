@@ -208,3 +208,16 @@ async def test_link_never_lets_a_device_overwrite_its_passkey(village: Village) 
     await village.services.database.write(write_link, Actor(None, village.clock(), new_id), *link)
     preview = await browser.ok("POST", PREVIEW, {"token": token})
     assert [one["id"] for one in preview["passkey"]["options"]["excludeCredentials"]] == [held]
+
+
+async def test_passkey_signs_in_only_the_person_whom_the_page_names(village: Village) -> None:
+    owner, phone = await without_password(village)
+    village.clock.forward(minutes=1)
+    secretary = await village.signed_in(SECRETARY)
+    browser = village.browser()
+    other = {"account_id": (await me_of(secretary))["account_id"]}
+    answer = await answer_alone(browser, phone)
+    assert await refusal(browser, ALONE, answer | other) == "passkey_of_other"
+    assert (await browser("GET", "/api/me")).status_code == 401
+    own = {"account_id": (await me_of(owner))["account_id"]}
+    await browser.ok("POST", ALONE, await answer_alone(browser, phone) | own)

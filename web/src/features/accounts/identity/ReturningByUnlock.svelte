@@ -2,6 +2,7 @@
 <script lang="ts">
   import Fingerprint from '@lucide/svelte/icons/fingerprint-pattern';
   import Smartphone from '@lucide/svelte/icons/smartphone';
+  import { untrack } from 'svelte';
   import type { Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { Action } from '$lib/state/action.svelte';
@@ -27,8 +28,9 @@
   const t = texts(entry);
   const s = texts(signIn);
   const action = new Action({ describe: describeUnlockFailure });
-  const unlock = prepareUnlockAlone();
+  const unlock = prepareUnlockAlone(untrack(() => member.accountId));
   const choosing = $derived(action.code === 'password_to_choose');
+  const othersPasskey = $derived(action.code === 'passkey_of_other');
   const failed = $derived(!!action.error && !choosing);
 
   async function enter() {
@@ -44,14 +46,20 @@
 
 <EntryForm onsubmit={enter}>
   <h1>{t(returnPath().startsWith('/phien/') ? 'welcomeToSession' : 'welcomeBack')}</h1>
-  {#if failed}
+  {#if othersPasskey}
+    <Banner urgent title={action.error} />
+  {:else if failed}
     <Banner urgent title={action.code ? action.error : t('deviceNotIn')} />
     <Illustration icon={Smartphone}>{t('mishaps')} <b>{t('secretaryHelps')}</b></Illustration>
   {:else}
     <Illustration icon={Fingerprint}>{t('lockWillAsk')}</Illustration>
   {/if}
   {#snippet buttons()}
-    {#if failed}
+    {#if othersPasskey}
+      <TextButton onclick={forgetMember}>{s('changePerson')}</TextButton>
+      <CannotGetIn member />
+      <Button kind="primary" type="submit" wide>{t('unlockAgain')}</Button>
+    {:else if failed}
       <TextButton onclick={() => onpassword('')}>{t('usePassword')}</TextButton>
       <Button kind="quiet" type="submit" wide>{t('unlockAgain')}</Button>
       <CannotGetIn member primary />

@@ -26,6 +26,7 @@ export function rememberSignedIn(me: Me): void {
     return;
   }
   remember({
+    accountId: me.account_id,
     name: me.name,
     phone: me.phone,
     secretaryPhone: me.secretary_phone,

@@ -2,6 +2,7 @@
 import { Remembered } from '$lib/state/remembered.svelte';
 
 export interface RememberedMember {
+  accountId: string;
   name: string;
   /** The number that they sign in with. */
   phone: string;

@@ -39,8 +39,11 @@ export class QuestionAhead<Question> {
   }
 }
 
-/** Returns a function that signs in with a passkey alone, or with it and a first password. */
-export function prepareUnlockAlone(): (newPassword?: string) => Promise<Me> {
+/**
+ * Returns a function that signs in with a passkey alone, or with it and a first password.
+ * With `accountId`, the server refuses any other account's passkey.
+ */
+export function prepareUnlockAlone(accountId?: string): (newPassword?: string) => Promise<Me> {
   const question = new QuestionAhead(() => post('/api/sign-in/passkey-alone/question'));
   return (newPassword) =>
     question.use(async (asked) => {
@@ -48,6 +51,7 @@ export function prepareUnlockAlone(): (newPassword?: string) => Promise<Me> {
         credential: await getCredential(asked),
         challenge: asked.challenge,
         new_password: newPassword,
+        account_id: accountId,
       });
       const me = await get('/api/me');
       noteUnlock(me);
