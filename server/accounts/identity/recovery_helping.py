@@ -104,21 +104,30 @@ def _facts(
 
 async def find_waiting_browser(call: Call[models.RecoveryCodeBody]) -> models.WaitingBrowser:
     """Describes the browser that shows a code, without using the code. Rate limited."""
-    await _account_to_recover(call)
-    return models.WaitingBrowser.from_row(await _request_with_code(call))
+    account = await _account_to_recover(call)
+    return models.WaitingBrowser.from_row(await _request_with_code(call, account.id))
 
 
-async def _request_with_code(call: Call[models.RecoveryCodeBody]) -> RecoveryRequestRow:
+async def _request_with_code(
+    call: Call[models.RecoveryCodeBody], account_id: str
+) -> RecoveryRequestRow:
     database, keys = call.services.database, call.services.keys
     code_hash = hash_of_code(keys, call.body.code)
     attempt = throttling.key(keys, TYPING, call.actor.account_id or "")
     await database.write(throttling.count_attempt, [attempt], call.now)
     row = await database.read(lambda conn: recoveries.find(conn, code_hash=code_hash))
     if row is None or row.state != "shown" or row.expires_at <= call.now:
-        raise BadInput("recovery_code_unknown")
+        raise _code_refusal(row, account_id, call.now)
     # Anybody can get a right code, so one must not clear the earlier failures.
     await database.write(throttle.refund_attempt, [attempt.hash])
     return row
+
+
+def _code_refusal(row: RecoveryRequestRow | None, account_id: str, now: datetime) -> Refused:
+    """A leader who comes second must not ask for a new code, which would end the first request."""
+    if row and row.account_id == account_id and row.state != "ended" and row.expires_at > now:
+        return Conflict("recovery_code_typed")
+    return BadInput("recovery_code_unknown")
 
 
 async def start_recovery(call: Call[models.StartRecoveryBody]) -> models.Recovery:
@@ -126,7 +135,7 @@ async def start_recovery(call: Call[models.StartRecoveryBody]) -> models.Recover
     account = await _account_to_recover(call)
     if call.body.verified_by == "call" and is_generated_number(account.phone):
         raise BadInput("recovery_without_number")
-    row = await _request_with_code(call)
+    row = await _request_with_code(call, account.id)
     return await call.services.database.write(_start, call, account, row)
 
 
@@ -147,7 +156,7 @@ def _start(
         "verified_at": now,
     }
     if not recoveries.advance(conn, row, "verified", **verification, expires_at=now + STEP_LASTS):
-        raise BadInput("recovery_code_unknown")
+        raise _code_refusal(recoveries.find(conn, id=row.id), account.id, now)
     words = {"by": accounts.name_of(conn, actor.account_id), "name": account.name}
     words |= {"link": second_person.PAGE, "request": row.id}
     asked = _approvers(conn, actor.account_id, account.id, actor.today).asked

@@ -79,6 +79,16 @@ async def test_two_leaders_let_only_the_waiting_browser_in(village: Village) -> 
     assert await refusal(deputy, "POST", request, YES) == "approval_over"
 
 
+async def test_leader_who_types_the_code_second_is_told_so(village: Village) -> None:
+    secretary, deputy = await leaders(village)
+    phone = await waiting(village)
+    request = await phone.typed_by(secretary, entry(village))
+    assert (await phone.type_as(deputy, entry(village))).json()["code"] == "recovery_code_typed"
+    for_another = await phone.type_as(secretary, entry(village, DEPUTY))
+    assert for_another.json()["code"] == "recovery_code_unknown"
+    await deputy.ok("POST", request, YES)
+
+
 async def test_member_is_told_by_mail_and_sms_even_at_night(village: Village) -> None:
     await recovered(village, *await leaders(village))
     queued = await rows(village, message)
