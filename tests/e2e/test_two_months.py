@@ -14,6 +14,7 @@ from tests.e2e.screens import DESKTOP, PHONE, Screen
 from tests.e2e.signing_in import UNLOCK, add_lock
 from tests.support.drive import Hook, run_session
 from tests.support.stack import ROOT
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=6)]
 
@@ -137,8 +138,7 @@ async def signs_in_again(screen: Screen, address: str = "") -> None:
     if screen.person.name != SEN:
         await screen.sign_in()
         return
-    await screen.page.get_by_label("Mật khẩu", exact=True).fill(screen.person.password)
-    await screen.press(f"Tôi là {SEN}")  # her phone then asks to be unlocked
+    await screen.press(f"Tôi là {SEN}")  # the demo lets unlocking replace the password
 
 
 async def she_reads_the_resolution_and_reports(months: Months) -> None:
@@ -242,6 +242,13 @@ async def januarys_session(months: Months, link: str) -> None:
     await hold_session(months, {"conclude": tasks_came_back})
     await chair.go_to("Tháng này")
     await chair.button("Xem và ký").first.wait_for()
+
+    async def january_is_counted() -> bool:
+        """The worker counts a session's attendance shortly after the close."""
+        own = await sen.page.evaluate("fetch('/api/me/record').then(answer => answer.json())")
+        return len(own["records"][0]["attendance"]) == 2
+
+    await until(january_is_counted)
     await sen.page.goto(f"{sen.person.url}/ho-so-cua-toi")
     await sen.sees("Có mặt 2 trên 2 buổi.")
 
