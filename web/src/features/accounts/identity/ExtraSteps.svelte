@@ -68,6 +68,8 @@
 
   onMount(() => {
     if (step) void refreshStep(step);
+    // An in-app browser hands this page to Chrome, where the member may still be signed in.
+    else if (self.me && !leaving && returnPath() !== '/') onenter(self.me);
   });
 
   $effect(() => onleaving(leaving));
