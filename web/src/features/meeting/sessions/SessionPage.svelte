@@ -1,6 +1,6 @@
 <!-- The one page of a session: its present stage for this reader, or another section of it. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { get } from '$lib/api/client';
   import type { SessionDetail } from '$lib/api/types';
   import { cell } from '$lib/state/cell.svelte';
@@ -14,6 +14,9 @@
   import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import { sessionPage } from '$texts/vi/session-page';
   import { stages } from '$texts/vi/stages';
+  import { ANSWERED } from '$features/session/confirming';
+  import { markOf } from '$features/session/current-action';
+  import { markFollowed } from '$features/session/followed.svelte';
   import { date } from '$features/session/hour';
   import Session from '../summons/Session.svelte';
   import { isOver } from '$features/session/sessions';
@@ -46,6 +49,14 @@
     if (!asked) shown = offered[0];
     else if (there && asked !== offered[0]) shown = asked;
     else go(address + location.search + location.hash, { replace: true });
+  });
+
+  // The committee's page leads back here, whichever section the reader then sees.
+  onMount(() => {
+    if (location.hash !== ANSWERED) return;
+    markFollowed(markOf('confirm', id));
+    markFollowed(markOf('answered', id));
+    history.replaceState(history.state, '', location.pathname + location.search);
   });
 
   function label(section: Section, of: SessionDetail): string {

@@ -1,6 +1,6 @@
 <!-- The last step of a session: the way to the committee's page, or that this phone has answered. -->
 <script lang="ts">
-  import { onMount, type Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
   import Landmark from '@lucide/svelte/icons/landmark';
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
@@ -9,9 +9,9 @@
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';
-  import { ANSWERED, toCommittee } from '$features/session/confirming';
+  import { toCommittee } from '$features/session/confirming';
   import { markOf } from '$features/session/current-action';
-  import { followed, markFollowed } from '$features/session/followed.svelte';
+  import { followed } from '$features/session/followed.svelte';
 
   interface Props {
     id: string;
@@ -25,13 +25,6 @@
   confirming.poll(() => !!confirming.outage && 5000);
   const page = $derived(confirming.value?.page);
   const answered = $derived(followed().includes(markOf('answered', id)));
-
-  onMount(() => {
-    if (location.hash !== ANSWERED) return;
-    markFollowed(markOf('confirm', id));
-    markFollowed(markOf('answered', id));
-    history.replaceState(history.state, '', location.pathname + location.search);
-  });
 </script>
 
 {#if page}
