@@ -37,7 +37,7 @@ async def test_lock_keeps_the_form_and_holds_in_a_second_tab(tmp_path: Path):
         await context.add_cookies([{"name": "chibo", "value": people["p01"].token, "url": url}])
         page = await context.new_page()
         async with page.expect_response("**/api/me/activity"):
-            await page.goto(f"{url}/quan-tri")
+            await page.goto(f"{url}/quan-tri?phan=cells")
         await page.get_by_role("button", name="Thêm chi bộ").last.click()
         name = page.get_by_label("Tên chi bộ")
         await name.fill("Chi bộ bản Mới")
@@ -59,7 +59,7 @@ async def test_lock_keeps_the_form_and_holds_in_a_second_tab(tmp_path: Path):
         assert await barriers(page) == []
 
         second = await context.new_page()
-        await second.goto(f"{url}/quan-tri")
+        await second.goto(f"{url}/quan-tri?phan=cells")
         await second.get_by_role("link", name="Về trang của chi bộ").click()
         await second.get_by_role("navigation", name="Các mục chính").wait_for()
         await second.go_back()
