@@ -25,7 +25,9 @@ async def attempt(
     if grant is grants.RECOVERY_ASKED:
         code = (await who.ok("POST", "/api/recovery"))["code"]
         bodies[grant] = {"code": code, "verified_by": "call"}
-    method, path = grant.route.format(member_id=Path(cell.entry).name, **ids).split()
+    member_id = Path(cell.entry).name
+    bodies[grants.CELL_INVITATIONS] = {"member_ids": [member_id], "way": "paper"}
+    method, path = grant.route.format(member_id=member_id, cell_id=cell.id, **ids).split()
     return await who(method, path, bodies.get(grant))
 
 
