@@ -158,7 +158,7 @@ async def test_phone_without_a_lock_uses_the_card_or_waits_for_a_new_one(cell: C
     await page.get_by_text("Đồng chí đã đăng nhập").wait_for()
 
     await page.goto(await cell.link("recovery", f"?ve=/phien/{SESSION}"))
-    await shows(page, "Máy cũ đã được đăng xuất", "recovered")
+    await shows(page, "Các máy khác đã được đăng xuất", "recovered")
     await press(page, "Tôi không có thẻ")
     await choose_password(page, f"{PASSWORD} mới")
     await shows(page, "Còn một bước nữa", "no-card")

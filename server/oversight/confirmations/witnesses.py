@@ -37,8 +37,10 @@ class AskedMember:
     @property
     def to_call(self) -> bool:
         """Whether an officer must telephone this sampled member, who has not answered
-        independently.
+        independently. After a recovery no device settles that, because it may be the lost one.
         """
+        if self.row.sampled and "recovered_at" in self.row.statement:
+            return not any(answer.way == "call" for answer in self.answers)
         counted = self.counted
         through_cell = not counted or (counted.answer, counted.way) == ("confirmed", "cell_contact")
         return self.row.sampled and through_cell

@@ -60,11 +60,17 @@ async def test_officer_must_call_an_enrolled_member_whose_account_was_recovered(
     meeting.append([recovery], events.SYSTEM)
     await registered(committee, 6)
     async with await committee.officer() as officer, visitor(committee) as http:
-        for number in (2, 3):
-            await Phone(http, number).enrolled(officer)
+        await Phone(http, 2).enrolled(officer)
+        old_phone = await Phone(http, 3).enrolled(officer)
         await delivered(pair, meeting.voted(p01="approve", p02="approve").to_close())
         await ask_members(committee.services)
         assert await to_call(officer) & {2, 3} == {3}
+
+        ok(await old_phone.answers("confirmed"))
+        assert 3 in await to_call(officer)
+        call = {"id": (await listed(officer))[3]["id"], "answer": "confirmed"}
+        ok(await officer.post(f"{WITNESSES}/call", json=call))
+        assert 3 not in await to_call(officer)
 
 
 @pytest.mark.parametrize(("work", "recess", "code"), [(5, 40, "far_too_short"), (40, 0, "short")])

@@ -65,7 +65,8 @@ export const entry = {
   greeting: 'Welcome, {name}',
   firstAdministrator: 'The first administrator',
   recovered: 'Approved.',
-  recoveredLead: 'Your old device has been signed out.',
+  recoveredLead:
+    'Other devices have been signed out. If this is a new phone, enrol it with the committee.',
   lockWillAsk: 'Your device will ask for your fingerprint, face or passcode.',
   noPasswordNeeded: 'No password is needed.',
   thenUnlock: 'Then unlock your device as you do every day.',

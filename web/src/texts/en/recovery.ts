@@ -1,7 +1,8 @@
 export const recovery = {
   'wait.title': 'Call the secretary, then read out this code',
   'wait.until': 'Valid until {time}',
-  'wait.copy': 'Write the code down. The secretary will call back to hear you read it.',
+  'wait.copy':
+    'Write the code down. The secretary will call back to hear you read it. If you are the secretary, call the administrator.',
   'wait.waiting': 'Waiting.',
   'wait.comeBack': 'Come back here after the call. The page goes on by itself.',
   'wait.onlyOwn': 'Read out only the code on your own device, never one that somebody sent you.',
@@ -31,7 +32,7 @@ export const recovery = {
   'code.found': 'A device is waiting.',
   browser: '{device}, got the code at {time}.',
   effect:
-    'Old devices are signed out, and the old password and passkeys end. The new device must be enrolled with the committee again.',
+    'All devices are signed out, and the old password and passkeys end. If the phone was lost or changed, ask the officer to revoke it and enrol the new one.',
   muted: 'Your microphone is off, so that the session does not hear the call.',
   needs: '{names} must approve.',
   or: ' or ',
@@ -43,7 +44,8 @@ export const recovery = {
   withdraw: 'Withdraw request',
   'state.verified': 'Waiting for approval to let {name} back in.',
   'state.approved': 'Approved: {name} may come back in.',
-  'state.approved.next': 'Remind them to return to the page with the code.',
+  'state.approved.next':
+    'Remind them to return to the page with the code. If their card is lost, print a new one under Members.',
   'state.ended': 'The request to let {name} back in has ended.',
   'state.ended.next': 'To try again, ask them to get a new code.',
 

@@ -24,7 +24,7 @@ export const witnesses = {
   demo: 'Open invitation (demo)',
   sample: 'To ask directly',
   'sample.why':
-    'Chosen at random among those whom the upper committee cannot yet reach by itself, plus anybody removed or whose account was recovered. The cell does not know who is chosen.',
+    'Chosen at random among those whom the upper committee cannot yet reach by itself, plus anybody removed or whose account was recovered. The cell does not know who is chosen. Revoke any phone that a member has lost.',
   'phone.verified': '{phone}, verified',
   'phone.cell': '{phone}, supplied by the cell',
   enter: 'Record answer',

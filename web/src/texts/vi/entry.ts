@@ -64,7 +64,7 @@ export const entry = {
   greeting: 'Chào đồng chí {name}',
   firstAdministrator: 'Người quản trị đầu tiên',
   recovered: 'Đã được đồng ý.',
-  recoveredLead: 'Máy cũ đã được đăng xuất.',
+  recoveredLead: 'Các máy khác đã được đăng xuất. Nếu đổi máy, hãy đăng ký lại với cấp trên.',
   lockWillAsk: 'Máy sẽ hỏi vân tay, khuôn mặt hoặc mã mở màn hình.',
   noPasswordNeeded: 'Không cần mật khẩu.',
   thenUnlock: 'Sau đó, mở khóa máy như đồng chí vẫn làm hằng ngày.',

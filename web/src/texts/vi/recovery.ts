@@ -2,7 +2,8 @@
 export const recovery = {
   'wait.title': 'Gọi bí thư, rồi đọc mã này',
   'wait.until': 'Dùng được đến {time}',
-  'wait.copy': 'Nên chép mã ra giấy. Bí thư sẽ gọi lại để nghe đồng chí đọc.',
+  'wait.copy':
+    'Nên chép mã ra giấy. Bí thư sẽ gọi lại để nghe đồng chí đọc. Nếu đồng chí là bí thư, hãy gọi người quản trị.',
   'wait.waiting': 'Đang chờ.',
   'wait.comeBack': 'Gọi xong, quay lại đây. Máy sẽ tự sang bước sau.',
   'wait.onlyOwn': 'Chỉ đọc mã đang hiện trên máy mình. Không đọc hộ mã ai gửi đến.',
@@ -32,7 +33,7 @@ export const recovery = {
   'code.found': 'Có máy đang chờ.',
   browser: '{device}, lấy mã lúc {time}.',
   effect:
-    'Máy cũ sẽ bị đăng xuất; mật khẩu và cách mở khóa cũ bị hủy. Máy mới phải đăng ký lại với cấp trên.',
+    'Mọi máy bị đăng xuất; mật khẩu và cách mở khóa cũ bị hủy. Nếu mất hoặc đổi máy, báo cán bộ cấp trên thu hồi máy cũ và đăng ký máy mới.',
   muted: 'Tiếng đã tắt, để phòng họp không nghe thấy cuộc gọi.',
   needs: 'Cần đồng chí {names} đồng ý.',
   or: ' hoặc ',
@@ -44,7 +45,8 @@ export const recovery = {
   withdraw: 'Rút đề nghị',
   'state.verified': 'Đang chờ đồng ý cho đồng chí {name} vào lại.',
   'state.approved': 'Đã đồng ý cho đồng chí {name} vào lại.',
-  'state.approved.next': 'Nhắc đồng chí ấy quay lại trang có mã.',
+  'state.approved.next':
+    'Nhắc đồng chí ấy quay lại trang có mã. Nếu mất thẻ mã, hãy in thẻ mới ở Đảng viên.',
   'state.ended': 'Đề nghị cho đồng chí {name} vào lại đã dừng.',
   'state.ended.next': 'Muốn làm lại, nhờ đồng chí ấy lấy mã mới.',
 

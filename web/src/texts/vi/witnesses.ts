@@ -27,7 +27,7 @@ export const witnesses = {
   demo: 'Mở lời mời (trình diễn)',
   sample: 'Cần hỏi trực tiếp',
   'sample.why':
-    'Chọn ngẫu nhiên trong số cấp trên chưa tự liên lạc được, thêm người đã bị mời ra hoặc được cấp lại tài khoản. Chi bộ không biết ai được chọn.',
+    'Chọn ngẫu nhiên trong số cấp trên chưa tự liên lạc được, thêm người đã bị mời ra hoặc được cấp lại tài khoản. Chi bộ không biết ai được chọn. Ai đã mất máy thì hãy thu hồi máy đó.',
   'phone.verified': '{phone}, đã xác minh',
   'phone.cell': '{phone}, do chi bộ cung cấp',
   enter: 'Ghi câu trả lời',
