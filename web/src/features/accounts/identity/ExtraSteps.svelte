@@ -52,11 +52,13 @@
 
   /** A card may have been issued since the password was given. */
   async function refreshStep(kept: FactorStep) {
+    // A change of step after the code was accepted would finish the sign-in a second time.
+    const isAwaited = () => step === kept && !entering;
     try {
       const current = await get('/api/sign-in/step');
-      if (step === kept && JSON.stringify(current) !== JSON.stringify(kept)) onstep(current);
+      if (isAwaited() && JSON.stringify(current) !== JSON.stringify(kept)) onstep(current);
     } catch (error) {
-      if (step === kept && error instanceof ApiError && !error.retryable) startAgain();
+      if (isAwaited() && error instanceof ApiError && !error.retryable) startAgain();
     }
   }
 
