@@ -18,8 +18,6 @@ from tests.server.verify.answering import (
     seven,
     split,
 )
-from tests.server.verify.box_evidence import KEPT, at_election
-from tests.server.verify.test_secret_ballots import answers as box_answers
 from tests.support.meeting import Meeting
 
 SENTENCE_END = "Lò Văn Chung cho biết đã gọi lại và nhận ra giọng, đồng chí Hà Thị Mến đồng ý."
@@ -98,14 +96,6 @@ def test_ballot_that_the_recovered_account_replaced_raises_doubt():
 )
 def test_one_secret_ballot_decides_only_a_close_count_of_ten(form, marks, seats, depends):
     assert sheet_depends_on(1, form, marks, 6, seats) == depends
-
-
-def test_secret_vote_on_devices_is_doubted_until_the_recovered_voter_confirms():
-    meeting = recover(at_election(), "p02")
-    meeting.on_devices(KEPT, KEPT, KEPT)
-    meeting.closed()
-    assert box_answers(meeting, confirmed()).witnesses.tone == "doubt"
-    assert box_answers(meeting, confirmed("p02")).witnesses.tone == "open"
 
 
 @pytest.mark.parametrize("is_after_approval", [False, True])

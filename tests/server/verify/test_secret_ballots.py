@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from server.base.times import to_text
 from server.session.law.replay import replay_findings
 from server.session.log import events
 from server.session.log.box_state import text_digest
@@ -112,6 +113,18 @@ def test_motion_about_namesake_includes_roster_number() -> None:
     assert not [
         finding for finding in replay_findings(lines(m.entries)) if finding.level == "broken"
     ]
+
+
+def test_secret_vote_on_devices_is_doubted_until_a_recovered_voter_confirms() -> None:
+    m = at_election()
+    recovery = events.AccountRecovered("p02", to_text(m.now), "call", "Bí thư", "Phó bí thư")
+    m.append([recovery], events.SYSTEM)
+    m.certify("p02")
+    m.on_devices(KEPT, KEPT, KEPT)
+    m.closed()
+    confirmed = Outside(statements={"p02": Statement("confirmed", "device")})
+    assert answers(m, Outside(asked=True)).witnesses.tone == "doubt"
+    assert answers(m, confirmed).witnesses.tone == "open"
 
 
 def test_no_confirmation_settles_a_secret_vote_on_devices() -> None:
