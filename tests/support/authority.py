@@ -4,6 +4,7 @@ import base64
 import hashlib
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from ipaddress import ip_address
 from pathlib import Path
 
@@ -19,12 +20,15 @@ class Authority:
     """A test CA with a root and an intermediate; `root` is the certificate file to trust."""
 
     folder: Path
+    begins: int = -1  # days from now, as in `issue`
+    days: int = 90
     root: Path = field(init=False)
 
     def __post_init__(self) -> None:
         self._root_key, self._key = (ec.generate_private_key(ec.SECP256R1()) for _ in range(2))
-        top = _sign("Test Root", "Test Root", self._root_key, self._root_key, ca=True)
-        self._intermediate = _sign("Test CA", "Test Root", self._key, self._root_key, ca=True)
+        sign = partial(_sign, ca=True, begins=self.begins, days=self.days)
+        top = sign("Test Root", "Test Root", self._root_key, self._root_key)
+        self._intermediate = sign("Test CA", "Test Root", self._key, self._root_key)
         self.root = self.folder / "root.pem"
         self.root.write_bytes(top.public_bytes(PEM))
 
