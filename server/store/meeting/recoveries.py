@@ -7,7 +7,7 @@ from typing import Literal
 
 from sqlalchemy import Connection, or_, select
 
-from server.session.log.stages import ENDED
+from server.store.meeting.sessions import NOT_ENDED
 from server.store.rows import fetch_all
 from server.store.tables.accounts import Verification, account, reset
 from server.store.tables.meeting import session, summons
@@ -59,7 +59,8 @@ def unfinished_sessions(conn: Connection, account_id: str) -> Sequence[str]:
         .join(member, member.c.id == summons.c.member_id)
         .where(
             or_(member.c.account_id == account_id, member.c.waiting_account_id == account_id),
-            session.c.stage.not_in([stage.value for stage in ENDED]),
+            session.c.stage.in_(NOT_ENDED),
+            session.c.head_seq > 0,  # an interrupted convening leaves summonses without a log
         )
     )
     return conn.scalars(query).all()

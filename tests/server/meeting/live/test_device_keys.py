@@ -20,7 +20,9 @@ from server.session.log import events
 from server.store.accounts import accounts
 from server.store.database import Connection
 from server.store.meeting import events as event_store
+from server.store.meeting import recoveries
 from server.store.tables.accounts import account, sign_in
+from server.store.tables.meeting import session
 from server.store.tables.people import role
 from server.verify.chain import read_log
 from server.verify.findings import Findings
@@ -168,6 +170,13 @@ async def test_recovery_that_the_log_missed_is_stated_once_before_the_next_devic
     lines = await services.database.read(event_store.entries_after, SESSION, 0)
     types = [line.type for line in lines if line.type in ("account-recovered", "device-certified")]
     assert types == ["account-recovered", "device-certified", "device-certified"]
+
+
+async def test_recovery_skips_a_session_whose_convening_wrote_no_log(town: Any):
+    database = town[1].database
+    assert await database.read(recoveries.unfinished_sessions, "account2") == [SESSION]
+    await database.write(lambda conn: conn.execute(session.update().values(head_seq=0)).close())
+    assert await database.read(recoveries.unfinished_sessions, "account2") == []
 
 
 async def administrator(services: Services, like: dict[str, str]) -> dict[str, str]:
