@@ -15,8 +15,15 @@ from server.base.times import vietnam_day
 from server.federation.cell.formats import exchange_formats
 from server.federation.cell.tree import claim_first, sync_tree
 from server.federation.outbox import Kind, Message, Peer, address, poll
+from server.federation.peers.formats import has_announced
 from server.federation.protocol.client import PeerClient
-from server.federation.protocol.formats import OFFICES, REGISTER, Formats
+from server.federation.protocol.formats import (
+    ACCESS_REVOCATIONS,
+    EXACT_DEPARTURES,
+    OFFICES,
+    REGISTER,
+    Formats,
+)
 from server.federation.protocol.register import (
     CellOffices,
     CellRoster,
@@ -33,7 +40,7 @@ from server.store import key_values
 from server.store.accounts import accounts, people
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import restore_waits
+from server.store.federation import restore_waits, restores
 from server.store.federation.routing import is_cell_of
 from server.store.tables.people import MemberRow
 
@@ -52,6 +59,20 @@ def register_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Any]
         *_Rosters(services, client).kinds("roster_list", "roster"),
         *_Offices(services, client).kinds("office_list", "offices"),
     ]
+
+
+def _waits_after_restore(conn: Connection, peer_id: str) -> bool:
+    """Returns whether members and leaders must not reach this committee yet.
+
+    The restored backup may be the wrong one, and lack members whom the right one has. Where the
+    right one would then take them for departed, nothing is sent before the restore is reviewed.
+    """
+    if restore_waits.rosters_wait(conn, peer_id):
+        return True
+    if not restore_waits.review_pending(conn) or has_announced(conn, peer_id, EXACT_DEPARTURES):
+        return False
+    holds_records = has_announced(conn, peer_id, ACCESS_REVOCATIONS)
+    return not (holds_records and restores.backup_records_departures(conn))
 
 
 class _RecordSender(ABC, Generic[Record]):
@@ -89,7 +110,7 @@ class _RecordSender(ABC, Generic[Record]):
             self._held[to.id] = await self.digests(to)
 
     def _differing(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
-        if (remote := self._held.get(to.id)) is None or restore_waits.rosters_wait(conn, to.id):
+        if (remote := self._held.get(to.id)) is None or _waits_after_restore(conn, to.id):
             return []
         messages = []
         for cell_id, stamp in self.stamps(conn, to.id, vietnam_day(self.services.clock())).items():

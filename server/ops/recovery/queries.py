@@ -59,7 +59,9 @@ def _member(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | N
     for request in approvals.find(conn, account_id=member.named_account, state="waiting"):
         if request.change.get("member_id") == member.id:
             approvals.settle(conn, request.id, "replaced", None, now)
-    return Outcome("left", member.name, (member.cell_id,))
+    # A departure that was read from the committee's register has a day and no reason.
+    what = "unregistered" if lost.detail.keys() == {"day"} else "left"
+    return Outcome(what, member.name, (member.cell_id,))
 
 
 def _role(conn: Connection, lost: RevocationRow, _now: datetime) -> Outcome | None:

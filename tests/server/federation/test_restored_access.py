@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from typing import Any, get_args
 
 import httpx
@@ -49,7 +50,7 @@ from tests.support.installations import (
     send_once,
 )
 from tests.support.people import add_role
-from tests.support.restoring import backed_up, restored
+from tests.support.restoring import backed_up, restored, reviewed
 from tests.support.site import HASHED, PASSWORD
 from tests.support.waiting import until
 
@@ -293,17 +294,25 @@ async def test_imported_member_departure_and_role_end_are_reapplied_after_restor
     assert await read(accounts.leaders_of, "cell1") == ["chung"]
 
 
+async def run_release_0_3_0(committee: Installation, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Restarts the committee without the formats and routes that came after that release."""
+    formats = own_formats()
+    del formats.versions["access_revocations"]
+    del formats.versions["exact_departures"]
+    later = ("revocations", "departures", "comparisons")
+    routes = [route for route in ROUTES if not any(word in route.path for word in later)]
+    monkeypatch.setattr(peers_api, "own_formats", lambda: formats)
+    monkeypatch.setattr(app, "ROUTES", routes)
+    await committee.stop()
+    await committee.start()
+
+
 @pytest.mark.parametrize("older", [False, True])
 async def test_restored_cell_learns_of_members_expulsion_from_committees_roster(
     cell: Cell, older: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     if older:
-        formats, new = own_formats(), ("revocations", "departures", "comparisons")
-        del formats.versions["access_revocations"]
-        monkeypatch.setattr(peers_api, "own_formats", lambda: formats)
-        monkeypatch.setattr(app, "ROUTES", [r for r in ROUTES if not any(n in r.path for n in new)])
-        await cell.committee.stop()
-        await cell.committee.start()
+        await run_release_0_3_0(cell.committee, monkeypatch)
     backup = await backed_up(cell.site)
     await cell.expel()
     await exchange(cell.site)
@@ -311,6 +320,10 @@ async def test_restored_cell_learns_of_members_expulsion_from_committees_roster(
     await restored(cell.site, backup)
     await exchange(cell.site)
     assert (await cell.member_reads(), await cell.registered()) == (False, {"chung", "men"})
+    await cell.admin.sign_in()
+    notices = (await cell.admin("GET", "me/notices")).text
+    assert "Không còn trong danh sách ở cấp trên" in notices
+    assert "Đã thôi sinh hoạt" not in notices
 
 
 def announce_release_0_5_0(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -357,6 +370,46 @@ async def test_older_backup_that_ran_by_mistake_costs_the_right_one_no_member(
     await restored(cell.site, newer)
     await exchange(cell.site)
     assert await cell.registered() == {"chung", "men", new_id}
+
+
+@pytest.mark.parametrize("of_release_0_3_0", ["committee", "backups"])
+async def test_older_backup_reaches_no_register_that_would_mislead_the_right_one(
+    cell: Cell, of_release_0_3_0: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    if of_release_0_3_0 == "committee":
+        await run_release_0_3_0(cell.committee, monkeypatch)
+    else:
+        announce_release_0_5_0(monkeypatch)
+
+    async def backup_named(name: str) -> Path:
+        with monkeypatch.context() as patched:
+            if of_release_0_3_0 == "backups":
+                patched.setattr(backups, "head", lambda: "0058")
+            return await backed_up(cell.site, name=name)
+
+    async def add_member(name: str, phone: str) -> str:
+        await cell.secretary.sign_in()
+        entry = {"name": name, "phone": phone, "kind": "official"}
+        return str(ok(await cell.secretary("POST", "cells/cell1/members", **entry))["id"])
+
+    older = await backup_named("older")
+    new_id = await add_member("Lò Thị Mới", "0900000177")
+    await exchange(cell.site)
+    newer = await backup_named("newer")
+    everybody = {"chung", "men", "thinh", new_id}
+
+    await restored(cell.site, older)
+    await exchange(cell.site)
+    assert await cell.registered() == everybody
+    await restored(cell.site, newer)
+    await exchange(cell.site)
+    members = await cell.site.services.database.read(people.current_members, "cell1")
+    assert {member.id for member in members} == everybody
+
+    later_id = await add_member("Lò Văn Sau", "0900000178")
+    reviewed(cell.site)
+    await exchange(cell.site)
+    assert await cell.registered() == everybody | {later_id}
 
 
 async def test_restored_committee_recovers_revocations_from_cells(pair: Pair, tmp_path):
