@@ -162,10 +162,12 @@ class Presence:
 
 
 # What a member says of their part in a vote: their ballot, their not voting, or their count.
-Vouching = Literal["confirmed", "unable", "not_shown"]
-# Why an enrolled device is no direct witness: no officer has checked it (`shared`, `together`),
-# it was `revoked` before that, or it was `disowned` as never having been the member's.
-DeviceHold = Literal["shared", "together", "revoked", "disowned"]
+# `withheld`: their device was held after a recovery, and shows it only since it was checked.
+Vouching = Literal["confirmed", "unable", "not_shown", "withheld"]
+# Why an enrolled device is no direct witness: no officer has checked it (`shared`, `together`,
+# or since the account was `recovered`), it was `revoked` before that, or it was `disowned` as never
+# having been the member's.
+DeviceHold = Literal["shared", "together", "recovered", "revoked", "disowned"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -182,6 +184,11 @@ class Statement:
     @property
     def is_direct(self) -> bool:
         return (self.answer, self.way) == ("confirmed", "device")
+
+    @property
+    def is_abridged(self) -> bool:
+        """Whether the member confirmed attending and voting, and has yet to see their choices."""
+        return self.other_votes == "withheld"
 
 
 @dataclass(frozen=True, slots=True)

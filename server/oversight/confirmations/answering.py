@@ -37,9 +37,9 @@ def record_answer(
         if (about, words) in waiting or len(waiting) >= MAX_OPEN_DISPUTES:
             return
     else:
-        device = (proof or {}).get("device")
+        device_id = (proof or {}).get("device", "")
         standing = (old for old in earlier if not old.contact_changed_at)
-        same = [old for old in standing if (old.proof or {}).get("device") == device]
+        same = [old for old in standing if old.device_id == device_id]
         repeated = same and (same[-1].answer, same[-1].shown) == ("confirmed", stated)
         unable = body.unable if isinstance(body, DeviceAnswerBody) else None
         if repeated and not _says_more(unable, [old for old in same if old.shown == stated]):

@@ -12,6 +12,7 @@ from server.accounts.messages import direct
 from server.accounts.messages.timing import LINK_LIFETIME
 from server.base.errors import Unavailable
 from server.base.threads import in_thread_pool
+from server.base.times import from_text
 from server.documents.reports.bundle import ReportPackage
 from server.federation.committee.document_check import entries_of
 from server.federation.committee.inbox import load_received_package
@@ -27,7 +28,7 @@ from server.oversight.confirmations.statement import (
 )
 from server.oversight.confirmations.tables import ConfirmationRow
 from server.oversight.confirmations.testimony import draw_sample
-from server.oversight.enrolment.devices import devices_of, independent_devices
+from server.oversight.enrolment.devices import devices_of, hold_after_recovery, independent_devices
 from server.oversight.register.roster_grounds import SINCE_LAST_MONTH
 from server.session.log.state import State
 from server.session.minutes.facts import fold_ended_entries
@@ -71,6 +72,8 @@ def _statements(
         state = fold_ended_entries(session_id, tuple(entries_of(package))).whole
         if state.opened_at is None or state.opened_at.year not in YEARS:
             raise ValueError("a day that no message can name")
+        if any(from_text(recovery.at).year not in YEARS for recovery in state.recoveries):
+            raise ValueError("a recovery without a usable time")
         record = SessionRecord(state)
         summoned = {
             member.line.member_id: (person, statement_of(state, person, record))
@@ -129,6 +132,7 @@ def _ask(
             queries.put(conn, new)
     queries.add(conn, [row for row in requests if row.person_id not in known])
     for new in requests:
+        _hold_devices(conn, new, now)
         addresses = [*contact_of(conn, new).addresses(direct.channels(services.config)).values()]
         if (addresses or new.person_id in known) and _within_limits(queued, addresses):
             queued.update(addresses)
@@ -138,6 +142,14 @@ def _ask(
     done = {"receipt_number": report.number, "with_register": bool(members), "asked_at": asked_at}
     queries.put_round(conn, session_id, done)
     verdicts.mark_stale(conn, report.peer_id, session_id)
+
+
+def _hold_devices(conn: Connection, request: ConfirmationRow, now: datetime) -> None:
+    if request.member_id is None:
+        return
+    for at in request.statement.get("recovered_at", ()):
+        # The cell states the time, and one in the future would hold none of today's answers.
+        hold_after_recovery(conn, request.member_id, min(from_text(at), now))
 
 
 def _within_limits(queued: Counter[str], addresses: Sequence[str]) -> bool:

@@ -13,9 +13,9 @@ from server.oversight.confirmations import models, queries
 from server.oversight.confirmations.answering import record_answer
 from server.oversight.confirmations.links import is_of_earlier_holder
 from server.oversight.confirmations.statement import MemberStatement
-from server.oversight.confirmations.tables import ConfirmationRow, LinkWay
-from server.oversight.confirmations.testimony import is_current
-from server.oversight.enrolment.devices import passkeys_of, verify_proof
+from server.oversight.confirmations.tables import ConfirmationAnswerRow, ConfirmationRow, LinkWay
+from server.oversight.confirmations.testimony import Holds, hold_of, is_abridged, is_current
+from server.oversight.enrolment.devices import device_holds, passkeys_of, verify_proof
 from server.oversight.enrolment.queries.devices import IssuedDevice
 from server.store.database import Connection
 from server.store.federation import peers
@@ -91,11 +91,18 @@ async def list_own(call: Call[models.OwnStatementsBody]) -> models.OwnStatements
         unexpired = queries.of_member(conn, body.member_id, call.now)
         rows = [row for row in unexpired if _speaks_for(conn, device, row)]
         member = register.member(conn, body.member_id)
-        peer = peers.peer_by_id(conn, member.peer_id) if member else None
-        cell_url = peer.url if peer else ""
+        assert member is not None
+        peer = peers.peer_by_id(conn, member.peer_id)
+        holds = device_holds(conn, member.peer_id, member.cell_id)
         return models.OwnStatements(
             statements=[
-                models.OwnStatement.from_row(row, answer=_own_answer(conn, row), cell_url=cell_url)
+                models.OwnStatement.from_row(
+                    row,
+                    statement=_shown_on(device, row),
+                    abridged=device.recovered_at is not None,
+                    answer=_own_answer(conn, device, row, holds),
+                    cell_url=peer.url if peer else "",
+                )
                 for row in rows
             ]
         )
@@ -113,12 +120,32 @@ def _speaks_for(conn: Connection, device: IssuedDevice, request: ConfirmationRow
     return device.enrolled_at < member.identity_since or not is_of_earlier_holder(request, member)
 
 
-def _own_answer(conn: Connection, request: ConfirmationRow) -> models.Reply | None:
-    own = [reply for reply in queries.answers_to(conn, request.id) if reply.way == "device"]
+def _shown_on(device: IssuedDevice, request: ConfirmationRow) -> MemberStatement:
+    """A device that may be in a finder's hands is shown no more than a link."""
+    whole = MemberStatement.model_validate(request.statement)
+    return whole.for_link() if device.recovered_at else whole
+
+
+def _own_answer(
+    conn: Connection, device: IssuedDevice, request: ConfirmationRow, holds: Holds
+) -> models.Reply | None:
+    """Returns the answer that this device shows as given. With none, it asks for one.
+
+    Another device's answer stands in only if it counts, and is not told to one that may be lost.
+    """
+
+    def stands(reply: ConfirmationAnswerRow) -> bool:
+        if reply.device_id == device.id:
+            return True
+        return reply.way == "device" and not device.recovered_at and not hold_of(reply, holds)
+
+    own = list(filter(stands, queries.answers_to(conn, request.id)))
     if any(reply.answer == "disputed" and reply.outcome != "unfounded" for reply in own):
         return "disputed"
-    confirmed = own and own[-1].answer == "confirmed" and is_current(own[-1], request)
-    return "confirmed" if confirmed else None
+    if not own or own[-1].answer != "confirmed" or not is_current(own[-1], request):
+        return None
+    shows_more_now = is_abridged(own[-1], request) and not device.recovered_at
+    return None if shows_more_now else "confirmed"
 
 
 async def answer_on_device(call: Call[models.DeviceAnswerBody]) -> Done:
@@ -135,7 +162,7 @@ async def answer_on_device(call: Call[models.DeviceAnswerBody]) -> Done:
             raise Conflict("confirmation_over")
         if not _speaks_for(conn, device, confirmation):
             raise Forbidden("device_unknown")
-        shown = MemberStatement.model_validate(confirmation.statement)
+        shown = _shown_on(device, confirmation)
         _require_unchanged(shown, body.shown)
         if not shown.questions.issuperset(body.unable or ()):
             raise BadInput("confirmation_page_old")

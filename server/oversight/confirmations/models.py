@@ -47,6 +47,7 @@ class OwnStatementsBody(Model):
 class OwnStatement(Model):
     id: str
     statement: MemberStatement
+    abridged: bool = False  # as a link shows it, because the device is held after a recovery
     answer: Reply | None  # given on a device
     session_id: str
     cell_url: str  # of the cell's installation, for the way back

@@ -20,7 +20,7 @@ from server.oversight.confirmations.answering import record_answer, refresh_verd
 from server.oversight.confirmations.links import send_link
 from server.oversight.confirmations.statement import MemberStatement
 from server.oversight.confirmations.tables import ConfirmationAnswerRow
-from server.oversight.confirmations.testimony import hold_of, is_current
+from server.oversight.confirmations.testimony import hold_of, is_abridged, is_current
 from server.oversight.confirmations.witnesses import AskedMember, Hearing, load_hearing, obstacles
 from server.oversight.dispatches.sending import queue_dispatch
 from server.oversight.enrolment.devices import devices_of
@@ -135,7 +135,8 @@ def _to_remind(conn: Connection, call: Call, hearing: Hearing) -> list[AskedMemb
     channels = direct.channels(call.services.config)
 
     def owes_answer(member: AskedMember) -> bool:
-        ways = {answer.way for answer in member.answers if is_current(answer, member.row)}
+        current = [answer for answer in member.answers if is_current(answer, member.row)]
+        ways = {answer.way for answer in current if not is_abridged(answer, member.row)}
         return "device" not in ways and (not ways or _has_device(conn, member))
 
     return [

@@ -80,6 +80,11 @@ class ConfirmationAnswerRow:
     contact_changed_at: dt.datetime | None = None
 
     @property
+    def device_id(self) -> str:
+        """The enrolled device that signed the answer; empty for any other way."""
+        return str((self.proof or {}).get("device", ""))
+
+    @property
     def unable(self) -> list[str] | None:
         """What the member could not take part in, as signed. None if their page did not ask."""
         unable: list[str] | None = (self.proof or {}).get("signed", {}).get("unable")

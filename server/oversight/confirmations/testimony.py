@@ -13,9 +13,10 @@ from server.oversight.confirmations.statement import (
     StatedVote,
 )
 from server.oversight.confirmations.tables import ConfirmationAnswerRow, ConfirmationRow, Way
+from server.oversight.enrolment.doubts import Hold
 from server.verify.answers import DeviceHold, Statement, Vouching
 
-Holds = Mapping[str, DeviceHold]  # of the devices that are no direct witnesses, by id
+Holds = Mapping[str, Hold]  # of the devices that are no direct witnesses, by id
 Outdated = Literal["statement_changed", "contact_changed"]
 STRONGEST_FIRST: tuple[Way, ...] = ("device", "call", "verified_contact", "cell_contact")
 SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members with only a cell-supplied contact
@@ -23,7 +24,12 @@ SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members with only a cell-supplied 
 
 def hold_of(answer: ConfirmationAnswerRow, holds: Holds) -> DeviceHold | None:
     """Returns why the device that gave this answer is no direct witness, if that is so."""
-    return holds.get((answer.proof or {})["device"]) if answer.way == "device" else None
+    hold = holds.get(answer.device_id)
+    if hold is None:
+        return None
+    if hold.since and (answer.answer == "disputed" or answer.at < hold.since):
+        return None
+    return hold.reason
 
 
 def counted_way(answer: ConfirmationAnswerRow, holds: Holds) -> Way:
@@ -40,6 +46,12 @@ def is_current(answer: ConfirmationAnswerRow, confirmation: ConfirmationRow) -> 
         return False
     whole = MemberStatement.model_validate(confirmation.statement)
     return MemberStatement.model_validate(answer.shown) in (whole, whole.for_link())
+
+
+def is_abridged(answer: ConfirmationAnswerRow, confirmation: ConfirmationRow) -> bool:
+    """Checks if a device gave this answer while it was shown no more than a link shows."""
+    whole = MemberStatement.model_validate(confirmation.statement)
+    return answer.way == "device" and MemberStatement.model_validate(answer.shown) != whole
 
 
 def testimony(
@@ -64,8 +76,11 @@ def testimony(
     if disputed:
         return Statement("disputed", min(disputed, key=STRONGEST_FIRST.index))
     if "device" in confirmed:
-        own = (row for way, row in ways if way == "device" and row.shown == asked.statement)
-        lists = [row.unable for row in own if row.answer == "confirmed" and row.unable is not None]
+        own = [row for way, row in ways if way == "device" and row.answer == "confirmed"]
+        whole = [row for row in own if not is_abridged(row, asked)]
+        if not whole:
+            return Statement("confirmed", "device", other_votes="withheld")
+        lists = [row.unable for row in whole if row.unable is not None]
         unable = {name for names in lists for name in names} if lists else None
         return direct_confirmation(MemberStatement.model_validate(asked.statement), unable)
     if not confirmed:

@@ -7,7 +7,6 @@ from datetime import datetime
 
 from server.accounts.messages import direct
 from server.config import Config
-from server.federation.queries import register
 from server.oversight.confirmations import queries
 from server.oversight.confirmations.links import Contact, contact_of
 from server.oversight.confirmations.queries import SentLink
@@ -19,6 +18,7 @@ from server.oversight.confirmations.tables import (
 from server.oversight.confirmations.testimony import Holds, Outdated, testimony, why_outdated
 from server.oversight.enrolment.devices import device_holds, devices_of
 from server.oversight.enrolment.queries import devices
+from server.store.accounts import assignments
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation.peers import ReceivedReport
@@ -44,6 +44,12 @@ class AskedMember:
         counted = self.counted
         through_cell = not counted or (counted.answer, counted.way) == ("confirmed", "cell_contact")
         return self.row.sampled and through_cell
+
+    @property
+    def has_answered_in_full(self) -> bool:
+        """Whether a trusted device has answered, and more than a link shows."""
+        counted = self.counted
+        return bool(counted and counted.way == "device" and not counted.is_abridged)
 
     @property
     def outdated(self) -> Outdated | None:
@@ -76,8 +82,8 @@ class Hearing:
 def load_hearing(conn: Connection, session_id: str) -> Hearing:
     asked = queries.of_session(conn, session_id)
     registered = [row.member_id for row in asked if row.member_id]
-    anybody = register.member(conn, registered[0]) if registered else None
-    holds = device_holds(conn, anybody.peer_id, anybody.cell_id) if anybody else {}
+    cell = assignments.cell_of(conn, session_id)
+    holds = device_holds(conn, *cell) if cell else {}
     answers: Mapping[str, list[ConfirmationAnswerRow]] = defaultdict(list)
     links: Mapping[str, list[SentLink]] = defaultdict(list)
     for answer in queries.answers_of_session(conn, session_id):
@@ -98,7 +104,8 @@ def load_hearing(conn: Connection, session_id: str) -> Hearing:
     enrolled = {device.member_id for device in issued if not device.revoked_at}
     renamed = {member_id for member_id in enrolled if not devices_of(conn, member_id)}
     by_card = {row.id for row in issued if row.way == "card" and row.checked_at is None}
-    seen = {row.id for row in issued} - by_card - holds.keys()
+    never_trusted = {device_id for device_id, hold in holds.items() if hold.since is None}
+    seen = {row.id for row in issued} - by_card - never_trusted
     round_ = queries.round_of(conn, session_id)
     return Hearing(round_, members, holds, renamed, bool(issued), seen, enrolled - renamed)
 
@@ -127,7 +134,7 @@ async def members_statements(services: CoreServices, report: ReceivedReport) -> 
             for member in hearing.members
             if member.row.member_id in hearing.with_device
             and services.clock() < member.row.expires_at
-            and not (member.counted and member.counted.way == "device")
+            and not member.has_answered_in_full
         ],
     )
 
@@ -196,7 +203,7 @@ def _by_card(hearing: Hearing) -> Iterator[Ground]:
     """Yields a note on devices enrolled with a printed code, which the cell could have misused."""
     if count := sum(
         bool(member.counted and member.counted.is_direct)
-        and not any((answer.proof or {}).get("device") in hearing.seen for answer in member.answers)
+        and not any(answer.device_id in hearing.seen for answer in member.answers)
         for member in hearing.members
     ):
         yield ground("confirmations.by_card", n=count)

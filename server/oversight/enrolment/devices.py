@@ -5,6 +5,7 @@ Neither carries over a change of the member's name that only the cell asserts.
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import datetime
 from typing import Any
 
 from server.accounts.identity.passkeys import page_origin
@@ -13,7 +14,7 @@ from server.base.errors import Forbidden
 from server.base.keys import Keyring
 from server.federation.queries import register
 from server.http.call import Call
-from server.oversight.enrolment.doubts import DeviceDoubt, doubts
+from server.oversight.enrolment.doubts import DeviceDoubt, Hold, doubts
 from server.oversight.enrolment.models import DeviceProof
 from server.oversight.enrolment.queries import devices as queries
 from server.oversight.enrolment.queries.devices import IssuedDevice
@@ -36,7 +37,12 @@ def devices_of(conn: Connection, member_id: str) -> list[IssuedDevice]:
 
 def is_of_earlier_name(device: IssuedDevice, member: register.RegisteredMember) -> bool:
     """Checks if the member was renamed after the device was enrolled or last checked."""
-    return (device.checked_at or device.enrolled_at) < member.identity_since
+    return known_own_at(device) < member.identity_since
+
+
+def known_own_at(device: IssuedDevice) -> datetime:
+    """Returns when the device was last known to be in its member's hands."""
+    return device.checked_at or device.enrolled_at
 
 
 def passkeys_of(conn: Connection, member_id: str) -> list[str]:
@@ -61,6 +67,8 @@ def held_devices(conn: Connection, peer_id: str, cell_id: str) -> dict[str, Devi
             held.pop(device.id, None)
         elif not device.revoked_at and is_of_earlier_name(device, members[device.member_id]):
             held[device.id] = "renamed"
+        elif device.recovered_at:
+            held[device.id] = "recovered"
     return held
 
 
@@ -70,20 +78,34 @@ def device_number(keys: Keyring, device_id: str) -> str:
     return f"{int(digest, 16) % 10_000:04}"
 
 
-def device_holds(conn: Connection, peer_id: str, cell_id: str) -> dict[str, DeviceHold]:
+def device_holds(conn: Connection, peer_id: str, cell_id: str) -> dict[str, Hold]:
     """Returns why the answers that a device gave do not count as direct, by its id.
 
     A trusted phone that was lost, or whose member was renamed, could answer only until then.
     """
     devices = _of_cell(conn, peer_id, cell_id)
     doubted = doubts(devices, queries.with_keys(conn, {device.spki for device in devices}))
-    holds: dict[str, DeviceHold] = {}
+    holds: dict[str, Hold] = {}
     for device in devices:
         if device.disowned:
-            holds[device.id] = "disowned"
+            holds[device.id] = Hold("disowned")
         elif device.id in doubted:
-            holds[device.id] = "revoked" if device.revoked_at else doubted[device.id]
+            holds[device.id] = Hold("revoked" if device.revoked_at else doubted[device.id])
+        elif device.recovered_at:
+            reason: DeviceHold = "revoked" if device.revoked_at else "recovered"
+            holds[device.id] = Hold(reason, since=device.recovered_at)
     return holds
+
+
+def hold_after_recovery(conn: Connection, member_id: str, recovered_at: datetime) -> None:
+    """Holds the member's devices that nobody has seen since their account was recovered."""
+    member = register.member(conn, member_id)
+    assert member is not None
+    with rechecking_verdicts(conn, member):
+        for device in queries.of_members(conn, [member_id]):
+            if known_own_at(device) < recovered_at:
+                earliest = min(recovered_at, device.recovered_at or recovered_at)
+                queries.change(conn, device.id, {"recovered_at": earliest})
 
 
 def _of_cell(conn: Connection, peer_id: str, cell_id: str) -> list[IssuedDevice]:

@@ -2,15 +2,29 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from datetime import timedelta
+from dataclasses import dataclass
+from datetime import datetime, timedelta
 from typing import Literal
 
 from server.oversight.enrolment.queries.devices import IssuedDevice
+from server.verify.answers import DeviceHold
 
 Crowd = Literal["shared", "together"]
-DeviceDoubt = Literal[Crowd, "renamed"]
+DeviceDoubt = Literal[Crowd, "renamed", "recovered"]
 MANY = 3  # members; a couple with one phone is shown, and needs no check
 TOGETHER = timedelta(minutes=30)
+
+
+@dataclass(frozen=True, slots=True)
+class Hold:
+    """Why a device is no direct witness.
+
+    With `since`, only its confirmations from that time on are held. Its disputes count, because the
+    member may still have it while others have their account.
+    """
+
+    reason: DeviceHold
+    since: datetime | None = None
 
 
 def sharers(device: IssuedDevice, rows: Iterable[IssuedDevice]) -> list[IssuedDevice]:

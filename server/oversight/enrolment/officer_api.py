@@ -175,7 +175,7 @@ async def check_devices(call: Call[models.CheckedDevices]) -> models.CellEnrolme
 
 
 def _checked(call: Call) -> Values:
-    return {"checked_by": call.principal.account_id, "checked_at": call.now}
+    return {"checked_by": call.principal.account_id, "checked_at": call.now, "recovered_at": None}
 
 
 async def revoke_device(call: Call[models.RevokeDeviceBody]) -> models.CellEnrolments:

@@ -48,6 +48,8 @@ class MemberDeviceRow:
     revoked_by: Annotated[str | None, ref("account")] = None
     revoked_at: dt.datetime | None = None
     disowned: bool = False  # revoked because it never was the member's
+    # The member's account was recovered then, so the device may be lost. A check clears it.
+    recovered_at: dt.datetime | None = None
 
 
 member_device = table("member_device", MemberDeviceRow, Index("ix_member_device_spki", "spki"))

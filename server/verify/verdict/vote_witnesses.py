@@ -158,7 +158,7 @@ class _Support:
         asked = self._asked(cast, silent, earlier)
         self.unable = {who for who in silent if said.get(who) == "unable"}
         self.vouched = {who for who in asked if said.get(who) == "confirmed"}
-        awaited = asked - said.keys()
+        awaited = {who for who in asked if said.get(who, "withheld") == "withheld"}
         self.confirmable = not self._shortfall(self.vouched | awaited)
         self.missing = self._fewest(awaited) if self.confirmable else self._shortfall(self.vouched)
 

@@ -31,6 +31,8 @@ _UNFOLDED = {
         "telephone_decided",
         "confirmed_together",
         "confirmed_shared",
+        "confirmed_recovered",
+        "confirmed_abridged",
         "confirmed_revoked",
         "confirmed_disowned",
         "confirmed_cell_contact",
@@ -45,16 +47,19 @@ _UNFOLDED = {
     "good": ("confirmation_by_card",),
 }
 
-# Why a confirmation is not direct, and the remedy. Only a check works after the time to answer.
+# Why a confirmation is not direct, or not in full, and the remedy.
 _REMEDIES = {
     "together": "check",
     "shared": "check",
+    "recovered": "reach",
+    "abridged": "device",
     "revoked": "enrol",
     "disowned": "enrol",
     "verified_contact": "device",
     "cell_contact": "device",
     "call": "device",
 }
+_WORK_LATE = ("check", "reach")  # the remedies that also work after the time to answer
 
 
 def _words(name: str, **params: object) -> Text:
@@ -73,7 +78,8 @@ def witnesses_answer(
     attended, confirmed = len(history.attended), len(direct.keys() & history.attended)
     # As it would be if everybody who still can were to confirm.
     awaited = outside.awaited if outside and outside.awaited is not None else history.roll.people
-    hoped = dict.fromkeys(awaited, Statement("confirmed", "device")) | direct
+    in_full = {person: said for person, said in direct.items() if not said.is_abridged}
+    hoped = direct | dict.fromkeys(awaited, Statement("confirmed", "device")) | in_full
     best = [weigh_vote(history, v, recorded, hoped, earlier).figures for v in history.announced]
     may_settle = all(vote.confirmable for vote in best) and not _missing(history, best, hoped)
     states = list(_states(outside, votes, _missing(history, votes, direct), may_settle, keys))
@@ -177,10 +183,12 @@ def _indirect(outside: Outside | None, can_answer: bool) -> Iterator[Ground]:
     """Yields why confirmations do not count as direct, each reason with its remedy."""
     statements = outside.statements.values() if outside else ()
     confirmed = (reply for reply in statements if reply.answer == "confirmed")
-    reasons = Counter[str](reply.held or reply.way for reply in confirmed)
+    reasons = Counter[str](
+        "abridged" if reply.is_abridged else reply.held or reply.way for reply in confirmed
+    )
     for reason, name in _REMEDIES.items():
         if reasons[reason]:
-            remedy = _words(f"remedy_{name}") if can_answer or name == "check" else ""
+            remedy = _words(f"remedy_{name}") if can_answer or name in _WORK_LATE else ""
             yield ground(f"witnesses.confirmed_{reason}", count=reasons[reason], remedy=remedy)
 
 

@@ -9,8 +9,10 @@ import httpx
 import pytest
 from sqlalchemy import Executable
 
+from server.oversight.confirmations import queries
 from server.oversight.confirmations.tables import Way, confirmation
 from server.oversight.confirmations.testimony import Outdated
+from server.oversight.enrolment.devices import hold_after_recovery
 from server.verify.answers import DeviceHold
 from tests.server.oversight.confirmations.members import (
     MEMBERS,
@@ -24,13 +26,14 @@ from tests.server.oversight.confirmations.members import (
     third_answer,
     visitor,
 )
-from tests.support.installations import Installation, Pair, ok
+from tests.support.installations import SESSION, Installation, Pair, ok
 from tests.support.post_office import PostOffice
 from tests.support.reported import delivered, expire_verdicts
 
 CELL = MEMBERS.removesuffix("/members")
 CHECK, ENROL = "Xem máy xong là được tính", "Cần đăng ký máy khác rồi xác nhận lại"
 ON_DEVICE = "Cần xác nhận lại trên máy đã đăng ký"
+REACH = "còn giữ máy thì xác nhận máy, mất thì thu hồi"
 
 
 @dataclass
@@ -51,6 +54,13 @@ class Case:
         for n in (2, 3):
             await Phone(self.http, n, first.key).enrolled(self.officer)
         await self._confirm_on(first)
+
+    async def recovered(self) -> None:
+        phone = await Phone(self.http, 1).enrolled(self.officer)
+        await self._confirm_on(phone)
+        write = self.committee.services.database.write
+        (answer,) = await write(queries.answers_of_session, SESSION)
+        await write(hold_after_recovery, "r1", answer.at)
 
     async def revoked(self) -> None:
         await self.together()
@@ -107,6 +117,7 @@ class Case:
 REASONS = {
     "together": CHECK,
     "shared": CHECK,
+    "recovered": REACH,
     "revoked": ENROL,
     "disowned": ENROL,
     "cell_contact": ON_DEVICE,
@@ -150,9 +161,9 @@ async def test_verdict_states_only_true_reason_and_remedy_that_is_still_possible
     await case.write(confirmation.update().values(expires_at=datetime.now(UTC)))
     late = await third_answer(case.officer)
     assert "Đã hết hạn xác nhận" in late["sentence"]
-    assert (remedy in stated_reasons(late)[reason]) == (remedy == CHECK)
+    assert (remedy in stated_reasons(late)[reason]) == (remedy in (CHECK, REACH))
 
-    if remedy == CHECK:
+    if remedy in (CHECK, REACH):
         ok(await case.officer.post(f"{CELL}/checks", json={"device_ids": [await case.device()]}))
         checked = await third_answer(case.officer)
         assert checked["headline"].startswith("1/")

@@ -100,6 +100,10 @@ export const confirm = {
   'stranger.card': 'I have an enrolment card',
   'stranger.call': 'Call the upper committee',
   'held.first': 'You can answer on this device once an officer has checked it.',
+  abridged:
+    'Your account was recovered, so this device shows no ballots yet. An officer will contact you.',
+  'held.recovered':
+    'The upper committee has your answer. When an officer asks, read out this number; the device then shows everything.',
   'held.counts':
     'The upper committee has your answer, but must still check this device. Show this number to an officer.',
   awaited: 'The upper committee has no record about you yet',

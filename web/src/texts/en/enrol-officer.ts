@@ -31,6 +31,8 @@ export const enrolOfficer = {
     'Three or more people enrolled at almost the same time on one network; they may have been sitting together.',
   'doubt.renamed':
     'The device was enrolled under the name {name}; the cell later renamed or re-entered this person.',
+  'doubt.recovered':
+    'The member’s account was recovered after this device was enrolled. It may be lost.',
   checked: 'Checked by {by}',
   revoke: 'Revoke',
   'revoke.more': 'Change reason',
@@ -57,12 +59,15 @@ export const enrolOfficer = {
   'look.together': 'Check',
   'look.shared': 'Shared',
   'look.renamed': 'Renamed',
+  'look.recovered': 'Still theirs?',
   seen: 'Seen',
   tick: 'Seen the device of {name}, number {number}',
   confirm: 'Confirm devices ({n})',
   'held.together': 'Several codes were used on one network.',
   'held.shared': 'A device is enrolled for three or more people.',
   'held.renamed': 'The cell renamed a device’s owner.',
+  'held.recovered':
+    'An account was recovered. Make sure that you speak to the member, since a finder can answer the phone; if it is lost, press the name to revoke it.',
   'step.check': 'Look at each phone; tick it if the number matches',
   'step.invite': 'Print cards, or show each member a QR code',
   'step.invite.how': 'Hand cards over in person, never through the cell.',

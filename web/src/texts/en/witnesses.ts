@@ -66,6 +66,7 @@ export const witnesses = {
   remind: 'Remind members ({n})',
   'why.together': 'Enrolled together with others on one network; no officer has checked it.',
   'why.shared': 'The device is enrolled for three or more; no officer has checked it.',
+  'why.recovered': 'The device was enrolled before the account was recovered, and may be lost.',
   'why.revoked': 'The device was revoked before an officer checked it.',
   'why.disowned': 'The device was revoked because somebody else enrolled it.',
   'why.statement_changed': 'Confirmed before the report was corrected.',

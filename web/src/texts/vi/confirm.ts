@@ -101,6 +101,10 @@ export const confirm = {
   'stranger.card': 'Tôi có thẻ đăng ký',
   'stranger.call': 'Gọi cấp trên',
   'held.first': 'Cán bộ xem xong, đồng chí mới trả lời được trên máy này.',
+  abridged:
+    'Tài khoản của đồng chí vừa được cấp lại, nên máy này chưa hiện nội dung phiếu. Cán bộ cấp trên sẽ hỏi đồng chí.',
+  'held.recovered':
+    'Cấp trên đã nhận câu trả lời. Khi cán bộ hỏi, mời đồng chí đọc số dưới đây; sau đó máy sẽ hiện đầy đủ.',
   'held.counts':
     'Cấp trên đã nhận câu trả lời, nhưng còn cần xem máy này. Mời đồng chí đưa số dưới đây cho cán bộ.',
   awaited: 'Cấp trên chưa có phần ghi về đồng chí',

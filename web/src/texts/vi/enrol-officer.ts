@@ -32,6 +32,8 @@ export const enrolOfficer = {
   'doubt.together':
     'Từ ba người đăng ký gần như cùng lúc, từ cùng một mạng; có thể do họ ngồi cùng chỗ.',
   'doubt.renamed': 'Máy đăng ký dưới tên {name}; sau đó chi bộ đổi tên hoặc ghi lại người này.',
+  'doubt.recovered':
+    'Sau khi đăng ký máy này, đảng viên được cấp lại tài khoản. Máy có thể đã mất.',
   checked: '{by} đã xem máy',
   revoke: 'Thu hồi',
   'revoke.more': 'Đổi lý do',
@@ -56,12 +58,15 @@ export const enrolOfficer = {
   'look.together': 'Xem máy',
   'look.shared': 'Dùng chung',
   'look.renamed': 'Đã đổi tên',
+  'look.recovered': 'Còn giữ máy?',
   seen: 'Đã xem',
   tick: 'Đã xem máy của {name}, số {number}',
   confirm: 'Xác nhận {n} máy',
   'held.together': 'Nhiều mã được dùng qua cùng một mạng.',
   'held.shared': 'Có máy đăng ký cho từ ba người.',
   'held.renamed': 'Chi bộ đã đổi tên người có máy.',
+  'held.recovered':
+    'Có người được cấp lại tài khoản. Hỏi chính người đó, vì ai nhặt được máy cũng nghe được cuộc gọi; nếu mất máy, bấm vào tên để thu hồi.',
   'step.check': 'Xem máy từng người; đúng số thì đánh dấu',
   'step.invite': 'In thẻ, hoặc hiện mã QR cho từng người',
   'step.invite.how': 'Trao thẻ tận tay, không gửi qua chi bộ.',

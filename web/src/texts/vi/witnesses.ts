@@ -27,7 +27,7 @@ export const witnesses = {
   demo: 'Mở lời mời (trình diễn)',
   sample: 'Cần hỏi trực tiếp',
   'sample.why':
-    'Chọn ngẫu nhiên trong số cấp trên chưa tự liên lạc được, thêm người đã bị mời ra hoặc được cấp lại tài khoản. Chi bộ không biết ai được chọn. Ai đã mất máy thì hãy thu hồi máy đó.',
+    'Chọn ngẫu nhiên trong số cấp trên chưa tự liên lạc được, thêm người đã bị mời ra hoặc được cấp lại tài khoản. Chi bộ không biết ai được chọn. Ai được cấp lại tài khoản thì hỏi thêm còn giữ máy cũ không.',
   'phone.verified': '{phone}, đã xác minh',
   'phone.cell': '{phone}, do chi bộ cung cấp',
   enter: 'Ghi câu trả lời',
@@ -68,6 +68,7 @@ export const witnesses = {
   remind: 'Nhắc {n} đồng chí',
   'why.together': 'Máy đăng ký cùng lúc qua một mạng; cán bộ chưa xem.',
   'why.shared': 'Máy đăng ký cho từ ba người; cán bộ chưa xem.',
+  'why.recovered': 'Máy đăng ký trước khi tài khoản được cấp lại; có thể đã mất.',
   'why.revoked': 'Máy bị thu hồi trước khi cán bộ xem.',
   'why.disowned': 'Máy bị thu hồi vì do người khác đăng ký.',
   'why.statement_changed': 'Đã xác nhận trước khi báo cáo được sửa.',

@@ -1,5 +1,6 @@
 <!-- At the upper committee's address: a member confirms or disputes what a session's log says. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import CircleCheck from '@lucide/svelte/icons/circle-check';
   import { Action } from '$lib/state/action.svelte';
   import type { Disputed, Testimony } from '$lib/api/types';
@@ -42,11 +43,25 @@
   const asked = $derived(all.find((one) => one.id === chosen) ?? first);
   const held = $derived(own.value?.filter((one) => one.state === 'held') ?? []);
   const heldHere = $derived(held.filter((one) => one.member_id === asked?.device?.memberId));
+  const becameTrusted = $derived(
+    asked?.abridged &&
+      own.value?.some(
+        (one) => one.member_id === asked.device?.memberId && one.state === 'enrolled',
+      ),
+  );
   const stranger = $derived(!!opened.value && !asked && !opened.value.enrolled);
   const helper = $derived(self.installation?.helper_phone);
   // Waits for a late report, or for the officer's check.
   opened.poll(() => !asked && (stranger ? held.length > 0 : !!wanted) && 4000);
   own.poll(() => held.length > 0 && 6000);
+  // Once an officer has checked this phone, it shows the whole statement and asks again.
+  $effect(() => {
+    if (!becameTrusted || disputing) return;
+    untrack(() => {
+      for (const id of Object.keys(given)) delete given[id];
+      void opened.reload();
+    });
+  });
   const answerOf = (one: Asked) => given[one.id] ?? one.answer;
   const answer = $derived(asked && answerOf(asked));
   let missed: Missed = $derived(asked && !answer ? missedIn(asked.statement) : {});
@@ -101,7 +116,7 @@
 
 {#snippet heldNumbers()}
   {#each heldHere as enrolment (enrolment.member_id)}
-    <p>{t('held.counts')}</p>
+    <p>{t(asked?.abridged ? 'held.recovered' : 'held.counts')}</p>
     <HeldNumber {enrolment} />
   {/each}
 {/snippet}
@@ -126,6 +141,7 @@
       </p>
       {#if answer}{@render heldNumbers()}{/if}
       <ConfirmStatement statement={asked.statement} page bind:missed />
+      {#if asked.abridged && !answer}<p class="note">{t('abridged')}</p>{/if}
       {#if !asked.device && !answer}
         {#if asked.statement.votes.length}<p class="note">{t('bare')}</p>{/if}
         <LeaveApp />

@@ -7,7 +7,12 @@
 
   let { answer, hall }: { answer: Answer; hall: string } = $props();
   const t = texts(witnesses);
-  const TO_CHECK = ['confirmed_together', 'confirmed_shared', 'confirmation_renamed'];
+  const TO_CHECK = [
+    'confirmed_together',
+    'confirmed_shared',
+    'confirmed_recovered',
+    'confirmation_renamed',
+  ];
   const TO_ENROL = [
     'confirmed_revoked',
     'confirmed_disowned',

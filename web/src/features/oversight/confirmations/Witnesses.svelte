@@ -26,6 +26,7 @@
   }
   let { id, list, onchange, reminder, hall }: Props = $props();
   const t = texts(witnesses);
+  const AWAIT_CHECK = ['together', 'shared', 'recovered'];
   let calling = $state.raw<Witness | null>(null);
 
   const members = $derived(list.value?.members ?? []);
@@ -78,7 +79,7 @@
       {#if one.problem && !one.answer}<span class="second">{one.problem}</span>{/if}
     </div>
     <Chip kind={tone(one)}>{standing(one)}</Chip>
-    {#if hall && (one.not_counted === 'together' || one.not_counted === 'shared')}
+    {#if hall && AWAIT_CHECK.includes(one.not_counted ?? '')}
       <Button kind="quiet" small href={hall}>{t('remedy.check')}</Button>
     {/if}
     {#if one.demo_link}

@@ -57,7 +57,9 @@ async function openLink(token: string, unlocked?: Device): Promise<Opened> {
     const asked = [linked, ...own.filter((one) => one !== linked)];
     return { committee, asked, enrolled: true, locked: null };
   }
-  const asked = [{ id, statement, answer: null, device: null, session_id: '', cell_url: '' }];
+  const asked = [
+    { id, statement, abridged: false, answer: null, device: null, session_id: '', cell_url: '' },
+  ];
   return { committee, asked, enrolled: false, locked: device?.silent ? null : device };
 }
 

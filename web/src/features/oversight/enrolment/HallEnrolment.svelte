@@ -22,6 +22,7 @@
   import {
     countEnrolments,
     heldDevices,
+    unprovenDevices,
     type CellEnrolments,
     type EnrolmentCards,
   } from './enrolments';
@@ -137,7 +138,7 @@
       <ErrorText text={revoking ? '' : action.error} />
       <NextStepBar title={t(`step.${step}`)} {detail}>
         {#snippet others()}
-          {#if held.length}
+          {#if members.flatMap(unprovenDevices).length}
             <Button onclick={() => (revoking = 'phone')}>{t('wrong')}</Button>
           {/if}
           {#if counts.uninvited}

@@ -7,7 +7,12 @@
   import Radios from '$lib/ui/Radios.svelte';
   import { enrolOfficer } from '$texts/vi/enrol-officer';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
-  import { heldDevices, type CellUrl, type Enrolments, type MemberEnrolment } from './enrolments';
+  import {
+    unprovenDevices,
+    type CellUrl,
+    type Enrolments,
+    type MemberEnrolment,
+  } from './enrolments';
 
   interface Props {
     base: CellUrl;
@@ -20,7 +25,7 @@
   const action = new Action({ stepUp: true });
   const options = $derived(
     members.flatMap((member) =>
-      heldDevices(member).map((device) => ({
+      unprovenDevices(member).map((device) => ({
         value: device.id,
         label: `${member.name}, ${device.number}`,
         memberId: member.member_id,

@@ -18,6 +18,10 @@ const inForce = (member: MemberEnrolment) => member.devices.filter((one) => !one
 /** The member's phones that an officer must check, oldest first. */
 export const heldDevices = (member: MemberEnrolment) => inForce(member).filter((one) => one.doubt);
 
+/** The held phones that a stranger may have enrolled. One that was lost keeps its earlier answers. */
+export const unprovenDevices = (member: MemberEnrolment) =>
+  heldDevices(member).filter((one) => one.doubt !== 'recovered');
+
 export function stateOf(member: MemberEnrolment) {
   if (heldDevices(member).length) return 'held';
   if (inForce(member).length) return 'enrolled';
