@@ -30,5 +30,5 @@ async def revoke_device_keys(
     for (session_id, person), keys in keys_by_person.items():
         await services.session.revoke_keys(session_id, person, keys, by, now)
     if by == "reset":
-        for session_id in await services.database.read(recoveries.unfinished_sessions, account_id):
-            await services.session.record_recoveries(session_id, now)
+        for seat in await services.database.read(recoveries.seats_of, [account_id]):
+            await services.session.record_recoveries(seat.session_id, now)

@@ -23,6 +23,7 @@ from server.http.services import Services
 from server.store.accounts import accounts
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.meeting.recoveries import account_at, seats_of
 from server.store.tables.accounts import AccountRow
 
 TYPING = throttling.Limit("recovery-code", 10, timedelta(seconds=30))
@@ -111,7 +112,8 @@ async def find_waiting_browser(call: Call[models.RecoveryCodeBody]) -> models.Wa
 async def _request_with_code(
     call: Call[models.RecoveryCodeBody], account_id: str
 ) -> RecoveryRequestRow:
-    database, keys = call.services.database, call.services.keys
+    database = call.services.database
+    keys = call.services.keys
     code_hash = hash_of_code(keys, call.body.code)
     attempt = throttling.key(keys, TYPING, call.actor.account_id or "")
     await database.write(throttling.count_attempt, [attempt], call.now)
@@ -145,7 +147,8 @@ def _start(
     account: AccountRow,
     row: RecoveryRequestRow,
 ) -> models.Recovery:
-    actor, now = call.actor, call.now
+    actor = call.actor
+    now = call.now
     access_grants.prepare_grant(conn, access_grants.RECOVERY_ASKED, actor, account.id)
     for earlier in recoveries.typed(conn, now, account_id=account.id, state="verified"):
         _end(conn, earlier, now)
@@ -227,7 +230,9 @@ async def decide_recovery(call: Call[models.RecoveryDecisionBody]) -> models.Rec
 
     Whoever started the recovery can only withdraw it.
     """
-    services, actor, request_id = call.services, call.actor, call.path["recovery_id"]
+    services = call.services
+    actor = call.actor
+    request_id = call.path["recovery_id"]
     if call.body.approve:
         row = await services.database.read(_open_request, actor, request_id)
         account_id = row.account_id or ""
@@ -251,9 +256,9 @@ def _open_request(conn: Connection, actor: Actor, request_id: str) -> RecoveryRe
 async def _chairs(services: Services, account_id: str) -> set[str]:
     """Returns the chairs of the sessions that the member is summoned to and that have not ended."""
     chairs = set()
-    for seat in await services.database.read(recoveries.seats_of, [account_id]):
+    for seat in await services.database.read(seats_of, [account_id]):
         state = await services.session.state(seat.session_id)
-        chair = await services.database.read(recoveries.account_at, seat.session_id, state.chair)
+        chair = await services.database.read(account_at, seat.session_id, state.chair)
         if chair:
             chairs.add(chair)
     return chairs

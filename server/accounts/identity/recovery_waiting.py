@@ -33,7 +33,8 @@ ENDED = RecoveryProgress(state="ended")
 
 async def ask_for_recovery(call: Call) -> NewRecovery:
     """Gives a browser that cannot sign in a code to read to a leader. Rate limited."""
-    database, keys = call.services.database, call.services.keys
+    database = call.services.database
+    keys = call.services.keys
     tries = [throttling.key(keys, ISSUING, client_address(call.request))]
     await database.write(throttling.count_attempt, tries, call.now)
     return await database.write(_create, keys, describe_device(call.request), call.now)

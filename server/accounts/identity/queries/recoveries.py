@@ -1,7 +1,7 @@
 """Queries for the browsers that wait for a recovery, and for what the leaders are warned of."""
 
 from collections.abc import Collection
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from datetime import datetime
 
 from sqlalchemy import Connection, delete, select, update
@@ -9,10 +9,9 @@ from sqlalchemy import Connection, delete, select, update
 from server.accounts.identity.tables import RecoveryRequestRow, RecoveryState, recovery_request
 from server.base.texts import say
 from server.store.meeting import presence
-from server.store.meeting.sessions import NOT_ENDED
+from server.store.meeting.recoveries import seats_of
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
-from server.store.tables.accounts import account, audit
-from server.store.tables.meeting import session, summons
+from server.store.tables.accounts import account, audit, reset
 from server.store.tables.people import member
 
 
@@ -42,31 +41,15 @@ def forget_expired(conn: Connection, before: datetime) -> None:
     conn.execute(delete(recovery_request).where(recovery_request.c.expires_at < before))
 
 
-@dataclass(frozen=True, slots=True)
-class Seat:
-    """An account's place on the roster of a session that has not ended."""
-
-    session_id: str
-    person: str
-    account_id: str | None
-
-
-_SEATS = (
-    select(summons.c.session_id, summons.c.person, member.c.account_id)
-    .join(member, member.c.id == summons.c.member_id)
-    .join(session, session.c.id == summons.c.session_id)
-    .where(session.c.stage.in_(NOT_ENDED), session.c.head_seq > 0)
-)
-
-
-def seats_of(conn: Connection, account_ids: Collection[str]) -> list[Seat]:
-    return fetch_all(conn, Seat, _SEATS.where(member.c.account_id.in_(account_ids)))
-
-
-def account_at(conn: Connection, session_id: str, person: str) -> str | None:
-    query = _SEATS.where(summons.c.session_id == session_id, summons.c.person == person)
-    seat = fetch_first(conn, Seat, query)
-    return seat.account_id if seat else None
+def latest_by_member(conn: Connection, cell_id: str) -> dict[str, datetime]:
+    """Returns when each of a cell's members was last let back in, if ever."""
+    query = (
+        select(member.c.id, reset.c.approved_at)
+        .join(reset, reset.c.account_id == member.c.account_id)
+        .where(member.c.cell_id == cell_id, reset.c.administrator_id.is_not(None))
+        .order_by(reset.c.approved_at)
+    )
+    return {row.id: row.approved_at for row in conn.execute(query)}
 
 
 def in_session(conn: Connection, account_ids: Collection[str]) -> set[str | None]:

@@ -164,6 +164,7 @@ async def test_recovery_that_the_log_missed_is_stated_once_before_the_next_devic
     for reset_id, approved_at in (("before the summons", now - timedelta(days=90)), ("new", now)):
         row = {"id": reset_id, "account_id": "account2", "reason": "", "requested_at": approved_at}
         row |= {"approved_at": approved_at, "secretary_id": "account1", "verified_by": "in_person"}
+        row |= {"administrator_id": "account3"}
         await services.database.write(accounts.request_reset, row)
     await people["p02"].certify()
     await people["p03"].certify()
@@ -174,9 +175,10 @@ async def test_recovery_that_the_log_missed_is_stated_once_before_the_next_devic
 
 async def test_recovery_skips_a_session_whose_convening_wrote_no_log(town: Any):
     database = town[1].database
-    assert await database.read(recoveries.unfinished_sessions, "account2") == [SESSION]
+    (seat,) = await database.read(recoveries.seats_of, ["account2"])
+    assert seat.session_id == SESSION
     await database.write(lambda conn: conn.execute(session.update().values(head_seq=0)).close())
-    assert await database.read(recoveries.unfinished_sessions, "account2") == []
+    assert await database.read(recoveries.seats_of, ["account2"]) == []
 
 
 async def administrator(services: Services, like: dict[str, str]) -> dict[str, str]:
