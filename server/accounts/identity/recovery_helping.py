@@ -12,6 +12,7 @@ from server.accounts.identity import recovery_models as models
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.queries import control, recoveries, throttle
 from server.accounts.identity.recovery_waiting import STEP_LASTS, hash_of_code, link_token
+from server.accounts.identity.second_leader import are_two_people
 from server.accounts.identity.tables import RecoveryRequestRow
 from server.accounts.messages.queue import enqueue_news, enqueue_push
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Refused
@@ -34,6 +35,7 @@ NUMBER_WATCHED = timedelta(days=90)
 class Approvers:
     asked: list[str]  # the cell's other leaders, else the administrators
     reserves: list[str]  # administrators who are not asked, in case no leader can be reached
+    dependent: list[str]  # leaders who are not asked, because one person may hold both accounts
 
     def __contains__(self, account_id: str | None) -> bool:
         return account_id in self.asked or account_id in self.reserves
@@ -44,17 +46,24 @@ def _approvers(conn: Connection, verifier_id: str | None, account_id: str, day: 
     administrators = []
     if verifier_id in leaders:
         administrators = control.holders(conn, "administer", account_id, day)
-    others = [leader for leader in leaders if leader != verifier_id]
-    reserves = [person for person in administrators if person not in leaders]
-    return Approvers(others, reserves) if others else Approvers(reserves, [])
+    others = [person for person in (*leaders, *administrators) if person != verifier_id]
+    independent = [one for one in others if are_two_people(conn, one, verifier_id or "", day)]
+    asked = [leader for leader in leaders if leader in independent]
+    reserves = [person for person in independent if person not in leaders]
+    dependent = [leader for leader in leaders if leader in others and leader not in independent]
+    return Approvers(asked, reserves, dependent) if asked else Approvers(reserves, [], dependent)
 
 
 def _require_may_start(conn: Connection, actor: Actor, account_id: str) -> None:
     """Raises Refused, naming who can help, unless the actor may start and somebody can approve."""
     if not control.allows(conn, actor.account_id, "recover", account_id, actor.today):
         raise _refusal(conn, actor, account_id)
-    if _approvers(conn, actor.account_id, account_id, actor.today).asked:
+    approvers = _approvers(conn, actor.account_id, account_id, actor.today)
+    if approvers.asked:
         return
+    if approvers.dependent:
+        names = control.names(conn, approvers.dependent)
+        raise Conflict("recovery_approver_dependent", names=names)
     if control.holders(conn, "vouch", account_id, actor.today):
         raise Conflict("recovery_without_approver")
     raise control.refusal(conn, "vouch", account_id, actor.today)
@@ -100,6 +109,8 @@ def _facts(
             for id_ in approvers.asked
         ],
         reserves=[accounts.name_of(conn, id_) for id_ in approvers.reserves],
+        dependent=[accounts.name_of(conn, id_) for id_ in approvers.dependent],
+        may_issue_card=control.allows(conn, reader.account_id, "card", account_id, reader.today),
     )
 
 

@@ -60,6 +60,8 @@ class RecoveryFacts(Model):
     number_change: NumberChange | None  # the latest of the last 90 days
     approvers: list[RecoveryApprover]  # who is asked
     reserves: list[str]  # administrators who may approve instead
+    dependent: list[str]  # leaders who may not, because of whose link they or the verifier used
+    may_issue_card: bool  # the reader
 
 
 class Recovery(Model):

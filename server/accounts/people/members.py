@@ -6,7 +6,7 @@ from datetime import date
 from hashlib import sha256
 from typing import Any, get_args
 
-from server.accounts.identity import access_grants, consent, second_person
+from server.accounts.identity import access_grants, consent, second_leader, second_person
 from server.accounts.identity.models import Role
 from server.accounts.identity.queries import approvals, control
 from server.accounts.messages.queries import invitations
@@ -341,6 +341,8 @@ def _grant(
     cell_id = cell.id if name in LEADERS else None
     store.grant_role(conn, {**ids, "cell_id": cell_id, "role": name, "granted_at": actor.now})
     actor.audit(conn, "role.grant", _role_subject(name, member.name, cell.name), account_id)
+    if name in LEADERS:
+        second_leader.tell_of_dependent(conn, actor, cell.id)
 
 
 def _tell_of_own_entry(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import cast
 
-from server.accounts.identity import access_grants
+from server.accounts.identity import access_grants, second_leader
 from server.accounts.identity.queries import approvals, control
 from server.accounts.messages import direct
 from server.accounts.messages.queries import invitations
@@ -79,10 +79,12 @@ def access_of(conn: Connection, config: Config, actor: Actor, cell_id: str) -> C
         _member(conn, config, actor, row, invitees.get(row.id), tested.get(row.id), base.members)
         for row in rows
     ]
+    dependent = second_leader.dependent_leaders(conn, cell_id, actor.today)
     return CellAccess(
         members=members,
         needed=max(count.needed_half, count.floor_needed or 0),
         session=_coming_session(conn, actor, cell_id),
+        dependent_leaders=[accounts.name_of(conn, leader) for leader in dependent],
     )
 
 

@@ -39,6 +39,7 @@ class CellAccess(Model):
     members: list[MemberAccess]
     needed: int  # of those who count, for a quorum
     session: ComingSession | None  # the next convened one, whose page has the device test
+    dependent_leaders: list[str]  # names of those who cannot approve another leader's recoveries
 
 
 class CellInvitationsBody(Model):

@@ -107,6 +107,18 @@ def link_issuers(conn: Connection, account_ids: Collection[str], cell_id: str) -
     return {id_: id_ in administrators for id_ in {row.account_id for row in roles} - leaders}
 
 
+def last_link_issuer(conn: Connection, account_id: str) -> str | None:
+    """Returns who issued the account's latest link. A password that it has came from that link."""
+    links = select(one_time_link.c.given_by).filter_by(account_id=account_id)
+    issuer_id: str | None = conn.scalar(links.order_by(one_time_link.c.created_at.desc()).limit(1))
+    return issuer_id
+
+
+def ever_held_office(conn: Connection, account_id: str) -> bool:
+    offices = select(role.c.id).where(role.c.account_id == account_id, role.c.cell_id.is_not(None))
+    return conn.scalar(offices.limit(1)) is not None
+
+
 def was_member(conn: Connection, account_id: str, cell_id: str) -> bool:
     closed = (member.c.waiting_account_id == account_id) & (member.c.control != "asked")
     of_account = (member.c.account_id == account_id) | closed

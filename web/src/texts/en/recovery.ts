@@ -39,6 +39,7 @@ export const recovery = {
   'needs.here': 'In the session now: {names}.',
   'needs.call': 'Call and ask them to open chibo.',
   'needs.reserve': 'If you cannot reach them, the administrator {names} can approve too.',
+  'needs.dependent': '{names} cannot be the second person yet; “Who can get in?” says why.',
   send: 'Send request',
   close: 'Close',
   withdraw: 'Withdraw request',

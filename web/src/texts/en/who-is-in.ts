@@ -8,6 +8,9 @@ export const whoIsIn = {
   remind: 'Remind {n} to test',
   reminded: 'They are reminded in the app. You can also remind them in the Zalo group.',
   help: 'Help a member back in',
+  dependent: '{names} cannot yet be the second person when a member is helped back in.',
+  'dependent.next':
+    'They came in by a leader’s link. To change that, they sign out, press “I cannot get in”, and read the code to an administrator.',
 
   member: 'Member',
   probationary: '(probationary)',

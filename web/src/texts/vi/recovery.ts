@@ -40,6 +40,7 @@ export const recovery = {
   'needs.here': 'Đồng chí {names} đang ở trong buổi họp.',
   'needs.call': 'Gọi báo đồng chí ấy mở chibo.',
   'needs.reserve': 'Nếu không gọi được, người quản trị {names} cũng đồng ý được.',
+  'needs.dependent': 'Đồng chí {names} chưa làm người thứ hai được; xem lý do ở “Ai đã vào được?”.',
   send: 'Gửi đề nghị',
   close: 'Đóng',
   withdraw: 'Rút đề nghị',

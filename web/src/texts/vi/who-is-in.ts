@@ -9,6 +9,9 @@ export const whoIsIn = {
   remind: 'Nhắc {n} người thử máy',
   reminded: 'Đã nhắc trong ứng dụng. Đồng chí có thể nhắc thêm trong nhóm Zalo.',
   help: 'Giúp đảng viên vào lại',
+  dependent: 'Đồng chí {names} chưa làm người thứ hai khi giúp đảng viên vào lại được.',
+  'dependent.next':
+    'Đồng chí ấy vào bằng đường dẫn của bí thư hoặc phó bí thư. Để sửa: đồng chí ấy đăng xuất, bấm “Tôi không vào được” rồi đọc mã cho người quản trị.',
 
   member: 'Đảng viên',
   probationary: '(dự bị)',

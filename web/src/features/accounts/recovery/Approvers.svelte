@@ -19,3 +19,6 @@
     {#if member.reserves.length}{t('needs.reserve', { names: member.reserves.join(t('or')) })}{/if}
   {/if}
 </p>
+{#if member.dependent.length}
+  <p class="meta">{t('needs.dependent', { names: member.dependent.join(', ') })}</p>
+{/if}

@@ -83,9 +83,15 @@
     {#if made}{@render outcome(made.way, made.invitations)}{/if}
   {/key}
   <Loaded of={access}>
-    {#snippet children({ needed })}
+    {#snippet children({ needed, dependent_leaders })}
       <ReadyCount {members} {needed} />
-      <AccessTable {members} enrolled={enrolment.value?.enrolled} bind:chosenId />
+      {#if dependent_leaders.length}
+        <Banner kind="warn" title={t('dependent', { names: dependent_leaders.join(', ') })}>
+          {t('dependent.next')}
+        </Banner>
+      {/if}
+      <AccessTable {members} enrolled={enrolment.value?.enrolled} {recovered} bind:chosenId />
+      {#if recovered.length}<p class="meta">{t('enrolment.before.next')}</p>{/if}
       {#if beyondReach.length}
         <p class="meta">{t('others', { names: beyondReach.map(({ name }) => name).join(', ') })}</p>
       {/if}
