@@ -8,15 +8,25 @@ from playwright.async_api import Browser, expect
 
 from server.accounts.messages import timing
 from server.federation.queries import register
+from server.oversight.confirmations.asking import ask_members
+from server.oversight.enrolment.devices import hold_after_recovery
 from server.store.database import Connection
 from server.store.tables.people import member
+from tests.e2e.enrolling import held_number
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.seating import seated
 from tests.server.oversight.confirmations.mailing import committee, office
-from tests.server.oversight.confirmations.members import MEMBERS, held, listed
+from tests.server.oversight.confirmations.members import (
+    MEMBERS,
+    held,
+    invitation,
+    listed,
+    registered,
+)
 from tests.support.installations import Pair, ok
 from tests.support.peers import cell_side, pair
 from tests.support.post_office import PostOffice
+from tests.support.reported import delivered
 from tests.support.waiting import until
 
 __all__ = ["cell_side", "committee", "office", "pair"]
@@ -130,4 +140,35 @@ async def test_members_confirm_and_dispute_session_from_emailed_links(
         await officer.sees("không gửi được SMS hay Zalo")  # before anything is typed
         await officer.look("enrol-contact")
         for screen in (own, other, officer):
+            assert screen.troubles + screen.complaints == []
+
+
+@pytest.mark.slow(slice=10)
+async def test_phone_held_after_a_recovery_shows_the_ballot_once_checked(pair: Pair) -> None:
+    cell, above = pair
+    await delivered(pair, held(cell))
+    await registered(above, 6)
+    await ask_members(above.services)
+    async with chromium() as browser, await above.officer() as client:
+        own = await phone(browser, (await invitation(client, 4))["link"])
+        await own.press("Đăng ký máy này")
+        await own.sees("Đã đăng ký xong")
+        await above.services.database.write(hold_after_recovery, "r4", datetime.now(UTC))
+        await own.page.goto(f"{above.url}/xac-nhan")
+        await own.sees("máy này chưa hiện nội dung phiếu")
+        await expect(own.page.get_by_text("tán thành")).to_have_count(0)
+        await own.look("confirm-recovered")
+        await own.press("Đúng như vậy")
+        number = await held_number(own)
+        await own.look("confirm-recovered-held")
+
+        officer = await seated(browser, client, DESKTOP)
+        await officer.page.goto("/cap-tren/chi-bo/installation1/cell1/dang-ky-may")
+        await officer.page.get_by_label(f"Đã xem máy của Đảng viên 04, số {number}").check()
+        await officer.look("enrol-hall-recovered")
+        await officer.press("Xác nhận 1 máy")
+        await own.sees("Đồng chí không tán thành")
+        await own.press("Đúng như vậy")
+        await own.sees("Đã xác nhận")
+        for screen in (own, officer):
             assert screen.troubles + screen.complaints == []

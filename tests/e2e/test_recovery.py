@@ -16,13 +16,14 @@ from playwright.async_api import Browser, expect
 from websockets import ConnectionClosed
 from websockets.asyncio.client import ClientConnection
 
-from server.accounts.identity import codes, sign_in
+from server.accounts.identity import codes, recovery, sign_in
 from server.app import build_services
 from server.base.keys import new_id
 from server.config import Config
 from server.http.services import Services
 from server.session.log.events import AgendaLine
 from server.store.accounts import accounts
+from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.tables.accounts import sign_in as sign_in_table
 from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium, without_media
@@ -51,7 +52,7 @@ class Cell:
     devices: dict[str, Person]
     leaving: AsyncExitStack
 
-    async def open(self, person: str | None, size: Any, path: str) -> Screen:
+    async def open(self, person: str | None, size: Any, path: str, lock: bool = True) -> Screen:
         """Opens a page as a signed-in person, or on a new phone."""
         context = await self.browser.new_context(
             viewport=size, locale="vi-VN", reduced_motion="reduce", permissions=["microphone"]
@@ -62,7 +63,7 @@ class Cell:
         if person:
             cookie = {"name": "chibo", "value": self.devices[person].token, "url": self.origin}
             await context.add_cookies([cookie])
-        else:
+        elif lock:
             await add_lock(page)
         await page.goto(self.origin + path)
         return Screen(None, DemoPerson(person or "", "", self.origin, "", ""), context, page)
@@ -198,6 +199,52 @@ async def test_member_with_a_new_phone_votes_again_during_the_session(cell: Cell
     assert (counted["approve"], counted["disapprove"], counted["cast"]) == (4, 1, 5)
     assert faults(list(await cell.services.session.log.entries(SESSION))) == []
     found_nothing(chair, deputy, phone)
+
+
+async def test_member_without_lock_or_card_votes_again_with_a_code_read_out(cell: Cell) -> None:
+    await cell.open_vote()
+    chair = await cell.open(SECRETARY, DESKTOP, f"/phien/{SESSION}/chu-tri")
+    deputy = await cell.open(DEPUTY, PHONE, "/de-nghi")
+
+    began = time.monotonic()
+    phone = await cell.open(None, PHONE, f"/phien/{SESSION}/phong", lock=False)
+    await phone.press("Tôi không vào được")
+    await chair.press(re.compile("^Có mặt"))
+    await fill_in(chair, await shown_code(phone))
+    await chair.press("Gửi đề nghị")
+    await deputy.press("Đồng ý cho vào lại")
+    await chair.press("Cấp thẻ mới")
+    read_out = await chair.page.get_by_text("Đọc cho đồng chí ấy mã số 1").inner_text()
+    await chair.look("recovery-card")
+
+    await choose_password(phone.page)
+    await phone.sees("Nhập mã số 1 trên thẻ")
+    await phone.page.get_by_role("textbox").fill(read_out[-7:].replace(" ", ""))
+    await phone.press("Đăng nhập")
+    await phone.vote("Tán thành")
+    assert time.monotonic() - began < BUDGET_SECONDS
+
+    await phone.press("Về phòng họp")
+    await phone.sees("Máy mới cần đăng ký với cấp trên")
+    await phone.look("recovery-enrol")
+    assert faults(list(await cell.services.session.log.entries(SESSION))) == []
+    found_nothing(chair, deputy, phone)
+
+
+def invited_by_secretary(conn: Connection) -> None:
+    now = datetime.now(UTC)
+    recovery.write_link(conn, Actor("account1", now, new_id), "account2", "invitation", "", now)
+    accounts.end_links(conn, "account2", now)
+
+
+async def test_secretary_sees_who_is_no_second_person_and_who_needs_a_card(cell: Cell) -> None:
+    await cell.services.database.write(invited_by_secretary)
+    secretary = await cell.open(SECRETARY, DESKTOP, "/dang-vien/vao-duoc")
+    await secretary.sees("Đồng chí p02 chưa làm người thứ hai")
+    await secretary.press("Cấp thẻ Đảng viên 04")
+    await secretary.sees("In thẻ mã")
+    await secretary.look("recovery-dependent")
+    found_nothing(secretary)
 
 
 async def test_refused_member_gets_a_new_code_outside_a_session(cell: Cell) -> None:

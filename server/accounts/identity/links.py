@@ -195,11 +195,7 @@ async def _chosen(
 
 
 def _spend(conn: Connection, call: Call, token: str, chosen: _Chosen, keeps_card: bool) -> str:
-    """Consumes the link, sets the password and ends earlier sign-ins. Returns the account's id.
-
-    A card that was printed before an invitation or a recovery may be in anybody's hands, so it
-    lapses unless `keeps_card`.
-    """
+    """Consumes the link, sets the password and ends earlier sign-ins. Returns the account's id."""
     now = call.now
     link = accounts.use_link(conn, token_hash(token), now)
     if link is None:
@@ -209,14 +205,22 @@ def _spend(conn: Connection, call: Call, token: str, chosen: _Chosen, keeps_card
     agreed = _require_still_allowed(conn, link, now)
     if link.purpose == FIRST_ADMINISTRATOR:
         account_id = _administrator(conn, chosen.name, chosen.phone, now)
-    if link.purpose in (INVITATION, RECOVERY) and not keeps_card:
-        factors.revoke(conn, account_id, now, "card")
+    if not keeps_card:
+        _end_doubtful_cards(conn, link, now)
     accounts.set_password(conn, account_id, chosen.password_hash)
     sign_ins.revoke_all(conn, account_id, now)
     if link.given_by:
         consent.after_link(conn, Actor(link.given_by, now, new_id), account_id, agreed)
     call.acting_as(account_id).audit(conn, f"link.{link.purpose}")
     return account_id
+
+
+def _end_doubtful_cards(conn: Connection, link: OneTimeLinkRow, now: datetime) -> None:
+    """An invitation's card, or one from before a recovery, may be in anybody's hands."""
+    for row in factors.confirmed(conn, link.account_id or ""):
+        is_from_before = link.purpose == RECOVERY and row.created_at <= link.created_at
+        if row.kind == "card" and (link.purpose == INVITATION or is_from_before):
+            factors.revoke_one(conn, row.id, now)
 
 
 def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> str:

@@ -1,13 +1,14 @@
-"""Tells a cell's leaders which members the committee has enrolled, and nothing more about it."""
+"""Tells a cell's leaders which members the committee has enrolled, and which may be outdated."""
 
 import asyncio
 
+from server.accounts.identity.queries import recoveries
 from server.federation.outbox import address
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.federation.queries import register
 from server.http.call import Call
 from server.ops.onboarding.cell_models import CellEnrolment, EnrolledMembers
-from server.oversight.enrolment.devices import devices_of, independent_devices
+from server.oversight.enrolment.devices import devices_of, independent_devices, known_own_at
 from server.oversight.portal.leaders_api import COMMITTEE_TIMEOUT
 from server.store.database import Connection
 from server.store.federation import routing
@@ -26,7 +27,17 @@ async def show_enrolment(call: Call) -> CellEnrolment:
             answer = await asyncio.wait_for(asking, COMMITTEE_TIMEOUT)
     except (PeerUnavailable, PeerRefused, TimeoutError):
         return CellEnrolment(paired=True, enrolled=None)
-    return CellEnrolment(paired=True, enrolled=answer.member_ids)
+    return await services.database.read(as_known_here, cell_id, answer)
+
+
+def as_known_here(conn: Connection, cell_id: str, answer: EnrolledMembers) -> CellEnrolment:
+    """Adds the recoveries, of which the committee learns late or never."""
+    recovered_since = [
+        member_id
+        for member_id, recovered_at in recoveries.latest_by_member(conn, cell_id).items()
+        if member_id in answer.known_at and answer.known_at[member_id] < recovered_at
+    ]
+    return CellEnrolment(paired=True, enrolled=answer.member_ids, recovered_since=recovered_since)
 
 
 async def list_enrolled(call: Call) -> EnrolledMembers:
@@ -37,10 +48,9 @@ async def list_enrolled(call: Call) -> EnrolledMembers:
 
 def enrolled_members(conn: Connection, peer_id: str, cell_id: str) -> EnrolledMembers:
     trusted = independent_devices(conn, peer_id, cell_id)
-    return EnrolledMembers(
-        member_ids=[
-            member.person_id
-            for member in register.members_of(conn, peer_id, cell_id)
-            if any(device.id in trusted for device in devices_of(conn, member.id))
-        ]
-    )
+    known_at = {}
+    for member in register.members_of(conn, peer_id, cell_id):
+        devices = [device for device in devices_of(conn, member.id) if device.id in trusted]
+        if devices:
+            known_at[member.person_id] = max(map(known_own_at, devices))
+    return EnrolledMembers(member_ids=list(known_at), known_at=known_at)

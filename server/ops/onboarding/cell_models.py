@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Literal
 
-from pydantic import Field
+from pydantic import AwareDatetime, Field
 
 from server.accounts.messages.queries.invitations import Stage
 from server.base.model import Model
@@ -67,8 +67,12 @@ class EnrolledMembers(Model):
     """The members who have a device that the committee trusts."""
 
     member_ids: list[RowId] = Field(max_length=MAX_MEMBERS)
+    # When the newest of each member's trusted devices was enrolled or checked.
+    known_at: dict[RowId, AwareDatetime] = Field(default_factory=dict, max_length=MAX_MEMBERS)
 
 
 class CellEnrolment(Model):
     paired: bool
     enrolled: list[str] | None  # member ids; null if the committee gave no answer
+    # Those of them whose account was recovered since, so that the enrolled phone may be lost.
+    recovered_since: list[str] = Field(default_factory=list)

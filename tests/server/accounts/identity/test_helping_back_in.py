@@ -1,5 +1,8 @@
 """A recovery: a browser shows a code, one leader verifies the member, and a second approves."""
 
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
 from itertools import product
 from typing import Any
 
@@ -9,18 +12,22 @@ from sqlalchemy import select
 from server.accounts.identity import second_person
 from server.accounts.identity.check_digit import check_digit
 from server.accounts.identity.queries import control, factors
-from server.accounts.messages import news
-from server.accounts.messages.queries import messages
+from server.accounts.messages.sender import send_due
+from server.base.settings.messages import Gateway, MailServer, PushSettings
 from server.ops.backup.queries import end_outstanding
 from server.ops.recovery import queries as restoring
 from server.store import revocations
+from server.store.accounts import app_devices
 from server.store.database import Connection
 from server.store.tables.accounts import factor, reset
-from server.store.tables.messages import message, notice
+from server.store.tables.messages import notice
 from tests.server.accounts.bodies.province import refusal
 from tests.server.accounts.identity.communes import SEN, Communes, communes, decide
-from tests.server.accounts.identity.links import Waiting, use, waiting
+from tests.server.accounts.identity.links import NEW, Waiting, token_of, use, waiting
+from tests.support.post_office import PostOffice
+from tests.support.push_service import PushService, Subscriber
 from tests.support.site import PASSWORD, Browser
+from tests.support.sms_gateway import SmsGateway
 from tests.support.village import ADMINISTRATOR, DEPUTY, MEMBER, SECRETARY, Village, village
 
 __all__ = ["communes", "village"]
@@ -89,14 +96,68 @@ async def test_leader_who_types_the_code_second_is_told_so(village: Village) -> 
     await deputy.ok("POST", request, YES)
 
 
-async def test_member_is_told_by_mail_and_sms_even_at_night(village: Village) -> None:
-    await recovered(village, *await leaders(village))
-    queued = await rows(village, message)
-    assert {(row.kind, row.way) for row in queued} == {("recovered", "email"), ("recovered", "sms")}
-    sent = await village.services.database.write(messages.get_news, queued[0].id)
-    night = village.clock().replace(hour=18)  # 01:00 in Vietnam
-    assert news.skip_or_postpone(sent, MEMBER, night) is None
-    assert "bao ngay cap tren" in news.sms_text(village.config, sent)
+async def test_member_is_told_by_push_mail_and_sms_even_at_night(village: Village) -> None:
+    await village.person(MEMBER, "Quàng Văn Thịnh")
+    secretary, deputy = await leaders(village)
+    member = {"name": "Quàng Văn Thịnh", "kind": "official", "phone": MEMBER}
+    await secretary.ok("PUT", entry(village), member | {"email": "thinh@example.vn"})
+    old = await village.signed_in(MEMBER)
+    night = (village.clock() + timedelta(days=1)).replace(hour=18)  # 01:00 in Vietnam
+    async with PushService().open() as pushes:
+        with PostOffice().open() as office, SmsGateway().open() as gateway:
+            template = '{"to": "{number}", "text": "{text}"}'
+            config = replace(
+                village.config,
+                push=PushSettings((pushes.origin,)),
+                mail=MailServer.parse(f"smtp://localhost:{office.port}", "hop@example.vn"),
+                sms=Gateway.parse(f"http://127.0.0.1:{gateway.port}/", "", template, ""),
+            )
+            sender = replace(village.services, config=config, clock=lambda: night)
+            old_phone = Subscriber(pushes)
+            await subscribe(village, old, old_phone)
+            request = await (await waiting(village)).typed_by(secretary, entry(village))
+            await send_due(sender, "push")
+            await deputy.ok("POST", request, YES)
+            for way in ("push", "email", "sms"):
+                await send_due(sender, way)
+
+    assert "cho máy khác vào tài khoản" in " ".join(push["text"] for push in old_phone.received())
+    (letter,) = office.taken
+    assert letter["To"] == "thinh@example.vn"
+    assert "báo ngay cấp trên" in letter.get_content()
+    (text,) = gateway.taken
+    assert text["to"] == MEMBER
+    assert "bao ngay cap tren" in text["text"]
+
+
+async def subscribe(village: Village, browser: Browser, phone: Subscriber) -> None:
+    (own,) = (await browser.ok("GET", "/api/me/sign-ins"))["sign_ins"]
+    account_id = (await browser.ok("GET", "/api/me"))["account_id"]
+    write = village.services.database.write
+    await write(app_devices.create, "old-phone", account_id, own["id"], village.clock())
+    await write(app_devices.subscribe, "old-phone", **phone.choice()["push"])
+
+
+@pytest.mark.parametrize("card_comes_first", [True, False])
+async def test_member_without_lock_or_card_signs_in_with_a_new_cards_first_code(
+    village: Village, card_comes_first: bool
+) -> None:
+    secretary, deputy = await leaders(village)
+    lost = await secretary.ok("POST", f"{entry(village)}/card")
+    phone = await recovered(village, secretary, deputy)
+    token = token_of((await phone.progress())["link"])
+    village.clock.forward(seconds=10)
+
+    issue = partial(secretary.ok, "POST", f"{entry(village)}/card")
+    card = await issue() if card_comes_first else None
+    body = {"token": token, "new_password": NEW}
+    await phone.browser.ok("POST", "/api/one-time-link/sign-in", body)
+    assert (await phone.browser("GET", "/api/me")).status_code != 200
+    card = card or await issue()
+
+    for given, status in ((lost, 401), (card, 200)):
+        code = {"kind": "card", "code": given["codes"][0]}
+        assert (await phone.browser("POST", "/api/sign-in/factor", code)).status_code == status
 
 
 async def test_unknown_expired_refused_and_withdrawn_requests_look_alike(village: Village) -> None:

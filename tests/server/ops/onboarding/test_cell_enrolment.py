@@ -1,14 +1,18 @@
 """A cell learns from its committee only which members have a trusted device."""
 
-from server.ops.onboarding.cell_enrolment import enrolled_members
+from server.ops.onboarding.cell_enrolment import as_known_here, enrolled_members
+from server.ops.onboarding.cell_models import EnrolledMembers
+from tests.server.accounts.identity.test_helping_back_in import leaders, recovered
 from tests.support.enrolment import Committee, MemberPhone, above
+from tests.support.village import MEMBER, Village, village
 
-__all__ = ["above"]
+__all__ = ["above", "village"]
 
 
 async def test_held_and_revoked_phones_are_not_reported_as_enrolled(above: Committee) -> None:
     async def reported(peer_id: str = "peer1") -> set[str]:
         answer = await above.services.database.read(enrolled_members, peer_id, "cell1")
+        assert set(answer.known_at) == set(answer.member_ids)
         return set(answer.member_ids)
 
     for n in range(2):
@@ -20,3 +24,20 @@ async def test_held_and_revoked_phones_are_not_reported_as_enrolled(above: Commi
     for n in range(2, 5):
         await MemberPhone(above, "10.0.9.1").enrol(n, await above.invite(n))
     assert await reported() == {"person0"}
+
+
+async def test_enrolment_from_before_a_recovery_is_marked(village: Village) -> None:
+    async def marked() -> list[str]:
+        answer = EnrolledMembers(member_ids=list(known_at), known_at=known_at)
+        read = village.services.database.read
+        return (await read(as_known_here, village.cell_id, answer)).recovered_since
+
+    member_id = village.members[MEMBER]
+    known_at = dict.fromkeys(village.members.values(), village.clock())
+    village.clock.forward(minutes=1)
+    await recovered(village, *await leaders(village))
+    assert await marked() == [member_id]
+
+    village.clock.forward(minutes=1)
+    known_at[member_id] = village.clock()
+    assert await marked() == []

@@ -17,7 +17,8 @@ export const entry = {
   firstLead: 'Besides your password, each sign-in needs a code that only you have.',
   haveCard: 'I have received a code card',
   wantApp: 'I want to use an authenticator app',
-  askCard: 'Ask the secretary or deputy for a printed code card.',
+  askCard:
+    'Ask the secretary or deputy for a code card. If you must get in now, have them read out code 1.',
   enrolTitle: 'Set up an authenticator app',
   enrolLead: 'Do this once on your phone. Next time you just read 6 digits.',
   enrolStep1:

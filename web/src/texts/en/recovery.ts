@@ -16,6 +16,10 @@ export const recovery = {
   'wait.asking': 'Getting a code',
   'wait.back': 'Back to sign-in',
 
+  enrol: 'A new phone must be enrolled with the committee.',
+  'enrol.how':
+    'If you have changed phones, ask the officer for an enrolment code, so that you can confirm this session.',
+
   open: 'Help back in',
   title: 'Help a member back in',
   who: 'Who cannot get in?',
@@ -45,8 +49,12 @@ export const recovery = {
   withdraw: 'Withdraw request',
   'state.verified': 'Waiting for approval to let {name} back in.',
   'state.approved': 'Approved: {name} may come back in.',
-  'state.approved.next':
-    'Remind them to return to the page with the code. If their card is lost, print a new one under Members.',
+  'state.approved.next': 'Remind them to return to the page with the code.',
+  'card.when': 'If their phone has no screen lock, and they have no code card:',
+  'card.issue': 'Issue a new card',
+  'card.read': 'Read code 1 out to them:',
+  'card.then': 'The card can be printed only now. Hand it over in person, for later sign-ins.',
+  'card.print': 'Print the card',
   'state.ended': 'The request to let {name} back in has ended.',
   'state.ended.next': 'To try again, ask them to get a new code.',
 

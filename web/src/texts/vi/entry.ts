@@ -18,7 +18,8 @@ export const entry = {
   firstLead: 'Ngoài mật khẩu, mỗi lần đăng nhập cần thêm một mã mà chỉ đồng chí có.',
   haveCard: 'Tôi đã nhận thẻ mã',
   wantApp: 'Tôi muốn dùng ứng dụng tạo mã',
-  askCard: 'Mời đồng chí xin bí thư hoặc phó bí thư một thẻ mã in trên giấy.',
+  askCard:
+    'Mời đồng chí xin bí thư hoặc phó bí thư một thẻ mã. Nếu cần vào ngay, nhờ đọc mã số 1 qua điện thoại.',
   enrolTitle: 'Cài ứng dụng tạo mã',
   enrolLead: 'Làm một lần trên điện thoại của đồng chí. Lần sau chỉ cần đọc 6 số.',
   enrolStep1: 'Mở kho ứng dụng, tìm “Google Authenticator” hoặc “Microsoft Authenticator” và cài.',

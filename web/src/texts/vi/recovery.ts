@@ -17,6 +17,10 @@ export const recovery = {
   'wait.asking': 'Đang lấy mã',
   'wait.back': 'Về trang đăng nhập',
 
+  enrol: 'Máy mới cần đăng ký với cấp trên.',
+  'enrol.how':
+    'Nếu vừa đổi máy, mời đồng chí xin cán bộ cấp trên mã đăng ký, để xác nhận được buổi họp này.',
+
   open: 'Giúp vào lại',
   title: 'Giúp đảng viên vào lại',
   who: 'Ai không vào được?',
@@ -46,8 +50,12 @@ export const recovery = {
   withdraw: 'Rút đề nghị',
   'state.verified': 'Đang chờ đồng ý cho đồng chí {name} vào lại.',
   'state.approved': 'Đã đồng ý cho đồng chí {name} vào lại.',
-  'state.approved.next':
-    'Nhắc đồng chí ấy quay lại trang có mã. Nếu mất thẻ mã, hãy in thẻ mới ở Đảng viên.',
+  'state.approved.next': 'Nhắc đồng chí ấy quay lại trang có mã.',
+  'card.when': 'Nếu máy ấy không có khóa màn hình và đồng chí ấy không còn thẻ mã:',
+  'card.issue': 'Cấp thẻ mới',
+  'card.read': 'Đọc cho đồng chí ấy mã số 1:',
+  'card.then': 'Thẻ chỉ in được lúc này. In rồi trao tận tay, cho các lần sau.',
+  'card.print': 'In thẻ',
   'state.ended': 'Đề nghị cho đồng chí {name} vào lại đã dừng.',
   'state.ended.next': 'Muốn làm lại, nhờ đồng chí ấy lấy mã mới.',
 

@@ -14,7 +14,7 @@
   import { signIn } from '$texts/vi/sign-in';
   import CannotGetIn from './CannotGetIn.svelte';
   import CodeInput from './CodeInput.svelte';
-  import { justJoined, noteUnlock } from './device-memory';
+  import { justJoined, justRecovered, noteUnlock } from './device-memory';
   import EntryForm from './EntryForm.svelte';
   import { continueAtSignIn, finishSignIn } from './finish';
   import Illustration from './Illustration.svelte';
@@ -85,6 +85,7 @@
       ...(first ? { name: name.trim(), phone: phone.trim() } : {}),
     });
     forgetMember();
+    justRecovered.value = recovered;
     if (step) {
       continueAtSignIn(step, returnPath());
       return;

@@ -9,6 +9,9 @@ const unlockedAccount = new Remembered<string | null>('unlocked', null);
 /** Set when a link has just signed its holder in, for the first page to say so. */
 export const justJoined = new Remembered('joined', false, 'tab');
 
+/** Set when a recovery's link was used here, for a session to mention enrolment. */
+export const justRecovered = new Remembered('recovered', false, 'tab');
+
 export function noteUnlock(me: Me): void {
   unlockedAccount.value = me.account_id;
 }

@@ -47,6 +47,7 @@
       .filter((one) => !one.left_at && one.account_id !== self.me?.account_id)
       .map((one) => ({ value: one.id, label: one.name })),
   );
+  const chosen = $derived(roster.value?.members.find((one) => one.id === memberId));
   const facts = resource(() => (memberId ? get(`/api/members/${memberId}/recovery`) : null), {
     clear: true,
   });
@@ -86,7 +87,7 @@
 </script>
 
 {#if sent}
-  <SentRequest {sent} {onclose} />
+  <SentRequest {sent} cardFor={facts.value?.may_issue_card ? chosen : undefined} {onclose} />
 {:else}
   <Dialog wide title={t('title')} {onclose} onsubmit={send}>
     {#if muted}<p class="meta">{t('muted')}</p>{/if}

@@ -8,9 +8,16 @@
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { recovery } from '$texts/vi/recovery';
   import Approvers from './Approvers.svelte';
+  import NewCard from './NewCard.svelte';
   import { Recoveries } from './recoveries.svelte';
 
-  let { sent, onclose }: { sent: Recovery; onclose: () => void } = $props();
+  interface Props {
+    sent: Recovery;
+    /** The member, if this leader may issue their card. */
+    cardFor?: { id: string; phone: string };
+    onclose: () => void;
+  }
+  let { sent, cardFor, onclose }: Props = $props();
   const t = texts(recovery);
   const BANNERS = { verified: 'quiet', approved: 'ok', ended: 'warn' } as const;
   const recoveries = new Recoveries();
@@ -24,6 +31,7 @@
     {#if stage !== 'verified'}{t(`state.${stage}.next`)}{/if}
   </Banner>
   {#if request && stage === 'verified'}<Approvers member={request.member} sent />{/if}
+  {#if cardFor && stage === 'approved'}<NewCard member={cardFor} />{/if}
   <ErrorText text={recoveries.error} />
   {#snippet foot()}
     {#if stage === 'verified'}

@@ -10,6 +10,7 @@
   import { roomSheets } from '$texts/vi/room-sheets';
   import PresencePrompt from '../console/PresencePrompt.svelte';
   import { ledCell } from '../recovery/helping.svelte';
+  import { justRecovered } from '$features/accounts/identity/device-memory';
   import PostNotice from '$features/session/PostNotice.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import Lazy from '$lib/ui/Lazy.svelte';
@@ -83,6 +84,9 @@
     of={() => import('$features/secret_ballots/Secret.svelte')}
     given={{ live, media, above, onfactor }}
   />
+{/if}
+{#if justRecovered.value}
+  <Lazy of={() => import('../recovery/EnrolReminder.svelte')} given={{}} />
 {/if}
 {#if ledCell(view)}
   <Lazy of={() => import('../recovery/RecoveryInSession.svelte')} given={{ view, media, above }} />

@@ -15,10 +15,12 @@
     members: MemberAccess[];
     /** Missing if the committee has not said. */
     enrolled?: string[] | null;
+    /** The enrolled members whose account was recovered afterwards. */
+    recovered?: string[];
     /** The member whom the leader wants to invite now. */
     chosenId: string;
   }
-  let { members, enrolled, chosenId = $bindable() }: Props = $props();
+  let { members, enrolled, recovered = [], chosenId = $bindable() }: Props = $props();
   const t = texts(whoIsIn);
   const ICONS = { done: Check, waits: Hourglass, fault: TriangleAlert };
 
@@ -35,6 +37,11 @@
   function testMark({ ready, device_test }: MemberAccess): Mark {
     if (ready) return 'done';
     return device_test ? 'fault' : 'waits';
+  }
+
+  function actOn(member: MemberAccess) {
+    if (!member.may_invite) return 'choose.card';
+    return needsInvitation(member) ? 'choose' : 'choose.again';
   }
 
   const ordered = $derived([...members].sort((a, b) => progress(a) - progress(b)));
@@ -61,7 +68,9 @@
         {:else}
           <span></span>
         {/if}
-        {#if enrolled?.includes(member.id)}
+        {#if recovered.includes(member.id)}
+          {@render fact(t('enrolment'), 'waits', t('enrolment.before'))}
+        {:else if enrolled?.includes(member.id)}
           {@render fact(t('enrolment'), 'done', t('enrolment.yes'))}
         {:else if enrolled}
           {@render fact(t('enrolment'), 'waits', t('enrolment.no'))}
@@ -69,7 +78,7 @@
         {#if member.may_invite || member.may_get_card}
           <span class="act">
             <Button small kind="quiet" onclick={() => (chosenId = member.id)}>
-              {t(needsInvitation(member) ? 'choose' : 'choose.again')}
+              {t(actOn(member))}
               <span class="sr">{member.name}</span>
             </Button>
           </span>

@@ -31,6 +31,7 @@
   const access = resource(() => get(`/api/cells/${cell}/access`)).poll(10_000);
   const enrolment = resource(() => get(`/api/cells/${cell}/enrolment`)).poll(30_000);
   const members = $derived(access.value?.members ?? []);
+  const recovered = $derived(enrolment.value?.recovered_since ?? []);
   const session = $derived(access.value?.session);
   const when = $derived(session && { time: clock(session.starts_at), day: day(session.starts_at) });
   const toRemind = $derived(members.filter((member) => member.to_remind).length);

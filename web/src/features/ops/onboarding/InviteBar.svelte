@@ -28,10 +28,12 @@
   );
   const whom = $derived(chosen ? [chosen] : members.filter(needsInvitation));
   const next = $derived(whom.find((member) => member.may_invite));
+  /** A member who has a password gets only a card. */
+  const about = $derived(chosen && !chosen.may_invite ? 'next.card' : 'next.one');
   const title = $derived(
-    chosen ? t('next.one', { name: chosen.name }) : t('next.invite', { n: whom.length }),
+    chosen ? t(about, { name: chosen.name }) : t('next.invite', { n: whom.length }),
   );
-  const detail = $derived(t(chosen && isInvited(chosen) ? 'next.one.help' : 'next.invite.help'));
+  const detail = $derived(t(chosen && isInvited(chosen) ? `${about}.help` : 'next.invite.help'));
   const givenName = (name: string) => name.split(' ').pop() ?? name;
 </script>
 
@@ -57,7 +59,7 @@
         busy={action.running === 'paper'}
         onclick={() => oninvite('paper', whom)}
       >
-        {t('paper', { n: whom.length })}
+        {t(about === 'next.card' ? 'paper.card' : 'paper', { n: whom.length })}
       </Button>
     {/snippet}
     {#snippet step()}
