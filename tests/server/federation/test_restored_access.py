@@ -30,6 +30,7 @@ from server.store.accounts import accounts, assignments, member_periods, people
 from server.store.columns import whole_schema
 from server.store.database import Connection
 from server.store.federation import outbox, peer_keys, peers, restore_waits
+from server.store.meeting import recoveries
 from server.store.tables.accounts import factor
 from server.store.tables.federation import RevocationKind, held_revocation
 from server.store.tables.meeting import summons
@@ -553,3 +554,53 @@ async def test_restored_committee_recovers_assignments_and_replaced_keys(pair: P
     assert [scope.covers_cell(cell) for cell in cells] == [False, True, False]
     assert await read(peer_keys.keys_of, "far") == ["2", "1", "0"]
     assert await read(peer_keys.acceptances, "far") == ["1" * 900, "2" * 900]
+
+
+@pytest.mark.parametrize("backed_up_when", ["shown", "verified", "approved", "used"])
+async def test_restore_at_any_step_of_a_recovery_keeps_the_old_phone_out(
+    cell: Cell, backed_up_when: str
+) -> None:
+    member = cell.member
+    began = now() - timedelta(seconds=1)
+    assert {await one.sign_in() for one in (member, cell.secretary, cell.deputy)} == {"in"}
+    old_cookies = member.cookies
+    backups = []
+
+    async def reached(step: str) -> None:
+        if step == backed_up_when and not backups:
+            backups.append(await backed_up(cell.site))
+
+    async def recover() -> tuple[str, str]:
+        asked = ok(await cell.secretary("POST", "recovery"))
+        await reached("shown")
+        typed = {"code": asked["code"], "verified_by": "call"}
+        request = ok(await cell.secretary("POST", "members/thinh/recovery", **typed))
+        await reached("verified")
+        ok(await cell.deputy("POST", f"me/recoveries/{request['id']}", approve=True))
+        await reached("approved")
+        link = ok(await cell.secretary("POST", "recovery/progress", secret=asked["secret"]))["link"]
+        await cell.admin.use_link(link)  # in a browser that is signed in as nobody
+        await reached("used")
+        return asked["secret"], link.partition("#")[2]
+
+    secret, token = await recover()
+    await exchange(cell.site)
+    await restored(cell.site, backups[0])
+    assert await member.sign_in() != "in"
+    await exchange(cell.site)
+
+    member.cookies = old_cookies
+    assert (await member("GET", "me")).status_code == 401
+    assert await member.sign_in() == "wrong_password"
+    assert ok(await cell.admin("POST", "recovery/progress", secret=secret))["state"] == "ended"
+    reused = await cell.admin("POST", "one-time-link", token=token, new_password=NEW_PASSWORD)
+    assert reused.json()["code"] == "link_unknown"
+    stated = await cell.site.services.database.read(recoveries.since, SESSION, began)
+    assert all(row.verifier_name for row in stated), "a lock is no recovery by the host's command"
+
+    assert {await one.sign_in() for one in (cell.secretary, cell.deputy)} == {"in"}
+    assert ok(await cell.deputy("GET", "me/recoveries"))["recoveries"] == []
+    await recover()
+    assert await member.sign_in(NEW_PASSWORD) == "wrong_code"  # the old authenticator
+    await member.enrol_authenticator()
+    assert (await member("GET", f"sessions/{SESSION}")).is_success

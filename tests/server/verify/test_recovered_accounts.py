@@ -2,10 +2,8 @@
 
 import pytest
 
-from server.base.times import to_text
 from server.documents.reports.bundle import report_contents
 from server.oversight.confirmations.statement import statement_of
-from server.session.log import events
 from server.verify.verdict.recoveries import sheet_depends_on
 from tests.server.verify.answering import (
     ALL,
@@ -18,19 +16,10 @@ from tests.server.verify.answering import (
     seven,
     split,
 )
+from tests.server.verify.recovering import recover
 from tests.support.meeting import Meeting
 
 SENTENCE_END = "Lò Văn Chung cho biết đã gọi lại và nhận ra giọng, đồng chí Hà Thị Mến đồng ý."
-
-
-def recover(meeting: Meeting, person: str) -> Meeting:
-    """Revokes the member's device key, states the recovery, and certifies their new phone."""
-    revoked = events.DeviceKeyRevoked(person, meeting.keys[person].key_id, "reset")
-    recovered = events.AccountRecovered(
-        person, to_text(meeting.now), "call", "Lò Văn Chung", "Hà Thị Mến"
-    )
-    meeting.append([revoked, recovered], events.SYSTEM)
-    return meeting.certify(person)
 
 
 def voted_after_recovery(person: str, in_favour: int) -> Meeting:

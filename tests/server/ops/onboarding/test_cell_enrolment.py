@@ -2,9 +2,9 @@
 
 from server.ops.onboarding.cell_enrolment import as_known_here, enrolled_members
 from server.ops.onboarding.cell_models import EnrolledMembers
-from tests.server.accounts.identity.test_helping_back_in import leaders, recovered
+from tests.server.accounts.identity.links import waiting
 from tests.support.enrolment import Committee, MemberPhone, above
-from tests.support.village import MEMBER, Village, village
+from tests.support.village import DEPUTY, MEMBER, SECRETARY, Village, village
 
 __all__ = ["above", "village"]
 
@@ -35,7 +35,9 @@ async def test_enrolment_from_before_a_recovery_is_marked(village: Village) -> N
     member_id = village.members[MEMBER]
     known_at = dict.fromkeys(village.members.values(), village.clock())
     village.clock.forward(minutes=1)
-    await recovered(village, *await leaders(village))
+    secretary = await village.signed_in(SECRETARY)
+    request = await (await waiting(village)).typed_by(secretary, f"/api/members/{member_id}")
+    await (await village.signed_in(DEPUTY)).ok("POST", request, {"approve": True})
     assert await marked() == [member_id]
 
     village.clock.forward(minutes=1)

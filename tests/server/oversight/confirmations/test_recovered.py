@@ -20,7 +20,7 @@ from tests.server.oversight.confirmations.members import (
     third_answer,
     visitor,
 )
-from tests.server.verify.test_recovered_accounts import recover
+from tests.server.verify.recovering import recover
 from tests.support.installations import Pair, meeting_of, ok
 from tests.support.reported import delivered
 
