@@ -103,16 +103,12 @@ def due_day(month: int, rules: RuleSet) -> date:
 def next_start(sessions: Sequence[SessionRow], rules: RuleSet, now: datetime) -> datetime:
     """Proposes a start time for the first monthly session that does not exist yet.
 
-    On the usual day, or else as soon as papers can still be sent in time. A cell that has
-    never convened here has met elsewhere, so it begins with the next usual day.
+    On the usual day, or else as soon as papers can still be sent in time.
     """
     model = last_regular(sessions)
     today = now.astimezone(VIETNAM).date()
     earliest = today + timedelta(days=rules.number("materials.lead_days") + 1)
     month = month_number(earliest)
-    is_new = all(s.stage == "draft" for s in sessions)
-    if is_new and due_day(month, rules) < today:
-        month += 1
     while monthly_session(sessions, month):
         month += 1
     model = broken_off(sessions, month) or model

@@ -32,13 +32,24 @@ def session(stage: str, month: int, day: int = 3, kind: Any = "monthly") -> Sess
 
 
 JANUARY = at(13, 4)  # the 3rd is a Sunday
+HALF_HOUR = timedelta(minutes=30)
 NOVEMBER, DECEMBER = session("closed", 11), session("closed", 12)
 
 
 @pytest.mark.parametrize(
     ("now", "sessions", "at_hand", "next_start"),
     [
-        pytest.param(at(12, 14), [], None, JANUARY + timedelta(minutes=30), id="new cell"),
+        pytest.param(
+            at(13, 5), [], None, at(13, 7) + HALF_HOUR, id="new cell, after the usual day"
+        ),
+        pytest.param(at(12, 30), [], None, JANUARY + HALF_HOUR, id="new cell, at the month's end"),
+        pytest.param(
+            at(13, 5),
+            [session("convened", 13, 4), session("draft", 14)],
+            "convened 4/13",
+            at(15),
+            id="still to hold",
+        ),
         pytest.param(at(11, 20), [NOVEMBER], "closed 3/11", at(12), id="month done"),
         pytest.param(at(11, 30, 23), [NOVEMBER], "closed 3/11", at(12, 3), id="last evening"),
         pytest.param(at(12, 1, 0), [NOVEMBER], None, at(12), id="month's turn in Vietnam"),
