@@ -71,7 +71,7 @@ test('a removed member with a refused microphone is not told that they can vote'
   await vi.waitFor(() => expect(told()).not.toBe(''));
   const reason = DisconnectReason.PARTICIPANT_REMOVED;
   seen.say({ case: 'leave', value: new LeaveRequest({ reason }) });
-  await vi.waitFor(() => expect(room.state).toBe('removed'));
+  await vi.waitFor(() => expect(room.state).toBe('refused'));
   expect(stageNotice(room)!.text).not.toContain('biểu quyết');
 });
 

@@ -6,7 +6,7 @@ import { localTime, moment, toIso } from '$lib/ui/date-input';
 import { forRecord } from '$texts/vi/convene';
 
 /** Stands in the summons of a wholly online session that names no place. */
-const ONLINE_PLACE = forRecord('draft.place.online');
+export const ONLINE_PLACE = forRecord('draft.place.online');
 
 export interface DraftItem {
   /** Only this page's: keeps the line's fields together while lines move. */

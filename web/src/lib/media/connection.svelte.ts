@@ -147,8 +147,8 @@ export class MediaConnection {
     if (this.#left) return;
     if (error instanceof ApiError && !error.retryable && error.status !== 429) {
       this.trouble = errorMessage(error);
-      this.#setState('removed');
-    } else if (reason === DisconnectReason.PARTICIPANT_REMOVED) this.#setState('removed');
+      this.#setState('refused');
+    } else if (reason === DisconnectReason.PARTICIPANT_REMOVED) this.#setState('refused');
     else if (reason === DisconnectReason.DUPLICATE_IDENTITY) {
       this.#setState('elsewhere');
       this.#tabLock.leave(); // to the newer window, and back when that one closes

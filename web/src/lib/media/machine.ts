@@ -9,7 +9,8 @@ export const SOURCES = ['microphone', 'camera'] as const;
 export type Source = (typeof SOURCES)[number];
 
 /** `elsewhere`: another window has the room. `unable`: the browser has no WebRTC. */
-export type Link = 'off' | 'joining' | 'on' | 'lost' | 'removed' | 'elsewhere' | 'unable';
+// `refused` has many causes: a removal, a sign-out, or the end of the session.
+export type Link = 'off' | 'joining' | 'on' | 'lost' | 'refused' | 'elsewhere' | 'unable';
 /** `closed` includes opening. `interrupted`: taken by a call, unplugged, or failed to open. */
 export type Device = 'closed' | 'live' | 'interrupted';
 /** What a control shows. */
@@ -72,7 +73,7 @@ export const INITIAL: MediaState = {
   silenced: false,
 };
 
-const isUnavailable = (link: Link) => ['removed', 'elsewhere', 'unable'].includes(link);
+const isUnavailable = (link: Link) => ['refused', 'elsewhere', 'unable'].includes(link);
 
 const isPaused = (state: MediaState, source: Source) =>
   state.slip || (source === 'camera' ? state.weak : state.replaying);

@@ -65,6 +65,8 @@ export const roomSheets = {
   itemNow: 'In discussion',
   itemPostponed: 'Postponed: {why}',
   removedTitle: 'You are no longer in this session',
+  overTitle: 'The session has ended',
+  refusedTitle: 'This device could not join the session',
   readmittedTitle: 'You can rejoin now',
   comeBack: 'Rejoin',
   removedWhy: 'The reason is in the log. If this is a mistake, call the chair.',

@@ -18,6 +18,7 @@ export const month = {
   opinions: 'Hỏi, góp ý',
   rehearsal: 'Họp thử',
 
+  online: 'Họp trực tuyến',
   'mode.online': 'họp trực tuyến',
   'mode.hybrid': 'kết hợp trực tuyến',
   'mode.in_room': 'họp tập trung',
@@ -28,7 +29,7 @@ export const month = {
   reminded: 'Đã nhắc lúc {time}, {day}. Ai không nhận được tin thì cần gọi điện.',
 
   share: 'Chia sẻ qua Zalo',
-  'share.copied': 'Đã chép lời mời. Mời đồng chí mở Zalo và dán vào nhóm.',
+  'share.copied': 'Đã chép, mời dán vào Zalo',
   'share.by_hand': 'Mời đồng chí chép lời mời này rồi dán vào nhóm Zalo.',
   'share.copy': 'Chép lời mời',
   'share.close': 'Xong',

@@ -64,6 +64,8 @@ export const roomSheets = {
   itemNow: 'Đang bàn',
   itemPostponed: 'Chuyển xuống sau: {why}',
   removedTitle: 'Đồng chí không còn trong buổi họp này',
+  overTitle: 'Buổi họp đã kết thúc',
+  refusedTitle: 'Máy này chưa vào được buổi họp',
   readmittedTitle: 'Đồng chí vào họp lại được rồi',
   comeBack: 'Vào họp lại',
   removedWhy: 'Lý do đã ghi trong nhật ký. Nếu nhầm, mời đồng chí gọi chủ trì.',

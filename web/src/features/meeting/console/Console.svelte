@@ -131,7 +131,7 @@
   </div>
 {/snippet}
 
-{#if live.refused || media.room?.state === 'removed'}
+{#if live.refused || media.room?.state === 'refused'}
   <Removed {session} why={live.refused} />
 {:else if !live.view}
   <main class="page" aria-busy="true"><p>{t('console.loading')}</p></main>

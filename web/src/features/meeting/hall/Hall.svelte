@@ -55,9 +55,9 @@
     };
   });
 
-  const removed = $derived(media?.state === 'removed');
+  const refused = $derived(media?.state === 'refused');
   $effect(() => {
-    if (removed) untrack(() => void device.start()); // the answer says why
+    if (refused) untrack(() => void device.start()); // the answer says why
   });
 
   const left = $derived(Math.max(0, Math.ceil((device.until - reactiveNow()) / 1000)));

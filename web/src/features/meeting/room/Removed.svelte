@@ -1,4 +1,4 @@
-<!-- The screen for somebody who was removed from the room or is not admitted, and the way back in. -->
+<!-- The screen of a device that the session or its call has refused, and the way back in. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { resource } from '$lib/state/resource.svelte';
@@ -13,21 +13,37 @@
   let { session, why }: { session: string; why?: string } = $props();
   const s = texts(roomSheets);
 
+  // The call also drops everybody at the close, so only the server's list tells of a removal.
   const listed = resource(() => get('/api/sessions'));
-  const current = $derived(
-    listed.value?.sessions.find((row) => row.id === session && !isOver(row)),
-  );
-  const admitted = $derived(!!current && !current.removed);
-  listed.poll(() => (!listed.value || !!current) && CHECK_MS);
+  const row = $derived(listed.value?.sessions.find(({ id }) => id === session));
+  const running = $derived(!!row && !isOver(row));
+  listed.poll(() => (!listed.value || running) && CHECK_MS);
+
+  let wasRemoved = $state(false);
+  $effect(() => {
+    if (row?.removed) wasRemoved = true;
+  });
 </script>
 
 <main class="page">
   <Header />
-  <h1 aria-live="polite">{s(admitted ? 'readmittedTitle' : 'removedTitle')}</h1>
-  {#if admitted}
-    <Button kind="primary" wide onclick={() => location.reload()}>{s('comeBack')}</Button>
-  {:else}
-    <p>{why || s('removedWhy')}</p>
-    <Button wide href="/">{s('toSession')}</Button>
+  {#if listed.value || listed.error}
+    <h1 aria-live="polite">
+      {#if row?.removed}{s('removedTitle')}
+      {:else if row && !running}{s('overTitle')}
+      {:else}{s(running && wasRemoved ? 'readmittedTitle' : 'refusedTitle')}{/if}
+    </h1>
+    {#if row?.removed}
+      <p>{why || s('removedWhy')}</p>
+      <Button wide href="/">{s('toSession')}</Button>
+    {:else if running}
+      {#if why && !wasRemoved}<p>{why}</p>{/if}
+      <Button kind="primary" wide onclick={() => location.reload()}>{s('comeBack')}</Button>
+    {:else if row}
+      <Button kind="primary" wide href="/phien/{session}">{s('toSession')}</Button>
+    {:else}
+      <p>{why || listed.error}</p>
+      <Button wide href="/">{s('toHome')}</Button>
+    {/if}
   {/if}
 </main>

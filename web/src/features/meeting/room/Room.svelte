@@ -206,7 +206,7 @@
   {/if}
 {/snippet}
 
-{#if live.refused || media?.state === 'removed'}
+{#if live.refused || media?.state === 'refused'}
   <Lazy
     of={() => import('./Removed.svelte')}
     given={{ session: live.session, why: live.refused || media?.connection.trouble }}

@@ -6,12 +6,16 @@
   import Card from '$lib/ui/Card.svelte';
   import { t as kinds } from '$texts/vi/kinds';
   import { month } from '$texts/vi/month';
+  import { ONLINE_PLACE } from '$features/session/agenda';
   import Remind from './Remind.svelte';
   import type { MonthSession } from '$lib/api/types';
 
   let { session, onchange }: { session: MonthSession; onchange: () => unknown } = $props();
   const t = texts(month);
   const at = $derived(session.meets_at);
+  const mode = $derived(t(`mode.${session.mode}`));
+  const placeless = $derived(session.mode === 'online' && session.place === ONLINE_PLACE);
+  const where = $derived(placeless ? t('online') : `${session.place}, ${mode}`);
 </script>
 
 <Card label={session.title}>
@@ -19,7 +23,7 @@
     <a href="/phien/{session.id}">
       <span class="meta">{session.group_name ?? kinds(session.kind)}</span>
       <b>{clock(at)} {weekday(at)}, {day(at).slice(0, 5)}</b>
-      <span class="place">{session.place}, {t(`mode.${session.mode}`)}</span>
+      <span class="place">{where}</span>
     </a>
     {#if session.replies}
       <ul>

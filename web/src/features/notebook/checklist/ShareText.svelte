@@ -13,36 +13,38 @@
   }
   let { text, small = false, kind = 'second' }: Props = $props();
   const t = texts(month);
-  let shown = $state<'copied' | 'by_hand' | null>(null);
+  let copied = $state(false);
+  let byHand = $state(false);
 
   async function copy() {
     try {
       await navigator.clipboard.writeText(text);
-      shown = 'copied';
+      copied = true;
+      byHand = false;
     } catch {
-      shown = 'by_hand';
+      byHand = true;
     }
   }
 
   async function share() {
     if (!navigator.share) return copy();
     // Also after the sheet was closed: a laptop's may not offer Zalo.
-    await navigator.share({ text }).catch(() => (shown = 'by_hand'));
+    await navigator.share({ text }).catch(() => (byHand = true));
   }
 </script>
 
 <Button {small} {kind} onclick={share}>
   {#snippet icon()}<Share size={20} />{/snippet}
-  {t('share')}
+  <span aria-live="polite">{t(copied ? 'share.copied' : 'share')}</span>
 </Button>
-{#if shown}
-  <Dialog title={t('share')} onclose={() => (shown = null)}>
-    <p role="status">{t(`share.${shown}`)}</p>
+{#if byHand}
+  <Dialog title={t('share')} onclose={() => (byHand = false)}>
+    <p role="status">{t('share.by_hand')}</p>
     <p class="message">{text}</p>
     <p class="meta">{t('share.line')}</p>
     {#snippet foot()}
-      {#if shown === 'by_hand'}<Button onclick={copy}>{t('share.copy')}</Button>{/if}
-      <Button kind="primary" onclick={() => (shown = null)}>{t('share.close')}</Button>
+      <Button onclick={copy}>{t('share.copy')}</Button>
+      <Button kind="primary" onclick={() => (byHand = false)}>{t('share.close')}</Button>
     {/snippet}
   </Dialog>
 {/if}
