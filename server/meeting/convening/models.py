@@ -213,6 +213,7 @@ class SessionDetail(Model):
     obstacles: list[InterfaceText]  # why it cannot be convened yet, as sentences
     # Of a draft; they do not prevent convening.
     warnings: list[InterfaceText] = Field(default_factory=list)
+    items_without_draft: list[str] = Field(default_factory=list)  # ids; each has a warning
     month_changes: list[MonthChange] = Field(default_factory=list)  # of a draft
     to_summon: int | None = None  # of a draft: how many members would get the summons
     i_lead: bool

@@ -44,6 +44,7 @@ from server.meeting.rounds.groups import (
 )
 from server.session.law.convened import needs_late_reason
 from server.session.law.kinds import content_bars, kind_bars
+from server.session.law.missing_draft import adopts_a_draft
 from server.session.log import events
 from server.session.log.events_convened import RoundLine
 from server.session.log.resolution import ResolutionText
@@ -477,6 +478,13 @@ def roster_line(prepared: Preparation, row: MemberRow, person: str) -> events.Ro
     )
 
 
+def lacks_draft(prepared: Preparation, item: AgendaItemRow) -> bool:
+    """Whether the item would adopt a draft, but has neither a text nor an attachment."""
+    attached = any(document.item_id == item.id for document in prepared.documents)
+    has_draft = attached or item.id in prepared.drafts
+    return not has_draft and adopts_a_draft(item.motion or "", item.decision)
+
+
 def _agenda_line(prepared: Preparation, row: AgendaItemRow) -> events.AgendaLine:
     return events.AgendaLine(
         id=row.id,
@@ -484,7 +492,7 @@ def _agenda_line(prepared: Preparation, row: AgendaItemRow) -> events.AgendaLine
         kind=row.kind,
         title=row.title,
         minutes=row.minutes,
-        motion=row.motion,
+        motion=None if lacks_draft(prepared, row) else row.motion,  # then the chair is asked
         decision=row.decision,
         presenter_id=prepared.if_summoned(row.presenter_id),
         contents=tuple(row.contents),

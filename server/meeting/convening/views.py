@@ -25,6 +25,7 @@ from server.meeting.convening.preparation import (
     Preparation,
     convening_obstacles,
     group_preparations,
+    lacks_draft,
     load_preparation,
     members_changed_since,
     with_open_work,
@@ -179,7 +180,9 @@ def _readiness(
     if prepared is None:  # a convened session has passed these checks
         return {"eligible": True, "authorised": True, "obstacles": []}
     earlier = drafts.earlier_items(conn, prepared.session, SESSIONS_BACK)
+    undrafted = [item for item in prepared.items if lacks_draft(prepared, item)]
     return {
+        "items_without_draft": [item.id for item in undrafted],
         "month_changes": list(month_changes(prepared.items, earlier)),
         "to_summon": len(prepared.summoned),
         "eligible": prepared.eligible,
@@ -194,6 +197,7 @@ def _readiness(
             ),
             *size_warnings(prepared),
             *lapsed_choices(prepared).values(),
+            *(say("convening.draft_missing", number=item.number) for item in undrafted),
         ],
     }
 

@@ -62,13 +62,17 @@ def start_item(case: CommandContext) -> Events:
     return started
 
 
+def next_motion_id(state: State) -> str:
+    return f"m{len(state.motions) + 1}"
+
+
 def proposal(
     state: State, item: str, text: str, decision: str, attempt: int = 1, repeats: str | None = None
 ) -> events.MotionProposed:
     """Builds a MotionProposed event with the next id and the text hash that ballots sign."""
     require_competent(state, decision)
     return events.MotionProposed(
-        f"m{len(state.motions) + 1}",
+        next_motion_id(state),
         item,
         text,
         hashlib.sha256(text.encode()).hexdigest(),

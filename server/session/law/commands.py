@@ -49,6 +49,7 @@ from server.session.law.case import (
 from server.session.law.consequences import require_no_warning
 from server.session.law.draft_commands import DRAFT_LAWS
 from server.session.law.draft_votes import require_no_draft_warning
+from server.session.law.missing_draft import require_no_missing_draft
 from server.session.law.refusal import Unlawful
 from server.session.log import events
 from server.session.log.stages import (
@@ -779,6 +780,7 @@ def decide(command: str, case: CommandContext) -> Events:
     if case.body.warn:
         require_no_warning(case, decided)
         require_no_draft_warning(case, decided)
+        require_no_missing_draft(case)
     return decided
 
 

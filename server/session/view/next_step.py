@@ -11,6 +11,8 @@ mute_microphone, abandon.
 
 From sequence.py: review_task, previous_item.
 
+From missing_draft.py: state_resolution.
+
 From telephone.py: admit_call, vouch_call, end_call, resume_telephones.
 
 For paper ballots: propose_matter, propose_board, open_paper, repeat_paper, close_paper,
@@ -34,6 +36,7 @@ from server.session.law.case import CommandContext, check_preconditions
 from server.session.law.commands import LAWS
 from server.session.law.drafts import require_revisable
 from server.session.law.leaderless import closes_without_chair
+from server.session.law.missing_draft import lacks_its_draft
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import headcount
 from server.session.log.decided import (
@@ -185,7 +188,8 @@ def _current_step(case: CommandContext, item: Item) -> NextStep:
     if offers := draft_offers(state):
         return _draft_step(case, offers, others if due else [*others, finish])
     others = [*editing_acts(state), *others]
-    if motion := matters.next_to_put(state):
+    motion = matters.next_to_put(state)
+    if motion and (due or not lacks_its_draft(state, motion)):
         bound = due or pending_election_round(state, line.id)
         return vote_step(case, motion, others if bound else [*others, finish])
     if again := matters.round_to_ask(state):

@@ -24,6 +24,7 @@ from server.session.view.closing_items import (
     tasks_to_review,
     time_to_score,
 )
+from server.session.view.missing_draft import with_resolution_stated
 from server.session.view.models import Act, NextStep
 from server.session.view.next_step import next_step
 from server.session.view.telephone import with_call_steps
@@ -42,9 +43,9 @@ def _agenda_step(case: CommandContext) -> NextStep:
     others = [_joined(case.state, act) for act in step.others] + _way_back(case)
     if first and first.command == "review-task" and (scoring := _scoring(case)):
         others.insert(0, scoring)
-    return NextStep(
-        act=_joined(case.state, step.act), blocked=step.blocked, others=others, first=first
-    )
+    act = _joined(case.state, step.act)
+    joined = NextStep(act=act, blocked=step.blocked, others=others, first=first)
+    return with_resolution_stated(case.state, joined)
 
 
 def _way_back(case: CommandContext) -> list[Act]:

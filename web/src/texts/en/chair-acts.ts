@@ -84,6 +84,11 @@ export const acts = {
     head: 'End the turn to speak',
     line: 'Their device mutes automatically.',
   },
+  state_resolution: {
+    button: 'State resolution and vote',
+    head: 'Item {number} has no draft resolution',
+    line: 'Write what the cell resolves, or wait for the minute-taker to write one.',
+  },
   propose_motion: {
     button: 'Propose motion',
     head: 'Propose a motion for item {number}',

@@ -73,6 +73,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Kết thúc lượt phát biểu',
     line: 'Máy của đồng chí ấy tự tắt tiếng.',
   },
+  state_resolution: {
+    button: 'Nêu nghị quyết và biểu quyết',
+    head: 'Mục {number} chưa có dự thảo nghị quyết',
+    line: 'Viết rõ chi bộ quyết nghị điều gì, hoặc chờ thư ký soạn dự thảo.',
+  },
   propose_motion: {
     button: 'Nêu nội dung biểu quyết',
     head: 'Nêu nội dung biểu quyết mục {number}',
