@@ -11,6 +11,7 @@ from server.accounts.identity.sign_in import add_factor
 from server.store.tables.accounts import sign_in
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.fictional import PHONE
+from tests.e2e.reading import read_documents
 from tests.e2e.screens import ARTEFACTS, DESKTOP, chromium
 from tests.server.documents.issuing.authorities import authorities
 from tests.server.documents.issuing.office import ISSUED, PASSWORD, Person, leaves, reported, tended
@@ -115,8 +116,7 @@ async def test_transferred_signer_still_signs_and_deputy_signs_for_deceased(pair
         former = await opened(browser, cell, "p03", "/")
         await sees(former, "Mời đồng chí ký biên bản", "former")
         await press(former, "Đọc và ký", "link")
-        await sees(former, "Đang xem")
-        await expect(former.get_by_role("article")).to_have_attribute("aria-busy", "false")
+        await read_documents(former, 1)
         await former.get_by_label("Mật khẩu đăng nhập").fill(PASSWORD)
         await press(former, "Ký văn bản này")
         await sees(former, "Đã ký: Biên bản", "former-done")
@@ -194,7 +194,7 @@ async def test_adopted_resolution_is_corrected_signed_and_shown_with_changes(pai
 
 
 @pytest.mark.slow
-async def test_chair_signs_all_three_session_documents_in_five_clicks(pair):
+async def test_chair_signs_all_three_session_documents_in_three_clicks(pair):
     cell = pair[0]
     scribe = (await reported(cell, adopted(meeting_of(cell))))[2]
     secret, earlier = pyotp.random_base32(), datetime.now(UTC) - timedelta(minutes=30)
@@ -209,12 +209,12 @@ async def test_chair_signs_all_three_session_documents_in_five_clicks(pair):
         await chair.evaluate("window.presses = 0; addEventListener('click', () => presses++)")
         await press(chair, "Xem và ký văn bản", "link")
         await sees(chair, "Biên bản: chờ đồng chí Đảng viên 03 ký trước", "all-early")
-        await expect(chair.get_by_role("article")).to_contain_text("BÁO CÁO")
+        await expect(chair.get_by_role("article").first).to_contain_text("BÁO CÁO")
         await expect(chair.get_by_label("Mật khẩu đăng nhập")).to_have_count(0)
         ok(await scribe.sign("minutes"))
-        await press(chair, "Xem tiếp: Biên bản")
-        await expect(chair.get_by_role("article")).to_contain_text("BIÊN BẢN")
-        await press(chair, "Xem tiếp: Nghị quyết")
+        await expect(chair.get_by_role("article")).to_have_count(3, timeout=60_000)
+        await expect(chair.get_by_role("button", name="Xem tiếp")).to_be_visible()
+        await read_documents(chair, 3)
         await sees(chair, LABOUR, "all-last")
         await chair.get_by_label("Mật khẩu đăng nhập").fill(PASSWORD)
         await press(chair, "Ký 3 văn bản")
@@ -222,7 +222,11 @@ async def test_chair_signs_all_three_session_documents_in_five_clicks(pair):
         await press(chair, "Xác nhận")
         await expect(chair.get_by_role("button", name="Đang ký…")).to_be_visible()
         await sees(chair, "Không còn văn bản nào chờ đồng chí ký", "all-done")
-        assert await chair.evaluate("presses") == 5
+        assert await chair.evaluate("presses") == 3
+        await expect(chair.locator(".button.primary")).to_have_text(["Xác nhận với cấp trên"])
+        await chair.goto(f"{cell.url}/phien/{SESSION}/chu-tri")
+        await sees(chair, "Không còn văn bản nào phải ký", "all-closing")
+        await expect(chair.locator(".button.primary")).to_have_text(["Xác nhận với cấp trên"])
     assert ok(await scribe("GET", ISSUED))["due_at"] is None
 
 

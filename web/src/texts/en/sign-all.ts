@@ -2,7 +2,6 @@ export const t = {
   title: 'Sign all documents',
   list: 'Documents for you to sign',
   seen: 'Viewed',
-  open: 'Viewing',
   unseen: 'Not viewed',
   changed: 'Just changed, view again',
   next: 'View next: {title}',

@@ -5,7 +5,6 @@ export const t = texts({
   title: 'Ký tất cả văn bản',
   list: 'Văn bản chờ đồng chí ký',
   seen: 'Đã xem',
-  open: 'Đang xem',
   unseen: 'Chưa xem',
   changed: 'Vừa thay đổi, cần xem lại',
   next: 'Xem tiếp: {title}',

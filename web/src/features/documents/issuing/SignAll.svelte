@@ -1,4 +1,4 @@
-<!-- Shows each document that waits for the reader, then signs them all with one confirmation. -->
+<!-- Shows the documents that wait for the reader on one page, and signs them all at once. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import FileText from '@lucide/svelte/icons/file-text';
@@ -9,13 +9,13 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import DocumentView from '$lib/ui/DocumentView.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { t } from '$texts/vi/sign-all';
   import StepUp from '$features/accounts/identity/StepUp.svelte';
-  import Changes from './Changes.svelte';
+  import ConfirmStep from '$features/session/ConfirmStep.svelte';
+  import DocumentToSign from './DocumentToSign.svelte';
   import Due from './Due.svelte';
   import { named, standing, t as issuing } from './issued';
   import SecretField from './SecretField.svelte';
@@ -42,11 +42,9 @@
   const seen = new SvelteMap<string, string>();
   const isSeen = ({ one, sha256 }: Signable) => seen.get(one.name) === sha256;
   const isChanged = (each: Signable) => seen.has(each.one.name) && !isSeen(each);
-  let chosen = $state('');
-  const shown = $derived(waiting.find(({ one }) => one.name === chosen) ?? waiting[0]);
-  const next = $derived(waiting.find((each) => each !== shown && !isSeen(each)));
-  /** A version that replaces the one on the screen counts as seen only after a press. */
-  const toOpen = $derived(shown && isChanged(shown) ? shown : next);
+  /** A version that replaces one that was read counts as seen only after a press. */
+  const toOpen = $derived(waiting.find((each) => !isSeen(each)));
+  const first = $derived(waiting[0]);
 
   const ways = $derived((all.value?.ways ?? []).filter((one): one is Way => one !== 'outside'));
   let way = $state<Way>();
@@ -64,16 +62,11 @@
     [...waiting.map(({ one }) => one), ...later].some((one) => one.name === name);
 
   function open(each: Signable) {
-    if (isChanged(each)) {
-      if (each === shown) seen.set(each.one.name, each.sha256);
-      else seen.delete(each.one.name);
-    }
-    chosen = each.one.name;
-    scrollTo(0, 0);
+    if (isChanged(each)) seen.delete(each.one.name);
+    document.getElementById(`van-ban-${each.one.name}`)?.scrollIntoView();
   }
 
-  function loaded({ one, sha256 }: Signable) {
-    chosen = one.name;
+  function noteSeen({ one, sha256 }: Signable) {
     if (!seen.has(one.name)) seen.set(one.name, sha256);
   }
 
@@ -111,13 +104,13 @@
   }
 
   function stateOf(each: Signable) {
-    return isChanged(each) ? 'changed' : each === shown ? 'open' : isSeen(each) ? 'seen' : 'unseen';
+    return isChanged(each) ? 'changed' : isSeen(each) ? 'seen' : 'unseen';
   }
 </script>
 
 <svelte:head><title>{t('title')}</title></svelte:head>
 
-<main class={['page', { wide: shown, ready: all.value && !all.value.sealing && !later.length }]}>
+<main class={['page', { wide: first, ready: all.value && !all.value.sealing && !later.length }]}>
   <header>
     <h1>{t('title')}</h1>
     <p class="second">{all.value?.title ?? ''}</p>
@@ -137,20 +130,16 @@
       {#each later as one (one.name)}
         <Banner title={t('later', { title: one.title, name: one.versions[0]?.waits_for ?? '' })}>
           {t('later.why')}
-          {t(shown ? 'later.choice' : 'later.wait')}
+          {t(first ? 'later.choice' : 'later.wait')}
         </Banner>
       {/each}
-      {#if shown}
-        {@const page = shown}
-        <!-- Derived on its own, so that a poll does not load the same document again. -->
-        {@const url = page.url}
-        {@const version = page.one.versions[0]}
+      {#if first}
         <div class="two">
           <div class="list">
             <Card rows label={t('list')}>
               {#each waiting as each (each.one.name)}
                 {@const state = stateOf(each)}
-                <button class={state} aria-current={each === page} onclick={() => open(each)}>
+                <button class={state} onclick={() => open(each)}>
                   {#if state === 'seen'}<Check size={22} />{:else}<FileText size={22} />{/if}
                   <b>{named(each.one)}</b>
                   <span>{t(state)}</span>
@@ -159,20 +148,18 @@
             </Card>
           </div>
           <div class="document">
-            <h2 class="sr">{named(page.one)}</h2>
-            {#if version}
-              <Changes {version} framed />
-            {:else}
-              <p class="second">{t('draft')} <a href="{list}/{page.one.name}">{t('edit')}</a></p>
-            {/if}
-            {#key page.sha256}
-              <DocumentView {url} label={named(page.one)} onshown={() => loaded(page)} />
-            {/key}
+            {#each waiting as each (each.one.name)}
+              <DocumentToSign
+                signable={each}
+                href="{list}/{each.one.name}"
+                onseen={() => noteSeen(each)}
+              />
+            {/each}
           </div>
           <form onsubmit={submit} novalidate>
             {#if !byWay}
               <p>{t('outside.only')}</p>
-              <Button kind="primary" wide href="{list}/{page.one.name}">{t('outside')}</Button>
+              <Button kind="primary" wide href="{list}/{first.one.name}">{t('outside')}</Button>
             {:else if toOpen}
               {@const each = toOpen}
               <Button kind="primary" wide onclick={() => open(each)}>
@@ -202,7 +189,7 @@
                   : t(waiting.length > 1 ? 'sign' : 'sign.one', { n: waiting.length })}
               </Button>
               <p class={{ sr: !action.busy }} role="status">{action.busy ? t('busy') : ''}</p>
-              <Button kind="quiet" small href="{list}/{page.one.name}">{t('outside')}</Button>
+              <Button kind="quiet" small href="{list}/{first.one.name}">{t('outside')}</Button>
             {/if}
           </form>
         </div>
@@ -212,8 +199,10 @@
           <p class="second"><a href="{list}/{one.name}">{named(one)}</a>: {standing(one).words}</p>
         {/each}
         <Due of={value} />
-        <Button kind="primary" wide href="/">{t('home')}</Button>
         {#if !finished}<Button wide href={list}>{t('all')}</Button>{/if}
+        <ConfirmStep {id}>
+          {#snippet otherwise()}<Button kind="primary" wide href="/">{t('home')}</Button>{/snippet}
+        </ConfirmStep>
       {/if}
     {/snippet}
   </Loaded>
@@ -244,9 +233,6 @@
   }
   .list button + button {
     border-top: 1px solid var(--line);
-  }
-  .list button[aria-current='true'] {
-    background: var(--sunken);
   }
   b {
     flex: 1 1 11em;

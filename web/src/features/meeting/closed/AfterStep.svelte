@@ -6,6 +6,8 @@
   import Button from '$lib/ui/Button.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { desk } from '$texts/vi/desk';
+  import { roomSheets } from '$texts/vi/room-sheets';
+  import { confirmationOf } from '$features/session/confirmation.svelte';
   import { signingStep } from '$features/documents/issuing/signing-step';
 
   interface Props {
@@ -15,6 +17,9 @@
   }
   let { id, delivery, issued }: Props = $props();
   const t = texts(desk);
+  const closing = texts(roomSheets);
+  const confirmation = confirmationOf(() => id);
+  const { page, answered } = $derived(confirmation);
   const owed = $derived(signingStep(issued));
   const list = $derived(`/phien/${id}/van-ban`);
   const { title, detail, refused } = $derived.by(() => {
@@ -34,7 +39,12 @@
   });
 </script>
 
-<NextStepBar label={t('after.step')} {title} {detail} {refused}>
+<NextStepBar
+  label={t('after.step')}
+  {title}
+  detail={answered ? `${closing('answered')} ${detail}` : detail}
+  {refused}
+>
   {#snippet step()}
     {#if delivery.review?.asks}
       <!-- The answer is written on this page. -->
@@ -44,6 +54,9 @@
       <Button kind="primary" href="{list}/{owed.first}">{t('after.sign')}</Button>
     {:else}
       <Button href={list}>{t('after.signed')}</Button>
+      {#if page && !answered}
+        <Button kind="primary" href={page.href} target="_blank">{closing('confirm')}</Button>
+      {/if}
     {/if}
   {/snippet}
 </NextStepBar>

@@ -9,7 +9,7 @@
   import KeyChange from '$features/session/KeyChange.svelte';
   import type { LiveSession } from '$features/session/protocol/live.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';
-  import ConfirmStep from '../summons/ConfirmStep.svelte';
+  import ConfirmStep from '$features/session/ConfirmStep.svelte';
   import Outcome from '../summons/Outcome.svelte';
 
   let { view, live }: { view: SessionView; live: LiveSession } = $props();

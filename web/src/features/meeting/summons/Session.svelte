@@ -150,7 +150,7 @@
         {#if session.end_reason}{t('why', { reason: session.end_reason })}{/if}
       </Banner>
       {#if outcome}<Lazy of={() => import('./Outcome.svelte')} given={{ view: outcome }} />{/if}
-      <Lazy of={() => import('./ConfirmStep.svelte')} given={{ id }} />
+      <Lazy of={() => import('$features/session/ConfirmStep.svelte')} given={{ id }} />
     {/if}
 
     {#if joining}{@render summons()}{/if}

@@ -2,16 +2,12 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Landmark from '@lucide/svelte/icons/landmark';
-  import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
-  import { resource } from '$lib/state/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';
-  import { toCommittee } from '$features/session/confirming';
-  import { markOf } from '$features/session/current-action';
-  import { followed } from '$features/session/followed.svelte';
+  import { confirmationOf } from './confirmation.svelte';
 
   interface Props {
     id: string;
@@ -20,11 +16,8 @@
   }
   let { id, otherwise }: Props = $props();
   const t = texts(roomSheets);
-  // Asked for even after an answer, or the missing request would tell the server.
-  const confirming = resource(() => get(`/api/sessions/${id}/confirming`));
-  confirming.poll(() => !!confirming.outage && 5000);
-  const page = $derived(confirming.value?.page);
-  const answered = $derived(followed().includes(markOf('answered', id)));
+  const confirmation = confirmationOf(() => id);
+  const { loaded, page, answered } = $derived(confirmation);
 </script>
 
 {#if page}
@@ -34,14 +27,14 @@
       <Button wide href="/">{t('toHome')}</Button>
     {:else}
       <p><b>{t('confirm.left')}</b> {t('confirm.why', { committee: page.committee })}</p>
-      <Button kind="primary" wide href={toCommittee(page.url, id)} target="_blank">
+      <Button kind="primary" wide href={page.href} target="_blank">
         {#snippet icon()}<Landmark size={24} />{/snippet}
         {t('confirm')}
       </Button>
     {/if}
   </section>
-{:else if confirming.value || confirming.error}
-  <ErrorText text={confirming.outage} />
+{:else if loaded.value || loaded.error}
+  <ErrorText text={loaded.outage} />
   {@render otherwise?.()}
 {/if}
 
