@@ -41,6 +41,7 @@ DESKTOP = {"width": 1366, "height": 768}
 PHONE = {"width": 390, "height": 844}
 NARROWEST = {"width": 320, "height": 640}
 ARTEFACTS = Path("artifacts/screens")
+CLIPBOARD = ("clipboard-read", "clipboard-write")
 PATIENCE = 60_000  # ms; a guard: the machine may be busy
 expect.set_options(timeout=PATIENCE)
 
@@ -190,7 +191,7 @@ class Screen:
             timezone_id="Asia/Ho_Chi_Minh",
             is_mobile=phone,
             has_touch=phone,
-            permissions=["camera", "microphone", "screen-wake-lock"],
+            permissions=["camera", "microphone", "screen-wake-lock", *CLIPBOARD],
         )
         await context.add_init_script("try { localStorage.setItem('capture', 'small') } catch {}")
         if previewed:

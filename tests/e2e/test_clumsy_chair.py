@@ -150,7 +150,7 @@ async def later_mistakes(chair: Screen, members: list[HeadlessMember]) -> None:
         await conclude(chair, "Làm cầu trước Tết.")
     await red(chair, "Hội nghị thông qua biên bản")
     await expect(chair.step_bar()).to_contain_text("không rút lại được")
-    await red(chair, "Bế mạc", "Bế mạc")
+    await red(chair, "Bế mạc")
 
 
 async def fill_gaps(chair: Screen, member: HeadlessMember) -> None:

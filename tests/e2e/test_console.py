@@ -18,7 +18,7 @@ from tests.support.stack import Stack
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
 
-MOST_PRESSES = 32
+MOST_PRESSES = 31
 
 
 async def notes_outlive_trouble(secretary: Screen, chair: Screen, watcher: HeadlessMember) -> None:
@@ -90,7 +90,7 @@ async def test_chair_runs_session_in_32_clicks_while_others_read_and_take_notes(
         await expect(chair.page.get_by_role("heading", level=1)).to_contain_text("Đọc biên bản")
         await chair.picture("console-minutes")
         await red(chair, "Hội nghị thông qua biên bản")
-        await red(chair, "Bế mạc", "Bế mạc")
+        await red(chair, "Bế mạc")
         await watcher.until(lambda view: view["stage"] == "closed", PATIENCE)
 
         presses = await chair.page.evaluate("presses")

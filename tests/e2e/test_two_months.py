@@ -10,6 +10,7 @@ from server.demo.headless import HeadlessMember
 from server.demo.people import PEOPLE
 from tests.e2e.meeting import CHAIR, SECRETARY, SEN
 from tests.e2e.months import Months, months_from
+from tests.e2e.reading import read_documents
 from tests.e2e.screens import DESKTOP, PHONE, Screen
 from tests.e2e.signing_in import UNLOCK, add_lock
 from tests.support.drive import Hook, run_session
@@ -122,12 +123,11 @@ async def everything_is_signed(months: Months) -> None:
     chair, secretary = months[CHAIR], months[SECRETARY]
     await secretary.press("Xem và ký văn bản")
     await expect(secretary.page.get_by_role("article")).to_contain_text("Cần lắp ống trước Tết.")
+    await read_documents(secretary.page, 1)
     await sign(secretary, "Ký văn bản này")
-    async with months.counted(CHAIR, "from the close to everything signed", most=6):
+    async with months.counted(CHAIR, "from the close to everything signed", most=4):
         await chair.press("Xem và ký văn bản")
-        await chair.press(re.compile("^Xem tiếp"))
-        await expect(chair.page.get_by_text("Chưa xem")).to_have_count(1)
-        await chair.press(re.compile("^Xem tiếp"))
+        await read_documents(chair.page, 3)
         await chair.button("Ký 3 văn bản").wait_for()
         await months.photograph(CHAIR, "bi-thu-ky")
         await sign(chair, "Ký 3 văn bản")
@@ -161,13 +161,13 @@ async def january_is_convened_and_shared(months: Months) -> str:
     chair = months[CHAIR]
     await months.go_on_to("2026-12-28T09:00")
     await signs_in_again(chair)
-    async with months.counted(CHAIR, "from last month to a shared summons", most=8):
+    async with months.counted(CHAIR, "from last month to a shared summons", most=7):
         await chair.press(re.compile("^Chuẩn bị tháng 01"))
         await chair.press("Triệu tập")
         await chair.page.get_by_role("dialog").get_by_role("button", name="Triệu tập").click()
         await chair.press("Chia sẻ qua Zalo")
-        message = await chair.page.locator("dialog[open] .message").inner_text()
-        await chair.press("Xong")
+        await chair.sees("Đã chép")
+        message = await chair.page.evaluate("navigator.clipboard.readText()")
     words, link = message.rsplit(" ", 1)
     assert "thứ Hai, 04/01" in words
     assert "nước" not in words

@@ -159,8 +159,11 @@ describe('an act', () => {
     expect([close(0), close(1)]).toEqual(['nothing', 'confirm']);
   });
 
+  it('closes with one press, since the session has just agreed its minutes', () => {
+    expect(promptFor({ command: 'close', body: {} })).toBe('nothing');
+  });
+
   it('asks once more before what cannot be taken back', () => {
-    expect(promptFor({ command: 'close', body: {} })).toBe('confirm');
     expect(promptFor({ command: 'close-vote', body: { motion: 'b' } })).toBe('confirm');
     expect(promptFor({ command: 'abandon', body: {} })).toBe('reason');
   });

@@ -98,8 +98,7 @@ export function chairStep(view: SessionView): Step {
 /** Only the dialogs that the tour itself leads to are explained. */
 function chairDialogStep(): Step {
   const submit = `${DIALOG} .foot .primary`;
-  if (shows(`${submit}.conclude`)) return step(7, 'conclusion', submit);
-  return shows(`${submit}.close`) ? step(7, 'confirm', submit) : step(0, 'dialog');
+  return shows(`${submit}.conclude`) ? step(7, 'conclusion', submit) : step(0, 'dialog');
 }
 
 export function signingStep(): Step {

@@ -81,7 +81,6 @@ export const demo: Record<keyof typeof vietnamese, string> = {
   'step.conclusion': 'Minutes: You may type a conclusion, or leave it empty.',
   'step.agree_minutes': 'Minutes: Everybody reads the same text. Record that the meeting agrees.',
   'step.close': 'Minutes: Close the session. Its report then goes to the committee.',
-  'step.confirm': 'This cannot be undone, so chibo asks once more.',
   'step.toSigning': 'Signatures: Open the minutes, the report and the resolution.',
   'step.sealing':
     'Signatures: The documents are being made, and the session secretary signs first…',

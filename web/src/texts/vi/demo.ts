@@ -76,7 +76,6 @@ export const demo = {
   'step.conclusion': 'Biên bản: Gõ lời kết luận, hoặc để trống.',
   'step.agree_minutes': 'Biên bản: Mọi người cùng đọc một bản.',
   'step.close': 'Biên bản: Bế mạc xong, báo cáo được gửi lên cấp trên.',
-  'step.confirm': 'Việc này không làm lại được nên máy hỏi thêm một lần.',
   'step.toSigning': 'Ký: Còn biên bản, báo cáo và nghị quyết cần ký.',
   'step.sealing': 'Ký: Máy đang lập văn bản, rồi thư ký ký trước…',
   'step.read': 'Ký: Chỉ ký những văn bản đã xem.',

@@ -8,6 +8,7 @@
   import { isUnderWay, type Bar } from './bar';
   import type { ConsoleController } from '$features/session/console/controller.svelte';
   import { labelsOf } from './labels';
+  import { unfinished } from '../followup/unfinished';
 
   interface Choice {
     button: string;
@@ -59,7 +60,10 @@
   });
   const detail = $derived.by(() => {
     if (blocked) return [blocked.arithmetic, blocked.remedy].filter(Boolean).join(' ');
-    return controller.sending ? t('step.sending') : offer?.blocked || words?.line;
+    if (controller.sending) return t('step.sending');
+    const closes = !offer && bar.main?.command === 'close';
+    const warnings = closes ? unfinished(controller.view, controller.now) : [];
+    return offer?.blocked || [...warnings, words?.line].join(' ');
   });
 </script>
 

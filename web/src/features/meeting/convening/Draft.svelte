@@ -20,6 +20,7 @@
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { convene } from '$texts/vi/convene';
+  import { t as beforehand } from '$texts/vi/draft-before';
   import Changes from './Changes.svelte';
   import DiskSpaceWarning from '$features/recordings/retention/DiskSpaceWarning.svelte';
   import Documents from './Documents.svelte';
@@ -29,6 +30,7 @@
   import SaveBar from './SaveBar.svelte';
   import Invitations from '../guest/Invitations.svelte';
   import SummonsList from './SummonsList.svelte';
+  import { TO_CONVENE } from './to-convene';
   import Earlier from '../followup/Earlier.svelte';
   import { itemPlan, plannedRoles } from '$features/session/planned';
   import { entryPath, isOver, memberStep } from '$features/session/sessions';
@@ -85,6 +87,12 @@
     asking = true;
     void detail.reload();
   }
+
+  $effect(() => {
+    if (!session || location.hash !== TO_CONVENE) return;
+    history.replaceState(history.state, '', location.pathname + location.search);
+    asking = session.stage === 'draft' && !session.obstacles.length;
+  });
 
   async function conveneNow() {
     await convening.run(async () => {
@@ -255,6 +263,13 @@
     >
       <p>{t('draft.convene.line')}</p>
       {#each session.warnings ?? [] as warning (warning)}<Banner title={warning} />{/each}
+      {#each session.items as item (item.id)}
+        {#if session.items_without_draft?.includes(item.id)}
+          <Button href="/phien/{id}/chuan-bi/nghi-quyet/{item.id}">
+            {beforehand('card.writeFor', { number: item.number })}
+          </Button>
+        {/if}
+      {/each}
       {#if carried}<p><b>{t('draft.convene.carried')}</b></p>{/if}
       <ErrorText text={convening.error} />
       {#snippet foot()}

@@ -13,8 +13,10 @@
   import { usualAgenda, type Draft } from '$features/session/agenda';
   import DraftForm from './DraftForm.svelte';
   import SaveBar from './SaveBar.svelte';
+  import { TO_CONVENE } from './to-convene';
 
   let form = $state<DraftForm>();
+  let convening = false;
   const cell = own.id;
   const t = texts(convene);
 
@@ -41,7 +43,13 @@
 
   async function save(body: SessionBody) {
     const made = await post(`/api/cells/${cell}/sessions`, body);
-    go(`/phien/${made.id}`, { replace: true });
+    go(`/phien/${made.id}${convening ? TO_CONVENE : ''}`, { replace: true });
+  }
+
+  async function saveAndConvene() {
+    convening = true;
+    await form?.saveNow();
+    convening = false;
   }
 </script>
 
@@ -59,7 +67,7 @@
     ></ForLeaders
   >
 </main>
-{#if form}<SaveBar title={t('draft.save.first')} {form} />{/if}
+{#if form}<SaveBar title={t('draft.save.first')} {form} onconvene={saveAndConvene} />{/if}
 
 <style>
   main {

@@ -8,13 +8,21 @@
   interface Props {
     title: string;
     form: { isSaving: () => boolean; saveNow: () => Promise<void> };
+    /** Given if the draft can be saved and convened with one press. */
+    onconvene?: () => void;
   }
-  let { title, form }: Props = $props();
+  let { title, form, onconvene }: Props = $props();
   const t = texts(convene);
+  const busy = $derived(form.isSaving());
 </script>
 
 <NextStepBar {title} brief>
   {#snippet step()}
-    <Button kind="primary" busy={form.isSaving()} onclick={form.saveNow}>{t('draft.save')}</Button>
+    <Button kind={onconvene ? 'second' : 'primary'} {busy} onclick={form.saveNow}>
+      {t('draft.save')}
+    </Button>
+    {#if onconvene}
+      <Button kind="primary" {busy} onclick={onconvene}>{t('draft.save.convene')}</Button>
+    {/if}
   {/snippet}
 </NextStepBar>

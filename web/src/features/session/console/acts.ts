@@ -39,7 +39,6 @@ const ASKS: Record<string, PromptKind> = {
   abandon: 'reason',
   'end-leaderless': 'reason',
   adjourn: 'adjourn',
-  close: 'confirm',
 };
 
 const FIELD: Partial<Record<PromptKind, string>> = {
