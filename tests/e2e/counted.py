@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 
 from playwright.async_api import Browser, BrowserContext, FilePayload, Locator, Page, expect
 
-from tests.e2e.screens import PATIENCE, on_top
+from tests.e2e.screens import CLIPBOARD, PATIENCE, on_top
 from tests.e2e.signing_in import LOCK
 
 SMALL_PHONE = {"width": 360, "height": 740}
@@ -48,7 +48,7 @@ class Person:
             timezone_id="Asia/Ho_Chi_Minh",
             is_mobile=is_phone,
             has_touch=is_phone,
-            permissions=["camera", "microphone", "screen-wake-lock"],
+            permissions=["camera", "microphone", "screen-wake-lock", *CLIPBOARD],
         )
         await context.add_init_script("try { localStorage.setItem('capture', 'small') } catch {}")
         context.set_default_timeout(PATIENCE)

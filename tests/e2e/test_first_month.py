@@ -21,6 +21,7 @@ from tests.e2e.enrolling import held_number
 from tests.e2e.installed import Installed
 from tests.e2e.meeting import CALM, CHAIR, DEPUTY, LOI, PAO, SEN, THINH
 from tests.e2e.months import set_clock
+from tests.e2e.reading import read_documents
 from tests.e2e.screens import DESKTOP, VOTED, chromium
 from tests.e2e.signing_in import PASSWORD
 from tests.honest.demo_with_clocks import faked_clock
@@ -30,6 +31,7 @@ from tests.support.stack import OFFICER
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(900), pytest.mark.slow(slice=22)]
 
 FIRST_TIME, EACH_MONTH = "member, first time", "member, each month"
+CAUTIOUS = "member, each month, under the cautious ruling"
 FIRST_SESSION = "member, first session"
 BUDGETS = {
     "operator": Effort(presses=30, fields=22),
@@ -37,10 +39,20 @@ BUDGETS = {
     "officer": Effort(presses=30, fields=10),
     FIRST_TIME: Effort(presses=8, fields=0),
     EACH_MONTH: Effort(presses=6, fields=0),
+    CAUTIOUS: Effort(presses=6, fields=1),
 }
 CONFIRM = "Xác nhận với cấp trên"
+RESOLUTION = "Làm xong 300 m mương trước Tết"
 CELL, COMMITTEE = "Chi bộ bản Nà Lúa", "Đảng ủy xã Mường Tha"
 CELLS_OPERATOR, COMMITTEES_OPERATOR = "Đinh Thị Vân", "Điêu Văn Phong"
+OPERATORS_PHONE = "0900000201"
+SIGN_IN_COOKIE = "__Host-chibo"
+POST = """async ([url, body]) => {
+  const { csrf } = await (await fetch('/api/me')).json();
+  const headers = { 'content-type': 'application/json', 'x-csrf': csrf };
+  const answer = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });
+  return answer.ok ? '' : answer.text();
+}"""
 WITHOUT_LOCK = THINH
 ATTENDING = (CHAIR, DEPUTY, SEN, LOI)
 MEMBERS = (*ATTENDING, PAO, WITHOUT_LOCK)
@@ -176,7 +188,8 @@ async def live_first_month(data: Path) -> Ledger:
         await members_confirm(month)
         await documents_are_signed(month, summons)
         await dossier_is_accepted(month)
-        await next_month_begins(month)
+        reminder = await next_month_begins(month)
+        await member_joins_under_the_cautious_ruling(month, reminder)
         assert [trouble for one in month.people.values() for trouble in one.troubles] == []
     return ledger
 
@@ -199,13 +212,7 @@ def test_fields_stay_within_the_budget(ledger: Ledger, budget: str) -> None:
     assert ledger.total(budget).fields <= BUDGETS[budget].fields
 
 
-OVER_BUDGET = pytest.mark.xfail(strict=True, reason="the secretary needs 65 presses")
-
-
-@pytest.mark.parametrize(
-    "budget",
-    ["operator", pytest.param("secretary", marks=OVER_BUDGET), "officer", FIRST_TIME, EACH_MONTH],
-)
+@pytest.mark.parametrize("budget", BUDGETS)
 def test_presses_stay_within_the_budget(ledger: Ledger, budget: str) -> None:
     assert 0 < ledger.total(budget).presses <= BUDGETS[budget].presses
 
@@ -228,7 +235,7 @@ async def administrators_sign_in(month: Month) -> None:
         operator = month.turn(name, "operator", "two administrators, recovery codes")
         await operator.open_link(servers.first_link(url))
         await operator.type("Họ và tên", name)
-        await operator.type("Số điện thoại", "0900000201")
+        await operator.type("Số điện thoại", OPERATORS_PHONE)
         await set_password_and_keep_codes(operator)
 
 
@@ -370,12 +377,13 @@ async def phones_are_enrolled(month: Month) -> None:
 
 
 async def convene_and_share(secretary: Person) -> str:
-    """Convenes the draft on the screen, and returns the link of the message for Zalo."""
-    await secretary.press_red("Triệu tập")
+    """Answers the question whether to convene, and returns the link of the message for Zalo."""
+    await expect(secretary.page.get_by_role("dialog")).to_contain_text("Mục 3 chưa có dự thảo")
+    await expect(secretary.button("Soạn dự thảo cho mục 3")).to_be_visible()
     await secretary.confirm_in_dialog("Triệu tập")
     await secretary.press("Chia sẻ qua Zalo")
-    message = await secretary.page.locator("dialog[open] .message").inner_text()
-    await secretary.press_red("Xong")
+    await secretary.sees("Đã chép")
+    message: str = await secretary.page.evaluate("navigator.clipboard.readText()")
     return message.split()[-1]
 
 
@@ -385,7 +393,7 @@ async def first_session_is_convened(month: Month) -> str:
     await secretary.press_red("Soạn buổi họp")
     await secretary.type("Bắt đầu lúc", "03/12/2026 19:30")
     await secretary.choose("Hình thức", "Trực tuyến hoàn toàn")
-    await secretary.press_red("Lưu bản nháp")
+    await secretary.press_red("Lưu và triệu tập")
     return await convene_and_share(secretary)
 
 
@@ -427,7 +435,9 @@ async def session_is_held(month: Month, summons: str) -> None:
     for member in members:
         await answer_roll_call(member)
     await follow(chair, "Tôi có mặt", "Xong điểm danh", "Thông qua chương trình")
-    await follow(chair, "Sang mục 2", "Sang mục 3", "Bắt đầu biểu quyết")
+    await follow(chair, "Sang mục 2", "Sang mục 3", "Nêu nghị quyết")
+    await chair.type("Nội dung", RESOLUTION)
+    await chair.confirm_in_dialog("Nêu nghị quyết và biểu quyết")
     month.turn(SEN, FIRST_SESSION, "vote")
     for member in members:
         await approve(member)
@@ -438,8 +448,10 @@ async def session_is_held(month: Month, summons: str) -> None:
     await chair.press("Đạt phần lớn")
     await follow(chair, "Ghi vào biên bản", r"Thông qua \d+ điểm", "Ghi kết luận")
     await chair.confirm_in_dialog("Ghi kết luận")
-    await follow(chair, "Hội nghị thông qua biên bản", "Bế mạc")
-    await chair.confirm_in_dialog("Bế mạc")
+    await follow(chair, "Hội nghị thông qua biên bản")
+    await expect(chair.red()).to_have_text(["Bế mạc"])
+    await expect(chair.page.locator(".bar .detail")).to_contain_text("phút")  # too short
+    await follow(chair, "Bế mạc")
 
 
 async def confirm(member: Person) -> None:
@@ -464,18 +476,17 @@ async def documents_are_signed(month: Month, summons: str) -> None:
     """The deputy took the minutes and signs first. The secretary confirms after signing."""
     deputy = month.people[DEPUTY]
     await deputy.press_red("Đọc và ký")
-    await sign(deputy, "Ký văn bản này")
+    await sign(deputy, 1, "Ký văn bản này")
+    await deputy.sees("Đã trả lời cấp trên")
     await deputy.put_away()
 
     secretary = month.turn(CHAIR, "secretary", "sign, confirm")
     await secretary.press_red("Xem và ký văn bản")
-    for unseen in (2, 1):
-        await expect(secretary.page.get_by_text("Chưa xem", exact=True)).to_have_count(unseen)
-        await secretary.press_red("Xem tiếp")
-    await sign(secretary, "Ký 3 văn bản")
+    await sign(secretary, 3, "Ký 3 văn bản")
+    await expect(secretary.red()).to_have_text([re.compile(CONFIRM)])
     await secretary.press_into_new_tab(CONFIRM)
     await confirm(secretary)
-    await secretary.sees("Văn bản của buổi họp")
+    await secretary.sees("Đã trả lời cấp trên")
     await secretary.put_away()
 
     await deputy.open_link(summons)
@@ -484,11 +495,13 @@ async def documents_are_signed(month: Month, summons: str) -> None:
     await deputy.put_away()
 
 
-async def sign(signer: Person, label: str) -> None:
-    await signer.page.get_by_role("article").first.wait_for()
+async def sign(signer: Person, documents: int, label: str) -> None:
+    await read_documents(signer.page, documents)
+    texts = await signer.page.get_by_role("article").all_inner_texts()
+    assert RESOLUTION in texts[-1]
+    assert "thông qua dự thảo" not in " ".join(texts).casefold()
     await signer.press_red(label)
     await signer.sees("Không còn văn bản nào chờ đồng chí ký")
-    await signer.press_red("Về trang đầu")
 
 
 async def dossier_is_accepted(month: Month) -> None:
@@ -510,12 +523,13 @@ async def sign_in_again(person: Person, link: str) -> None:
     await person.press_red("Tôi là")
 
 
-async def next_month_begins(month: Month) -> None:
+async def next_month_begins(month: Month) -> str:
     await month.go_on_to("2026-12-28T09:00")
     secretary = month.turn(CHAIR, "secretary, second month", "convene")
     await secretary.open_link(month.servers.url)
     await secretary.press_red("Tôi là")
     await secretary.press(re.compile("^Chuẩn bị tháng 01"))
+    await secretary.press_red("Triệu tập")
     reminder = await convene_and_share(secretary)
 
     await month.go_on_to("2027-01-04T19:30")
@@ -526,3 +540,45 @@ async def next_month_begins(month: Month) -> None:
     await sign_in_again(secretary, reminder)
     await open_until_roll_call(secretary, SEN)
     await answer_roll_call(sen)
+    return reminder
+
+
+async def unlocking_alone_is_withdrawn(month: Month) -> None:
+    """Enters the stricter ruling through the API. It is no part of anybody's month."""
+    operator = month.people[CELLS_OPERATOR]
+    operator.effort = Effort()
+    await operator.open_link(month.servers.url)
+    await operator.type("Số điện thoại", OPERATORS_PHONE)
+    await operator.type("Mật khẩu", PASSWORD)
+    await operator.press_red("Đăng nhập")
+    async with operator.page.expect_response("**/api/sign-in/passkey"):
+        await operator.press_red("Mở khóa")
+    ruling = {
+        "settings": [{"key": "factor.passkey_alone", "value": "false"}],
+        "issuer": COMMITTEE,
+        "number": "01-QĐ/ĐU",
+        "date": "2027-01-04",
+        "effective_from": "2027-01-04",
+    }
+    assert await operator.page.evaluate(POST, ["/api/admin/rulings", ruling]) == ""
+    await operator.put_away()
+
+
+async def password_is_chosen(member: Person, reminder: str) -> None:
+    await sign_in_again(member, reminder)
+    await member.type("Đặt mật khẩu", PASSWORD)
+    await member.press_red("Lưu và")
+    await expect(member.red()).to_have_text([re.compile("Tôi đã sẵn sàng")])
+
+
+async def member_joins_under_the_cautious_ruling(month: Month, reminder: str) -> None:
+    await unlocking_alone_is_withdrawn(month)
+    await password_is_chosen(month.members_turn(LOI, CAUTIOUS, "once"), reminder)
+
+    loi = month.turn(LOI, CAUTIOUS, "from the reminder in Zalo to present")
+    await loi.context.clear_cookies(name=SIGN_IN_COOKIE)  # as after a month
+    await loi.open_in_zalo(reminder)
+    await loi.type("Mật khẩu", PASSWORD)
+    await loi.press_red("Tôi là")
+    await loi.press_red("Tôi đã sẵn sàng")
+    await answer_roll_call(loi)
