@@ -87,7 +87,7 @@ export const acts = {
   state_resolution: {
     button: 'State resolution and vote',
     head: 'Item {number} has no draft resolution',
-    line: 'Write what the cell resolves, or wait for the minute-taker to write one.',
+    line: 'Write what the meeting resolves, or wait for the minute-taker to write one.',
   },
   propose_motion: {
     button: 'Propose motion',

@@ -76,7 +76,7 @@ export const acts: Record<string, { button: string; head: string; line: string }
   state_resolution: {
     button: 'Nêu nghị quyết và biểu quyết',
     head: 'Mục {number} chưa có dự thảo nghị quyết',
-    line: 'Viết rõ chi bộ quyết nghị điều gì, hoặc chờ thư ký soạn dự thảo.',
+    line: 'Viết rõ hội nghị quyết nghị điều gì, hoặc chờ thư ký soạn dự thảo.',
   },
   propose_motion: {
     button: 'Nêu nội dung biểu quyết',
