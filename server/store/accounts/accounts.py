@@ -294,6 +294,15 @@ def close_request_notices(conn: Connection, code: str, request_id: str, now: dat
     conn.execute(unread.where(notice.c.params["request"].as_string() == request_id))
 
 
+def outdate_notices(
+    conn: Connection, account_id: str, code: str, new_code: str, now: datetime
+) -> None:
+    """Rewords an account's notices that are no longer true, and marks them as read."""
+    outdated = update(notice).filter_by(account_id=account_id, code=code)
+    conn.execute(outdated.filter_by(seen_at=None).values(seen_at=now))
+    conn.execute(outdated.values(code=new_code))
+
+
 def drop_unseen_notices(conn: Connection, session_id: str, codes: Sequence[str]) -> None:
     """Deletes the unread notices about that session, which a newer one replaces."""
     conn.execute(

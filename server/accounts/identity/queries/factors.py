@@ -9,6 +9,7 @@ from sqlalchemy import Connection, func, insert, select, update
 
 from server.accounts.identity.tables import PasskeyRow, passkey
 from server.store import revocations
+from server.store.accounts import accounts
 from server.store.rows import fetch_all, fetch_first
 from server.store.tables.accounts import FactorRow, factor, recovery_code
 
@@ -167,3 +168,6 @@ def rename(conn: Connection, account_id: str, factor_id: str, label: str) -> boo
 def revoke_one(conn: Connection, factor_id: str, now: datetime) -> None:
     conn.execute(update(factor).where(factor.c.id == factor_id).values(revoked_at=now))
     revocations.record(conn, "factor", factor_id, now)
+    card_owner = conn.scalar(select(factor.c.account_id).filter_by(id=factor_id, kind="card"))
+    if card_owner:
+        accounts.outdate_notices(conn, card_owner, "given_card", "lapsed_card", now)
