@@ -63,7 +63,7 @@ async def test_officer_confirms_rules_and_authorises_a_new_cell(pair: Pair) -> N
 
         await send_once(pair[0].services, "tree", "dispatch")
         secretary = await seated(browser, leader, PHONE)
-        await secretary.sees("13 quy định theo 25-QĐ/ĐU")
+        await secretary.sees("quy định mới theo 25-QĐ/ĐU")
         await expect(secretary.page.get_by_text("Chưa đọc", exact=True)).to_have_count(2)
         await secretary.sees("Thông báo (2)")
         await secretary.picture("first-month-notices")

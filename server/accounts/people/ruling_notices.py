@@ -32,11 +32,8 @@ def notify_of_document(
 
 def _summary(notices: Sequence[RuleNotice]) -> dict[str, Any]:
     changed = [notice.words for notice in notices if "before" in notice.words]
-    shared = {
-        name: notices[0].words.get(name, "") for name in ("body", "document", "day", "reason")
-    }
+    shared = {name: notices[0].words.get(name, "") for name in ("document", "day", "reason")}
     return shared | {
-        "n": len(notices),
         "changes": [{name: row[name] for name in ("key", "rule", "value")} for row in changed],
         "link": RULES_PAGE,
     }

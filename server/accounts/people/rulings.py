@@ -21,7 +21,6 @@ from server.base.texts import say
 from server.base.tree import Tree
 from server.base.user_text import one_line
 from server.store.accounts import rulings
-from server.store.bodies.administration import body_name
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation import verdicts
@@ -105,7 +104,6 @@ def _enter(
     actor.audit(
         conn, "rule.decide", say("ruling.binding", subject=subject) if row.binding else subject
     )
-    words["body"] = body_name(conn, row.body_id)
     if _value_on(conn, actor, row) != before:
         return RuleNotice("rule_changed", words | {"before": format_value(rule.key, before)})
     # A binding ruling may change the value of a body below.
@@ -137,7 +135,6 @@ def withdraw(
         words |= {"day": day, "value": format_value(rule.key, now)}
         notify_accounts(conn, "rule_restored", to, words, actor.now)
     elif row.binding:
-        words["body"] = tree.bodies[row.body_id].name
         notify_accounts(conn, "ruling_lifted", to, words, actor.now)
 
 

@@ -68,7 +68,7 @@ async def test_answers_bind_the_cell_and_make_one_notice(pair: Pair, officer: ht
 
     assert (left["questions"], (await month(officer))["open_questions"]) == ([], 0)
     assert (rules[UNLOCKING]["value"], rules[UNLOCKING]["binding"]) == ("true", True)
-    assert "13 quy định theo 25-QĐ/ĐU" in notice["text"]
+    assert notice["text"].startswith("Có các quy định mới theo 25-QĐ/ĐU")
     assert notice["text"].count("Thay đổi") == 1
     assert "chỉ bằng mở khóa máy? Nay là: có." in notice["text"]
 
