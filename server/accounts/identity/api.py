@@ -144,7 +144,10 @@ async def create_recovery_codes(call: Call) -> models.RecoveryCodes:
     account_id = account_of(call)
 
     def write(conn: Connection) -> list[str]:
-        access_grants.prepare_grant(conn, access_grants.RECOVERY_CODES, call.actor, account_id)
+        if recovery_codes.are_first_of_staff(conn, account_id):
+            access_grants.require_recent_factor(conn, call.actor)  # expected, so nobody is warned
+        else:
+            access_grants.prepare_grant(conn, access_grants.RECOVERY_CODES, call.actor, account_id)
         if not factors.confirmed(conn, account_id):
             raise Conflict("recovery_codes_alone")
         call.actor.audit(conn, "factor.recovery")

@@ -6,6 +6,7 @@ from server.accounts.identity import codes, sign_in
 from server.accounts.identity.queries import factors
 from server.base.keys import Keyring, new_id
 from server.store import key_values
+from server.store.bodies.administration import staff_roles
 from server.store.database import Connection
 
 DECLINED = "codes_declined/"  # prefix of a key, followed by the account's id
@@ -28,6 +29,12 @@ def replace(conn: Connection, keys: Keyring, account_id: str, now: datetime) -> 
 
 def decline(conn: Connection, account_id: str, now: datetime) -> None:
     key_values.put(conn, DECLINED + account_id, {}, now)
+
+
+def are_first_of_staff(conn: Connection, account_id: str) -> bool:
+    """Returns whether signing in asks this account for codes that replace no earlier ones."""
+    has_set = any(factor.kind == "recovery" for factor in factors.confirmed(conn, account_id))
+    return bool(staff_roles(conn, account_id)) and not has_set and are_due(conn, account_id)
 
 
 def are_due(conn: Connection, account_id: str) -> bool:

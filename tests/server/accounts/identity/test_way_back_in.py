@@ -76,9 +76,12 @@ async def test_staff_whose_passkey_is_lost_sign_in_with_a_code(village: Village,
     assert await is_asked(browser)
     codes = (await browser.ok("POST", CODES))["codes"]
     assert len(set(codes)) == 8
+    assert "mã dự phòng mới" not in await notices_of(browser)
     assert not await is_asked(browser)
     assert await code_signs_in(village, COLLEAGUE, codes[0])
     assert not await code_signs_in(village, COLLEAGUE, codes[0])
+    await browser.ok("POST", CODES)
+    assert "mã dự phòng mới" in await notices_of(browser)
 
 
 async def factor_of(browser: Browser, kind: str) -> dict[str, Any]:
