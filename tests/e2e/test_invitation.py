@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
-from playwright.async_api import Browser, Page, expect
+from playwright.async_api import Browser, Page, Route, expect
 
 from server.accounts.identity import codes, sign_in
 from server.accounts.identity.recovery import write_link
@@ -133,8 +133,58 @@ async def test_member_only_unlocks_until_the_ruling_is_withdrawn(cell: Cell) -> 
     await shows(page, "số đuôi 004", "remembered-password")
 
     await page.goto(link)
-    await shows(page, "Lời mời này không còn dùng được", "spent")
-    await expect(page.get_by_role("textbox")).to_have_count(0)
+    await shows(page, "đã bấm nhận lời mời trên máy này", "spent-here")
+    other = await cell.phone(lock=True)
+    await other.goto(link)
+    await shows(other, "Lời mời này không còn dùng được", "spent")
+    await expect(other.get_by_role("textbox")).to_have_count(0)
+
+
+@pytest.mark.parametrize("opens_again", [True, False], ids=["opens again", "presses again"])
+async def test_member_gets_in_after_the_answer_was_lost(cell: Cell, opens_again: bool) -> None:
+    async def lose_answer(route: Route) -> None:
+        assert (await route.fetch()).ok
+        await page.context.clear_cookies()
+        await route.abort()
+
+    await cell.rule_on_unlocking_alone(allowed=True)
+    link = await cell.link(query=f"?ve=/phien/{SESSION}")
+    page = await cell.phone(lock=True)
+    await page.route("**/one-time-link/sign-in", lose_answer, times=1)
+    await page.goto(link)
+    await press(page, "Mở khóa để vào họp")
+    await page.get_by_role("alert").wait_for()
+    if opens_again:
+        await page.goto("about:blank")
+        await page.goto(link)
+    else:
+        await press(page, "Mở khóa để vào họp")
+    await shows(page, "đã bấm nhận lời mời trên máy này", "answer-lost")
+    await expect(page.get_by_text("chưa dùng lần nào")).to_have_count(0)
+    await press(page, "Sang trang đăng nhập")
+    await page.get_by_role("button", name="Tôi là").click()
+    await page.get_by_role("button", name="Tôi đã sẵn sàng").wait_for()
+
+
+async def test_password_from_before_the_ruling_is_never_asked_for(cell: Cell) -> None:
+    page = await cell.phone(lock=True)
+    await page.goto(await cell.link())
+    await choose_password(page)
+    await page.get_by_text("Đồng chí đã đăng nhập").wait_for()
+    await page.goto("about:blank")
+    await cell.rule_on_unlocking_alone(allowed=True)
+    await next_month(page, cell)
+    await page.get_by_role("button", name="Tôi là").click()
+    await page.get_by_role("button", name="Tôi đã sẵn sàng").wait_for()
+
+
+async def test_signed_in_member_passes_the_sign_in_page(cell: Cell) -> None:
+    page = await cell.phone(lock=True)
+    await page.goto(await cell.link())
+    await choose_password(page)
+    await page.get_by_text("Đồng chí đã đăng nhập").wait_for()
+    await page.goto(f"{cell.origin}/dang-nhap")
+    await page.wait_for_url(f"{cell.origin}/")
 
 
 async def test_cautious_ruling_asks_for_one_password_and_promises_nothing(cell: Cell) -> None:

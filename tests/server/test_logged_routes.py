@@ -35,7 +35,7 @@ films: request_film stop_film
 fleet: receive_health
 identity: authentication_options begin_link begin_sign_in begin_totp decline_recovery_codes
     ask_for_recovery find_waiting_browser show_recovery_progress
-    preview_link registration_options rename_factor report_activity
+    preview_link registration_options rename_factor report_activity show_rule
 issuing: fix_version pass_on sign_all sign_here take_signed write_draft
 live: certify_device live media_token propose_kind receive_worker_event relay remind
     show_hall_paper_page show_hall_paper_text show_hall_projection show_room

@@ -77,7 +77,9 @@ def _preview(conn: Connection, call: Call[models.LinkToken]) -> models.LinkPrevi
     )
     return models.LinkPreview(
         purpose=link.purpose,
+        account_id=account_id,
         name=account.name if account else "",
+        phone=account.phone if account else "",
         cell_name=accounts.cell_name(conn, cell_id) if cell_id else None,
         secretary_phone=secretary_phone(conn, cell_id, account_id),
         unlock_alone=unlock_alone,

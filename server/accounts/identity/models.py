@@ -224,7 +224,9 @@ class LinkPreview(Model):
     """What the page of an unused link shows and asks for."""
 
     purpose: str
-    name: str  # empty for the first administrator
+    account_id: str  # this and the next two are empty for the first administrator
+    name: str
+    phone: str
     cell_name: str | None
     secretary_phone: str | None
     unlock_alone: bool  # a passkey suffices, without a password

@@ -22,7 +22,7 @@ from server.accounts.identity.queries.factors import AccountPasskey
 from server.base import passkey_checks
 from server.base.errors import Conflict, Forbidden, NotSignedIn
 from server.base.keys import new_id, token_hash
-from server.base.model import Done
+from server.base.model import Done, Model
 from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.security_events import concerns
@@ -41,6 +41,21 @@ class PasskeyAloneAnswer(models.PasskeyAnswer):
     challenge: str = Field(max_length=200)
     new_password: str | None = Field(default=None, repr=False)  # after `password_to_choose`
     account_id: str | None = Field(default=None, max_length=64)  # of the person the page names
+
+
+class RememberedAccount(Model):
+    account_id: str = Field(pattern=r"^[A-Za-z0-9_-]{1,64}$")
+
+
+class PasskeyAloneRule(Model):
+    allowed: bool  # false for an unknown account
+
+
+async def show_rule(call: Call[RememberedAccount]) -> PasskeyAloneRule:
+    """Says whether the rules now let the member whom a device remembers do without a password."""
+    read = call.services.database.read
+    allowed = await read(sign_in.may_unlock_alone, call.body.account_id, call.actor.today)
+    return PasskeyAloneRule(allowed=allowed)
 
 
 async def authentication_options(call: Call) -> PasskeyAloneQuestion:

@@ -23,6 +23,7 @@ ROUTES = [
     Route("POST", "/api/sign-in/passkey/question", Who.PASSWORD_GIVEN, passkeys.authentication_options, when_locked="open"),
     Route("POST", "/api/sign-in/passkey", Who.PASSWORD_GIVEN, passkeys.sign_in, logs="sign_in.*"),
     Route("POST", "/api/sign-in/passkey-alone/question", Who.ANYONE, passkey_alone.authentication_options),
+    Route("POST", "/api/sign-in/passkey-alone/rule", Who.ANYONE, passkey_alone.show_rule),
     Route("POST", "/api/sign-in/passkey-alone", Who.ANYONE, passkey_alone.enter, logs="sign_in.passkey_alone"),
     Route("POST", "/api/sign-in/new-passkey/question", Who.PASSWORD_GIVEN, passkeys.registration_options),
     Route("POST", "/api/sign-in/new-passkey", Who.PASSWORD_GIVEN, passkeys.register_passkey, logs="factor.given_passkey"),

@@ -221,3 +221,25 @@ async def test_passkey_signs_in_only_the_person_whom_the_page_names(village: Vil
     assert (await browser("GET", "/api/me")).status_code == 401
     own = {"account_id": (await me_of(owner))["account_id"]}
     await browser.ok("POST", ALONE, await answer_alone(browser, phone) | own)
+
+
+@pytest.mark.parametrize("card_is_used", [True, False])
+async def test_notice_of_a_card_ends_with_the_card(village: Village, card_is_used: bool) -> None:
+    token, codes = await invite(village)
+    browser = village.browser()
+    factor = (
+        {"card_code": codes[0]} if card_is_used else await with_passkey(browser, token, Phone())
+    )
+    await browser.ok("POST", ENTER, {"token": token, "new_password": NEW} | factor)
+    unread = (await browser.ok("GET", "/api/me/notices"))["notices"]
+    assert any("thẻ mã" in notice["text"].lower() for notice in unread) == card_is_used
+
+
+async def test_device_learns_whether_its_member_may_now_unlock_alone(village: Village) -> None:
+    token, _ = await invite(village)
+    browser = village.browser()
+    member = {"account_id": (await browser.ok("POST", PREVIEW, {"token": token}))["account_id"]}
+    assert await browser.ok("POST", f"{ALONE}/rule", member) == {"allowed": False}
+    await allow_alone(village)
+    assert await browser.ok("POST", f"{ALONE}/rule", member) == {"allowed": True}
+    assert await browser.ok("POST", f"{ALONE}/rule", {"account_id": "x"}) == {"allowed": False}

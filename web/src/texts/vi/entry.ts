@@ -57,9 +57,12 @@ export const entry = {
   newPasswordHint: 'Ít nhất 10 ký tự. Nên chọn một câu dễ nhớ.',
   saveAndGoOn: 'Lưu và tiếp tục',
   linkOver: 'Lời mời này không còn dùng được',
-  linkOverLead: 'Mỗi lời mời chỉ dùng một lần, và có thời hạn.',
+  linkOverLead:
+    'Mỗi lời mời chỉ dùng một lần, và có thời hạn. Nếu đã dùng, mời đồng chí đăng nhập.',
   linkNeverUsed: 'Đồng chí chưa dùng lần nào?',
   linkTellSender: 'Hãy báo ngay cho người đã mời.',
+  linkSent: 'Đồng chí đã bấm nhận lời mời trên máy này',
+  linkSentLead: 'Bây giờ mời đồng chí đăng nhập. Nếu không được, hãy báo ngay cho người đã mời.',
   toSignIn: 'Sang trang đăng nhập',
   toHome: 'Về trang chính',
   greeting: 'Chào đồng chí {name}',

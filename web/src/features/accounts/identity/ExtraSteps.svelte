@@ -68,10 +68,14 @@
     return !!typed && !hasUnlockedHere(me) && shouldOfferPasskey();
   }
 
+  /** The idle lock sends here whoever has no second factor left to lift it. */
+  function needsNewSignIn(me: Me): boolean {
+    return me.locks_when_idle && !me.factors.length;
+  }
+
   onMount(() => {
     if (step) void refreshStep(step);
-    // An in-app browser hands this page to Chrome, where the member may still be signed in.
-    else if (self.me && !leaving && returnPath() !== '/') onenter(self.me);
+    else if (self.me && !leaving && !needsNewSignIn(self.me)) onenter(self.me);
   });
 
   $effect(() => onleaving(leaving));

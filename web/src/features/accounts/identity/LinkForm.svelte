@@ -21,6 +21,7 @@
   import NewPasswordField from './NewPasswordField.svelte';
   import { forgetMember } from './remembered';
   import { returnPath } from './return-path';
+  import { holderOf, sendLink } from './sent-link';
   import TextButton from './TextButton.svelte';
   import { describeUnlockFailure } from './unlocking';
 
@@ -77,14 +78,17 @@
   }
 
   async function enter() {
-    const { step } = await post('/api/one-time-link/sign-in', {
+    const body = {
       token,
       credential: factor === 'passkey' ? await createPasskey() : null,
       new_password: alone ? null : password,
       card_code: factor === 'card' ? code : null,
       ...(first ? { name: name.trim(), phone: phone.trim() } : {}),
-    });
+    };
     forgetMember();
+    const { step } = await sendLink(token, holderOf(link, alone), () =>
+      post('/api/one-time-link/sign-in', body),
+    );
     justRecovered.value = recovered;
     if (step) {
       continueAtSignIn(step, returnPath());

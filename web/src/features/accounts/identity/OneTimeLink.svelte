@@ -17,6 +17,8 @@
   import EntryPage from './EntryPage.svelte';
   import LinkForm from './LinkForm.svelte';
   import OpenInBrowser from './OpenInBrowser.svelte';
+  import { returnPath } from './return-path';
+  import { rememberHolder, wasSentHere } from './sent-link';
 
   const t = texts(entry);
   const SPENT = ['link_over', 'administrator_exists'];
@@ -24,6 +26,7 @@
   const keptToken = new Remembered('link', '', 'tab');
   const token = location.hash.slice(1) || keptToken.value;
   keptToken.value = token;
+  const signInPage = `/dang-nhap?ve=${encodeURIComponent(returnPath())}`;
   let leaving = $state(!!inApp(navigator.userAgent));
 
   $effect(() => {
@@ -54,6 +57,17 @@
       {#snippet children({ link, lock })}
         {#if link}
           <LinkForm {token} {link} {lock} onover={opened.reload} />
+        {:else if !self.me && wasSentHere(token)}
+          <EntryForm>
+            <h1>{t('linkSent')}</h1>
+            <p class="second">{t('linkSentLead')}</p>
+            {#snippet buttons()}
+              <CannotGetIn />
+              <Button kind="primary" wide href={signInPage} onclick={rememberHolder}>
+                {t('toSignIn')}
+              </Button>
+            {/snippet}
+          </EntryForm>
         {:else}
           <EntryForm>
             <h1>{t(token ? 'linkOver' : 'linkNone')}</h1>
