@@ -14,7 +14,7 @@ from urllib.parse import urljoin, urlsplit
 import pyotp
 import pytest
 import typst
-from playwright.async_api import Browser, expect
+from playwright.async_api import Browser, FilePayload, expect
 
 from server.base.times import VIETNAM
 from tests.e2e.display_modes import in_every_mode
@@ -76,28 +76,26 @@ async def test_roster_import_saves_nothing_until_every_row_is_valid(stack: Stack
     await chung.sees("Quàng Văn Thịnh")
     await chung.look("22-members")
     await chung.press("Nhập từ bảng tính")
-    table = chung.page.get_by_label("Hoặc dán bảng vào đây")
-    await table.fill(HEADER + RIGHT + WRONG)
-    await chung.press("Xem trước")
-    await chung.sees("Có 2 dòng cần sửa. Chưa ghi gì vào danh sách.")
+    await choose_list(chung, HEADER + RIGHT + WRONG)
+    await chung.sees("Có 2 lỗi, nên chưa ghi gì.")
     for name, complaint in (("Vàng A Sử", "điện thoại"), ("Lý Thị Pà", "[Ll]oại")):
-        row = chung.page.get_by_role("row").filter(has_text=name)
-        await expect(row.get_by_role("listitem")).to_contain_text(re.compile(complaint))
-    await expect(chung.page.get_by_role("row", name="Mùa Thị Dợ")).to_contain_text("Đúng")
+        row = chung.page.get_by_role("listitem").filter(has_text=name)
+        await expect(row).to_contain_text(re.compile(complaint))
     await chung.look("23-list-with-errors")
-    step = chung.step()
-    await expect(step).to_have_attribute("aria-disabled", "true")
-    await step.click(force=True)  # blocked, but it can be pressed
     assert "Mùa Thị Dợ" not in await names(stack), "a list with errors was written in part"
-    await table.fill(HEADER + RIGHT)
-    await chung.press("Xem trước")
-    await chung.press("Nhập 1 đồng chí")
-    await chung.sees("Đã ghi 1 đồng chí.")
-    await chung.press("Về danh sách")
+    await choose_list(chung, HEADER + RIGHT)
+    await chung.press("Nhập danh sách")
+    await chung.sees("Đã nhập lúc")
+    await chung.go_to("Đảng viên")
     assert "Mùa Thị Dợ" in await names(stack)
     await a_newcomer_gets_in(stack, browser, chung)
     await a_printed_card_is_enough(stack, browser, chung)
     no_complaints(chung)
+
+
+async def choose_list(screen: Screen, text: str) -> None:
+    file: FilePayload = {"name": "danh-sach.csv", "mimeType": "text/csv", "buffer": text.encode()}
+    await screen.page.get_by_label("Chọn tệp").set_input_files(file)
 
 
 async def names(stack: Stack) -> list[str]:
@@ -509,7 +507,7 @@ async def test_pages_of_the_seeded_cell_fit_every_display(stack: Stack, browser:
     await chung.page.goto(urljoin(chung.person.url, f"/trinh-dien/{chung.person.phone}"))
     await chung.is_at_home()
     for name, path, text in (
-        ("nhap", "/dang-vien/nhap", "Hoặc dán bảng vào đây"),
+        ("nhap", "/dang-vien/nhap", "Tải tệp mẫu"),
         ("phien-moi", "/buoi-hop/moi", "Tên buổi họp"),
         ("quy-dinh-chung", "/quy-dinh", "Mặc định của phần mềm"),
     ):

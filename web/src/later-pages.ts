@@ -11,7 +11,7 @@ const session = () => import('$features/meeting/sessions/SessionPage.svelte');
 const sessions = () => import('$features/meeting/sessions/Sessions.svelte');
 const library = () => import('$features/documents/Library.svelte');
 const roster = () => import('$features/notebook/roster/Roster.svelte');
-const importing = () => import('$features/accounts/people/Import.svelte');
+const importing = () => import('$features/ops/onboarding/LeadersList.svelte');
 const admin = () => import('$features/ops/Admin.svelte');
 const bodies = () => import('$features/accounts/bodies/Bodies.svelte');
 const moved = () => import('./frame/Moved.svelte');

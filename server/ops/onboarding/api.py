@@ -18,6 +18,7 @@ from server.http.files import file_stem
 from server.ops.onboarding import cards, inviting, models, sheets, stored_lists
 from server.ops.onboarding.queries import list_imports
 from server.oversight.desk.sheets import SHEET_FORMATS
+from server.store.accounts import accounts
 from server.store.blobs import translate_os_errors
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
@@ -26,7 +27,7 @@ _OFFICES = TypeAdapter(dict[str, OfficeAnswer])
 
 
 async def show_list(call: Call) -> models.LatestList:
-    row = await call.services.database.read(list_imports.find, account_id=_account(call))
+    row = await call.services.database.read(list_imports.find, **_own_list(call))
     return models.LatestList(latest=models.ListImport.from_row(row) if row else None)
 
 
@@ -41,14 +42,19 @@ async def upload_list(call: Call) -> models.LatestList:
     try:
         with translate_os_errors():
             async with call.request.form(max_files=1, max_fields=3) as form:
-                file, kind = form.get("file"), form.get("kind", "")
+                file = form.get("file")
+                kind = form.get("kind", "")
                 if not isinstance(file, UploadFile) or kind not in ("", *stored_lists.KINDS):
                     raise BadInput("file_missing")
-                name, data = shorten(one_line(file.filename or ""), 120), await file.read()
+                name = shorten(one_line(file.filename or ""), 120)
+                data = await file.read()
                 offices = _OFFICES.validate_json(str(form.get("offices") or "{}"))
                 cell_name = one_line(str(form.get("cell") or "")[:300])
     except (MultiPartException, HTTPException, ValidationError):
         raise BadInput("bad_upload") from None
+    if cell_id := call.path.get("cell_id"):
+        own_name = await call.services.database.read(accounts.cell_name, cell_id)
+        cell_name = own_name or ""
     list_id = call.services.new_id()
     sealed = await in_thread_pool(call.services.keys.encrypt, data, f"list/{list_id}")
     values = {
@@ -64,7 +70,7 @@ async def upload_list(call: Call) -> models.LatestList:
     def create(conn: Connection) -> None:
         if not list_imports.remove(conn, _account(call)):
             raise Conflict("list_importing")
-        list_imports.create(conn, {**values, "account_id": _account(call), "changed_at": call.now})
+        list_imports.create(conn, {**values, **_own_list(call), "changed_at": call.now})
 
     await call.services.database.write(create)
     return await show_list(call)
@@ -74,7 +80,7 @@ async def confirm_list(call: Call[models.ListConfirmation]) -> models.LatestList
     """Queues a checked member list for import. A repeated request changes nothing."""
 
     def confirm(conn: Connection) -> None:
-        row = list_imports.find(conn, account_id=_account(call), id=call.body.id)
+        row = list_imports.find(conn, **_own_list(call), id=call.body.id)
         if row is None or row.summary is None or row.summary["errors"]:
             raise Conflict("list_unchecked")
         if row.state == "checked":
@@ -89,7 +95,7 @@ async def confirm_list(call: Call[models.ListConfirmation]) -> models.LatestList
 
 async def download_findings(call: Call) -> Response:
     read = call.services.database.read
-    row = await read(list_imports.find, account_id=_account(call))
+    row = await read(list_imports.find, **_own_list(call))
     if row is None or (sealed := await read(list_imports.content, row.id, "findings")) is None:
         raise NotFound
     data = await in_thread_pool(stored_lists.findings_of, call.services.keys, row.id, sealed)
@@ -129,6 +135,11 @@ async def download_cards(call: Call) -> Response:
 
 def _account(call: Call) -> str:
     return call.principal.account_id or ""
+
+
+def _own_list(call: Call) -> dict[str, str]:
+    """Identifies the caller's list: as the leader of the path's cell, else as an administrator."""
+    return {"account_id": _account(call), "cell_id": call.path.get("cell_id", "")}
 
 
 def _download(title: str, form: str, data: bytes) -> Response:

@@ -25,6 +25,7 @@ from server.ops.onboarding.matching import Directory, Line
 from server.ops.onboarding.members import MemberPlan
 from server.ops.onboarding.models import ListCounts, ListedCell
 from server.ops.onboarding.outcome import Outcome
+from server.ops.onboarding.own_cell import write_own_cell
 from server.ops.onboarding.proposing import EarlierProposals, Proposals
 from server.ops.onboarding.queries import rosters
 from server.ops.onboarding.queries.rosters import RosterWrites
@@ -46,13 +47,14 @@ class ListFile:
     kind: MemberKind | None = None
     offices: dict[str, OfficeAnswer] | None = None  # by unclear title
     cell_name: str = ""  # for rows that name no cell
+    cell_id: str = ""  # set if a leader imports into their own cell, and not an administrator
 
 
 def check_list(database: Database, actor: Actor, file: ListFile) -> Outcome:
     """Dry-runs the import of a member list and returns the outcome. Blocks."""
     run = _Import(database, actor, file)
     with suppress(_RollBack):
-        database.write_blocking(run.try_bodies)
+        database.write_blocking(run.try_writing)
     with database.translate_errors(writing=False), database.engine.connect() as conn:
         run.plan_members(conn)
     return run.outcome
@@ -72,7 +74,7 @@ def import_list(
     run = _Import(database, actor, file)
 
     def write(conn: Connection) -> None:
-        run.write_bodies(conn)
+        run.write_directly(conn)
         run.plan_members(conn)
         if run.outcome.has_errors:
             raise _RollBack
@@ -102,7 +104,7 @@ class _Import:
             file.data,
             actor.today,
             file.kind,
-            officers=self._at_committee,
+            officers=self._at_committee and not file.cell_id,
             answers=file.offices,
             cell_name=file.cell_name,
         )
@@ -115,11 +117,18 @@ class _Import:
         self._writes, self._to_decide = RosterWrites(), Counter[str]()
         self._audit: list[tuple[str, str | None]] = []
 
-    def try_bodies(self, conn: Connection) -> None:
-        self.write_bodies(conn)
+    def try_writing(self, conn: Connection) -> None:
+        self.write_directly(conn)
         raise _RollBack
 
-    def write_bodies(self, conn: Connection) -> None:
+    def write_directly(self, conn: Connection) -> None:
+        """Writes what needs no plan: a leader's own members, or an administrator's bodies."""
+        if self._file.cell_id:
+            write_own_cell(conn, self._actor, self._file.cell_id, self._listed, self.outcome)
+        else:
+            self._write_bodies(conn)
+
+    def _write_bodies(self, conn: Connection) -> None:
         """Stores an imported list's Party bodies and officers, validated as if typed by hand."""
         lock_tree(conn)
         bodies, today = BodyImport(conn, self._actor, self._listed, self.outcome), self._actor.today
@@ -135,7 +144,7 @@ class _Import:
         self._bodies = Bodies(bodies.ids, names, placements_on(conn, today), bodies.manages)
 
     def plan_members(self, conn: Connection) -> None:
-        if self._at_committee or not self._listed.places:
+        if self._at_committee or self._file.cell_id or not self._listed.places:
             return
         actor, outcome, writes, bodies = self._actor, self.outcome, self._writes, self._bodies
         known = rosters.read_rosters(conn)

@@ -31,6 +31,9 @@ class Outcome:
     def refuse(self, source: Source, sentence: str) -> None:
         self.findings.append(Finding("error", source, sentence))
 
+    def remark(self, source: Source, sentence: str) -> None:
+        self.findings.append(Finding("note", source, sentence))
+
     @property
     def has_errors(self) -> bool:
         return any(finding.severity == "error" for finding in self.findings)

@@ -5,6 +5,8 @@ from server.http.rate_limits import HEAVY_RATE, IMPORT_RATE, PEER_RATE, PREVIEW_
 from server.http.routing import Route, StepUp, Who
 from server.ops.onboarding import api, cell_access, cell_enrolment, cell_inviting, first_steps
 
+MAX_LEADERS_FILE = 5 * 1024 * 1024
+
 ROUTES = [
     Route("GET", "/api/admin/first-steps", Who.ADMINISTRATOR, first_steps.show_first_steps),
     Route("GET", "/api/admin/list", Who.ANY_ADMINISTRATOR, api.show_list),
@@ -12,6 +14,11 @@ ROUTES = [
     Route("POST", "/api/admin/list/import", Who.ANY_ADMINISTRATOR, api.confirm_list, StepUp.RECENT, logs="list.confirm"),
     Route("GET", "/api/admin/list/findings", Who.ANY_ADMINISTRATOR, api.download_findings, rate=HEAVY_RATE),
     Route("GET", "/api/admin/list/template", Who.ANY_ADMINISTRATOR, api.download_template, rate=HEAVY_RATE),
+    Route("GET", "/api/cells/{cell_id}/list", Who.CELL_LEADER, api.show_list),
+    Route("POST", "/api/cells/{cell_id}/list", Who.CELL_LEADER, api.upload_list, max_body=MAX_LEADERS_FILE + 64 * 1024, rate=PREVIEW_RATE),
+    Route("POST", "/api/cells/{cell_id}/list/import", Who.CELL_LEADER, api.confirm_list, StepUp.RECENT, logs="list.confirm"),
+    Route("GET", "/api/cells/{cell_id}/list/findings", Who.CELL_LEADER, api.download_findings, rate=HEAVY_RATE),
+    Route("GET", "/api/cells/{cell_id}/list/template", Who.CELL_LEADER, api.download_template, rate=HEAVY_RATE),
     Route("GET", "/api/admin/bodies/{body_id}/invitations", Who.ADMINISTRATOR_OF_BODY, api.show_invitations, rate=HEAVY_RATE),
     Route("POST", "/api/admin/bodies/{body_id}/invitations", Who.ADMINISTRATOR_OF_BODY, api.invite, StepUp.RECENT, logs="invite.list"),
     Route("GET", "/api/admin/bodies/{body_id}/absent", Who.ADMINISTRATOR_OF_BODY, api.download_absent, rate=IMPORT_RATE),

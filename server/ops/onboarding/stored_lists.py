@@ -30,14 +30,16 @@ log = structlog.get_logger()
 def handle_list(database: Database, keys: Keyring, list_id: str, now: datetime) -> None:
     """Checks or imports an uploaded member list and stores the outcome. Blocks.
 
-    It needs no second factor, because the administrator gave one when confirming the import.
+    It needs no second factor, because the importer gave one when confirming.
     """
     due = database.write_blocking(list_imports.find, id=list_id)
     sealed = database.write_blocking(list_imports.content, list_id, "file")
     if due is None or sealed is None or due.state not in list_imports.BUSY:
         return
     data = keys.decrypt(sealed, f"list/{due.id}")
-    file = ListFile(due.file_name, data, KINDS.get(due.kind), due.offices, due.cell_name)
+    file = ListFile(
+        due.file_name, data, KINDS.get(due.kind), due.offices, due.cell_name, due.cell_id
+    )
     actor = Actor(due.account_id, now, new_id, stepped_up_at=now)
 
     def record_imported(conn: Connection, outcome: Outcome) -> None:

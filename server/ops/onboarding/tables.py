@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from server.store.columns import Id, Sql, ref, table
 
 
-# Each administrator's latest list, removed after a week.
+# Each administrator's or leader's latest list, removed after a week.
 @dataclass(frozen=True, slots=True)
 class ListImportRow:
     account_id: Annotated[str, ref("account", index=False, primary_key=True)]
@@ -21,6 +21,7 @@ class ListImportRow:
     changed_at: dt.datetime
     offices: Any | None  # the importer's answers, by unclear title
     cell_name: Annotated[str, Sql(default="")]  # for rows that name no cell
+    cell_id: Annotated[str, Sql(40, default="")]  # that its leader imports into; else empty
 
 
 list_import = table("list_import", ListImportRow)

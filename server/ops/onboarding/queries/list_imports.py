@@ -1,4 +1,4 @@
-"""Queries for each administrator's latest organisation list."""
+"""Queries for each importer's latest organisation list."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -23,6 +23,7 @@ class StoredList:
     file_name: str
     kind: str
     cell_name: str
+    cell_id: str
     offices: dict[str, OfficeAnswer] | None
     state: State
     summary: dict[str, Any] | None

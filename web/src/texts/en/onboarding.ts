@@ -1,5 +1,7 @@
 export const onboarding = {
   'list.help': 'One spreadsheet with bodies, cells, members and roles.',
+  'list.help.leader':
+    'A spreadsheet with the names, phone numbers and kinds of the cell’s members.',
   'list.help.committee':
     'One spreadsheet with bodies and the officers who follow them. Members are not stored here.',
   'list.choose': 'Choose file',
@@ -11,6 +13,7 @@ export const onboarding = {
   'list.checking': 'Checking.',
   'list.importing': 'Importing.',
   'list.wait': 'A whole province’s list takes a few minutes. You can leave this page.',
+  'list.wait.leader': 'You can leave this page.',
   'list.errors': 'Errors: {n}, so nothing was saved.',
   'list.errors.next': 'Correct the file, then choose it again.',
   'list.checked': 'Checked; nothing saved yet.',

@@ -1,6 +1,7 @@
 /** The import of an organisation's list, and invitations to its people. */
 export const onboarding = {
   'list.help': 'Một bảng tính có các đảng bộ, chi bộ, đảng viên và chức vụ.',
+  'list.help.leader': 'Một bảng tính có họ tên, số điện thoại và loại đảng viên của chi bộ.',
   'list.help.committee':
     'Một bảng tính có các đảng bộ và cán bộ theo dõi. Đảng viên không được lưu ở đây.',
   'list.choose': 'Chọn tệp',
@@ -12,6 +13,7 @@ export const onboarding = {
   'list.checking': 'Đang kiểm tra.',
   'list.importing': 'Đang nhập.',
   'list.wait': 'Danh sách cả tỉnh mất vài phút. Đồng chí có thể rời trang này.',
+  'list.wait.leader': 'Đồng chí có thể rời trang này.',
   'list.errors': 'Có {n} lỗi, nên chưa ghi gì.',
   'list.errors.next': 'Mời đồng chí sửa trong tệp rồi chọn lại.',
   'list.checked': 'Đã kiểm tra, chưa ghi gì.',

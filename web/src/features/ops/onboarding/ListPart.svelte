@@ -1,4 +1,4 @@
-<!-- The import of an organisation's list. The worker checks it, and imports it once confirmed. -->
+<!-- The import of a list, for an administrator or a leader. The worker checks it, and imports it once confirmed. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { Action } from '$lib/state/action.svelte';
@@ -27,14 +27,21 @@
   interface Props {
     /** Given by the checklist, which says what comes before and after the import. */
     step?: { isNext: boolean; onimported: () => unknown };
+    /** Given for a leader, who imports only this cell's members. */
+    cell?: string;
   }
-  let { step }: Props = $props();
+  let { step, cell }: Props = $props();
 
   const t = texts(onboarding);
   /** As the server takes it. */
-  const MOST = 30 * 1024 * 1024;
+  const most = $derived((cell ? 5 : 30) * 1024 * 1024);
+  const url = $derived(cell ? (`/api/cells/${cell}/list` as const) : '/api/admin/list');
+  const atCommittee = self.installation?.kind === 'committee';
+  const help = $derived(
+    cell ? 'list.help.leader' : atCommittee ? 'list.help.committee' : 'list.help',
+  );
 
-  const list = resource(() => get('/api/admin/list'));
+  const list = resource(() => get(url));
   const latest = $derived(list.value?.latest);
   const working = $derived(latest?.state === 'checking' || latest?.state === 'importing');
   list.poll(() => working && 1500);
@@ -70,8 +77,8 @@
   );
 
   async function send(chosen: File, kind = '') {
-    if (chosen.size > MOST) {
-      action.error = t('list.too_large', { most: bytes(MOST) });
+    if (chosen.size > most) {
+      action.error = t('list.too_large', { most: bytes(most) });
       return;
     }
     if (chosen !== file) cellName = '';
@@ -84,19 +91,19 @@
     form.append('cell', cellName);
     form.append('offices', JSON.stringify(offices));
     await action.run(async () => {
-      list.value = await upload('/api/admin/list', form, (part) => (sent = part));
+      list.value = await upload(url, form, (part) => (sent = part));
     }, 'send');
   }
 
   const confirm = (id: string) =>
-    action.run(async () => (list.value = await post('/api/admin/list/import', { id })));
+    action.run(async () => (list.value = await post(`${url}/import`, { id })));
 
   const where = ({ sheet, line, name }: ListFinding) =>
     [sheet, line && t('list.line', { line }), name].filter(Boolean).join(', ');
 </script>
 
 {#if !step}
-  <p>{t(self.installation?.kind === 'committee' ? 'list.help.committee' : 'list.help')}</p>
+  <p>{t(help)}</p>
 {/if}
 <div class="acts">
   <FileButton
@@ -106,7 +113,7 @@
     primary={main === 'primary' && (!latest || (!!summary?.errors && !(file && asks)))}
     onchoose={send}
   />
-  <Button small kind="quiet" href="/api/admin/list/template" download="">
+  <Button small kind="quiet" href="{url}/template" download="">
     {t('list.template')}
   </Button>
   {#if step}<Button small kind="quiet" href={addressOf('cells')}>{t('list.by_hand')}</Button>{/if}
@@ -118,7 +125,9 @@
 {:else if latest}
   <h3>{latest.file_name}</h3>
   {#if latest.state === 'checking' || latest.state === 'importing'}
-    <Banner kind="quiet" title={t(`list.${latest.state}`)}>{t('list.wait')}</Banner>
+    <Banner kind="quiet" title={t(`list.${latest.state}`)}
+      >{t(cell ? 'list.wait.leader' : 'list.wait')}</Banner
+    >
   {:else if summary}
     {#if summary.asks_cell && file}
       <Field
@@ -156,7 +165,10 @@
     {/each}
     <div class="acts">
       {#if latest.state === 'imported'}
-        {#if !step}<Button kind="primary" href={addressOf('invitations')}>{t('list.invite')}</Button
+        {#if !step}<Button
+            kind="primary"
+            href={cell ? '/dang-vien/vao-duoc' : addressOf('invitations')}
+            >{t('list.invite')}</Button
           >{/if}
       {:else if summary.asks_kind && file}
         <Button kind={main} onclick={() => file && send(file, 'official')}
@@ -176,7 +188,7 @@
         </Button>
       {/if}
       {#if (summary.total_findings ?? 0) > 1}
-        <Button small kind="quiet" href="/api/admin/list/findings" download="">
+        <Button small kind="quiet" href="{url}/findings" download="">
           {t('list.findings', { n: number(summary.total_findings ?? 0) })}
         </Button>
       {/if}

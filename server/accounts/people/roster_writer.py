@@ -1,0 +1,96 @@
+"""Writes the rows of a list into one cell's roster, each as if its leader had typed it."""
+
+from collections.abc import Iterable
+from typing import Literal
+
+from server.accounts.people.members import change_member, create_member
+from server.accounts.people.models import REQUEST_FIELDS, MemberBody
+from server.accounts.people.party_dates import RECORD_FIELDS
+from server.base.names import canonical_spelling, is_generated_number, same_name
+from server.base.texts import say
+from server.store.accounts import people as store
+from server.store.accounts.people import MemberWithFactor
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.tables.people import MemberRow
+
+Effect = Literal["added", "changed", "unchanged"]
+# Fields that keep their value if the list omits them: all but those with a rule of their own.
+KEPT = MemberBody.model_fields.keys() - {
+    *REQUEST_FIELDS,
+    *("name", "phone", "email", "kind", "left_at", "left_reason", *RECORD_FIELDS),
+}
+
+
+class RosterWriter:
+    """Matches members by phone, so writing the same list again changes nothing."""
+
+    def __init__(self, actor: Actor, cell_id: str, listed: Iterable[MemberBody]) -> None:
+        self._actor = actor
+        self._cell_id = cell_id
+        self._matched: set[str] = set()  # members that a line was about
+        self._without = {canonical_spelling(member.name) for member in listed if not member.phone}
+
+    def write(
+        self, conn: Connection, body: MemberBody, *, shares_phone: bool
+    ) -> tuple[Effect, tuple[str, ...]]:
+        """Creates or updates one member. Returns the effect, and notes to show. Raises Refused.
+
+        `shares_phone` says that an earlier line has the same number.
+        """
+        known = store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
+        notes: tuple[str, ...] = ()
+        if shares_phone and known and not same_name(known.name, body.name):
+            notes = (say("csv.phone_shared", name=known.name),)
+            body, known = body.model_copy(update={"phone": ""}), None
+        elif not body.phone:
+            notes = (say("csv.no_phone"),)
+        if known is None and (known := self._without_phone(conn, body)) is not None:
+            self._matched.add(known.id)
+            notes = (say("csv.phone_new", name=known.name),) if body.phone else ()
+            body = body.model_copy(update={"phone": body.phone or known.phone})
+        elif known is None or known.left_at or not same_name(known.name, body.name):
+            former = known or self._former(conn, body)
+            self._matched.add(create_member(conn, self._actor, self._cell_id, body))
+            return "added", notes + _reversals(former, body)
+        # Fields without a column in the file stay unchanged.
+        unchanged = {
+            field: getattr(known, field) for field in KEPT if field not in body.model_fields_set
+        }
+        stated = body.model_dump(exclude_unset=True)
+        merged = MemberBody.model_validate({**stated, **unchanged, "name": known.name})
+        changed = change_member(conn, self._actor, known.id, merged)
+        return ("changed" if changed else "unchanged"), notes + _reversals(known, body)
+
+    def _former(self, conn: Connection, body: MemberBody) -> MemberRow | None:
+        """Finds a former member of that name, for a line that has no phone to match by."""
+        name = canonical_spelling(body.name)
+        rows = () if body.phone else store.members(conn, self._cell_id)
+        return next(
+            (row for row in rows if row.left_at and canonical_spelling(row.name) == name), None
+        )
+
+    def _without_phone(self, conn: Connection, body: MemberBody) -> MemberWithFactor | None:
+        """Finds the cell's member of that name who has no phone and matches no other line."""
+        name = canonical_spelling(body.name)
+        alike = [
+            member
+            for member in store.current_members(conn, self._cell_id)
+            if is_generated_number(member.phone)
+            and canonical_spelling(member.name) == name
+            and member.id not in self._matched
+        ]
+        if body.phone and (len(alike) > 1 or name in self._without):
+            return None  # two namesakes: the phone could go to the wrong member
+        return alike[0] if alike else None
+
+
+def _reversals(known: MemberRow | None, body: MemberBody) -> tuple[str, ...]:
+    """Names the changes of standing that a line undoes, as an outdated list would."""
+    notes = []
+    if known and known.left_at:
+        reason = say(f"left_reason.{known.left_reason}")
+        notes.append(say("csv.returns", day=f"{known.left_at:%d/%m/%Y}", reason=reason))
+    if known and (known.kind, body.kind) == ("official", "probationary"):
+        notes.append(say("csv.probationary_again"))
+    return tuple(notes)
