@@ -47,7 +47,8 @@ async def invite_members(call: InvitingCall) -> CellInvitations:
 
 
 def _invite(conn: Connection, call: InvitingCall) -> list[_Made]:
-    actor, cell_id = call.actor, call.path["cell_id"]
+    actor = call.actor
+    cell_id = call.path["cell_id"]
     access_grants.require_recent_factor(conn, actor)
     before = _lock_invitees(conn, call)
     members = [
