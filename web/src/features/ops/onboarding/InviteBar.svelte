@@ -64,13 +64,15 @@
     {/snippet}
     {#snippet step()}
       {#if next}
-        <Button
-          kind="primary"
-          busy={action.running === 'link'}
-          onclick={() => oninvite('link', [next])}
-        >
-          {t('zalo', { name: givenName(next.name) })}
-        </Button>
+        <div class="main">
+          <Button
+            kind="primary"
+            busy={action.running === 'link'}
+            onclick={() => oninvite('link', [next])}
+          >
+            {t('zalo', { name: givenName(next.name) })}
+          </Button>
+        </div>
       {/if}
     {/snippet}
   </NextStepBar>
@@ -79,3 +81,15 @@
     {#snippet step()}<Button kind="primary" href="/">{t('next.month')}</Button>{/snippet}
   </NextStepBar>
 {/if}
+
+<style>
+  .main {
+    display: grid;
+  }
+  /* Three buttons do not fit into one row of a phone. */
+  @media (max-width: 599px) {
+    .main {
+      flex-basis: 100%;
+    }
+  }
+</style>
