@@ -12,6 +12,7 @@ from urllib.parse import quote, unquote, urlsplit
 
 from server.base.confined.paths import keep_private
 from server.base.error_causes import error_text
+from server.base.names import DEFAULT_INSTALLATION_NAME
 from server.base.settings.gateway import GatewaySettings
 from server.base.settings.key_folder import settings_reader as settings_reader
 from server.base.settings.key_folder import with_key_folder
@@ -217,7 +218,7 @@ class Config:
             voice=VoiceSettings.read(read),
             gateway=GatewaySettings.read(read, public_host),
             seat=read.text("CHIBO_SEAT"),
-            name=read.text("CHIBO_NAME", "Sinh hoạt chi bộ trực tuyến"),
+            name=read.text("CHIBO_NAME", DEFAULT_INSTALLATION_NAME),
             operator=read.text("CHIBO_OPERATOR"),
             place=read.text("CHIBO_PLACE"),
             helper_name=read.text("CHIBO_HELPER_NAME"),

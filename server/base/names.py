@@ -4,6 +4,7 @@ import re
 import unicodedata
 from typing import Literal
 
+DEFAULT_INSTALLATION_NAME = "Sinh hoạt chi bộ trực tuyến"
 MAX_MARKS = 30  # on one letter
 _LETTERS = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 _MARKS = "\u0306\u0302\u031b"  # breve, circumflex, horn: they make another letter
@@ -151,6 +152,11 @@ def fold_for_matching(text: str) -> str:
     base = normalized("NFD", text.casefold().replace("đ", "d"))
     letters = "".join(c for c in base if not unicodedata.combining(c))
     return " ".join(re.sub(r"[\W_]+", " ", letters).split())
+
+
+def names_a_committee(name: str) -> bool:
+    """Returns False for what stands in for a committee's name: the default, or a cell's name."""
+    return name != DEFAULT_INSTALLATION_NAME and not fold_for_matching(name).startswith("chi bo ")
 
 
 def _tone_last(word: str) -> str:

@@ -128,7 +128,7 @@ def forbidden_words() -> dict[str, re.Pattern[str]]:
 def test_scan_finds_server_and_web_texts_and_forbidden_words() -> None:
     files = {where.partition(":")[0] for where, _ in texts()}
     assert len(texts()) > 2000
-    assert {"web/src/texts/vi/vote.ts", "server/config.py", "docs/guide/dang-vien.md"} <= files
+    assert {"web/src/texts/vi/vote.ts", "server/base/names.py", "docs/guide/dang-vien.md"} <= files
     assert any(re.search(r"/session(/texts)?\.toml$", file) for file in files)
     assert len(forbidden_words()) > 50
     assert forbidden_words()["sổ"].fullmatch("sổ tay")["out"] is None  # type: ignore[index]

@@ -299,25 +299,15 @@ async def come_in(person: Person, invitation: str) -> None:
     await person.sees("Lần sau chỉ cần mở khóa máy")
 
 
-async def ruling_arrives(month: Month, invitation: str) -> None:
-    """Waits until the cell's server, which asks once a minute, knows that unlocking is enough."""
-    onlooker = await Person.at(month.browser, "onlooker", SMALL_PHONE)
-    async with asyncio.timeout(120):
-        await onlooker.open_link(invitation)
-        while "Mở khóa" not in await onlooker.red().inner_text():
-            await asyncio.sleep(4)
-            await onlooker.open_link(invitation)
-    await onlooker.context.close()
-
-
 async def leaders_come_in(month: Month) -> None:
     operator = month.turn(CELLS_OPERATOR, "operator", "invite the leaders")
+    # The checklist waits for the ruling, for which the cell's server asks once a minute.
+    await expect(operator.red()).to_have_text([f"Mời đồng chí {CHAIR}"], timeout=120_000)
     invitations = {}
     for name in (CHAIR, DEPUTY):
         await operator.press_red(f"Mời đồng chí {name}")
         invitations[name] = await shown_link(operator, name)
     await operator.put_away()
-    await ruling_arrives(month, invitations[CHAIR])
     for name, invitation in invitations.items():
         await come_in(month.members_turn(name, FIRST_TIME, "sign in"), invitation)
 

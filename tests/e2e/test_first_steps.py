@@ -66,6 +66,15 @@ async def pair(cell: Page, committee: Page, address: str) -> None:
     await press(committee, "Đúng, xác nhận")
 
 
+async def name_committee(page: Page) -> None:
+    """No worker runs here, which would take the name from the committee."""
+    await press_red(page, "Ghi tên")
+    await page.get_by_role("button", name="Sửa").first.click()
+    await page.get_by_label("Cấp ủy cấp trên").fill("Đảng ủy xã Pú Nhung")
+    await press(page, "Lưu")
+    await page.get_by_role("tab", name="Bắt đầu").click()
+
+
 async def appoint(page: Page, button: str, name: str, phone: str) -> str:
     """Adds an officer or administrator, and returns their link."""
     await press(page, button)
@@ -83,6 +92,10 @@ async def invite_members(leader: Page) -> str:
     await press_red(leader, "Mời đồng chí Bình qua Zalo")
     link = await shown_link(leader)
     await well_made(leader, "who-is-in")
+    await leader.set_viewport_size({"width": 360, "height": 740})
+    red = await leader.locator(".button.primary:visible").bounding_box()
+    assert red is not None
+    assert red["width"] > 300
     await leader.evaluate("() => { window.print = () => { document.title = 'printed'; }; }")
     await press(leader, "In 3 lời mời kèm thẻ")
     await expect(leader).to_have_title("printed")
@@ -118,7 +131,7 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
     async with AsyncExitStack() as stack:
         cell, link = await stack.enter_async_context(empty(tmp_path / "cell"))
         above, its_link = await stack.enter_async_context(
-            empty(tmp_path / "above", CHIBO_KIND="committee")
+            empty(tmp_path / "above", CHIBO_KIND="committee", CHIBO_NAME="Đảng ủy xã Pú Nhung")
         )
         browser = await stack.enter_async_context(chromium())
 
@@ -129,10 +142,13 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
         await appoint(other, "Thêm cán bộ", "Điêu Chính Quyết", "0900000204")
         await well_made(other, "first-steps-committee")
 
-        await press_red(page, "Mời đồng chí Lò Văn Chung")
+        await expect(steps(page)).to_contain_text("Đang chờ cán bộ cấp trên xác nhận quy định")
+        await name_committee(page)
+        await expect(page.locator(".button.primary:visible")).to_have_text("Cách cài đặt")
+        await press(page, "Mời đồng chí Lò Văn Chung")
         own = await shown_link(page)
         await well_made(page, "first-steps-leaders")
-        await press_red(page, "Mời đồng chí Hà Thị Mến")
+        await press(page, "Mời đồng chí Hà Thị Mến")
         await expect(steps(page)).to_contain_text("Gửi riêng cho đồng chí Hà Thị Mến")
         await enter(browser, cell, await shown_link(page), "Hà Thị Mến", "0900000205")
         leader = await enter(browser, cell, own, "Lò Văn Chung", "0900000202")
@@ -156,3 +172,46 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
             timeout=PATIENCE
         )
         await expect(page.get_by_role("tab", name="Bắt đầu")).to_have_count(0)
+
+
+def twenty_members(first: int) -> str:
+    given = (
+        "An Bình Cúc Dũng Em Giang Hoa Khoa Lan Minh Nga Oanh Phúc Quân Sơn Tâm Uyên Vân Xuân Yến"
+    )
+    family = "Lò Văn" if first else "Cà Văn"
+    return "".join(
+        f"\nChi bộ bản Pú Nhung;{family} {name};09120000{n:02};{'' if n else 'Bí thư'};CT"
+        for n, name in enumerate(given.split(), first)
+    )
+
+
+async def import_twenty(page: Page, folder: Path, first: int) -> None:
+    text = LIST.splitlines()[0] + twenty_members(first)
+    file: FilePayload = {"name": "danh-sach.csv", "mimeType": "text/csv", "buffer": text.encode()}
+    await page.get_by_label("Chọn tệp").set_input_files(file)
+    await work_on_list(page, folder)
+    await expect(page.get_by_role("main")).to_contain_text(re.compile(r"20\s*đảng viên mới"))
+    await well_made(page, f"twenty-from-{first}")
+    await press_red(page, "Nhập danh sách")
+    await work_on_list(page, folder)
+
+
+async def test_administrator_and_secretary_use_the_same_importer(tmp_path: Path) -> None:
+    async with empty(tmp_path) as (cell, link), chromium() as browser:
+        page = await enter(browser, cell, link, "Cầm Thị Vân", "0900000201")
+        await import_twenty(page, tmp_path, first=0)
+        await press(page, "Mời đồng chí Cà Văn An")
+        leader = await enter(browser, cell, await shown_link(page), "Cà Văn An", "")
+        await leader.goto(f"{cell}/dang-vien")
+        await press(leader, "Nhập từ bảng tính")
+        await import_twenty(leader, tmp_path, first=20)
+        await press_red(leader, "Mời đăng nhập")
+        await expect(leader.get_by_role("listitem").filter(has_text=" Văn ")).to_have_count(40)
+
+
+async def test_unnamed_committee_is_not_offered_pairing(tmp_path: Path) -> None:
+    async with empty(tmp_path, CHIBO_KIND="committee") as (above, link), chromium() as browser:
+        page = await enter(browser, above, link, "Điêu Văn Phong", "0900000203")
+        await expect(steps(page)).to_contain_text("Ghi tên cấp ủy trước")
+        await expect(page.get_by_role("button", name="Tạo mã ghép")).to_have_count(0)
+        await well_made(page, "first-steps-unnamed")

@@ -7,6 +7,7 @@ from typing import Literal
 
 from sqlalchemy import ColumnElement, Connection, and_, delete, func, insert, select, update
 
+from server.base.names import names_a_committee
 from server.base.tree import ALWAYS, Cell
 from server.store.accounts import assignments
 from server.store.bodies.administration import BODY_ADMINISTRATOR
@@ -45,6 +46,12 @@ def own_cell_named(conn: Connection, body_id: str, name: str, day: date) -> set[
         .where(cell.c.name == name, func.coalesce(cell_body.c.body_id, OWN_BODY) == body_id)
     )
     return set(conn.scalars(query))
+
+
+def cells_without_committee(conn: Connection) -> list[str]:
+    """Returns the local cells that have no committee's name to print on their documents."""
+    rows = conn.execute(select(*cell.c["id", "committee"]))
+    return [row.id for row in rows if not names_a_committee(row.committee)]
 
 
 def set_committee(conn: Connection, cells: Collection[Cell], name: str) -> None:

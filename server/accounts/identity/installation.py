@@ -9,7 +9,7 @@ from server.base.keys import Keyring, token_hash
 from server.config import Config
 from server.http.services import Services
 from server.store.accounts import accounts
-from server.store.bodies.tree import create_root
+from server.store.bodies.tree import create_root, name_unnamed_root
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers, routing
 from server.store.installation_keys import require_keys, require_unused_keys
@@ -40,6 +40,7 @@ def register_installation(conn: Connection, config: Config, keys: Keyring, now: 
         create_root(conn, keys.installation_id, config.name)
     else:
         require_keys(conn, config)
+        name_unnamed_root(conn, config.name)
 
 
 def first_administrator_link(

@@ -10,7 +10,7 @@ from datetime import date, timedelta
 
 from pydantic import ValidationError
 
-from server.accounts.bodies.queries import leaders_and_administrators
+from server.accounts.bodies.queries import cells_without_committee, leaders_and_administrators
 from server.accounts.people.rules_view import format_value
 from server.accounts.people.ruling_notices import RuleNotice, notify_of_document
 from server.base.texts import say
@@ -95,9 +95,11 @@ async def sync_tree(
     query = tree_protocol.TreeQuestion(
         nonce=services.new_id(), digest=claim.digest(), version=stored[0] if stored else ""
     )
+    needs_names = bool(own.cells.keys() & await read(cells_without_committee))
     try:
         if (
             stored
+            and not needs_names
             and (
                 await client.post_model(
                     address(to), tree_protocol.PATH, query, tree_protocol.TreeAnswer
@@ -241,7 +243,6 @@ def _ruling_words(row: ReceivedRulingRow) -> dict[str, str]:
     rule = _rule_of(row)
     value = rulings.value_of(row)
     return {
-        "body": row.body_name,
         "key": row.key,
         "rule": neutral_note(rule) if rule else row.key,
         "value": format_value(row.key, value) if _is_known(row) else say("tree_sync.unknown"),

@@ -11,6 +11,7 @@ from server.accounts.bodies import rules
 from server.accounts.bodies.queries import placed_cells
 from server.accounts.bodies.rules import Decision
 from server.accounts.identity.access_grants import notify_accounts
+from server.base.names import names_a_committee
 from server.base.texts import say
 from server.base.tree import LEVELS, Body, Cell, Level, Tree
 from server.base.user_text import shorten
@@ -71,6 +72,7 @@ class TreeMirror:
             if remote.successor:
                 self._merge(self.tree.bodies[body_id], remote)
         self._move_cells()
+        self._name_committees()
         self._remember()
         if self.changes:
             words = {"committee": self.to.name, "subject": shorten("; ".join(self.changes), 600)}
@@ -147,6 +149,14 @@ class TreeMirror:
                 moving[at.body][cell] = at.since
         for remote_id, cells in moving.items():
             self._transfer(cells, remote_id)
+
+    def _name_committees(self) -> None:
+        """Gives each cell that lacks its committee's name the name of the body that it is in."""
+        for cell_id in self.own.cells.keys() & bodies_queries.cells_without_committee(self.conn):
+            placement = self.answer.cells.get(cell_id)
+            above = self.remote[placement.body if placement else self.answer.paired]
+            if above.level != "province" and names_a_committee(above.name):
+                bodies_queries.set_committee(self.conn, [("", cell_id)], above.name)
 
     def _transfer(self, cells: Mapping[Cell, date], remote_id: str) -> None:
         conn, target = self.conn, self.remote[remote_id].name

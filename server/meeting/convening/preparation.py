@@ -17,6 +17,7 @@ from server.accounts.people.roster import (
 )
 from server.base.errors import Conflict
 from server.base.keys import Keyring
+from server.base.names import names_a_committee
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi, to_text
 from server.base.user_text import shorten
@@ -224,6 +225,8 @@ def convening_obstacles(
     obstacles += capacity_obstacles(conn, prepared, now, at_once)
     if not prepared.items:
         obstacles.append(say("convening.no_items"))
+    if not names_a_committee(session.committee):
+        obstacles.append(say("convening.no_committee"))
     obstacles += rule_violations(prepared)
     if not prepared.presiding:
         group = session.kind == "group"

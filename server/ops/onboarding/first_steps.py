@@ -2,14 +2,19 @@
 
 from datetime import timedelta
 
+from server.accounts.bodies.queries import cells_without_committee
 from server.accounts.identity import sign_in
 from server.accounts.identity.queries import approvals
 from server.accounts.messages.queries import invitations
+from server.accounts.people import first_answers
+from server.base.names import names_a_committee
+from server.config import Config
 from server.http.call import Call
 from server.ops.backup.schedule import backup_status
 from server.ops.onboarding.models import FirstLeader, FirstSteps, FirstStepsState
 from server.store.accounts import accounts, people
-from server.store.bodies.tree import tree_on
+from server.store.bodies import received
+from server.store.bodies.tree import own_body, tree_on
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.federation import peers
@@ -22,10 +27,12 @@ async def show_first_steps(call: Call) -> FirstSteps:
     """Returns what a new installation has so far; no state once it is in use, or in the demo."""
     if call.services.config.demo:
         return FirstSteps(state=None)
-    return FirstSteps(state=await call.services.database.read(_state, call.actor))
+    return FirstSteps(
+        state=await call.services.database.read(_state, call.actor, call.services.config)
+    )
 
 
-def _state(conn: Connection, actor: Actor) -> FirstStepsState | None:
+def _state(conn: Connection, actor: Actor, config: Config) -> FirstStepsState | None:
     if _is_in_use(conn, actor):
         return None
     bodies = tree_on(conn, actor.today).bodies.keys()
@@ -38,7 +45,24 @@ def _state(conn: Connection, actor: Actor) -> FirstStepsState | None:
         more_leaders=len(leaders) > MOST_LEADERS,
         is_paired=any(peer.confirmed_at and not peer.removed_at for peer in peers.peers(conn)),
         has_backup=backup_status(conn).good_at is not None,
+        has_committee_name=_has_committee_name(conn, config),
+        awaits_ruling=_awaits_ruling(conn, actor),
     )
+
+
+def _has_committee_name(conn: Connection, config: Config) -> bool:
+    if config.installation_kind == "committee":
+        return names_a_committee(config.name)
+    return not cells_without_committee(conn)
+
+
+def _awaits_ruling(conn: Connection, actor: Actor) -> bool:
+    """Returns whether a paired committee has yet to say if unlocking a phone is enough."""
+    committees = peers.committees(conn)
+    if not committees or any(received.rulings(conn, committee.id) for committee in committees):
+        return False
+    questions = first_answers.unanswered(conn, actor.today, own_body(conn)).questions
+    return any(question.key == sign_in.PASSKEY_ALONE for question in questions)
 
 
 def _is_in_use(conn: Connection, actor: Actor) -> bool:

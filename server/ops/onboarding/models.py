@@ -145,6 +145,8 @@ class FirstStepsState(Model):
     more_leaders: bool
     is_paired: bool
     has_backup: bool
+    has_committee_name: bool  # for documents: its own at a committee, else that of every cell
+    awaits_ruling: bool  # whoever is invited now must choose a password
 
 
 class FirstSteps(Model):

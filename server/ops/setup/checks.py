@@ -22,6 +22,7 @@ from server.base.confined.runner import MachineFault, isolation_fault
 from server.base.error_causes import error_text
 from server.base.errors import Unavailable
 from server.base.machine import format_size
+from server.base.names import names_a_committee
 from server.base.settings.signatures import SigningSettings
 from server.base.texts import say
 from server.base.times import stamp_vi
@@ -76,6 +77,8 @@ def check_machine(config: Config) -> Iterator[CheckResult]:
         and (buffer_bytes := machine.media_buffer()) < SOCKET_BUFFER
     ):
         yield note("media_buffer", kilobytes=buffer_bytes >> 10, bytes=SOCKET_BUFFER)
+    if config.installation_kind == "committee" and not names_a_committee(config.name):
+        yield note("committee_unnamed")
     if not receivers(config):
         yield note("no_alarms")
     yield from _data(config.data_dir)

@@ -46,7 +46,7 @@ class Question:
     usual: Callable[[Settings], str] = lambda _: ""
     asked: Callable[[Settings], bool] = lambda _: True
     needed: bool = False
-    wanted: bool = False  # required when asked interactively, optional as a flag
+    wanted: Callable[[Settings], bool] = lambda _: False  # required on a terminal, not as a flag
 
 
 def collect_answers(
@@ -74,9 +74,9 @@ def _ask_until_valid(question: Question, settings: Settings, default: str, ask: 
     while True:
         text = ask(say(f"ask.{question.flag}"), default).strip() or default
         try:
-            if (value := _read(question, text, settings)) or not question.wanted:
+            if (value := _read(question, text, settings)) or not question.wanted(settings):
                 return value
-            raise BadAnswer("wanted")
+            raise BadAnswer(f"wanted_{question.flag}")
         except BadAnswer as problem:
             show(error_text(problem))
 
@@ -286,8 +286,8 @@ QUESTIONS = (
         ),
     ),
     Question("backups", "CHIBO_BACKUP_DIR", lambda text, _: os.path.abspath(text)),
-    Question("name", "CHIBO_NAME"),
-    Question("operator", "CHIBO_OPERATOR", wanted=True),
+    Question("name", "CHIBO_NAME", wanted=lambda env: env["CHIBO_KIND"] == "committee"),
+    Question("operator", "CHIBO_OPERATOR", wanted=lambda _: True),
     Question("place", "CHIBO_PLACE"),
     Question("helper", "CHIBO_HELPER_NAME"),
     Question("helper-phone", "CHIBO_HELPER_PHONE"),

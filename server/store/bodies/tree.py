@@ -20,6 +20,7 @@ from sqlalchemy import (
     update,
 )
 
+from server.base.names import DEFAULT_INSTALLATION_NAME
 from server.base.tree import ALWAYS, Body, Cell, Placements, Tree
 from server.store.rows import Values, fetch_all, insert_if_absent
 from server.store.tables.accounts import installation
@@ -93,6 +94,13 @@ def lock_tree(conn: Connection) -> None:
 def create_root(conn: Connection, installation_id: str, name: str) -> None:
     root = Body(installation_id, "commune", name, "", ALWAYS, None, "", "")
     insert_if_absent(conn, body, asdict(root))
+
+
+def name_unnamed_root(conn: Connection, name: str) -> None:
+    """Names a root body that was created before its installation had a name."""
+    unnamed = (body.c.id == OWN_BODY) & (body.c.name == DEFAULT_INSTALLATION_NAME)
+    if name != DEFAULT_INSTALLATION_NAME:
+        conn.execute(update(body).where(unnamed).values(name=name))
 
 
 def create_body(conn: Connection, new: Body, parent_id: str) -> None:

@@ -10,6 +10,7 @@ import httpx
 import pytest
 
 from server.accounts.people.roster import eligibility_view
+from server.base.names import DEFAULT_INSTALLATION_NAME
 from server.base.times import vietnam_day
 from server.base.tree import ALWAYS
 from server.federation.committee import tree as committee_tree
@@ -428,3 +429,29 @@ async def test_only_a_binding_ruling_from_above_replaces_the_guidance(
     [ruling] = (await cells.listed(cells.root, share))["rulings"]
     ok(await commune.post(commune.root, f"rulings/{ruling['id']}/withdraw", reason="Ghi nhầm"))
     assert await shown() == (1, 2, "quá nửa", "03-HD/TW")
+
+
+async def test_cell_without_its_committees_name_takes_it_from_the_pairing(
+    cells: Site, commune: Site
+) -> None:
+    named = await cells.add_cell(cells.root, "Chi bộ Một")
+    unnamed = await cells.add_cell(cells.root, "Chi bộ Hai")
+    await cells.poll()
+    write = cells.installation.services.database.write
+    await write(people.change_cell, named, {"committee": "Đảng ủy xã Khác"})
+    await write(people.change_cell, unnamed, {"committee": DEFAULT_INSTALLATION_NAME})
+    await cells.poll()
+    headings = {cell.id: cell.committee for cell in await cells.read(people.cells)}
+    assert headings[named] == "Đảng ủy xã Khác"
+    assert headings[unnamed] == commune.installation.config.name
+
+
+async def test_leaders_invitations_wait_for_the_first_ruling(cells: Site, commune: Site) -> None:
+    async def awaits_ruling() -> bool:
+        return ok(await cells.http.get("/api/admin/first-steps"))["state"]["awaits_ruling"]
+
+    await cells.poll()
+    assert await awaits_ruling()
+    ok(await commune.rule(commune.root, "factor.passkey_alone", "true", binding=True))
+    await cells.poll()
+    assert not await awaits_ruling()

@@ -1,10 +1,15 @@
 """The administrator's checklist follows the installation's real state."""
 
+from dataclasses import replace
+from datetime import timedelta
 from typing import Any
 
+import pytest
+
+from server.accounts.identity.installation import register_installation
 from server.ops.backup.schedule import record_outcome
 from server.ops.onboarding.first_steps import NEW_FOR
-from tests.server.ops.onboarding.province import ADMINISTRATOR, AN, LIST, Province
+from tests.server.ops.onboarding.province import ADMINISTRATOR, AN, LIST, NAMES, Province
 
 ONE_CELL = "\n".join(LIST.splitlines()[:5])
 
@@ -62,3 +67,37 @@ async def test_list_that_names_no_cell_asks_for_its_name(province: Province) -> 
     assert done["state"] == "imported"
     assert done["summary"]["cells"][0]["name"] == "Chi bộ bản Nà Lúa"
     assert {role for *_, role in await province.roster()} == {"secretary", "deputy", None}
+
+
+@pytest.mark.parametrize("settings", [{}, {"CHIBO_NAME": "Chi bộ bản Nà Lúa"}])
+async def test_no_session_is_convened_under_a_placeholder(province: Province) -> None:
+    await province.imported("\n".join(line.split(";", 1)[1] for line in ONE_CELL.splitlines()))
+    assert not (await state(province))["has_committee_name"]
+    await province.person(AN, NAMES[AN])
+    secretary = await province.signed_in(AN)
+    cell = f"/api/cells/{(await secretary.ok('GET', '/api/me'))['cell_id']}"
+    start = (province.clock() + timedelta(days=5)).isoformat()
+    planned = {
+        "title": "Sinh hoạt",
+        "starts_at": start,
+        "mode": "online",
+        "place": "Bản",
+        "items": [],
+    }
+    draft = await secretary.ok("POST", f"{cell}/sessions", planned)
+    assert any("tên cấp ủy cấp trên" in obstacle for obstacle in draft["obstacles"])
+
+    named = {"name": "Chi bộ 1", "committee": "Đảng ủy xã Mường Tha"}
+    await province.administrator.ok("PUT", cell, named)
+    assert (await state(province))["has_committee_name"]
+    draft = await secretary.ok("POST", f"{cell}/sessions", planned)
+    assert not any("tên cấp ủy cấp trên" in obstacle for obstacle in draft["obstacles"])
+
+
+@pytest.mark.parametrize("settings", [{"CHIBO_KIND": "committee"}])
+async def test_committee_is_asked_for_its_name_and_its_root_takes_it(province: Province) -> None:
+    assert not (await state(province))["has_committee_name"]
+    for name in ("Đảng ủy xã Mường Tha", "Đảng ủy xã Khác"):
+        restarted = replace(province.config, name=name), province.services.keys, province.clock()
+        await province.services.database.write(register_installation, *restarted)
+    assert await province.body_id("Mường Tha") == await province.body_id()

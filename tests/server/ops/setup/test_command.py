@@ -347,3 +347,13 @@ def test_command_exits_quietly_on_broken_pipe() -> None:
         env = os.environ | {"PYTHONUNBUFFERED": ""}
         ended = subprocess.run(command_line, stdout=closed, stderr=subprocess.PIPE, env=env)
     assert (ended.returncode, ended.stderr) == (141, b"")
+
+
+def test_committee_is_asked_for_its_name_until_it_gives_one() -> None:
+    names = ["", "Đảng ủy xã Mường Tha"]
+
+    def ask(question: str, _default: str) -> str:
+        return names.pop(0) if question == say("ask.name") else ""
+
+    flags = {"kind": "committee", "address": "http://localhost:8123", "operator": "Văn phòng"}
+    assert collect_answers({}, flags, ask)["CHIBO_NAME"] == "Đảng ủy xã Mường Tha"

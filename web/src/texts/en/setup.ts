@@ -10,8 +10,17 @@ export const setup = {
   'pair.committee': 'Pair with a cell',
   'pair.committee.help':
     'Read the address {address} and a pairing code to the administrator of the cell’s server.',
+  'pair.no_name': 'Enter the committee’s name first',
+  'name.cell': 'Enter the upper committee’s name',
+  'name.cell.help': 'It heads the minutes. The server takes it from the committee once paired.',
+  'name.do': 'Enter name',
+  'name.committee': 'Enter the committee’s name',
+  'name.committee.help':
+    'Documents print it. On the server, run sudo chibo setup --name NAME and restart chibo.',
   leaders: 'Invite the secretary and deputy',
   'leaders.help': 'The secretary invites the other members. Done when they have signed in.',
+  'leaders.early':
+    'Waiting for the committee’s officer to confirm the rules. Whoever signs in before that must choose a password.',
   'leaders.no_list': 'Import the list first',
   'leaders.none': 'The list names no secretary.',
   'leaders.none.do': 'Record roles',

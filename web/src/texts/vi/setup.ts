@@ -9,8 +9,17 @@ export const setup = {
   'pair.cell.help': 'Gọi người quản trị máy chủ của cấp ủy để lấy địa chỉ và mã ghép.',
   'pair.committee': 'Kết nối với chi bộ',
   'pair.committee.help': 'Đọc địa chỉ {address} và mã ghép cho người quản trị máy chủ của chi bộ.',
+  'pair.no_name': 'Ghi tên cấp ủy trước',
+  'name.cell': 'Ghi tên cấp ủy cấp trên',
+  'name.cell.help': 'Tên này đứng đầu biên bản. Máy chủ tự lấy tên khi đã kết nối với cấp trên.',
+  'name.do': 'Ghi tên',
+  'name.committee': 'Ghi tên cấp ủy',
+  'name.committee.help':
+    "Tên này được in trên văn bản. Trên máy chủ, chạy sudo chibo setup --name 'Đảng ủy xã …' rồi khởi động lại chibo.",
   leaders: 'Mời bí thư và phó bí thư',
   'leaders.help': 'Bí thư sẽ mời các đảng viên còn lại. Xong khi họ đã đăng nhập.',
+  'leaders.early':
+    'Đang chờ cán bộ cấp trên xác nhận quy định. Ai vào trước lúc đó sẽ phải đặt mật khẩu.',
   'leaders.no_list': 'Nhập danh sách trước',
   'leaders.none': 'Danh sách chưa ghi ai là bí thư.',
   'leaders.none.do': 'Ghi chức vụ',

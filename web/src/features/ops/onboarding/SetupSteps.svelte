@@ -33,16 +33,26 @@
       const act = { label: t('leaders.none.do'), href: addressOf('cells') };
       return { help: t('leaders.none'), act };
     }
-    const waits = setup.leaders.every(isInvited);
-    if (!setup.more_leaders) return { controls: inviting, waits };
-    return { act: { label: t('leaders.all'), href: addressOf('invitations') }, waits };
+    const waits = setup.awaits_ruling || setup.leaders.every(isInvited);
+    const help = t(setup.awaits_ruling ? 'leaders.early' : 'leaders.help');
+    if (!setup.more_leaders) return { help, waits, controls: inviting };
+    return { help, waits, act: { label: t('leaders.all'), href: addressOf('invitations') } };
+  }
+
+  function nameStep(): Omit<Step, 'done'> {
+    const named = { label: t(`name.${setup.kind}`), help: t(`name.${setup.kind}.help`) };
+    if (setup.kind === 'committee') return named;
+    return { ...named, act: { label: t('name.do'), href: addressOf('cells') } };
   }
 
   function describe(step: SetupStep): Omit<Step, 'done'> {
     if (step === 'pair') {
       const help = t(`pair.${setup.kind}.help`, { address: location.origin });
-      return { label: t(`pair.${setup.kind}`), help, controls: pairing };
+      const isUnnamed = setup.kind === 'committee' && !setup.has_committee_name;
+      const blocked = isUnnamed ? t('pair.no_name') : '';
+      return { label: t(`pair.${setup.kind}`), help, blocked, controls: pairing };
     }
+    if (step === 'name') return nameStep();
     const named = { label: t(step), help: t(`${step}.help`) };
     switch (step) {
       case 'codes':
@@ -65,7 +75,9 @@
   }
 
   const steps = $derived(
-    STEPS[setup.kind].map((step) => ({ ...describe(step), done: isDone(setup, step) })),
+    STEPS[setup.kind]
+      .filter((step) => step !== 'name' || !setup.has_committee_name)
+      .map((step) => ({ ...describe(step), done: isDone(setup, step) })),
   );
 </script>
 

@@ -4,7 +4,7 @@ import type { FirstStepsState, StaffPerson, StaffRole } from '$lib/api/types';
 import { self } from '$lib/state/me.svelte';
 
 export type SetupStep =
-  'codes' | 'list' | 'pair' | 'leaders' | 'officer' | 'backup' | 'administrator';
+  'codes' | 'list' | 'pair' | 'name' | 'leaders' | 'officer' | 'backup' | 'administrator';
 
 export interface Setup extends FirstStepsState {
   kind: 'cell' | 'committee';
@@ -12,8 +12,8 @@ export interface Setup extends FirstStepsState {
 }
 
 export const STEPS: Record<Setup['kind'], SetupStep[]> = {
-  cell: ['codes', 'list', 'pair', 'leaders', 'backup', 'administrator'],
-  committee: ['codes', 'pair', 'officer', 'backup', 'administrator'],
+  cell: ['codes', 'list', 'pair', 'name', 'leaders', 'backup', 'administrator'],
+  committee: ['codes', 'name', 'pair', 'officer', 'backup', 'administrator'],
 };
 
 export const holders = ({ staff }: Setup, role: StaffRole): StaffPerson[] =>
@@ -28,6 +28,8 @@ export function isDone(setup: Setup, step: SetupStep): boolean {
       return setup.has_members;
     case 'pair':
       return setup.is_paired;
+    case 'name':
+      return setup.has_committee_name;
     case 'leaders':
       return setup.leaders.length > 0 && setup.leaders.every(({ stage }) => stage === 'in');
     case 'officer':
