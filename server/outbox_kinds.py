@@ -25,6 +25,7 @@ from server.ops.recovery.outbox import Recovery
 from server.ops.recovery.refetch_files import damaged_files_kind
 from server.ops.recovery.revocations import access_check_kind
 from server.ops.security_log.heads import heads_kind
+from server.oversight.enrolment.recoveries import recoveries_kind
 from server.recordings.cell.handover import RecordingSender
 from server.recordings.cell.key_escrow import audit_key_kind
 from server.replicas import REPLICAS
@@ -54,6 +55,7 @@ def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[st
             tree_kind(services, client),
             cell_names_kind(services, client),
             *register_kinds(services, client),
+            recoveries_kind(services, client),
         ],
         "documents": [
             Recovery(services, client).kind(),

@@ -29,7 +29,7 @@ demo: request_tour
 desk: search
 dispatches: ask_signature preview_enclosure send send_remark show_page show_text upload_enclosure
 dues: record
-enrolment: list_own_enrolments show_offer
+enrolment: list_own_enrolments receive_recoveries show_offer
 exchange: answer_referral forward_received pass_referral receive_petition refer_petition
 films: request_film stop_film
 fleet: receive_health

@@ -61,6 +61,8 @@ TREE = Formats(release=VERSION, versions={"tree": 1}, entry_types=[])
 ACCESS_REVOCATIONS = Formats(release=VERSION, versions={"access_revocations": 1}, entry_types=[])
 # Support for telling members who left from those whom a restored cell did not know.
 EXACT_DEPARTURES = Formats(release=VERSION, versions={"exact_departures": 1}, entry_types=[])
+# Support for holding a member's devices when the cell tells of a recovery.
+RECOVERIES = Formats(release=VERSION, versions={"recoveries": 1}, entry_types=[])
 # Support for `month` in a schedule, which came with this law.
 SESSION_MONTH = Formats(release=VERSION, versions={"law": 4}, entry_types=[])
 
@@ -81,6 +83,7 @@ def own_formats() -> Formats:
         **TREE.versions,
         **ACCESS_REVOCATIONS.versions,
         **EXACT_DEPARTURES.versions,
+        **RECOVERIES.versions,
         **HEALTH.versions,
         **MONTHLY_SUMMARY.versions,
     }

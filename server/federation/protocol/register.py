@@ -1,9 +1,10 @@
 """The messages with which a cell sends its members and leaders to its committee."""
 
 import hashlib
+from datetime import UTC, datetime
 from typing import Annotated, Literal
 
-from pydantic import Field, field_validator
+from pydantic import AwareDatetime, Field, field_validator
 
 from server.base.model import Model
 from server.base.names import is_generated_number
@@ -13,6 +14,7 @@ MAX_CELLS = 5000  # of one installation
 MAX_MEMBERS = 2000  # of one cell
 MAX_ROSTER_BYTES = 2 * 1024 * 1024
 RowId = Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,40}$")]
+RecoveryTime = Annotated[AwareDatetime, Field(gt=datetime(2000, 1, 1, tzinfo=UTC))]
 
 
 class RosterStanding(Model):
@@ -105,3 +107,10 @@ class OfficesHeld(Model):
     """The digest of the offices that the register holds, by the caller's cell id."""
 
     cells: dict[str, str]
+
+
+class CellRecoveries(Model):
+    """When each of a cell's members was last let back into their account, by member id."""
+
+    cell_id: RowId
+    members: dict[RowId, RecoveryTime] = Field(max_length=MAX_MEMBERS)

@@ -32,7 +32,7 @@ async def show_enrolment(call: Call) -> CellEnrolment:
 
 
 def as_known_here(conn: Connection, cell_id: str, answer: EnrolledMembers) -> CellEnrolment:
-    """Adds the recoveries, of which the committee learns late or never."""
+    """Adds the recoveries, of which the committee may not have learnt yet."""
     recovered_since = [
         member_id
         for member_id, recovered_at in recoveries.latest_by_member(conn, cell_id).items()

@@ -1,8 +1,8 @@
 """Routes for enrolling members' devices at the committee."""
 
-from server.http.rate_limits import HEAVY_RATE, WAITING_RATE
+from server.http.rate_limits import HEAVY_RATE, PEER_RATE, WAITING_RATE
 from server.http.routing import Route, StepUp, Who
-from server.oversight.enrolment import member_api, officer_api
+from server.oversight.enrolment import member_api, officer_api, recoveries
 
 ROUTES = [
     Route("POST", "/api/enrolment/offer", Who.ANYONE, member_api.show_offer),
@@ -17,4 +17,5 @@ ROUTES = [
     Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/link", Who.ASSIGNED, officer_api.send_link, StepUp.RECENT, rate=HEAVY_RATE, logs="enrolment.invite"),
     Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/devices/{device_id}/check", Who.ASSIGNED, officer_api.check_device, StepUp.RECENT, logs="enrolment.check"),
     Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/members/{member_id}/devices/{device_id}/revoke", Who.ASSIGNED, officer_api.revoke_device, StepUp.RECENT, logs="enrolment.revoke enrolment.disown"),
+    Route("POST", "/api/peer/recoveries", Who.PEER, recoveries.receive_recoveries, rate=PEER_RATE),
 ]  # fmt: skip

@@ -280,6 +280,7 @@ TESTED_ELSEWHERE = {
     "destruction": "test_destructions.py",
     "ballot_destruction": "test_destructions.py",
     "tree": "test_tree.py",
+    "recoveries": "test_restored_access.py",
 }
 # Kinds that only ask, or whose next message replaces the last.
 COPY_NOTHING_DURABLE = {

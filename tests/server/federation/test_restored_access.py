@@ -25,6 +25,7 @@ from server.ops.backup.restored_copy import take_over
 from server.ops.onboarding.queries.rosters import RosterWrites, write_rosters
 from server.ops.recovery import revocations
 from server.ops.recovery.queries import REAPPLY
+from server.oversight.enrolment.devices import held_devices
 from server.routes import ROUTES
 from server.store.accounts import accounts, assignments, member_periods, people
 from server.store.columns import whole_schema
@@ -411,6 +412,38 @@ async def test_older_backup_reaches_no_register_that_would_mislead_the_right_one
     reviewed(cell.site)
     await exchange(cell.site)
     assert await cell.registered() == everybody | {later_id}
+
+
+async def test_committee_holds_a_phone_after_a_recovery_outside_a_session_and_after_its_restore(
+    cell: Cell,
+) -> None:
+    async def doubt_after_sending() -> str | None:
+        await exchange(cell.site)
+        await send_once(cell.site.services, "recoveries")
+        peer_and_cell = "installation1", "cell1"
+        held = await cell.committee.services.database.read(held_devices, *peer_and_cell)
+        return next(iter(held.values()), None)
+
+    await exchange(cell.site)
+    registered_member = whole_schema().tables["registered_member"]
+    await run(
+        cell.committee, registered_member.update().filter_by(person_id="thinh").values(id="r3")
+    )
+    async with await cell.committee.officer() as officer, visitor(cell.committee) as http:
+        await Phone(http, 3).enrolled(officer)
+    backup = await backed_up(cell.committee)
+
+    code = ok(await cell.member("POST", "recovery"))["code"]
+    await cell.secretary.sign_in()
+    verified = {"code": code, "verified_by": "call"}
+    request = ok(await cell.secretary("POST", "members/thinh/recovery", **verified))
+    assert await doubt_after_sending() is None
+    await cell.deputy.sign_in()
+    ok(await cell.deputy("POST", f"me/recoveries/{request['id']}", approve=True))
+    assert await doubt_after_sending() == "recovered"
+
+    await restored(cell.committee, backup)
+    assert await doubt_after_sending() == "recovered"
 
 
 async def test_restored_committee_recovers_revocations_from_cells(pair: Pair, tmp_path):

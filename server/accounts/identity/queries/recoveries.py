@@ -4,7 +4,7 @@ from collections.abc import Collection
 from dataclasses import asdict
 from datetime import datetime
 
-from sqlalchemy import Connection, delete, select, update
+from sqlalchemy import Connection, delete, func, select, update
 
 from server.accounts.identity.tables import RecoveryRequestRow, RecoveryState, recovery_request
 from server.base.texts import say
@@ -13,6 +13,8 @@ from server.store.meeting.recoveries import seats_of
 from server.store.rows import fetch_all, fetch_first, insert_if_absent
 from server.store.tables.accounts import account, audit, reset
 from server.store.tables.people import member
+
+_IS_APPROVED_RECOVERY = reset.c.administrator_id.is_not(None) & (reset.c.verified_by != "")
 
 
 def create(conn: Connection, row: RecoveryRequestRow) -> bool:
@@ -46,10 +48,22 @@ def latest_by_member(conn: Connection, cell_id: str) -> dict[str, datetime]:
     query = (
         select(member.c.id, reset.c.approved_at)
         .join(reset, reset.c.account_id == member.c.account_id)
-        .where(member.c.cell_id == cell_id, reset.c.administrator_id.is_not(None))
+        .where(member.c.cell_id == cell_id, _IS_APPROVED_RECOVERY)
         .order_by(reset.c.approved_at)
     )
     return {row.id: row.approved_at for row in conn.execute(query)}
+
+
+def latest_by_cell(conn: Connection) -> dict[str, datetime]:
+    """Returns when a member of each cell was last let back in, if ever."""
+    query = (
+        select(member.c.cell_id, func.max(reset.c.approved_at).label("approved_at"))
+        .select_from(reset)
+        .join(member, member.c.account_id == reset.c.account_id)
+        .where(_IS_APPROVED_RECOVERY)
+        .group_by(member.c.cell_id)
+    )
+    return {row.cell_id: row.approved_at for row in conn.execute(query)}
 
 
 def in_session(conn: Connection, account_ids: Collection[str]) -> set[str | None]:
