@@ -5,6 +5,7 @@ import unicodedata
 from typing import Literal
 
 DEFAULT_INSTALLATION_NAME = "Sinh hoạt chi bộ trực tuyến"
+UNNAMED_COMMITTEE = "Cấp ủy cấp trên"
 MAX_MARKS = 30  # on one letter
 _LETTERS = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 _MARKS = "\u0306\u0302\u031b"  # breve, circumflex, horn: they make another letter
@@ -157,6 +158,11 @@ def fold_for_matching(text: str) -> str:
 def names_a_committee(name: str) -> bool:
     """Returns False for what stands in for a committee's name: the default, or a cell's name."""
     return name != DEFAULT_INSTALLATION_NAME and not fold_for_matching(name).startswith("chi bo ")
+
+
+def committee_heading(name: str) -> str:
+    """Returns what documents print for a committee, whose name may not have been entered."""
+    return name if names_a_committee(name) else UNNAMED_COMMITTEE
 
 
 def _tone_last(word: str) -> str:

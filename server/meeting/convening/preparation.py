@@ -17,7 +17,7 @@ from server.accounts.people.roster import (
 )
 from server.base.errors import Conflict
 from server.base.keys import Keyring
-from server.base.names import names_a_committee
+from server.base.names import committee_heading
 from server.base.texts import say
 from server.base.times import VIETNAM, hour_vi, to_text
 from server.base.user_text import shorten
@@ -225,8 +225,6 @@ def convening_obstacles(
     obstacles += capacity_obstacles(conn, prepared, now, at_once)
     if not prepared.items:
         obstacles.append(say("convening.no_items"))
-    if not names_a_committee(session.committee):
-        obstacles.append(say("convening.no_committee"))
     obstacles += rule_violations(prepared)
     if not prepared.presiding:
         group = session.kind == "group"
@@ -403,7 +401,7 @@ def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> eve
         seal_spki=to_base64url(keys.seal.public.spki),
         cell_id=session.cell_id,
         cell_name=session.cell_name,
-        committee=session.committee,
+        committee=committee_heading(session.committee),
         title=session.title,
         starts_at=to_text(session.starts_at),
         place=session.place,

@@ -9,6 +9,7 @@ from server.accounts.messages.queries import messages
 from server.accounts.messages.timing import is_too_late
 from server.base.errors import NotFound
 from server.base.months import month_vi
+from server.base.names import names_a_committee
 from server.base.revisions import require_revision, revision_of
 from server.base.texts import say
 from server.base.times import date_vi, hour_vi
@@ -196,6 +197,7 @@ def _readiness(
                 if group.session.starts_at != prepared.session.starts_at
             ),
             *size_warnings(prepared),
+            *_name_warnings(prepared),
             *lapsed_choices(prepared).values(),
             *(say("convening.draft_missing", number=item.number) for item in undrafted),
         ],
@@ -251,6 +253,11 @@ def _schedule_warnings(conn: Connection, prepared: Preparation, now: datetime) -
     if first := next((other for other in others if other.month == session.month), None):
         month, day = month_vi(session.month), date_vi(first.meets_at)
         yield say("convening.second_monthly", month=month, day=day)
+
+
+def _name_warnings(prepared: Preparation) -> Iterator[str]:
+    if not names_a_committee(prepared.session.committee):
+        yield say("convening.no_committee")
 
 
 def size_warnings(prepared: Preparation) -> Iterator[str]:

@@ -70,7 +70,7 @@ async def test_list_that_names_no_cell_asks_for_its_name(province: Province) -> 
 
 
 @pytest.mark.parametrize("settings", [{}, {"CHIBO_NAME": "Chi bộ bản Nà Lúa"}])
-async def test_no_session_is_convened_under_a_placeholder(province: Province) -> None:
+async def test_secretary_is_warned_that_the_committee_has_no_name(province: Province) -> None:
     await province.imported("\n".join(line.split(";", 1)[1] for line in ONE_CELL.splitlines()))
     assert not (await state(province))["has_committee_name"]
     await province.person(AN, NAMES[AN])
@@ -85,13 +85,13 @@ async def test_no_session_is_convened_under_a_placeholder(province: Province) ->
         "items": [],
     }
     draft = await secretary.ok("POST", f"{cell}/sessions", planned)
-    assert any("tên cấp ủy cấp trên" in obstacle for obstacle in draft["obstacles"])
+    assert any("tên cấp ủy cấp trên" in warning for warning in draft["warnings"])
 
     named = {"name": "Chi bộ 1", "committee": "Đảng ủy xã Mường Tha"}
     await province.administrator.ok("PUT", cell, named)
     assert (await state(province))["has_committee_name"]
     draft = await secretary.ok("POST", f"{cell}/sessions", planned)
-    assert not any("tên cấp ủy cấp trên" in obstacle for obstacle in draft["obstacles"])
+    assert not any("tên cấp ủy cấp trên" in warning for warning in draft["warnings"])
 
 
 @pytest.mark.parametrize("settings", [{"CHIBO_KIND": "committee"}])
