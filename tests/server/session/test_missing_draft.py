@@ -7,7 +7,7 @@ import pytest
 from server.session.law.replay import find_breaches
 from server.session.log.events import DocumentLine
 from server.session.view.models import Act
-from tests.server.session.test_procedure_in_documents import both
+from tests.server.session.written import minutes_and_report
 from tests.support.meeting import AGENDA, Meeting, convened
 
 ADOPTING = "Thông qua Dự thảo nghị quyết tháng của chi bộ"
@@ -49,7 +49,7 @@ def test_chair_is_asked_to_state_the_resolution(motion: str | None) -> None:
 
 def test_documents_have_the_stated_words_and_name_no_draft() -> None:
     m = stated_and_passed(at_the_item(None)).to_close()
-    minutes, report = both(m)
+    minutes, report = minutes_and_report(m)
     assert WORDS in minutes
     assert "dự thảo" not in (minutes + report).casefold()
     assert list(find_breaches("s1", [entry.logged() for entry in m.entries])) == []

@@ -4,25 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from server.session.minutes.document import Document, Paragraph, Table, plain
-from server.session.minutes.facts import SessionFacts, fold_ended_log
+from server.session.minutes.document import Table
 from server.session.minutes.minutes import minutes_document, report_document
+from tests.server.session.written import facts_of, minutes_and_report, words
 from tests.support.meeting import Meeting, at_vote, meeting
 
 THREE_OF_FIVE = {"p01": "approve", "p02": "approve", "p03": "approve"}
-
-
-def facts_of(m: Meeting) -> SessionFacts:
-    return fold_ended_log("s1", [entry.logged() for entry in m.entries]).ended
-
-
-def words(document: Document) -> str:
-    return "\n".join(plain(block) for block in document.blocks if isinstance(block, Paragraph))
-
-
-def both(m: Meeting) -> list[str]:
-    facts = facts_of(m)
-    return [words(minutes_document(facts)), words(report_document(facts))]
 
 
 def repeated_and_passed(m: Meeting) -> Meeting:
@@ -42,18 +29,20 @@ def test_documents_keep_counts_of_failed_vote_that_was_voided() -> None:
     for person in ("p03", "p04", "p05"):
         m.cast(person, "disapprove")
     m.give("p01", "close-vote", motion="m1")
-    for text in both(repeated_and_passed(m)):
+    for text in minutes_and_report(repeated_and_passed(m)):
         assert "đã biểu quyết xong trước khi hủy: tán thành 2/5 (cần ít nhất 3)" in text
         assert "không tán thành 3" in text
 
 
 def test_documents_say_vote_was_voided_before_it_ended() -> None:
-    for text in both(repeated_and_passed(at_vote().open_vote().cast("p04", "disapprove"))):
+    for text in minutes_and_report(
+        repeated_and_passed(at_vote().open_vote().cast("p04", "disapprove"))
+    ):
         assert "chưa kết thúc; đã có: tán thành 0/5 (cần ít nhất 3), không tán thành 1" in text
 
 
 def test_documents_omit_counts_of_vote_voided_before_any_ballot() -> None:
-    for text in both(repeated_and_passed(at_vote().open_vote())):
+    for text in minutes_and_report(repeated_and_passed(at_vote().open_vote())):
         assert "đã hủy, lý do (lời chủ trì): “Lỗi đường truyền" in text
         assert "không tán thành 0, không có ý kiến 0." not in text
 
@@ -61,7 +50,7 @@ def test_documents_omit_counts_of_vote_voided_before_any_ballot() -> None:
 @pytest.mark.usefixtures("wording_3")
 def test_documents_list_removed_member_as_absent_from_vote() -> None:
     m = at_vote().give("p01", "remove", person="p05", reason="Gây mất trật tự")
-    minutes, report = both(m.voted(**THREE_OF_FIVE).to_close())
+    minutes, report = minutes_and_report(m.voted(**THREE_OF_FIVE).to_close())
     for text in (minutes, report):
         assert "Chủ trì mời đồng chí Đảng viên 05 rời phòng họp" in text
         assert "Gây mất trật tự" in text
@@ -74,7 +63,7 @@ def test_documents_list_removed_member_as_absent_from_vote() -> None:
 def test_the_report_states_permit_eligibility_notice_and_quorum() -> None:
     m = meeting().gather().open().roll_call().to_items().to_vote()
     facts = facts_of(m.voted(**THREE_OF_FIVE).to_close())
-    for text in both(m):
+    for text in minutes_and_report(m):
         assert f"theo văn bản số {facts.authorisation.number}" in text
         assert facts.eligibility.rstrip(".") in text
         assert "Triệu tập lúc" in text
