@@ -139,7 +139,7 @@ async def test_officer_is_warned_of_in_room_hand_votes_of_members_listed_as_far_
     await reported(pair, vote, ["p01", "p03"], room)
     lawful = ["Cần xem điều kiện họp", "nhưng 5 người trong số đó dự tại phòng họp"]
     hands = [
-        "Chỉ có lời thư ký; 0/7 xác nhận",
+        "Chỉ có lời người ghi; 0/7 xác nhận",
         "5/7 ý kiến giơ tay được ghi hộ, phòng họp không được ghi lại",
     ]
     await officer_reads(pair, "hands", {LAWFUL: lawful, **UNCHANGED, WITNESSES: hands})
