@@ -52,7 +52,7 @@ class _Import:
         self._actor = actor
         self._reading = reading
         self._body = body
-        listed = (line.member for line in reading.lines if line.member is not None)
+        listed = [line.member for line in reading.lines if line.member is not None]
         self._writer = RosterWriter(actor, cell_id, listed)
 
     def apply(self, conn: Connection, keep: bool) -> CsvPreview:
@@ -66,10 +66,11 @@ class _Import:
                 errors = self._unasked(parsed)
             if parsed.member is not None and not errors:
                 try:
-                    effect, notes = self._writer.write(
+                    line = self._writer.write(
                         conn, parsed.member, shares_phone=bool(parsed.shares_with)
                     )
-                    written += effect != "unchanged"
+                    notes = line.notes
+                    written += line.effect != "unchanged"
                 except Refused as refusal:
                     if refusal.code != "step_up_needed":  # that is no fault of the line
                         errors = (refusal.message,)

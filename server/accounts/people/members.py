@@ -197,7 +197,7 @@ def change_member(
     for field, way in (("email", "email"), ("phone", "sms")):
         if field in changed:
             resend_to_new_address(conn, actor, member_id, way)
-    subject = f"{values['name']} ({cell.name}): {_differences(before, changed)}"
+    subject = f"{values['name']} ({cell.name}): {describe_changes(before, changed)}"
     about = link.get("account_id") or link.get("waiting_account_id") or before.named_account
     actor.audit(conn, "member.change", subject + _since(body, values), about)
     return True
@@ -453,9 +453,18 @@ def may_lead(member: MemberRow) -> bool:
 def _prepare_new_address(
     conn: Connection, actor: Actor, member: MemberRow, account_id: str
 ) -> None:
-    """Authorises an e-mail change for an unused account and revokes links to the old address."""
+    """Tells a member of a new e-mail address, since warnings about their account go there.
+
+    For an unused account, authorises the change and revokes the links sent to the old address.
+    """
     account = accounts.by_id(conn, account_id)
-    if account and not account.password_hash and member.control == "manages":
+    if account is None:
+        return
+    if account.password_hash:
+        words = {"by": accounts.name_of(conn, actor.account_id)}
+        others = {account_id} - {actor.account_id}
+        access_grants.notify_accounts(conn, "changed_email", others, words, actor.now)
+    elif member.control == "manages":
         control.require(conn, actor.account_id, "contact", account_id, actor.today)
         invitations.end_links_sent_to(conn, account_id, member.email, actor.now)
 
@@ -500,8 +509,8 @@ def _since(body: MemberBody, values: Mapping[str, Any]) -> str:
     )
 
 
-def _differences(before: MemberRow, changed: Mapping[str, Any]) -> str:
-    """Describes changed fields for the audit log, omitting personal values such as the phone."""
+def describe_changes(before: MemberRow, changed: Mapping[str, Any]) -> str:
+    """Describes changed fields, omitting personal values such as the phone."""
     parts = []
     for name, value in changed.items():
         label = say(f"member_field.{name}")

@@ -1,9 +1,10 @@
 """Writes the rows of a list into one cell's roster, each as if its leader had typed it."""
 
-from collections.abc import Iterable
+from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import Literal
 
-from server.accounts.people.members import change_member, create_member
+from server.accounts.people.members import change_member, create_member, describe_changes
 from server.accounts.people.models import REQUEST_FIELDS, MemberBody
 from server.accounts.people.party_dates import RECORD_FIELDS
 from server.base.names import canonical_spelling, is_generated_number, same_name
@@ -22,19 +23,40 @@ KEPT = MemberBody.model_fields.keys() - {
 }
 
 
+@dataclass(frozen=True, slots=True)
+class Written:
+    effect: Effect
+    notes: tuple[str, ...]
+    changes: str = ""  # the changed fields, in words
+
+
 class RosterWriter:
     """Matches members by phone, so writing the same list again changes nothing."""
 
-    def __init__(self, actor: Actor, cell_id: str, listed: Iterable[MemberBody]) -> None:
+    def __init__(self, actor: Actor, cell_id: str, listed: Sequence[MemberBody]) -> None:
         self._actor = actor
         self._cell_id = cell_id
         self._matched: set[str] = set()  # members that a line was about
         self._without = {canonical_spelling(member.name) for member in listed if not member.phone}
+        self._phones = {member.phone for member in listed}
 
-    def write(
-        self, conn: Connection, body: MemberBody, *, shares_phone: bool
-    ) -> tuple[Effect, tuple[str, ...]]:
-        """Creates or updates one member. Returns the effect, and notes to show. Raises Refused.
+    def namesake_with_other_number(self, conn: Connection, body: MemberBody) -> bool:
+        """Returns whether this line may be about a member whose number is in no line.
+
+        Only a person can tell a changed number from a newcomer of the same name.
+        """
+        known = store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
+        if known and same_name(known.name, body.name):
+            return False
+        return any(
+            canonical_spelling(member.name) == canonical_spelling(body.name)
+            and not is_generated_number(member.phone)
+            and member.phone not in self._phones
+            for member in store.current_members(conn, self._cell_id)
+        )
+
+    def write(self, conn: Connection, body: MemberBody, *, shares_phone: bool) -> Written:
+        """Creates or updates one member. Raises Refused.
 
         `shares_phone` says that an earlier line has the same number.
         """
@@ -52,15 +74,17 @@ class RosterWriter:
         elif known is None or known.left_at or not same_name(known.name, body.name):
             former = known or self._former(conn, body)
             self._matched.add(create_member(conn, self._actor, self._cell_id, body))
-            return "added", notes + _reversals(former, body)
+            return Written("added", notes + _reversals(former, body))
         # Fields without a column in the file stay unchanged.
         unchanged = {
             field: getattr(known, field) for field in KEPT if field not in body.model_fields_set
         }
         stated = body.model_dump(exclude_unset=True)
         merged = MemberBody.model_validate({**stated, **unchanged, "name": known.name})
-        changed = change_member(conn, self._actor, known.id, merged)
-        return ("changed" if changed else "unchanged"), notes + _reversals(known, body)
+        notes += _reversals(known, body)
+        if not change_member(conn, self._actor, known.id, merged):
+            return Written("unchanged", notes)
+        return Written("changed", notes, _changes(conn, known))
 
     def _former(self, conn: Connection, body: MemberBody) -> MemberRow | None:
         """Finds a former member of that name, for a line that has no phone to match by."""
@@ -83,6 +107,17 @@ class RosterWriter:
         if body.phone and (len(alike) > 1 or name in self._without):
             return None  # two namesakes: the phone could go to the wrong member
         return alike[0] if alike else None
+
+
+def _changes(conn: Connection, before: MemberRow) -> str:
+    after = store.member_by_id(conn, before.id)
+    fields = [name for name in MemberBody.model_fields if hasattr(before, name)]
+    changed = {
+        name: getattr(after, name)
+        for name in fields
+        if getattr(after, name) != getattr(before, name)
+    }
+    return describe_changes(before, changed)
 
 
 def _reversals(known: MemberRow | None, body: MemberBody) -> tuple[str, ...]:

@@ -57,7 +57,7 @@ def _leave_out_others(listed: Organisation, people: list[Person], outcome: Outco
 def _write_people(
     conn: Connection, actor: Actor, cell_id: str, people: list[Person], outcome: Outcome
 ) -> None:
-    writer = RosterWriter(actor, cell_id, map(_member_body, people))
+    writer = RosterWriter(actor, cell_id, [_member_body(person) for person in people])
     first_by_phone: dict[str, Person] = {}
     for person in people:
         if person.has_left:
@@ -67,17 +67,21 @@ def _write_people(
         if first is not person and same_name(first.name, person.name):
             outcome.refuse(person.source, say("csv.phone_twice", line=first.source.line))
             continue
+        body = _member_body(person)
+        if writer.namesake_with_other_number(conn, body):
+            outcome.add("skipped", person.source, "other_number_by_hand")
+            continue
         try:
-            effect, notes = writer.write(
-                conn, _member_body(person), shares_phone=first is not person
-            )
+            written = writer.write(conn, body, shares_phone=first is not person)
         except Refused as refusal:
             outcome.refuse(person.source, refusal.message)
             continue
-        outcome.counts[_COUNTS[effect]] += 1
-        if effect != "unchanged":
-            outcome.add("changed", person.source, f"row_{effect}")
-        for note in notes:
+        outcome.counts[_COUNTS[written.effect]] += 1
+        if written.effect == "added":
+            outcome.add("changed", person.source, "row_added")
+        elif written.effect == "changed":
+            outcome.add("changed", person.source, "row_changed", changes=written.changes)
+        for note in written.notes:
             outcome.remark(person.source, note)
 
 

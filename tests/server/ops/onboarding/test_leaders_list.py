@@ -54,6 +54,29 @@ async def test_rows_take_effect_once_confirmed_and_only_once(leader: Leader) -> 
     assert {name: n for name, n in counts.items() if n} == {"unchanged": 3}
 
 
+@pytest.mark.parametrize("phone", ["0912000077", ""])
+async def test_member_with_another_number_is_not_added_again(leader: Leader, phone: str) -> None:
+    before = await leader.province.roster()
+    checked = await leader.check(f"{PLAIN}\nVàng Thị Cúc;{phone};CT\n{NEWCOMER}")
+    assert any("cùng tên" in finding["text"] for finding in checked["summary"]["findings"])
+    await leader.work(await leader.confirm(checked))
+    assert {name for _, name, *_ in await leader.province.roster() ^ before} == {"Mùa Thị Dợ"}
+
+
+async def test_namesake_beside_the_members_own_row_is_added(leader: Leader) -> None:
+    checked = await leader.check(f"{PLAIN}\nVàng Thị Cúc;0912000077;CT\nVàng Thị Cúc;{CUC};CT")
+    assert checked["summary"]["counts"]["members"] == 1
+
+
+async def test_changed_address_is_previewed_and_its_member_told(leader: Leader) -> None:
+    await leader.province.person(CUC, "Vàng Thị Cúc")
+    checked = await leader.check(f"{PLAIN};E-mail\nVàng Thị Cúc;{CUC};CT;khac@example.vn")
+    assert "địa chỉ e-mail" in checked["summary"]["findings"][0]["text"]
+    await leader.work(await leader.confirm(checked))
+    member = await leader.province.signed_in(CUC)
+    assert "đã đổi địa chỉ e-mail" in (await member("GET", "/api/me/notices")).text
+
+
 async def test_other_cells_bodies_and_offices_stay(leader: Leader) -> None:
     before = await leader.province.roster()
     checked = await leader.check(f"""{HEAD}
