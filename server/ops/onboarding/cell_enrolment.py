@@ -33,7 +33,7 @@ async def show_enrolment(call: Call) -> CellEnrolment:
 
 def as_known_here(conn: Connection, cell_id: str, answer: EnrolledMembers) -> CellEnrolment:
     """Adds the recoveries, of which the committee may not have learnt yet."""
-    recovered_since = [
+    recovered_since = answer.recovered_ids + [
         member_id
         for member_id, recovered_at in recoveries.latest_by_member(conn, cell_id).items()
         if member_id in answer.known_at and answer.known_at[member_id] < recovered_at
@@ -42,7 +42,7 @@ def as_known_here(conn: Connection, cell_id: str, answer: EnrolledMembers) -> Ce
 
 
 async def list_enrolled(call: Call) -> EnrolledMembers:
-    """Answers for a cell of the calling installation. A device that awaits a check is left out."""
+    """Answers for a cell of the calling installation. A held device is not counted as enrolled."""
     peer_id = call.principal.peer_id or ""
     return await call.services.database.read(enrolled_members, peer_id, call.path["cell_id"])
 
@@ -50,8 +50,14 @@ async def list_enrolled(call: Call) -> EnrolledMembers:
 def enrolled_members(conn: Connection, peer_id: str, cell_id: str) -> EnrolledMembers:
     trusted = independent_devices(conn, peer_id, cell_id)
     known_at = {}
+    recovered_ids = []
     for member in register.members_of(conn, peer_id, cell_id):
-        devices = [device for device in devices_of(conn, member.id) if device.id in trusted]
+        enrolled = devices_of(conn, member.id)
+        devices = [device for device in enrolled if device.id in trusted]
         if devices:
             known_at[member.person_id] = max(map(known_own_at, devices))
-    return EnrolledMembers(member_ids=list(known_at), known_at=known_at)
+        elif any(device.recovered_at for device in enrolled):
+            recovered_ids.append(member.person_id)
+    return EnrolledMembers(
+        member_ids=list(known_at), known_at=known_at, recovered_ids=recovered_ids
+    )

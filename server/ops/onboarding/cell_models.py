@@ -69,10 +69,12 @@ class EnrolledMembers(Model):
     member_ids: list[RowId] = Field(max_length=MAX_MEMBERS)
     # When the newest of each member's trusted devices was enrolled or checked.
     known_at: dict[RowId, AwareDatetime] = Field(default_factory=dict, max_length=MAX_MEMBERS)
+    # Those who have no trusted device, but one that is held since their account was recovered.
+    recovered_ids: list[RowId] = Field(default_factory=list, max_length=MAX_MEMBERS)
 
 
 class CellEnrolment(Model):
     paired: bool
     enrolled: list[str] | None  # member ids; null if the committee gave no answer
-    # Those of them whose account was recovered since, so that the enrolled phone may be lost.
+    # Those whose account was recovered after they enrolled, so that the phone may be lost.
     recovered_since: list[str] = Field(default_factory=list)

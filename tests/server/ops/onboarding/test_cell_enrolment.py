@@ -2,6 +2,7 @@
 
 from server.ops.onboarding.cell_enrolment import as_known_here, enrolled_members
 from server.ops.onboarding.cell_models import EnrolledMembers
+from server.oversight.enrolment.devices import hold_after_recovery
 from tests.server.accounts.identity.links import waiting
 from tests.support.enrolment import Committee, MemberPhone, above
 from tests.support.village import DEPUTY, MEMBER, SECRETARY, Village, village
@@ -43,3 +44,19 @@ async def test_enrolment_from_before_a_recovery_is_marked(village: Village) -> N
     village.clock.forward(minutes=1)
     known_at[member_id] = village.clock()
     assert await marked() == []
+
+
+async def test_phone_held_after_a_recovery_is_marked_until_checked(above: Committee) -> None:
+    database = above.services.database
+
+    async def shown() -> tuple[list[str] | None, list[str]]:
+        answer = await database.read(enrolled_members, "peer1", "cell1")
+        known = await database.read(as_known_here, "cell1", answer)
+        return known.enrolled, known.recovered_since
+
+    await MemberPhone(above).enrol(0, await above.invite(0))
+    above.clock.forward(seconds=1)
+    await database.write(hold_after_recovery, "m0", above.clock())
+    assert await shown() == ([], ["person0"])
+    await above.on_device(0, "check")
+    assert await shown() == (["person0"], [])

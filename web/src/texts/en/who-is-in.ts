@@ -41,7 +41,7 @@ export const whoIsIn = {
   'enrolment.no': 'Not yet',
   'enrolment.before': 'Before the recovery',
   'enrolment.before.next':
-    'Whoever came back on a new phone must ask the officer to revoke the old one and enrol the new one.',
+    'Whoever was let back in must see the officer, who checks the old phone, or revokes it and enrols a new one.',
   'enrolment.unknown': 'The committee could not be asked who has enrolled.',
   others: 'You cannot invite {names}. Please ask the secretary or an administrator.',
 

@@ -42,7 +42,7 @@ export const whoIsIn = {
   'enrolment.no': 'Chưa',
   'enrolment.before': 'Trước khi vào lại',
   'enrolment.before.next':
-    'Ai vào lại bằng máy mới cần xin cán bộ cấp trên thu hồi máy cũ và đăng ký máy mới.',
+    'Ai vừa vào lại cần gặp cán bộ cấp trên: còn máy cũ thì cán bộ xem lại, đổi máy thì thu hồi máy cũ và đăng ký máy mới.',
   'enrolment.unknown': 'Chưa hỏi được cấp trên ai đã đăng ký máy.',
   others: 'Đồng chí không mời được {names}. Mời đồng chí nhờ bí thư hoặc người quản trị.',
 
