@@ -40,6 +40,7 @@ const member = (name: string, more: Partial<Witness> = {}): Witness => ({
   answer: null,
   way: null,
   device_doubted: false,
+  sender_doubted: false,
   not_counted: null,
   reach: 'sent',
   problem: '',
@@ -81,6 +82,7 @@ export function disputedWitnesses(): Witnesses {
   const dispute = {
     id: 'd1',
     way: 'device',
+    sender_doubted: false,
     about: 'attendance',
     words: 'Tôi không dự buổi này.',
     entered_by: '',

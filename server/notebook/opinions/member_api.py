@@ -18,7 +18,7 @@ from server.http.security_events import log_visit
 from server.notebook.opinions import exchange, models, queries
 from server.notebook.opinions.tables import CommitteeOpinionRow
 from server.oversight.confirmations.member_api import require_challenge
-from server.oversight.enrolment.devices import independent_devices, verify_proof
+from server.oversight.enrolment.devices import doubted_devices, independent_devices, verify_proof
 from server.store.database import Connection
 
 MAX_LINKS_PER_DAY = 3
@@ -62,8 +62,19 @@ def _visible(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
     ]
 
 
+def _limiting(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
+    """Returns the opinions that count towards the writer's limit. A finder's must not use it up."""
+    doubted = doubted_devices(conn, writer.member.peer_id, writer.member.cell_id)
+    others = doubted - {writer.device_id}
+    return [row for row in _visible(conn, writer) if row.device_id not in others]
+
+
 def _own(conn: Connection, writer: Writer) -> models.CommitteeOpinions:
-    opinions = [models.Opinion.from_row(row) for row in _visible(conn, writer)]
+    doubted = doubted_devices(conn, writer.member.peer_id, writer.member.cell_id)
+    opinions = [
+        models.Opinion.from_row(row, device_doubted=row.device_id in doubted)
+        for row in _visible(conn, writer)
+    ]
     return models.CommitteeOpinions(member_name=writer.member.name, opinions=opinions)
 
 
@@ -88,7 +99,7 @@ async def send(call: Call[models.CommitteeOpinionBody]) -> models.CommitteeOpini
 
     def write(conn: Connection) -> models.CommitteeOpinions:
         queries.lock_registered_member(conn, row.member_id)
-        exchange.submit(conn, row, _visible(conn, writer))
+        exchange.submit(conn, row, _limiting(conn, writer))
         return _own(conn, writer)
 
     return await call.services.database.write(write)

@@ -29,6 +29,7 @@ class Opinion(Model):
     answer: str
     answered_by: str
     answered_at: datetime | None
+    device_doubted: bool = False  # sent to the committee from a held or revoked device
 
 
 class Opinions(Model):

@@ -6,7 +6,7 @@ from server.federation.queries import register
 from server.http.call import Call
 from server.notebook.opinions import exchange, models, queries
 from server.notebook.opinions.tables import CommitteeOpinionRow
-from server.oversight.enrolment.devices import independent_devices
+from server.oversight.enrolment.devices import doubted_devices
 from server.store.accounts import assignments
 from server.store.database import Connection
 
@@ -53,8 +53,9 @@ async def open_opinion(call: Call) -> models.OpenedOpinion:
         row = _find(conn, call)
         if row.device_id is None:
             return models.OpenedOpinion.from_row(row, way="verified_contact")
-        own = row.device_id in independent_devices(conn, *_cell(call))
-        return models.OpenedOpinion.from_row(row, way="device" if own else "doubted_device")
+        if row.device_id in doubted_devices(conn, *_cell(call)):
+            return models.OpenedOpinion.from_row(row, way="doubted_device", device_doubted=True)
+        return models.OpenedOpinion.from_row(row, way="device")
 
     opened = await call.services.database.read(read)
     await log_cross_session_access(call, "opinion", opened.id)

@@ -11,7 +11,7 @@ from server.oversight.confirmations.tables import ConfirmationAnswerRow, Confirm
 from server.store.database import Connection
 from server.store.federation import peers, verdicts
 
-MAX_OPEN_DISPUTES = 10  # per member and channel
+MAX_OPEN_DISPUTES = 10  # per member, channel and device, so that a finder cannot use them up
 
 
 def record_answer(
@@ -31,15 +31,15 @@ def record_answer(
     body, stated = call.body, shown.model_dump(mode="json")
     disputes = body.answer == "disputed"
     about, words = (body.about or "other", paragraphs(body.words)) if disputes else ("", "")
-    earlier = [old for old in queries.answers_to(conn, confirmation.id) if old.way == way]
+    device_id = (proof or {}).get("device", "")
+    answers = queries.answers_to(conn, confirmation.id)
+    earlier = [old for old in answers if (old.way, old.device_id) == (way, device_id)]
     if disputes:
         waiting = [(old.about, old.words) for old in earlier if old.is_open_dispute]
         if (about, words) in waiting or len(waiting) >= MAX_OPEN_DISPUTES:
             return
     else:
-        device_id = (proof or {}).get("device", "")
-        standing = (old for old in earlier if not old.contact_changed_at)
-        same = [old for old in standing if old.device_id == device_id]
+        same = [old for old in earlier if not old.contact_changed_at]
         repeated = same and (same[-1].answer, same[-1].shown) == ("confirmed", stated)
         unable = body.unable if isinstance(body, DeviceAnswerBody) else None
         if repeated and not _says_more(unable, [old for old in same if old.shown == stated]):

@@ -14,8 +14,8 @@ from server.oversight.confirmations.answering import record_answer
 from server.oversight.confirmations.links import is_of_earlier_holder
 from server.oversight.confirmations.statement import MemberStatement
 from server.oversight.confirmations.tables import ConfirmationAnswerRow, ConfirmationRow, LinkWay
-from server.oversight.confirmations.testimony import Holds, hold_of, is_abridged, is_current
-from server.oversight.enrolment.devices import device_holds, passkeys_of, verify_proof
+from server.oversight.confirmations.testimony import is_abridged, is_current
+from server.oversight.enrolment.devices import doubted_devices, passkeys_of, verify_proof
 from server.oversight.enrolment.queries.devices import IssuedDevice
 from server.store.database import Connection
 from server.store.federation import peers
@@ -93,14 +93,14 @@ async def list_own(call: Call[models.OwnStatementsBody]) -> models.OwnStatements
         member = register.member(conn, body.member_id)
         assert member is not None
         peer = peers.peer_by_id(conn, member.peer_id)
-        holds = device_holds(conn, member.peer_id, member.cell_id)
+        doubted = doubted_devices(conn, member.peer_id, member.cell_id)
         return models.OwnStatements(
             statements=[
                 models.OwnStatement.from_row(
                     row,
                     statement=_shown_on(device, row),
                     abridged=device.recovered_at is not None,
-                    answer=_own_answer(conn, device, row, holds),
+                    answer=_own_answer(conn, device, row, doubted),
                     cell_url=peer.url if peer else "",
                 )
                 for row in rows
@@ -127,17 +127,17 @@ def _shown_on(device: IssuedDevice, request: ConfirmationRow) -> MemberStatement
 
 
 def _own_answer(
-    conn: Connection, device: IssuedDevice, request: ConfirmationRow, holds: Holds
+    conn: Connection, device: IssuedDevice, request: ConfirmationRow, doubted: set[str]
 ) -> models.Reply | None:
     """Returns the answer that this device shows as given. With none, it asks for one.
 
-    Another device's answer stands in only if it counts, and is not told to one that may be lost.
+    Another device's answer stands in only if neither of the two may be in other hands.
     """
 
     def stands(reply: ConfirmationAnswerRow) -> bool:
         if reply.device_id == device.id:
             return True
-        return reply.way == "device" and not device.recovered_at and not hold_of(reply, holds)
+        return reply.way == "device" and not device.recovered_at and reply.device_id not in doubted
 
     own = list(filter(stands, queries.answers_to(conn, request.id)))
     if any(reply.answer == "disputed" and reply.outcome != "unfounded" for reply in own):

@@ -85,6 +85,7 @@ class CallAnswerBody(Testimony):
 class DisputeShown(Model):
     id: str
     way: Way
+    sender_doubted: bool  # it came from a device that is held or revoked
     about: Disputed
     words: str
     entered_by: str
@@ -101,6 +102,7 @@ class Witness(Model):
     answer: Reply | None
     way: Way | None
     device_doubted: bool  # answered on a device that does not count as the member's own yet
+    sender_doubted: bool  # the answer counts as direct, but its device is now held or revoked
     not_counted: DeviceHold | Outdated | None  # why a confirmation is not direct, beyond its `way`
     reach: Literal["sent", "waiting", "failed", "device", "none"]
     problem: MessageError  # why the message has not gone out

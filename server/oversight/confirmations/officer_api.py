@@ -97,6 +97,7 @@ def _witness(conn: Connection, call: Call, member: AskedMember, hearing: Hearing
         answer=counted.answer if counted else None,
         way=counted.way if counted else None,
         device_doubted=doubted and counted is not None and counted.way == "cell_contact",
+        sender_doubted=_is_sender_doubted(member, hearing),
         not_counted=counted.held if counted else member.outdated,
         reach=_reach(conn, member),
         problem=member.links[-1].error if member.links else "",
@@ -105,9 +106,22 @@ def _witness(conn: Connection, call: Call, member: AskedMember, hearing: Hearing
         phone=contact.phone,
         phone_verified=contact.way == "verified_contact",
         disputes=[
-            models.DisputeShown.from_row(row) for row in member.answers if row.answer == "disputed"
+            models.DisputeShown.from_row(row, sender_doubted=row.device_id in hearing.doubted)
+            for row in member.answers
+            if row.answer == "disputed"
         ],
         demo_link=direct.link_of(call.services, member.links[-1].id) if demo else "",
+    )
+
+
+def _is_sender_doubted(member: AskedMember, hearing: Hearing) -> bool:
+    counted = member.counted
+    if counted is None or counted.way != "device":
+        return False
+    return all(
+        reply.device_id in hearing.doubted
+        for reply in member.answers
+        if (reply.way, reply.answer) == ("device", counted.answer)
     )
 
 

@@ -16,7 +16,7 @@ from server.oversight.confirmations.tables import (
     ConfirmationRow,
 )
 from server.oversight.confirmations.testimony import Holds, Outdated, testimony, why_outdated
-from server.oversight.enrolment.devices import device_holds, devices_of
+from server.oversight.enrolment.devices import device_holds, devices_of, doubted_devices
 from server.oversight.enrolment.queries import devices
 from server.store.accounts import assignments
 from server.store.core import CoreServices
@@ -77,6 +77,7 @@ class Hearing:
     anybody_enrolled: bool
     seen: set[str]  # ids of trusted devices, except those whose card no officer saw being used
     with_device: set[str]  # ids of members
+    doubted: set[str]  # ids of held and revoked devices
 
 
 def load_hearing(conn: Connection, session_id: str) -> Hearing:
@@ -107,7 +108,8 @@ def load_hearing(conn: Connection, session_id: str) -> Hearing:
     never_trusted = {device_id for device_id, hold in holds.items() if hold.since is None}
     seen = {row.id for row in issued} - by_card - never_trusted
     round_ = queries.round_of(conn, session_id)
-    return Hearing(round_, members, holds, renamed, bool(issued), seen, enrolled - renamed)
+    doubted = doubted_devices(conn, *cell) if cell else set()
+    return Hearing(round_, members, holds, renamed, bool(issued), seen, enrolled - renamed, doubted)
 
 
 async def members_statements(services: CoreServices, report: ReceivedReport) -> Outside:

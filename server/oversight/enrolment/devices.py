@@ -119,6 +119,16 @@ def independent_devices(conn: Connection, peer_id: str, cell_id: str) -> set[str
     return {device.id for device in _of_cell(conn, peer_id, cell_id) if device.id not in holds}
 
 
+def doubted_devices(conn: Connection, peer_id: str, cell_id: str) -> set[str]:
+    """Returns the ids of the cell's devices from which somebody else may have written.
+
+    Nobody knows when a held or revoked phone left its member's hands. So nothing that it sent is
+    shown as certainly the member's, even where it still counts.
+    """
+    revoked = {device.id for device in _of_cell(conn, peer_id, cell_id) if device.revoked_at}
+    return revoked.union(device_holds(conn, peer_id, cell_id))
+
+
 @contextmanager
 def rechecking_verdicts(
     conn: Connection, member: register.RegisteredMember, new_device: str = ""

@@ -10,8 +10,8 @@ import pytest
 from server.accounts.access import queries as access_queries
 from server.notebook.checklist.api import needs_attention
 from server.notebook.opinions import queries as opinions_queries
-from server.notebook.opinions.exchange import erase_old_opinions
-from server.oversight.enrolment.devices import signed_statement
+from server.notebook.opinions.exchange import MAX_UNANSWERED, erase_old_opinions
+from server.oversight.enrolment.devices import hold_after_recovery, signed_statement
 from server.store.accounts import assignments
 from server.store.columns import whole_schema
 from server.store.database import Connection
@@ -149,6 +149,30 @@ async def test_opinion_to_committee_leaves_no_trace_visible_to_cell(above: Commi
     await database.write(assign_to, colleague, above.clock())
     assert (await above.officer.ok("GET", "/api/officer/opinions"))["opinions"] == []
     assert (await above.officer("POST", f"{url}/open")).status_code == 403
+
+
+@pytest.mark.parametrize("recovered", [True, False])
+async def test_opinions_from_a_lost_phone_are_not_shown_as_the_members(
+    above: Committee, recovered: bool
+) -> None:
+    lost = MemberPhone(above)
+    await lost.enrol(0, await above.invite(0, "officer"))
+    above.clock.forward(seconds=1)
+    if recovered:
+        await above.services.database.write(hold_after_recovery, "m0", above.clock())
+    for n in range(MAX_UNANSWERED):
+        assert (await call(lost, 0, f"Tôi nhặt được máy {n}")).is_success
+    await above.on_device(0, "revoke", {})
+
+    new = MemberPhone(above)
+    await new.enrol(0, await above.invite(0, "officer"))
+    opinions = (await call(new, 0, "Của tôi")).json()["opinions"]
+    assert len(opinions) == MAX_UNANSWERED + 1
+    for opinion in opinions:
+        is_finders = opinion["text"] != "Của tôi"
+        opened = await above.officer.ok("POST", f"{CELL}/opinions/{opinion['id']}/open")
+        assert opinion["device_doubted"] == is_finders
+        assert opened["way"] == ("doubted_device" if is_finders else "device")
 
 
 def assign_to(conn: Connection, account_id: str, now: Any) -> None:

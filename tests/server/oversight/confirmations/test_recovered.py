@@ -85,6 +85,18 @@ async def test_finder_does_not_learn_what_the_new_phone_answered(recovered: Reco
     assert (await recovered.old_phone.waiting())["answer"] is None
 
 
+async def test_held_phones_dispute_is_not_shown_as_the_members(recovered: Recovered) -> None:
+    ok(await recovered.old_phone.answers("disputed"))
+    new_phone = await Phone(recovered.old_phone.http, 3).enrolled(recovered.officer)
+    assert (await new_phone.waiting())["answer"] is None
+    witness = (await listed(recovered.officer))[3]
+    assert witness["sender_doubted"]
+    assert [dispute["sender_doubted"] for dispute in witness["disputes"]] == [True]
+
+    ok(await new_phone.answers("disputed"))
+    assert not (await listed(recovered.officer))[3]["sender_doubted"]
+
+
 async def test_robbed_members_dispute_outweighs_any_confirmation(recovered: Recovered) -> None:
     assert (await recovered.old_phone.waiting())["statement"]["recovered_at"]
     ok(await recovered.old_phone.answers("disputed"))

@@ -5,6 +5,9 @@ export const opinions = {
   send: 'Send to secretary',
   done: 'Sent. The answer will appear on this page.',
   own: 'Sent by you',
+  doubted: 'Perhaps not sent by you',
+  'doubted.why':
+    'Sent from a device that was revoked or awaits a check. The officer is told so too.',
   sent: 'Sent on {day}',
   waits: 'Awaiting an answer',
   answered: '{name} answered on {day}',
@@ -43,7 +46,8 @@ export const opinions = {
   'officer.task': 'A member’s opinion, sent on {day}',
   'officer.open': 'Read',
   'way.device': 'Sent from an enrolled device.',
-  'way.doubted_device': 'Sent from a device that may not be this member’s; see the cell’s page.',
+  'way.doubted_device':
+    'Perhaps not sent by this member: the device was revoked or awaits a check.',
   'way.verified_contact':
     'Sent through a link to the phone number or e-mail that an officer recorded.',
 };

@@ -11,6 +11,7 @@ export const witnesses = {
   confirmed: 'Confirmed {way}',
   disputed: 'Disputed {way}',
   'way.device': 'on their own device',
+  'way.sender_doubted': 'on a device that somebody else may have held',
   'way.doubted': 'on a device that is not accepted',
   'way.verified_contact': 'through a verified number or e-mail',
   'way.cell_contact': 'through a number or e-mail supplied by the cell',

@@ -14,6 +14,7 @@ export const witnesses = {
   confirmed: 'Xác nhận {way}',
   disputed: 'Báo sai {way}',
   'way.device': 'trên máy riêng',
+  'way.sender_doubted': 'trên máy có thể do người khác cầm',
   'way.doubted': 'trên máy chưa được công nhận',
   'way.verified_contact': 'qua số, e-mail đã xác minh',
   'way.cell_contact': 'qua số, e-mail do chi bộ cung cấp',

@@ -105,6 +105,7 @@
   {#if opinion.answered_at}
     <Dialog title={task.cell_name} onclose={close}>
       <Exchange {opinion} named />
+      <p class="meta">{t(`way.${opinion.way}`)}</p>
       {#snippet foot()}<Button onclick={close}>{t('close')}</Button>{/snippet}
     </Dialog>
   {:else}

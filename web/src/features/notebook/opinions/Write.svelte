@@ -25,6 +25,9 @@
   let text = $state('');
   let sent = $state(false);
 
+  const own = $derived(opinions.filter((opinion) => !opinion.device_doubted));
+  const doubted = $derived(opinions.filter((opinion) => opinion.device_doubted));
+
   async function submit(event: SubmitEvent) {
     event.preventDefault();
     sent = await action.run(() => onsend(text));
@@ -45,8 +48,13 @@
   {#if sent && !text}<p role="status">{t('done')}</p>{/if}
 </form>
 {@render children()}
-{#if opinions.length}<h2>{t('own')}</h2>{/if}
-{#each opinions as opinion (opinion.id)}<Card><Exchange {opinion} /></Card>{/each}
+{#if own.length}<h2>{t('own')}</h2>{/if}
+{#each own as opinion (opinion.id)}<Card><Exchange {opinion} /></Card>{/each}
+{#if doubted.length}
+  <h2>{t('doubted')}</h2>
+  <div class="meta">{t('doubted.why')}</div>
+{/if}
+{#each doubted as opinion (opinion.id)}<Card><Exchange {opinion} /></Card>{/each}
 
 <style>
   form {

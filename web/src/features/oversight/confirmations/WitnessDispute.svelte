@@ -24,6 +24,7 @@
   const action = new Action();
   const base = $derived(`/api/officer/sessions/${id}/witnesses` as const);
   const name = $derived(member.statement.name);
+  const way = $derived(dispute.sender_doubted ? 'sender_doubted' : dispute.way);
   const about = $derived(dispute.about || 'other');
   const options: { value: DisputeShown['outcome']; label: string }[] = [
     { value: '', label: t('settle.choose') },
@@ -63,7 +64,7 @@
   {#if dispute.words}<blockquote>{dispute.words}</blockquote>{/if}
   <p class="second">
     {#if !dispute.outcome}<b>{t('waiting')}</b>{/if}
-    {t('came', { way: t(`way.${dispute.way}`), time: clock(dispute.at), day: day(dispute.at) })}
+    {t('came', { way: t(`way.${way}`), time: clock(dispute.at), day: day(dispute.at) })}
     {dispute.released_at ? t('released', { day: day(dispute.released_at) }) : t('hidden')}
   </p>
   {#if dispute.outcome}

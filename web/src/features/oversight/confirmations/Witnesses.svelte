@@ -51,12 +51,15 @@
     answer,
     way,
     device_doubted,
+    sender_doubted,
     not_counted,
     reach,
     disputes: raised,
   }: Witness) =>
     answer && way
-      ? t(answer, { way: t(`way.${device_doubted ? 'doubted' : way}`) })
+      ? t(answer, {
+          way: t(`way.${device_doubted ? 'doubted' : sender_doubted ? 'sender_doubted' : way}`),
+        })
       : t(raised.length ? 'concluded' : not_counted ? 'outdated' : `reach.${reach}`);
 
   const tone = ({ answer, way }: Witness) =>
