@@ -14,6 +14,8 @@
   import type { Step } from '$lib/ui/steps';
   import { cellPages } from '$texts/vi/cell-pages';
   import { month } from '$texts/vi/month';
+  import { Recoveries } from '$features/accounts/recovery/recoveries.svelte';
+  import RecoveryRequests from '$features/accounts/recovery/RecoveryRequests.svelte';
   import CopyDialog from '$features/meeting/convening/CopyDialog.svelte';
   import OwnAction from './OwnAction.svelte';
   import Unread from '$features/notebook/notices/Unread.svelte';
@@ -28,6 +30,9 @@
   const loaded = resource(() => get(`/api/cells/${cell.id}/month`));
   const view = $derived(loaded.value);
   loaded.poll(() => (view?.session?.stage === 'closed' ? 10_000 : 30_000));
+  const recoveries = new Recoveries(10_000);
+  /** Somebody waits for this leader's approval, which is then the page's one next step. */
+  const isAsked = $derived(recoveries.toDecide.length > 0);
   /** A new cell's first step that comes before the month's own. */
   let firstStep = $state.raw<Step | undefined>();
   const counted = $derived(view?.tasks.filter((task) => task.key !== 'next') ?? []);
@@ -63,6 +68,7 @@
 <svelte:head><title>{t('place')}</title></svelte:head>
 
 <main class="page wide">
+  <RecoveryRequests {recoveries} />
   <div class="head">
     <h1>{title}</h1>
     {#if view}
@@ -96,12 +102,12 @@
     {/snippet}
   </Loaded>
 </main>
-{#if view?.is_new && firstStep?.act}
+{#if !isAsked && view?.is_new && firstStep?.act}
   {@const { label, href, press } = firstStep.act}
   <NextStepBar title={firstStep.label} detail={firstStep.help} brief>
     {#snippet step()}<Button kind="primary" {href} onclick={press}>{label}</Button>{/snippet}
   </NextStepBar>
-{:else if view?.step && offered}
+{:else if !isAsked && view?.step && offered}
   <NextStepBar
     title={preparing.error || view.step.title}
     detail={preparing.error ? '' : view.step.detail}

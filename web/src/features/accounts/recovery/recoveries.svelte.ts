@@ -9,11 +9,15 @@ const POLL_MS = 3000;
 /** Create it while a component is being made: polling ends with that component. */
 export class Recoveries {
   readonly action = new Action({ stepUp: true });
-  readonly #listed = resource(() => get('/api/me/recoveries')).poll(POLL_MS);
+  readonly #listed = resource(() => get('/api/me/recoveries'));
   readonly all = $derived(this.#listed.value?.recoveries ?? []);
   readonly waiting = $derived(this.all.filter((request) => request.state === 'verified'));
   readonly toDecide = $derived(this.waiting.filter((request) => !request.own));
   readonly own = $derived(this.all.filter((request) => request.own));
+
+  constructor(pollMs = POLL_MS) {
+    this.#listed.poll(pollMs);
+  }
 
   get loaded(): boolean {
     return !!this.#listed.value;
