@@ -2,7 +2,9 @@
 
 import re
 import unicodedata
-from typing import Literal
+from collections import Counter
+from collections.abc import Collection
+from typing import Literal, Protocol
 
 DEFAULT_INSTALLATION_NAME = "Sinh hoạt chi bộ trực tuyến"
 UNNAMED_COMMITTEE = "Cấp ủy cấp trên"
@@ -90,6 +92,32 @@ def without_namesake_letter(name: str) -> str:
     """Strips the letter that tells namesakes apart: in `Lò Văn An B`, but not `Vàng Thị A`."""
     lettered = _LETTERED.fullmatch(name)
     return lettered[1] if lettered else name
+
+
+class Listed(Protocol):
+    @property
+    def id(self) -> str: ...
+    @property
+    def name(self) -> str: ...
+    @property
+    def phone(self) -> str: ...
+
+
+def namesake_labels(people: Collection[Listed]) -> dict[str, str]:
+    """Returns, by id, each shared name with the end of its bearer's number: `Lò Văn Em (0142)`.
+
+    A session numbers namesakes by its roster instead, which the committee's register lacks.
+    """
+    names = Counter(person.name.casefold() for person in people)
+    endings = Counter((person.name.casefold(), person.phone[-4:]) for person in people)
+
+    def mark(person: Listed) -> str:
+        ending = person.phone[-4:]
+        is_unique = endings[person.name.casefold(), ending] == 1
+        return (ending if is_unique else person.phone) or f"#{person.id[-4:]}"
+
+    namesakes = [person for person in people if names[person.name.casefold()] > 1]
+    return {person.id: f"{person.name} ({mark(person)})" for person in namesakes}
 
 
 def name_order(name: str) -> tuple[object, ...]:

@@ -1,6 +1,7 @@
 """Shows a cell's leaders who can get in, against the quorum, and reminds of the device test."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import timedelta
 from typing import cast
 
@@ -12,7 +13,7 @@ from server.accounts.messages.queries.invitations import Invitee, Stage
 from server.accounts.people.roster import standing_of
 from server.base.account_control import Power
 from server.base.errors import Conflict
-from server.base.names import is_generated_number, name_order
+from server.base.names import is_generated_number, name_order, namesake_labels
 from server.base.times import hour_vi
 from server.config import Config
 from server.http.call import Call
@@ -75,9 +76,11 @@ def access_of(conn: Connection, config: Config, actor: Actor, cell_id: str) -> C
     expected = [row.id for row in rows if not row.exempt]
     base = voting_base(map(standing_of, rows), expected, rules)
     count = quorum(base, (), rules)
+    labels = namesake_labels(rows)
+    labelled = [replace(row, name=labels.get(row.id, row.name)) for row in rows]
     members = [
         _member(conn, config, actor, row, invitees.get(row.id), tested.get(row.id), base.members)
-        for row in rows
+        for row in labelled
     ]
     dependent = second_leader.dependent_leaders(conn, cell_id, actor.today)
     return CellAccess(

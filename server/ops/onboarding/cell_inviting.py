@@ -34,6 +34,7 @@ InvitingCall = Call[CellInvitationsBody]
 @dataclass(frozen=True, slots=True)
 class _Made:
     invitee: Invitee
+    name: str  # as the leader's list shows it
     shows_link: bool
     awaits_approval: bool
     card_secret: str | None
@@ -67,6 +68,7 @@ def _invite(conn: Connection, call: InvitingCall) -> list[_Made]:
         made.append(
             _Made(
                 invitee,
+                member.name,
                 shows_link=member.id in linked and call.body.way in ("link", "paper"),
                 awaits_approval="waiting" in link_approvals(conn, invitee),
                 card_secret=_give_card(conn, call, invitee) if gets_card else None,
@@ -139,7 +141,7 @@ def _describe(call: InvitingCall, made: _Made) -> MemberInvitation:
     invitee = made.invitee
     link = link_of(call.services, invitee.link_id) if made.shows_link and invitee.link_id else None
     return MemberInvitation(
-        member_name=invitee.name,
+        member_name=made.name,
         phone=invitee.phone,
         link=link,
         qr_svg=qr_svg(link) if link and call.body.way == "paper" else None,

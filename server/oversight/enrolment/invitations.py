@@ -8,7 +8,7 @@ from server.accounts.identity.codes import ALPHABET, normalise_code
 from server.accounts.messages import direct
 from server.base.errors import Conflict
 from server.base.keys import Keyring
-from server.base.names import is_generated_number
+from server.base.names import is_generated_number, namesake_labels
 from server.base.qr_codes import qr_svg
 from server.base.texts import say
 from server.federation.queries import register
@@ -81,7 +81,8 @@ def issue(
     call.actor.audit(conn, "enrolment.invite", subject)
     # A browser sends what follows the # to no server, so it is in no request log.
     link = f"{call.services.config.public_url}{PAGE}#{code}"
-    return Issued(row.id, member.name, code, link, row.expires_at)
+    labels = namesake_labels(register.members_of(conn, member.peer_id, member.cell_id))
+    return Issued(row.id, labels.get(member.id, member.name), code, link, row.expires_at)
 
 
 def _tell(

@@ -8,7 +8,7 @@ from server.accounts.messages.direct import channels
 from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.accounts.messages.wording import without_diacritics
 from server.base.errors import BadInput, Conflict, NotFound
-from server.base.names import normalise_phone, pasted_mail_address
+from server.base.names import namesake_labels, normalise_phone, pasted_mail_address
 from server.base.settings.messages import mail_address
 from server.base.texts import say
 from server.base.threads import in_thread_pool
@@ -228,6 +228,7 @@ def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
     of_cell = devices.of_members(conn, list(members))
     same_keys = devices.with_keys(conn, {device.spki for device in of_cell})
     held = held_devices(conn, *cell)
+    labels = namesake_labels([member for member in members.values() if member.left_at is None])
     invited = invitations.open_for(conn, list(members), call.now)
     contacts = {row.member_id: row for row in devices.contacts(conn, list(members))}
 
@@ -253,7 +254,7 @@ def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
         contact = contacts.get(member.id)
         return models.MemberEnrolment(
             member_id=member.id,
-            name=member.name,
+            name=labels.get(member.id, member.name),
             has_left=member.left_at is not None,
             devices=[device_view(device) for device in of_cell if device.member_id == member.id],
             invitations=[

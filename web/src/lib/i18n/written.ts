@@ -22,8 +22,8 @@ export function bytes(n: number): string {
 /** As `_LETTERED` in server/base/names.py. */
 const LETTERED = /^(\S+ (?!văn |thị )\S+ [bcdđgh]|(\S+ ){3,}[a-eđgh])$/i;
 
-/** Without the roster number that the server gives to namesakes: `Lò Văn An (số 4)` */
-export const bareName = (name: string) => name.replace(/ \(\S+ \d+\)$/, '');
+/** Without the number that the server gives to namesakes: `Lò Văn An (số 4)`, `Lò Văn An (0142)` */
+export const bareName = (name: string) => name.replace(/ \((\S+ )?\d+\)$/, '');
 
 /** Vietnamese call a person by the last word, with a namesake's letter or number: `Sen`, `An B` */
 export function givenName(name: string): string {

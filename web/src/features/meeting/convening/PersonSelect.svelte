@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Member } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { nameAmong } from '$lib/i18n/namesakes';
   import Select from '$lib/ui/Select.svelte';
   import { convene } from '$texts/vi/convene';
 
@@ -15,10 +16,7 @@
   let { label, value = $bindable(), people, usual }: Props = $props();
   const t = texts(convene);
 
-  function nameOf({ id, name, phone }: Member): string {
-    const namesake = people.some((other) => other.name === name && other.id !== id);
-    return namesake && phone ? `${name} (${phone.slice(-4)})` : name;
-  }
+  const nameOf = (member: Member) => nameAmong(member, people);
   const options = $derived([
     ...people.filter((one) => one !== usual).map((one) => ({ value: one.id, label: nameOf(one) })),
     ...(value && !people.some(({ id }) => id === value)

@@ -8,6 +8,7 @@
 <script lang="ts">
   import type { MemberAccess } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { givenName } from '$lib/i18n/written';
   import type { Action } from '$lib/state/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
@@ -34,7 +35,6 @@
     chosen ? t(about, { name: chosen.name }) : t('next.invite', { n: whom.length }),
   );
   const detail = $derived(t(chosen && isInvited(chosen) ? `${about}.help` : 'next.invite.help'));
-  const givenName = (name: string) => name.split(' ').pop() ?? name;
 </script>
 
 {#if whom.length}
