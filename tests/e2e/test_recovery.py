@@ -225,7 +225,7 @@ async def test_member_without_lock_or_card_votes_again_with_a_code_read_out(cell
     assert time.monotonic() - began < BUDGET_SECONDS
 
     await phone.press("Về phòng họp")
-    await phone.sees("Máy mới cần đăng ký với cấp trên")
+    await phone.sees("Nhờ cán bộ cấp trên xem máy này")
     await phone.look("recovery-enrol")
     assert faults(list(await cell.services.session.log.entries(SESSION))) == []
     found_nothing(chair, deputy, phone)
@@ -255,8 +255,12 @@ async def test_refused_member_gets_a_new_code_outside_a_session(cell: Cell) -> N
     await secretary.press("Gửi đề nghị")
     await secretary.sees("Gọi báo đồng chí ấy")
 
-    deputy = await cell.open(DEPUTY, PHONE, "/de-nghi")
+    deputy = await cell.open(DEPUTY, PHONE, "/")
     await deputy.sees("Cho đồng chí p04 vào lại?")
+    await deputy.sees("đã xong")
+    red = deputy.page.locator(".button.primary")
+    await expect(red).to_have_text(["Đồng ý cho vào lại"])
+    await expect(red).to_be_in_viewport()
     await deputy.look("recovery-request")
     await deputy.press("Từ chối")
     await secretary.sees("đã dừng")
@@ -265,6 +269,28 @@ async def test_refused_member_gets_a_new_code_outside_a_session(cell: Cell) -> N
     await phone.press("Lấy mã mới")
     assert await shown_code(phone) != code
     found_nothing(phone, secretary, deputy)
+
+
+async def test_secretary_is_first_told_that_an_administrator_helps_the_deputy(cell: Cell) -> None:
+    phone = await cell.open(None, PHONE, "/khong-vao-duoc")
+    await phone.sees("Bí thư, phó bí thư thì gọi người quản trị")
+    deputy = await cell.open(DEPUTY, PHONE, "/")
+    await deputy.sees("đã xong")
+    await deputy.page.context.clear_cookies()
+    await deputy.page.goto(f"{cell.origin}/khong-vao-duoc")
+    await deputy.sees("Gọi người quản trị, rồi đọc mã này")
+    await deputy.look("recovery-code-of-deputy")
+
+    secretary = await cell.open(SECRETARY, PHONE, "/dang-vien")
+    await secretary.press("Giúp vào lại")
+    await secretary.page.get_by_label("Ai không vào được?").select_option(label="Đảng viên 02")
+    await secretary.sees("đọc mã cho người quản trị p06")
+    await expect(secretary.page.get_by_label("Nhập mã đồng chí ấy đọc")).to_be_hidden()
+    await secretary.look("recovery-of-deputy")
+    await secretary.press("Tôi tự nhập mã")
+    await secretary.sees("p02 không làm người thứ hai được nữa")
+    await secretary.look("recovery-of-deputy-warned")
+    found_nothing(phone, secretary)
 
 
 async def test_deputy_is_told_that_an_administrator_helps_the_secretary(cell: Cell) -> None:

@@ -12,16 +12,16 @@ from server.accounts.identity import recovery_models as models
 from server.accounts.identity.device_keys import revoke_device_keys
 from server.accounts.identity.queries import control, recoveries, throttle
 from server.accounts.identity.recovery_waiting import STEP_LASTS, hash_of_code, link_token
-from server.accounts.identity.second_leader import are_two_people
+from server.accounts.identity.second_leader import are_two_people, would_make_dependent
 from server.accounts.identity.tables import RecoveryRequestRow
 from server.accounts.messages.queue import enqueue_news, enqueue_push
 from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Refused
 from server.base.keys import Keyring, new_id
-from server.base.names import is_generated_number
+from server.base.names import is_generated_number, namesake_labels
 from server.base.texts import say
 from server.http.call import Call
 from server.http.services import Services
-from server.store.accounts import accounts
+from server.store.accounts import accounts, people
 from server.store.caller import Actor
 from server.store.database import Connection
 from server.store.meeting.recoveries import account_at, seats_of
@@ -99,8 +99,12 @@ def _facts(
     approvers = _approvers(conn, verifier_id, account_id, reader.today)
     connected = recoveries.in_session(conn, [account_id, *approvers.asked])
     change = recoveries.last_number_change(conn, account_id, reader.now - NUMBER_WATCHED)
+    makes_dependent = would_make_dependent(conn, verifier_id or "", account_id, reader.today)
+    better = (
+        control.holders(conn, "administer", account_id, reader.today) if makes_dependent else []
+    )
     return models.RecoveryFacts(
-        name=account.name,
+        name=_namesake_label(conn, account_id) or account.name,
         phone=None if is_generated_number(account.phone) else account.phone,
         in_session=account_id in connected,
         number_change=models.NumberChange(at=change[0], by=change[1]) if change else None,
@@ -110,8 +114,17 @@ def _facts(
         ],
         reserves=[accounts.name_of(conn, id_) for id_ in approvers.reserves],
         dependent=[accounts.name_of(conn, id_) for id_ in approvers.dependent],
+        makes_dependent=makes_dependent,
+        better_verifiers=[accounts.name_of(conn, id_) for id_ in better],
         may_issue_card=control.allows(conn, reader.account_id, "card", account_id, reader.today),
     )
+
+
+def _namesake_label(conn: Connection, account_id: str) -> str | None:
+    home = control.load(conn, account_id).home
+    if home is None:
+        return None
+    return namesake_labels(people.current_members(conn, home.cell_id)).get(home.id)
 
 
 async def find_waiting_browser(call: Call[models.RecoveryCodeBody]) -> models.WaitingBrowser:

@@ -61,6 +61,8 @@ class RecoveryFacts(Model):
     approvers: list[RecoveryApprover]  # who is asked
     reserves: list[str]  # administrators who may approve instead
     dependent: list[str]  # leaders who may not, because of whose link they or the verifier used
+    makes_dependent: bool  # the member is a leader, and would be no second person afterwards
+    better_verifiers: list[str]  # then, the administrators who can take the code instead
     may_issue_card: bool  # the reader
 
 

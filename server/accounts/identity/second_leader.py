@@ -31,6 +31,13 @@ def dependent_leaders(conn: Connection, cell_id: str, day: date) -> list[str]:
     return [leader for leader in leaders if any(depends_on(leader, other) for other in leaders)]
 
 
+def would_make_dependent(conn: Connection, issuer_id: str, account_id: str, day: date) -> bool:
+    """Returns whether a leader who used this person's link would no longer count beside them."""
+    account = control.load(conn, account_id)
+    leads = any(cell_id == account.managing_cell for _, cell_id in account.offices)
+    return leads and _may_use_own_link(conn, issuer_id, account_id, day)
+
+
 def tell_of_dependent(conn: Connection, actor: Actor, cell_id: str) -> None:
     """Notifies the cell's leaders of each one who does not count, before a member needs them."""
     leaders = accounts.leaders_of(conn, cell_id)
@@ -50,6 +57,10 @@ def _possible_users(conn: Connection, account_id: str, day: date) -> set[str]:
 
 def _issuing_leader(conn: Connection, account_id: str, day: date) -> str | None:
     issuer_id = approvals.last_link_issuer(conn, account_id)
-    if issuer_id is None or not approvals.ever_held_office(conn, issuer_id):
-        return None
-    return None if control.allows(conn, issuer_id, "administer", account_id, day) else issuer_id
+    return issuer_id if issuer_id and _may_use_own_link(conn, issuer_id, account_id, day) else None
+
+
+def _may_use_own_link(conn: Connection, issuer_id: str, account_id: str, day: date) -> bool:
+    if not approvals.ever_held_office(conn, issuer_id):
+        return False
+    return not control.allows(conn, issuer_id, "administer", account_id, day)

@@ -1,8 +1,12 @@
 export const recovery = {
   'wait.title': 'Call the secretary, then read out this code',
   'wait.until': 'Valid until {time}',
-  'wait.copy':
-    'Write the code down. The secretary will call back to hear you read it. If you are the secretary, call the administrator.',
+  'wait.copy': 'Write the code down. The secretary will call back to hear you read it.',
+  'wait.leader': 'A secretary or deputy calls the administrator instead.',
+  'wait.title.leader': 'Call the administrator, then read out this code',
+  'wait.copy.leader':
+    'Write the code down. The administrator types it, and the other leader approves.',
+  'wait.noNumber.leader': 'Call the administrator on the number that you usually use.',
   'wait.waiting': 'Waiting.',
   'wait.comeBack': 'Come back here after the call. The page goes on by itself.',
   'wait.onlyOwn': 'Read out only the code on your own device, never one that somebody sent you.',
@@ -16,14 +20,17 @@ export const recovery = {
   'wait.asking': 'Getting a code',
   'wait.back': 'Back to sign-in',
 
-  enrol: 'A new phone must be enrolled with the committee.',
+  enrol: 'Ask the officer to look at this phone.',
   'enrol.how':
-    'If you have changed phones, ask the officer for an enrolment code, so that you can confirm this session.',
+    'To confirm the session, an enrolled phone needs only the officer’s check. Any other needs an enrolment code.',
 
   open: 'Help back in',
   title: 'Help a member back in',
   who: 'Who cannot get in?',
   choose: 'Choose a member',
+  leader: 'Ask {name} to read the code to the administrator {names}.',
+  'leader.next': 'Then you approve. That way the two of you can still help other members back in.',
+  'leader.myself': 'Type the code myself',
   verify: 'Call the registered number yourself',
   'verify.why': 'A caller’s number can be faked. The voice alone is not enough.',
   'verify.meet': 'Meet in person',
@@ -58,6 +65,9 @@ export const recovery = {
   'state.ended': 'The request to let {name} back in has ended.',
   'state.ended.next': 'To try again, ask them to get a new code.',
 
+  'warn.dependent': 'This way, {name} can no longer be the second person.',
+  'warn.dependent.next':
+    'Later recoveries will need an administrator, even during a session. To avoid that, an administrator types the code.',
   'warn.inSession': 'A device of this account is in a session now.',
   'warn.inSession.next': 'Ask the member in the session first.',
   'warn.number': '{by} edited this phone number on {day}.',

@@ -2,8 +2,12 @@
 export const recovery = {
   'wait.title': 'Gọi bí thư, rồi đọc mã này',
   'wait.until': 'Dùng được đến {time}',
-  'wait.copy':
-    'Nên chép mã ra giấy. Bí thư sẽ gọi lại để nghe đồng chí đọc. Nếu đồng chí là bí thư, hãy gọi người quản trị.',
+  'wait.copy': 'Nên chép mã ra giấy. Bí thư sẽ gọi lại để nghe đồng chí đọc.',
+  'wait.leader': 'Bí thư, phó bí thư thì gọi người quản trị.',
+  'wait.title.leader': 'Gọi người quản trị, rồi đọc mã này',
+  'wait.copy.leader':
+    'Nên chép mã ra giấy. Người quản trị nhập mã, rồi bí thư hoặc phó bí thư còn lại đồng ý.',
+  'wait.noNumber.leader': 'Gọi người quản trị theo số đồng chí vẫn gọi.',
   'wait.waiting': 'Đang chờ.',
   'wait.comeBack': 'Gọi xong, quay lại đây. Máy sẽ tự sang bước sau.',
   'wait.onlyOwn': 'Chỉ đọc mã đang hiện trên máy mình. Không đọc hộ mã ai gửi đến.',
@@ -17,14 +21,18 @@ export const recovery = {
   'wait.asking': 'Đang lấy mã',
   'wait.back': 'Về trang đăng nhập',
 
-  enrol: 'Máy mới cần đăng ký với cấp trên.',
+  enrol: 'Nhờ cán bộ cấp trên xem máy này.',
   'enrol.how':
-    'Nếu vừa đổi máy, mời đồng chí xin cán bộ cấp trên mã đăng ký, để xác nhận được buổi họp này.',
+    'Để xác nhận buổi họp: máy đã đăng ký thì chỉ cần cán bộ xem lại, máy chưa đăng ký thì xin mã đăng ký.',
 
   open: 'Giúp vào lại',
   title: 'Giúp đảng viên vào lại',
   who: 'Ai không vào được?',
   choose: 'Chọn đảng viên',
+  leader: 'Nhờ đồng chí {name} đọc mã cho người quản trị {names}.',
+  'leader.next':
+    'Sau đó đồng chí bấm đồng ý. Như vậy hai đồng chí vẫn cùng giúp được đảng viên khác vào lại.',
+  'leader.myself': 'Tôi tự nhập mã',
   verify: 'Tự gọi lại số đã đăng ký',
   'verify.why': 'Số gọi đến có thể bị giả. Chỉ nghe giọng thì chưa đủ.',
   'verify.meet': 'Gặp trực tiếp',
@@ -59,6 +67,9 @@ export const recovery = {
   'state.ended': 'Đề nghị cho đồng chí {name} vào lại đã dừng.',
   'state.ended.next': 'Muốn làm lại, nhờ đồng chí ấy lấy mã mới.',
 
+  'warn.dependent': 'Làm cách này, đồng chí {name} không làm người thứ hai được nữa.',
+  'warn.dependent.next':
+    'Các lần giúp vào lại sau sẽ cần người quản trị, kể cả giữa buổi họp. Để tránh, người quản trị nhập mã.',
   'warn.inSession': 'Tài khoản này đang có máy ở trong buổi họp.',
   'warn.inSession.next': 'Hỏi đồng chí ấy ngay trong buổi họp trước đã.',
   'warn.number': 'Đồng chí {by} đã sửa số điện thoại này ngày {day}.',

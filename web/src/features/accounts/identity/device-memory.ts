@@ -33,6 +33,7 @@ export function rememberSignedIn(me: Me): void {
     name: me.name,
     phone: me.phone,
     secretaryPhone: me.secretary_phone,
+    leads: me.roles.some(({ role }) => role === 'secretary' || role === 'deputy'),
     // Without a password, unlocking stays the only way in even after the rule has changed.
     unlockAlone: hasUnlockedHere(me) && (me.unlock_alone || !me.has_password),
   });

@@ -7,6 +7,8 @@ export interface RememberedMember {
   /** The number that they sign in with. */
   phone: string;
   secretaryPhone: string | null;
+  /** They are a secretary or deputy, whose code an administrator takes. */
+  leads?: boolean;
   /** When they last signed in, unlocking this device sufficed without a password. */
   unlockAlone: boolean;
 }

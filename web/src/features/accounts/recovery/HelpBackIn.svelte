@@ -5,6 +5,7 @@
   import type { Recovery } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
+  import { nameAmong } from '$lib/i18n/namesakes';
   import { phone } from '$lib/i18n/phone';
   import { Action } from '$lib/state/action.svelte';
   import { self } from '$lib/state/me.svelte';
@@ -42,10 +43,11 @@
   const code = $derived(typed.replace(/\D/g, ''));
 
   const roster = resource(() => get(`/api/cells/${cell}/members`));
+  const current = $derived((roster.value?.members ?? []).filter((one) => !one.left_at));
   const choices = $derived(
-    (roster.value?.members ?? [])
-      .filter((one) => !one.left_at && one.account_id !== self.me?.account_id)
-      .map((one) => ({ value: one.id, label: one.name })),
+    current
+      .filter((one) => one.account_id !== self.me?.account_id)
+      .map((one) => ({ value: one.id, label: nameAmong(one, current) })),
   );
   const chosen = $derived(roster.value?.members.find((one) => one.id === memberId));
   const facts = resource(() => (memberId ? get(`/api/members/${memberId}/recovery`) : null), {
@@ -57,6 +59,12 @@
         ? post(`/api/members/${memberId}/recovery/browser`, { code })
         : null,
     { clear: true },
+  );
+
+  /** The member for whom the leader has chosen to type the code, although an administrator can. */
+  let insistedFor = $state('');
+  const administrators = $derived(
+    insistedFor === memberId ? [] : (facts.value?.better_verifiers ?? []),
   );
 
   const ways = $derived.by((): { value: Verification; label: string }[] => {
@@ -98,7 +106,12 @@
       bind:value={() => memberId, choose}
     />
     <ErrorText text={roster.error || facts.error} />
-    {#if facts.value}
+    {#if facts.value && administrators.length}
+      <p>
+        <b>{t('leader', { name: facts.value.name, names: administrators.join(t('or')) })}</b>
+        {t('leader.next')}
+      </p>
+    {:else if facts.value}
       {@const heading = t(facts.value.phone ? 'verify' : 'verify.meet')}
       <Warnings member={facts.value} />
       <div>
@@ -128,9 +141,14 @@
       {/if}
     {/if}
     {#snippet foot(close)}
-      <Button onclick={close}>{t('close')}</Button>
-      {#if facts.value}
-        <Button kind="primary" type="submit" busy={action.busy}>{t('send')}</Button>
+      {#if administrators.length}
+        <Button onclick={() => (insistedFor = memberId)}>{t('leader.myself')}</Button>
+        <Button kind="primary" onclick={close}>{t('close')}</Button>
+      {:else}
+        <Button onclick={close}>{t('close')}</Button>
+        {#if facts.value}
+          <Button kind="primary" type="submit" busy={action.busy}>{t('send')}</Button>
+        {/if}
       {/if}
     {/snippet}
   </Dialog>

@@ -46,6 +46,8 @@
     invitation.value?.secretary_phone ?? remembered()?.secretaryPhone,
   );
 
+  const leads = !token && !!remembered()?.leads;
+
   const action = new Action();
   const ask = () =>
     action.run(async () => {
@@ -87,14 +89,15 @@
     {:else if stage === 'approved'}
       <h1>{t('wait.approved')}</h1>
     {:else}
-      <h1>{t('wait.title')}</h1>
+      <h1>{t(leads ? 'wait.title.leader' : 'wait.title')}</h1>
+      {#if !leads}<p><b>{t('wait.leader')}</b></p>{/if}
       <p class="code">
         <strong translate="no">{asked.value.code}</strong>
         <span class="meta">
           {t('wait.until', { time: clock(progress.value?.expires_at ?? asked.value.expiresAt) })}
         </span>
       </p>
-      <p>{t('wait.copy')}</p>
+      <p>{t(leads ? 'wait.copy.leader' : 'wait.copy')}</p>
       <Banner kind="quiet" title={t('wait.waiting')}>
         {#snippet icon()}<Hourglass size={22} />{/snippet}
         {t('wait.comeBack')}
@@ -104,7 +107,9 @@
     {#snippet buttons()}
       {#if asked.value && stage === 'waiting'}
         <p class="meta">{t('wait.onlyOwn')}</p>
-        {#if secretaryPhone}
+        {#if leads}
+          <p><b>{t('wait.noNumber.leader')}</b></p>
+        {:else if secretaryPhone}
           <Button kind="primary" wide href="tel:{secretaryPhone}">
             {#snippet icon()}<Phone size={24} />{/snippet}
             {t('wait.call')}

@@ -1,4 +1,4 @@
-<!-- The signs that a request to get back in may not come from the member. -->
+<!-- The signs that a request to get back in may not come from the member, and what it costs. -->
 <script lang="ts">
   import type { RecoveryFacts } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -10,6 +10,9 @@
   const t = texts(recovery);
 </script>
 
+{#if member.makes_dependent}
+  <Banner title={t('warn.dependent', { name: member.name })}>{t('warn.dependent.next')}</Banner>
+{/if}
 {#if member.in_session}
   <Banner title={t('warn.inSession')}>{t('warn.inSession.next')}</Banner>
 {/if}

@@ -1,4 +1,4 @@
-<!-- Tells a member who was just let back in, before the close, that a new phone must be enrolled. -->
+<!-- Tells a member who was just let back in, before the close, that the officer must see the phone. -->
 <script lang="ts">
   import { texts } from '$lib/i18n';
   import { recovery } from '$texts/vi/recovery';
