@@ -23,6 +23,8 @@
     download?: string;
     target?: string;
     onclick?: (event: MouseEvent) => void;
+    /** Called instead of `onclick` while it is busy. */
+    onignored?: () => void;
     icon?: Snippet;
     children: Snippet;
   }
@@ -37,6 +39,7 @@
     type = 'button',
     href,
     onclick,
+    onignored,
     icon,
     children,
     class: extra,
@@ -53,6 +56,7 @@
   function press(event: MouseEvent) {
     if (blocked || busy) {
       event.preventDefault();
+      if (busy) onignored?.();
       // Emptied first, so that a screen reader speaks the same words again.
       said = '';
       requestAnimationFrame(() => (said = blocked));

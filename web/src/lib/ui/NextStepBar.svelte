@@ -92,6 +92,9 @@
     gap: 12px 16px;
     margin-left: auto;
   }
+  .acts > :global(.busy) {
+    opacity: 0.5;
+  }
   @media (max-width: 1099px) {
     .bar {
       gap: 8px;

@@ -42,6 +42,7 @@ export const chairVote = {
   'step.time_up': 'Item {number} has used its planned time.',
   'step.time_over': 'Item {number} is {n} min over.',
   'step.floor_ends': '{speaker}’s turn will end.',
+  'step.too_soon': 'Wait until the button is ready before you press again.',
   'step.sending': 'Sending, kept on this device…',
   'step.earlier_motion': 'On “{text}”.',
   'step.recount':

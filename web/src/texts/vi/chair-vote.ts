@@ -44,6 +44,7 @@ export const chairVote = {
   'step.time_up': 'Mục {number} đã hết giờ dự kiến.',
   'step.time_over': 'Mục {number} đã quá {n} phút.',
   'step.floor_ends': 'Lượt của đồng chí {speaker} sẽ kết thúc.',
+  'step.too_soon': 'Chờ nút sáng lại rồi mới bấm tiếp.',
   'step.sending': 'Đang gửi, đã giữ trên máy này…',
   'step.earlier_motion': 'Về “{text}”.',
   'step.recount':

@@ -28,6 +28,14 @@
   const blocked = $derived(offer ? null : bar.blocked);
   const words = $derived(offer ?? (bar.main && labelsOf(controller, bar.main)));
   const busy = $derived(!!controller.sending || controller.settling);
+  let pressedTooSoon = $state(false);
+  $effect(() => {
+    if (!busy) pressedTooSoon = false;
+  });
+  function ignorePress() {
+    pressedTooSoon = true;
+    controller.ignorePress();
+  }
 
   const choiceOf = (act: Act): Choice => ({
     button: labelsOf(controller, act).button,
@@ -61,6 +69,7 @@
   const detail = $derived.by(() => {
     if (blocked) return [blocked.arithmetic, blocked.remedy].filter(Boolean).join(' ');
     if (controller.sending) return t('step.sending');
+    if (pressedTooSoon) return t('step.too_soon');
     const closes = !offer && bar.main?.command === 'close';
     const warnings = closes ? unfinished(controller.view, controller.now) : [];
     return offer?.blocked || [...warnings, words?.line].join(' ');
@@ -75,6 +84,7 @@
         class={other.step ? 'other step' : 'other'}
         href={other.href}
         {busy}
+        onignored={ignorePress}
         onclick={other.press}
       >
         {other.button}
@@ -91,6 +101,7 @@
       blocked={offer?.blocked ?? blocked?.reason ?? ''}
       quietReason
       {busy}
+      onignored={ignorePress}
       onclick={() => main.press?.()}
     >
       {main.button}

@@ -30,8 +30,8 @@ interface Offer {
   other?: { button: string; press: () => void };
 }
 
-/** So long the bar takes no press after its step has changed: a double press is one. */
-const SETTLING_MS = 500;
+/** So long the bar takes no press after an act or an ignored press: a run of presses is one. */
+const SETTLING_MS = 1000;
 
 export interface Asking {
   kind: PromptKind;
@@ -148,6 +148,12 @@ export class ConsoleController {
   /** A press is being carried out, or was only a moment ago. */
   get settling(): boolean {
     return this.#settling > 0;
+  }
+
+  /** Restarts the wait after a press that came too soon. */
+  ignorePress() {
+    this.#settling++;
+    setTimeout(() => this.#settling--, SETTLING_MS);
   }
 
   /** Presses an act, with those that follow from it: asks first if one of them must. */
