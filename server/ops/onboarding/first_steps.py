@@ -9,9 +9,11 @@ from server.accounts.messages.queries import invitations
 from server.accounts.people import first_answers
 from server.base.names import names_a_committee
 from server.config import Config
+from server.federation.peers.formats import announced_formats
 from server.http.call import Call
 from server.ops.backup.schedule import backup_status
 from server.ops.onboarding.models import FirstLeader, FirstSteps, FirstStepsState
+from server.ops.queries import health
 from server.store.accounts import accounts, people
 from server.store.bodies import received
 from server.store.bodies.tree import own_body, tree_on
@@ -38,16 +40,27 @@ def _state(conn: Connection, actor: Actor, config: Config) -> FirstStepsState | 
     bodies = tree_on(conn, actor.today).bodies.keys()
     leaders = invitations.leaders(conn, bodies, actor.today, actor.now, most=MOST_LEADERS + 1)
     factors = sign_in.usable_factors(conn, actor.account_id or "")
+    confirmed = [peer for peer in peers.peers(conn) if peer.confirmed_at]
+    is_paired = any(_has_confirmed_us(conn, peer.id) for peer in confirmed)
     return FirstStepsState(
         has_recovery_codes=any(factor.kind == "recovery" for factor in factors),
         has_members=any(cell.official for cell in people.cells(conn)),
         leaders=[FirstLeader.from_row(leader) for leader in leaders[:MOST_LEADERS]],
         more_leaders=len(leaders) > MOST_LEADERS,
-        is_paired=any(peer.confirmed_at and not peer.removed_at for peer in peers.peers(conn)),
+        is_paired=is_paired,
+        awaited_peer=confirmed[-1].name if confirmed and not is_paired else "",
         has_backup=backup_status(conn).good_at is not None,
         has_committee_name=_has_committee_name(conn, config),
         awaits_ruling=_awaits_ruling(conn, actor),
     )
+
+
+def _has_confirmed_us(conn: Connection, peer_id: str) -> bool:
+    """Returns whether a signed request was accepted, for which both sides must have confirmed."""
+    if announced_formats(conn, peer_id) is not None:
+        return True
+    # Releases before 0.3.0 exchange no formats.
+    return any(contact.id == peer_id and contact.seen_at for contact in health.contacts(conn))
 
 
 def _has_committee_name(conn: Connection, config: Config) -> bool:

@@ -143,7 +143,8 @@ class FirstStepsState(Model):
     has_members: bool
     leaders: list[FirstLeader]  # those who have set up their account first
     more_leaders: bool
-    is_paired: bool
+    is_paired: bool  # both sides have confirmed, and a request was accepted
+    awaited_peer: str  # the name of a peer that only this side is known to have confirmed
     has_backup: bool
     has_committee_name: bool  # for documents: its own at a committee, else that of every cell
     awaits_ruling: bool  # whoever is invited now must choose a password

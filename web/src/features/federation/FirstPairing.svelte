@@ -14,7 +14,13 @@
   import StepUp from '$features/accounts/identity/StepUp.svelte';
   import ConfirmPeer from './ConfirmPeer.svelte';
 
-  let { isNext, onpaired }: { isNext: boolean; onpaired: () => unknown } = $props();
+  interface Props {
+    isNext: boolean;
+    /** This side has confirmed. The other still needs our fingerprint. */
+    awaitsPeer: boolean;
+    onpaired: () => unknown;
+  }
+  let { isNext, awaitsPeer, onpaired }: Props = $props();
   const t = texts(admin);
   const kind = $derived(isNext ? 'primary' : 'second');
   const action = new Action({ stepUp: true });
@@ -54,6 +60,8 @@
   <div>
     <Button small {kind} onclick={() => (confirming = unconfirmed)}>{t('peers.confirm')}</Button>
   </div>
+{:else if awaitsPeer}
+  <p class="meta">{t('peers.ours')}: <b>{peers.value?.ours}</b></p>
 {:else if self.installation?.kind === 'committee'}
   {#if code}
     <p class="code">{code.code}</p>

@@ -46,6 +46,10 @@
   }
 
   function describe(step: SetupStep): Omit<Step, 'done'> {
+    if (step === 'pair' && setup.awaited_peer) {
+      const help = t('pair.awaited', { name: setup.awaited_peer });
+      return { label: t(`pair.${setup.kind}`), help, waits: true, controls: pairing };
+    }
     if (step === 'pair') {
       const help = t(`pair.${setup.kind}.help`, { address: location.origin });
       const isUnnamed = setup.kind === 'committee' && !setup.has_committee_name;
@@ -85,7 +89,7 @@
   <ListPart step={{ isNext, onimported: onchange }} />
 {/snippet}
 {#snippet pairing(isNext: boolean)}
-  <FirstPairing {isNext} onpaired={onchange} />
+  <FirstPairing {isNext} awaitsPeer={!!setup.awaited_peer} onpaired={onchange} />
 {/snippet}
 {#snippet inviting(isNext: boolean)}
   <InviteLeaders leaders={setup.leaders} {isNext} {onchange} />
