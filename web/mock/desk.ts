@@ -41,6 +41,7 @@ export const history = (length: number): History => ({
 export const answers = {
   '/api/officer/periods/2026-12/figures': () => history(0),
   '/api/officer/first-months': () => ({ cells: [], more: false }),
+  '/api/officer/recoveries': () => ({ cells: [] }),
   '/api/officer/tasks': (): DeskTasks => ({
     tasks: [{ ...session, kind: 'answered', starts_at: at, meets_at: at, count: 1 }],
   }),

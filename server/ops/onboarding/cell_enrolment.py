@@ -8,7 +8,7 @@ from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnava
 from server.federation.queries import register
 from server.http.call import Call
 from server.ops.onboarding.cell_models import CellEnrolment, EnrolledMembers
-from server.oversight.enrolment.devices import devices_of, independent_devices, known_own_at
+from server.oversight.enrolment.devices import devices_of, enrolled_devices, known_own_at
 from server.oversight.portal.leaders_api import COMMITTEE_TIMEOUT
 from server.store.database import Connection
 from server.store.federation import routing
@@ -48,15 +48,13 @@ async def list_enrolled(call: Call) -> EnrolledMembers:
 
 
 def enrolled_members(conn: Connection, peer_id: str, cell_id: str) -> EnrolledMembers:
-    trusted = independent_devices(conn, peer_id, cell_id)
+    enrolled = enrolled_devices(conn, peer_id, cell_id)
     known_at = {}
     recovered_ids = []
     for member in register.members_of(conn, peer_id, cell_id):
-        enrolled = devices_of(conn, member.id)
-        devices = [device for device in enrolled if device.id in trusted]
-        if devices:
+        if devices := enrolled.get(member.id):
             known_at[member.person_id] = max(map(known_own_at, devices))
-        elif any(device.recovered_at for device in enrolled):
+        elif any(device.recovered_at for device in devices_of(conn, member.id)):
             recovered_ids.append(member.person_id)
     return EnrolledMembers(
         member_ids=list(known_at), known_at=known_at, recovered_ids=recovered_ids

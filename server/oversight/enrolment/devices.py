@@ -129,6 +129,20 @@ def doubted_devices(conn: Connection, peer_id: str, cell_id: str) -> set[str]:
     return revoked.union(device_holds(conn, peer_id, cell_id))
 
 
+def enrolled_devices(conn: Connection, peer_id: str, cell_id: str) -> dict[str, list[IssuedDevice]]:
+    """Returns the trusted devices of today's members, by member id.
+
+    A member with an entry is enrolled, whatever other devices of theirs are held.
+    """
+    members = register.members_of(conn, peer_id, cell_id)
+    held = held_devices(conn, peer_id, cell_id)
+    enrolled: dict[str, list[IssuedDevice]] = {}
+    for device in queries.of_members(conn, [member.id for member in members]):
+        if device.revoked_at is None and device.id not in held:
+            enrolled.setdefault(device.member_id, []).append(device)
+    return enrolled
+
+
 @contextmanager
 def rechecking_verdicts(
     conn: Connection, member: register.RegisteredMember, new_device: str = ""

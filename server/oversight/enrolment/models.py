@@ -89,6 +89,7 @@ class MemberEnrolment(Model):
     member_id: str
     name: str
     has_left: bool
+    is_enrolled: bool  # has a trusted device, perhaps beside a held one
     devices: list[EnrolledDevice]
     invitations: list[OpenInvitation]
     contact: VerifiedContact | None
@@ -99,6 +100,17 @@ class CellEnrolments(Model):
     members: list[MemberEnrolment]
     may_change: bool  # a grant allows only reading
     channels: list[Literal["email", "sms"]]  # on which this installation can send
+
+
+class RecoveredInCell(Model):
+    peer_id: str
+    cell_id: str
+    cell_name: str
+    members: int  # whose device is held since their account was recovered
+
+
+class OpenRecoveries(Model):
+    cells: list[RecoveredInCell]
 
 
 class EnrolmentCard(Model):

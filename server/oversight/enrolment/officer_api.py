@@ -8,18 +8,20 @@ from server.accounts.messages.direct import channels
 from server.accounts.messages.failures import NotSent, Unconfirmed
 from server.accounts.messages.wording import without_diacritics
 from server.base.errors import BadInput, Conflict, NotFound
-from server.base.names import namesake_labels, normalise_phone, pasted_mail_address
+from server.base.names import namesake_labels, normalise_phone, pasted_mail_address, title_order
 from server.base.settings.messages import mail_address
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.config import Config
 from server.federation.queries import register
 from server.http.call import Call
+from server.oversight.dispatches.sender import Sender
 from server.oversight.enrolment import invitations as codes
 from server.oversight.enrolment import models
 from server.oversight.enrolment.devices import (
     device_number,
     devices_of,
+    enrolled_devices,
     held_devices,
     rechecking_verdicts,
     verified_contact,
@@ -35,6 +37,25 @@ from server.store.rows import Values
 
 async def list_enrolments(call: Call) -> models.CellEnrolments:
     return await call.services.database.read(cell_enrolments, call)
+
+
+async def list_open_recoveries(call: Call) -> models.OpenRecoveries:
+    """Lists the officer's cells in which a recovery holds a device, until that is settled."""
+
+    def read(conn: Connection) -> models.OpenRecoveries:
+        counts = devices.count_recovered_members(conn)
+        names = Sender(conn, call).followed(counts) if counts else {}
+        cells = [
+            models.RecoveredInCell(
+                peer_id=cell[0], cell_id=cell[1], cell_name=name, members=counts[cell]
+            )
+            for cell, name in names.items()
+        ]
+        return models.OpenRecoveries(
+            cells=sorted(cells, key=lambda cell: title_order(cell.cell_name))
+        )
+
+    return await call.services.database.read(read)
 
 
 async def invite(call: Call[models.InviteBody]) -> models.EnrolmentCards:
@@ -229,6 +250,7 @@ def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
     same_keys = devices.with_keys(conn, {device.spki for device in of_cell})
     held = held_devices(conn, *cell)
     labels = namesake_labels([member for member in members.values() if member.left_at is None])
+    enrolled = enrolled_devices(conn, *cell)
     invited = invitations.open_for(conn, list(members), call.now)
     contacts = {row.member_id: row for row in devices.contacts(conn, list(members))}
 
@@ -256,6 +278,7 @@ def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
             member_id=member.id,
             name=labels.get(member.id, member.name),
             has_left=member.left_at is not None,
+            is_enrolled=member.id in enrolled,
             devices=[device_view(device) for device in of_cell if device.member_id == member.id],
             invitations=[
                 models.OpenInvitation.from_row(code)

@@ -8,6 +8,7 @@ ROUTES = [
     Route("POST", "/api/enrolment/offer", Who.ANYONE, member_api.show_offer),
     Route("POST", "/api/enrolment", Who.ANYONE, member_api.enrol, logs="enrolment.device"),
     Route("POST", "/api/enrolment/own", Who.ANYONE, member_api.list_own_enrolments, rate=WAITING_RATE),
+    Route("GET", "/api/officer/recoveries", Who.OFFICER, officer_api.list_open_recoveries),
     Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/checks", Who.ASSIGNED, officer_api.check_devices, StepUp.RECENT, logs="enrolment.check"),
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/enrolments", Who.FOLLOWER, officer_api.list_enrolments),
     Route("POST", "/api/officer/cells/{peer_id}/{cell_id}/cards", Who.ASSIGNED, officer_api.print_cards, StepUp.RECENT, rate=HEAVY_RATE, logs="enrolment.invite"),

@@ -10,7 +10,7 @@ from server.base.tree import Cell
 from server.federation.queries import register
 from server.http.call import Call
 from server.oversight.dispatches.sender import Sender
-from server.oversight.enrolment.devices import devices_of, independent_devices
+from server.oversight.enrolment.devices import enrolled_devices
 from server.oversight.first_month import queries
 from server.oversight.first_month.models import FirstMonth, FirstMonths, SentAuthorisation
 from server.store.database import Connection
@@ -79,8 +79,6 @@ class _Progress:
     def of(self, cell: Cell, name: str) -> FirstMonth:
         body_id = self._sender.scope.placements.body_of(cell)
         members = register.members_of(self._conn, *cell)
-        trusted = independent_devices(self._conn, *cell)
-        devices = (devices_of(self._conn, member.id) for member in members)
         return FirstMonth(
             peer_id=cell[0],
             cell_id=cell[1],
@@ -90,7 +88,7 @@ class _Progress:
             open_questions=self._open_questions(body_id),
             authorisation=self._authorisation(cell),
             members=len(members),
-            enrolled=sum(any(device.id in trusted for device in own) for own in devices),
+            enrolled=len(enrolled_devices(self._conn, *cell)),
         )
 
     def _count_open_questions(self, body_id: str) -> int:

@@ -4,8 +4,10 @@ from collections.abc import Collection
 from dataclasses import asdict, dataclass
 from datetime import datetime
 
-from sqlalchemy import ColumnElement, Connection, delete, insert, select, update
+from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, update
 
+from server.base.tree import Cell
+from server.federation.tables import registered_member
 from server.oversight.enrolment.tables import (
     EnrolmentWay,
     MemberDeviceRow,
@@ -45,6 +47,22 @@ def of_members(conn: Connection, member_ids: Collection[str]) -> list[IssuedDevi
 def with_keys(conn: Connection, keys: Collection[str]) -> list[IssuedDevice]:
     """Returns the devices of any member that have these public keys, including revoked ones."""
     return _devices(conn, member_device.c.spki.in_(keys))
+
+
+def count_recovered_members(conn: Connection) -> dict[Cell, int]:
+    """Counts, by cell, today's members with a device that is held after a recovery."""
+    cell = registered_member.c["peer_id", "cell_id"]
+    query = (
+        select(*cell, func.count(registered_member.c.id.distinct()).label("members"))
+        .join(member_device, member_device.c.member_id == registered_member.c.id)
+        .where(
+            member_device.c.recovered_at.is_not(None),
+            member_device.c.revoked_at.is_(None),
+            registered_member.c.left_at.is_(None),
+        )
+        .group_by(*cell)
+    )
+    return {(row.peer_id, row.cell_id): row.members for row in conn.execute(query)}
 
 
 def create(conn: Connection, row: MemberDeviceRow) -> None:

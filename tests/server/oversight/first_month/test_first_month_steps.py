@@ -8,7 +8,7 @@ import httpx
 import pytest
 
 from server.base.times import vietnam_day
-from server.oversight.enrolment.devices import signed_statement
+from server.oversight.enrolment.devices import hold_after_recovery, signed_statement
 from tests.server.oversight.desk.dispatches import send
 from tests.support.correspondence import exchange, of_cell
 from tests.support.installations import Pair, meeting_of, ok, send_once
@@ -161,6 +161,35 @@ async def test_card_counts_enrolled_members_and_goes_when_all_is_done(officer: h
         assert (listed["enrolled"], listed["members"]) == (enrolled, 6)
         await enrol(officer, member["member_id"])
     assert ok(await officer.get(LIST))["cells"] == []
+
+
+@pytest.mark.parametrize("settled_by", ["check", "revoke"])
+async def test_recovery_is_listed_until_settled_and_a_new_phone_counts_meanwhile(
+    pair: Pair, officer: httpx.AsyncClient, settled_by: str
+):
+    async def members() -> Any:
+        return ok(await officer.get(f"{CELL}/enrolments"))["members"]
+
+    async def enrolled_and_recovered() -> tuple[int, list[int]]:
+        enrolled = sum(member["is_enrolled"] for member in await members())
+        assert (await month(officer))["enrolled"] == enrolled
+        cells = ok(await officer.get("/api/officer/recoveries"))["cells"]
+        return enrolled, [cell["members"] for cell in cells]
+
+    member_id = (await members())[0]["member_id"]
+    await enrol(officer, member_id)
+    [old] = (await members())[0]["devices"]
+    assert await enrolled_and_recovered() == (1, [])
+
+    services = pair[1].services
+    await services.database.write(hold_after_recovery, member_id, services.clock())
+    assert await enrolled_and_recovered() == (0, [1])
+    await enrol(officer, member_id)
+    assert await enrolled_and_recovered() == (1, [1])
+
+    url = f"{CELL}/members/{member_id}/devices/{old['id']}/{settled_by}"
+    ok(await officer.post(url, json={}))
+    assert await enrolled_and_recovered() == (1, [])
 
 
 async def enrol(officer: httpx.AsyncClient, member_id: str) -> None:

@@ -68,6 +68,7 @@ export const t = {
   permit: 'Authorisation to meet online',
   'permit.ends': 'Expiry date: {day}',
   held: 'Devices to check: {n}',
+  recovered: 'Recovered accounts: {n}. Ask whether these members still have their phones.',
   unenrolled: 'Members with no enrolled device: {n}',
   enrolled: 'Enrolled: {n}/{of}',
   reports: 'Reports',

@@ -72,6 +72,7 @@ export const t = texts({
   permit: 'Văn bản cho phép họp trực tuyến',
   'permit.ends': 'Hết hạn ngày {day}',
   held: 'Máy của {n} đồng chí chờ cán bộ xem',
+  recovered: '{n} đồng chí được cấp lại tài khoản. Mời đồng chí hỏi xem họ còn giữ máy không.',
   unenrolled: '{n} đồng chí chưa đăng ký máy',
   enrolled: 'Đã đăng ký {n}/{of}',
 

@@ -22,19 +22,24 @@ export const heldDevices = (member: MemberEnrolment) => inForce(member).filter((
 export const unprovenDevices = (member: MemberEnrolment) =>
   heldDevices(member).filter((one) => one.doubt !== 'recovered');
 
+/** What the member's row shows. A held phone comes first, because the officer must act on it. */
 export function stateOf(member: MemberEnrolment) {
   if (heldDevices(member).length) return 'held';
-  if (inForce(member).length) return 'enrolled';
+  if (member.is_enrolled) return 'enrolled';
   return member.invitations.length ? 'invited' : 'none';
 }
 
-/** Counts today's members. `missing` have no phone; `uninvited` have no code either. */
+/**
+ * Counts today's members. `missing` have no phone; `uninvited` have no code either. A member with
+ * a trusted phone and a held one is both `enrolled` and `held`.
+ */
 export function countEnrolments(members: readonly MemberEnrolment[]) {
-  const states = members.filter((member) => !member.has_left).map(stateOf);
+  const current = members.filter((member) => !member.has_left);
+  const states = current.map(stateOf);
   const count = (wanted: ReturnType<typeof stateOf>) =>
     states.filter((state) => state === wanted).length;
   return {
-    enrolled: count('enrolled'),
+    enrolled: current.filter((member) => member.is_enrolled).length,
     held: count('held'),
     missing: count('invited') + count('none'),
     uninvited: count('none'),

@@ -5,8 +5,10 @@ import { day } from '$lib/i18n/format';
 import { Resource } from '$lib/state/resource.svelte';
 import { access } from '$texts/vi/access';
 import { dispatches } from '$texts/vi/dispatches';
+import { t } from '$texts/vi/officer';
 import { opinions } from '$texts/vi/opinions';
 import { cellPath } from '../desk/measures';
+import { hallPage } from '../enrolment/enrolments';
 import { exchangeTasks } from '../exchange/tasks';
 import { dueTasks } from '../monthly_summaries/tasks';
 import { shortName } from '../portal/board';
@@ -26,7 +28,15 @@ class Inbox {
   readonly exchange = new Resource(() => get('/api/officer/exchange'));
   readonly summaries = new Resource(() => get('/api/officer/due-summaries'));
   readonly #replies = new Resource(() => get('/api/officer/tasks'));
-  readonly #all = [this.grants, this.opinions, this.exchange, this.summaries, this.#replies];
+  readonly #recoveries = new Resource(() => get('/api/officer/recoveries'));
+  readonly #all = [
+    this.grants,
+    this.opinions,
+    this.exchange,
+    this.summaries,
+    this.#replies,
+    this.#recoveries,
+  ];
   #reloading = false;
 
   get error(): string {
@@ -37,10 +47,20 @@ class Inbox {
     return this.#all.every((source) => source.value);
   }
 
+  /** Cells in which a phone may be lost. They have no `about`: a cell's page lists held phones. */
+  get recoveries(): InboxItem[] {
+    return (this.#recoveries.value?.cells ?? []).map((cell) => ({
+      title: shortName(cell.cell_name),
+      detail: t('recovered', { n: cell.members }),
+      href: hallPage(cell.peer_id, cell.cell_id),
+    }));
+  }
+
   get items(): InboxItem[] {
     const unanswered = this.opinions.value?.opinions.filter((opinion) => !opinion.answered_at);
     const requests = this.grants.value?.grants.filter((grant) => grant.to_decide);
     return [
+      ...this.recoveries,
       ...(this.#replies.value?.tasks ?? []).map((task) => ({
         title: shortName(task.cell_name),
         detail: texts(dispatches)(`task.${task.kind}`, { day: day(task.meets_at), n: task.count }),
@@ -76,7 +96,8 @@ class Inbox {
   /** Polls while the calling component lives, then forgets all: somebody else may sign in next. */
   poll() {
     this.#replies.poll(10_000);
-    for (const source of [this.grants, this.opinions, this.exchange]) source.poll(30_000);
+    for (const source of [this.grants, this.opinions, this.exchange, this.#recoveries])
+      source.poll(30_000);
     $effect(() => () => {
       this.#reloading = false;
       for (const source of this.#all) source.value = null;

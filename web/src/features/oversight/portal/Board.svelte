@@ -22,6 +22,7 @@
   import { addressOf, nextStep } from '../first_month/steps';
   import StepStrip from '../first_month/StepStrip.svelte';
   import { useInbox } from '../inbox/inbox.svelte';
+  import Items from '../inbox/Items.svelte';
   import { written } from '../monthly_summaries/month';
   import Cards from './Cards.svelte';
   import { followBoard } from './feed.svelte';
@@ -33,6 +34,8 @@
 
   const TABS = ['all', 'pending', 'missing', 'returned', 'accepted', 'reported'] as const;
   type Tab = (typeof TABS)[number];
+  /** The inbox lists them all. */
+  const MOST_RECOVERIES = 3;
   const say = texts(desk);
   const inbox = useInbox();
   const feed = followBoard();
@@ -106,6 +109,7 @@
       />{/if}
     <Notices />
     <ErrorText text={known ? period.outage : period.error} />
+    <Items items={inbox.recoveries.slice(0, MOST_RECOVERIES)} />
     <Cards rows={cardRows(sessions)} {next} />
     {#each newCells as cell (addressOf(cell))}<StepStrip month={cell} />{/each}
     {#if firstMonths.value?.more}<p class="meta">{firstMonth('more')}</p>{/if}
