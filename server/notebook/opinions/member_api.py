@@ -4,7 +4,7 @@ The member's cell is told nothing, and no message goes to a contact that the cel
 """
 
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from server.accounts.messages import direct
 from server.base.errors import BadInput, Conflict
@@ -28,20 +28,26 @@ MAX_LINKS_PER_DAY = 3
 class Writer:
     member: register.RegisteredMember
     device_id: str | None  # None: came by a link
+    held_since: datetime | None = None  # the device may be lost: the account was recovered then
 
 
 async def _writer(call: Call[models.OpinionCaller], purpose: str, **signed: str) -> Writer:
-    body, database, device_id = call.body, call.services.database, None
+    body = call.body
+    database = call.services.database
+    device_id = None
+    held_since = None
     if body.token:
         member_id = await database.read(exchange.linked_member, body.token, call.now)
     else:
         require_challenge(call, body.challenge)
         statement = {"challenge": body.challenge, **signed}
         device = await verify_proof(call, body.member_id, purpose, statement, body.proof)
-        member_id, device_id = device.member_id, device.id
+        member_id = device.member_id
+        device_id = device.id
+        held_since = device.recovered_at
     member = await database.read(register.member, member_id)
     assert member is not None
-    return Writer(member, device_id)
+    return Writer(member, device_id, held_since)
 
 
 def _visible(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
@@ -49,14 +55,18 @@ def _visible(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
 
     A device reads those that it sent. A link or trusted device also reads all sent since the member
     id got its current holder, so a cell cannot read older ones by reassigning the id.
+    A device that is held after a recovery reads nothing from before it.
     """
     member, device_id = writer.member, writer.device_id
     trusted = not device_id or device_id in independent_devices(
         conn, member.peer_id, member.cell_id
     )
+    opinions = queries.at_committee(conn, member_id=member.id)
+    if writer.held_since:
+        opinions = [row for row in opinions if row.sent_at >= writer.held_since]
     return [
         row
-        for row in queries.at_committee(conn, member_id=member.id)
+        for row in opinions
         if (device_id and row.device_id == device_id)
         or (trusted and row.sent_at >= member.identity_since)
     ]

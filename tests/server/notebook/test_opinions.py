@@ -175,6 +175,16 @@ async def test_opinions_from_a_lost_phone_are_not_shown_as_the_members(
         assert opened["way"] == ("doubted_device" if is_finders else "device")
 
 
+async def test_phone_held_after_a_recovery_reads_no_earlier_opinion(above: Committee) -> None:
+    phone = MemberPhone(above)
+    await phone.enrol(0, await above.invite(0, "officer"))
+    assert (await call(phone, 0, "Việc riêng của tôi")).is_success
+    above.clock.forward(seconds=1)
+    await above.services.database.write(hold_after_recovery, "m0", above.clock())
+    opinions = (await call(phone, 0, "Tôi bị chiếm tài khoản")).json()["opinions"]
+    assert [opinion["text"] for opinion in opinions] == ["Tôi bị chiếm tài khoản"]
+
+
 def assign_to(conn: Connection, account_id: str, now: Any) -> None:
     conn.execute(peer.insert().values(id="peer1", kind="cell", spki="", key_id="", enrolled_at=now))
     assignments.assign(conn, ("peer1", "cell1"), [account_id], now)
