@@ -87,7 +87,7 @@ async def test_members_answer_from_the_closing_screen_and_look_alike_to_the_cell
         await officer.press("Xem các máy đang chờ")
         await officer.page.get_by_label(re.compile(f"04, số {number}")).check()
         await officer.press("Xác nhận 1 máy")
-        await officer.sees("1 xong, 2 chờ xem")
+        await officer.sees("1 xong, 2 máy chờ xem")
         await officer.page.go_back()
         await officer.sees("1/5 xác nhận")
 

@@ -27,7 +27,7 @@ async def test_members_enrol_devices_by_qr_code_and_printed_card(pair: Pair) -> 
         officer = await seated(browser, client, DESKTOP)
         await officer.page.goto("/cap-tren/so-dang-ky/installation1/cell1")
         await officer.page.get_by_role("link", name="Đăng ký máy của đảng viên").click()
-        await officer.sees("0 xong, 0 chờ xem, 5 chưa đăng ký")
+        await officer.sees("0 xong, 0 máy chờ xem, 5 chưa đăng ký")
         await officer.page.get_by_role("button", name=NAMES[0], exact=True).click()
         await expect(officer.page.get_by_role("button", name="Gửi qua")).to_have_count(0)
         await officer.look("enrol-ways")
@@ -53,7 +53,7 @@ async def test_members_enrol_devices_by_qr_code_and_printed_card(pair: Pair) -> 
         await own.look("enrol-offer")
         await enrol(own, NAMES[0])
         await own.look("enrol-done")
-        await officer.sees("1 xong, 0 chờ xem, 4 chưa đăng ký")
+        await officer.sees("1 xong, 0 máy chờ xem, 4 chưa đăng ký")
         await expect(officer.page.locator("dialog")).to_have_count(0)
         listed = ok(await client.get("/api/officer/cells/installation1/cell1/enrolments"))
         assert [d["has_passkey"] for member in listed["members"] for d in member["devices"]] == [
@@ -95,6 +95,6 @@ async def test_members_enrol_devices_by_qr_code_and_printed_card(pair: Pair) -> 
         await officer.page.get_by_label(f"{names[2]}, {numbers[2]}").check()
         await officer.page.locator("dialog").get_by_role("button", name="Thu hồi").click()
         await third.sees("Máy này đã bị thu hồi")
-        await officer.sees("3 xong, 0 chờ xem, 2 chưa đăng ký")
+        await officer.sees("3 xong, 0 máy chờ xem, 2 chưa đăng ký")
         for screen in (officer, zalo, own, first, third):
             assert screen.troubles + screen.complaints == []

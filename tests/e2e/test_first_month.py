@@ -290,7 +290,7 @@ async def officer_rules_and_authorises(month: Month, invitation: str) -> None:
     await officer.type("Số văn bản", "26-CV/ĐU")
     await officer.type("Ngày ký", "01/12/2026")
     await officer.press_red("Gửi xuống chi bộ")
-    await officer.sees("0 xong, 0 chờ xem, 6 chưa đăng ký")
+    await officer.sees("0 xong, 0 máy chờ xem, 6 chưa đăng ký")
 
 
 async def come_in(person: Person, invitation: str) -> None:

@@ -49,7 +49,7 @@ async def test_officer_confirms_rules_and_authorises_a_new_cell(pair: Pair) -> N
         await page.get_by_label("Ngày ký").fill(today)
         await well_made(page, "first-month-authorisation")
         await officer.press("Gửi xuống chi bộ")
-        await officer.sees("0 xong, 0 chờ xem, 5 chưa đăng ký")
+        await officer.sees("0 xong, 0 máy chờ xem, 5 chưa đăng ký")
         await well_made(page, "first-month-devices")
 
         await page.goto("/cap-tren")

@@ -52,7 +52,7 @@ export const enrolOfficer = {
   'cards.print': 'Print cards',
   hall: 'Enrol members’ devices',
   'hall.back': 'Back to the cell',
-  counts: '{enrolled} done, {held} to check, {missing} not enrolled',
+  counts: '{enrolled} done, {missing} not enrolled; phones to check: {held}',
   live: 'Updates itself',
   'state.held': 'To check',
   showQr: 'Show QR',

@@ -6,8 +6,7 @@ export const opinions = {
   done: 'Sent. The answer will appear on this page.',
   own: 'Sent by you',
   doubted: 'Perhaps not sent by you',
-  'doubted.why':
-    'Sent from a device that was revoked or awaits a check. The officer is told so too.',
+  'doubted.why': 'The sending device is now revoked or awaits a check. The officer is told so too.',
   sent: 'Sent on {day}',
   waits: 'Awaiting an answer',
   answered: '{name} answered on {day}',
@@ -47,7 +46,7 @@ export const opinions = {
   'officer.open': 'Read',
   'way.device': 'Sent from an enrolled device.',
   'way.doubted_device':
-    'Perhaps not sent by this member: the device was revoked or awaits a check.',
+    'Perhaps not sent by this member: the device is now revoked or awaits a check.',
   'way.verified_contact':
     'Sent through a link to the phone number or e-mail that an officer recorded.',
 };

@@ -11,7 +11,7 @@ export const setup = {
   'pair.committee.help':
     'Read the address {address} and a pairing code to the administrator of the cell’s server.',
   'pair.awaited':
-    'Waiting for the administrator of {name} to confirm the fingerprint below. This step is ticked within a few minutes after that.',
+    '{name} has not answered yet. This step is ticked a few minutes after its administrator has confirmed the fingerprint below.',
   'pair.no_name': 'Enter the committee’s name first',
   'name.cell': 'Enter the upper committee’s name',
   'name.cell.help': 'It heads the minutes. The server takes it from the committee once paired.',

@@ -51,7 +51,7 @@ export const enrolOfficer = {
   'cards.print': 'In thẻ',
   hall: 'Đăng ký máy của đảng viên',
   'hall.back': 'Về chi bộ',
-  counts: '{enrolled} xong, {held} chờ xem, {missing} chưa đăng ký',
+  counts: '{enrolled} xong, {held} máy chờ xem, {missing} chưa đăng ký',
   live: 'Tự cập nhật',
   'state.held': 'Chờ xem máy',
   showQr: 'Hiện mã QR',

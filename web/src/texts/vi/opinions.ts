@@ -7,7 +7,8 @@ export const opinions = {
   done: 'Đã gửi. Câu trả lời sẽ hiện ở trang này.',
   own: 'Đồng chí đã gửi',
   doubted: 'Chưa chắc do đồng chí gửi',
-  'doubted.why': 'Gửi từ máy đã bị thu hồi hoặc đang chờ cán bộ xem. Cán bộ cũng được báo như vậy.',
+  'doubted.why':
+    'Máy gửi nay đã bị thu hồi hoặc đang chờ cán bộ xem. Cán bộ cũng được báo như vậy.',
   sent: 'Gửi ngày {day}',
   waits: 'Đang chờ trả lời',
   answered: '{name} trả lời ngày {day}',
@@ -48,6 +49,6 @@ export const opinions = {
   'officer.open': 'Đọc',
   'way.device': 'Gửi từ máy đã đăng ký.',
   'way.doubted_device':
-    'Chưa chắc do đồng chí này gửi: máy đã bị thu hồi hoặc đang chờ cán bộ xem.',
+    'Chưa chắc do đồng chí này gửi: máy nay đã bị thu hồi hoặc đang chờ cán bộ xem.',
   'way.verified_contact': 'Gửi qua liên kết tới số điện thoại hoặc e-mail mà cán bộ đã ghi.',
 } as const;

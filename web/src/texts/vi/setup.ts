@@ -10,7 +10,7 @@ export const setup = {
   'pair.committee': 'Kết nối với chi bộ',
   'pair.committee.help': 'Đọc địa chỉ {address} và mã ghép cho người quản trị máy chủ của chi bộ.',
   'pair.awaited':
-    'Đang chờ người quản trị máy chủ {name} xác nhận mã đối chiếu dưới đây. Bước này tự xong trong vài phút sau đó.',
+    'Máy chủ {name} chưa trả lời. Bước này tự xong vài phút sau khi người quản trị bên đó xác nhận mã đối chiếu dưới đây.',
   'pair.no_name': 'Ghi tên cấp ủy trước',
   'name.cell': 'Ghi tên cấp ủy cấp trên',
   'name.cell.help': 'Tên này đứng đầu biên bản. Máy chủ tự lấy tên khi đã kết nối với cấp trên.',
