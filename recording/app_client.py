@@ -76,8 +76,10 @@ class AppClient:
     """Calls the application's recorder API. Failed calls return None or False."""
 
     def __init__(self, config: RecorderConfig, signer: Signer) -> None:
-        self._signer, self._name = signer, config.name
-        self._answered, self._trouble = False, ""
+        self._signer = signer
+        self._name = config.name
+        self._answered = False
+        self._trouble = ""
         self._url = config.app_url.rstrip("/")
         # Not httpx: a request of it takes dozens of event loop iterations, which are seconds when
         # many sessions are recorded.

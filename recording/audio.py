@@ -68,8 +68,10 @@ def read_samples(file: bytes, form: str, duration_ms: int) -> bytes:
 
     Raises BadSegment if the file is not of that format and length. Decoding stops at the length.
     """
-    wanted, slack = duration_ms * _BYTES_PER_MS, PADDING_MS * _BYTES_PER_MS
-    resampler, samples = av.AudioResampler("s16", "mono", RATE), bytearray()
+    wanted = duration_ms * _BYTES_PER_MS
+    slack = PADDING_MS * _BYTES_PER_MS
+    resampler = av.AudioResampler("s16", "mono", RATE)
+    samples = bytearray()
     options = {"codec_whitelist": DECODERS[form]}
     try:
         with av.open(io.BytesIO(file), "r", format=form, container_options=options) as container:
@@ -80,7 +82,8 @@ def read_samples(file: bytes, form: str, duration_ms: int) -> bytes:
                 raise BadSegment("not mono at 8 to 48 kHz")
             if form == "ogg":
                 # FFmpeg's own decoder turns some steady tones into a burst at full volume.
-                head, codec = codec.extradata, av.CodecContext.create("libopus", "r")
+                head = codec.extradata
+                codec = av.CodecContext.create("libopus", "r")
                 codec.extradata = head
             for frame in (
                 decoded for packet in container.demux() for decoded in codec.decode(packet)
@@ -106,7 +109,8 @@ def to_webm(samples: bytes, silenced: Iterable[tuple[int, int]] = ()) -> bytes:
         part = slice(from_ms * _BYTES_PER_MS, to_ms * _BYTES_PER_MS)
         sound[part] = bytes(len(sound[part]))
     frame = av.AudioFrame(format="s16", layout="mono", samples=len(sound) // 2)
-    frame.sample_rate, frame.pts = RATE, 0
+    frame.sample_rate = RATE
+    frame.pts = 0
     frame.planes[0].update(bytes(sound).ljust(frame.planes[0].buffer_size, b"\0"))
     sink = io.BytesIO()
     with av.open(sink, "w", format="webm", container_options={"fflags": "+bitexact"}) as out:

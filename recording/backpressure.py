@@ -5,7 +5,8 @@ Pure: the lag and the time go in, a layer comes out.
 """
 
 LARGEST = 2  # the largest simulcast layer, in LiveKit's numbering
-MAX_LAG, RECOVER_LAG = 1.0, 0.25  # seconds that packets wait unread
+MAX_LAG = 1.0  # seconds that packets wait unread
+RECOVER_LAG = 0.25  # likewise
 STEP_INTERVAL = 1.0  # seconds until a step shows in the lag
 # Seconds without lag before a larger layer is tried, with no backoff: if the recorder kept to small
 # layers, an engine on the same machine would spend the freed time on the members' video.
@@ -23,11 +24,14 @@ class Backpressure:
 
         Call several times a second; a single stall is ignored.
         """
-        lasting, self._last = min(behind, self._last), behind
+        lasting = min(behind, self._last)
+        self._last = behind
         if lasting > RECOVER_LAG:
             self._troubled = now
         if lasting > MAX_LAG and self.layer and now - self._stepped >= STEP_INTERVAL:
-            self.layer, self._stepped = self.layer - 1, now
+            self.layer = self.layer - 1
+            self._stepped = now
         elif self.layer < LARGEST and now - max(self._troubled, self._stepped) >= RECOVER_AFTER:
-            self.layer, self._stepped = self.layer + 1, now
+            self.layer = self.layer + 1
+            self._stepped = now
         return self.layer

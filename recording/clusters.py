@@ -44,7 +44,10 @@ def from_units(kind: Kind, units: Sequence[Unit], last_ticks: int) -> Clusters:
     """Groups frames into clusters that start at 0; the last frame lasts `last_ticks`."""
     if not units:
         return Clusters([], 0, False)
-    items, blocks, ms, video = list[Cluster](), bytearray(), 0, kind == "video"
+    items = list[Cluster]()
+    blocks = bytearray()
+    ms = 0
+    video = kind == "video"
     for unit in units if video else _without_pauses(units, last_ticks):
         ms = max(ms, milliseconds(kind, unit.ticks - units[0].ticks))
         if not items or (video and unit.key) or ms - items[-1].ms >= CLUSTER_MS:
@@ -60,11 +63,16 @@ def from_units(kind: Kind, units: Sequence[Unit], last_ticks: int) -> Clusters:
 def from_records(kind: Kind, records: memoryview, last_ticks: int) -> Clusters:
     """Does the same for a journal's records, up to the first damaged one."""
     if (module := native_module()) is not None:
-        ffi, size, room = module.ffi, len(records), len(records) + ROOM_FOR_PAUSES
-        found, out = ffi.new("clusters_t *"), uncleared(ffi)("uint8_t[]", room)
+        ffi = module.ffi
+        size = len(records)
+        room = len(records) + ROOM_FOR_PAUSES
+        found = ffi.new("clusters_t *")
+        out = uncleared(ffi)("uint8_t[]", room)
         source = ffi.from_buffer("uint8_t[]", records)
         if module.lib.webm_clusters(source, size, kind == "video", last_ticks, found, out, room):
-            items, at, blocks = [], 0, memoryview(ffi.buffer(out))
+            items = []
+            at = 0
+            blocks = memoryview(ffi.buffer(out))
             for cluster in found.list[0 : found.count]:
                 items.append(Cluster(cluster.ms, bool(cluster.key), blocks[at : cluster.end]))
                 at = cluster.end

@@ -33,7 +33,8 @@ class RecorderConfig:
                 read.problems.append(f"{name} is not set")
         if not read.has_secret("CHIBO_SERVICE_KEY"):
             read.problems.append("CHIBO_SERVICE_KEY or CHIBO_SERVICE_KEY_FILE is not set")
-        service_key, app_url = read.secret("CHIBO_SERVICE_KEY"), read.text("CHIBO_APP_URL")
+        service_key = read.secret("CHIBO_SERVICE_KEY")
+        app_url = read.text("CHIBO_APP_URL")
         if app_url and not app_url.startswith(("http://", "https://")):
             read.problems.append("CHIBO_APP_URL must begin with http:// or https://")
         if read.problems:

@@ -62,7 +62,9 @@ class _Totals:
             self.gaps += 1
         if record["type"] != "segment":
             return
-        start, track, index = record["start_utc_ms"], record["track"], record["index"]
+        start = record["start_utc_ms"]
+        track = record["track"]
+        index = record["index"]
         self.segments += 1
         self.size += record["bytes"]
         self.first_ms = min(self.first_ms or start, start)
@@ -96,7 +98,9 @@ class SessionDisk:
         if not _SAFE.fullmatch(session_id):
             raise RecordingError(f"{session_id!r} cannot name a directory")
         self.directory = root / session_id
-        self._session_id, self._room, self._recipient = session_id, room, recipient
+        self._session_id = session_id
+        self._room = room
+        self._recipient = recipient
         self._encrypt = encryptor(recipient) if recipient else None
         self._chain = Chain()
         self._totals = _Totals()
@@ -136,7 +140,8 @@ class SessionDisk:
         self._lock_manifest(path)
         if not path.exists() or b"\n" not in path.read_bytes():
             path.write_bytes(b"")
-            self._chain, self._totals = Chain(), _Totals()
+            self._chain = Chain()
+            self._totals = _Totals()
             self.record(
                 "begin",
                 session_id=self._session_id,
@@ -351,7 +356,8 @@ class SessionDisk:
         clear = {}
         if self._encrypt is not None:
             clear = {"clear_sha256": hashlib.sha256(data).hexdigest()}
-            data, name = self._encrypt(data), name + ".age"
+            data = self._encrypt(data)
+            name = name + ".age"
         _write_synced(self.directory / "segments" / name, data)
         ticks = frames.ticks + last_ticks
         self.record(
@@ -382,7 +388,8 @@ def _key(head: SegmentHead) -> tuple[str, int]:
 
 
 def start_ns(entry: Journal) -> int:
-    rate, first = RATES[entry.head.kind], entry.units[0].ticks
+    rate = RATES[entry.head.kind]
+    first = entry.units[0].ticks
     if entry.clock is not None:
         ticks, utc_ns = entry.clock
         return utc_ns + (first - ticks) * 1_000_000_000 // rate

@@ -51,10 +51,13 @@ class PythonReader:
     """Queues events for the packets that are pushed; `take` and `take_run` empty the queue."""
 
     def __init__(self, kind: Kind, level_id: int) -> None:
-        self._kind, self._level_id = kind, level_id
-        self._reorder, self._pictures = ReorderBuffer(), PictureAssembler()
+        self._kind = kind
+        self._level_id = level_id
+        self._reorder = ReorderBuffer()
+        self._pictures = PictureAssembler()
         self._events = deque[Event]()
-        self._packets, self._loudest = 0, rtp.SILENT
+        self._packets = 0
+        self._loudest = rtp.SILENT
 
     @property
     def broken(self) -> bool:
@@ -67,7 +70,8 @@ class PythonReader:
         return len(self._events)
 
     def take_level(self) -> int:
-        level, self._loudest = self._loudest, rtp.SILENT
+        level = self._loudest
+        self._loudest = rtp.SILENT
         return level
 
     def push(self, batch: Sequence[feed.TimedPacket]) -> int:
@@ -98,7 +102,9 @@ class PythonReader:
         The run ends before anything that may need a decision: a loss, a video keyframe, audio from
         `cut_at` ticks on, a repeat, or a step of over a second in media time or arrival.
         """
-        units, packets, rate = [last], 0, RATES[self._kind]
+        units = [last]
+        packets = 0
+        rate = RATES[self._kind]
         while self._events and isinstance(frame := self._events[0], Frame):
             step = frame.timestamp - last.ticks & 0xFFFFFFFF
             if not 0 < step <= rate or abs(frame.arrival_ns - last.arrival_ns) > SECOND_NS:
@@ -126,7 +132,8 @@ class PythonReader:
             if self._kind == "video":
                 was_broken = self._pictures.broken
                 for picture in self._pictures.feed(item):
-                    key, size = picture.header.key, (picture.header.width, picture.header.height)
+                    key = picture.header.key
+                    size = (picture.header.width, picture.header.height)
                     self._emit(picture.timestamp, picture.arrival_ns, key, picture.data, size)
                 if self._pictures.broken and not was_broken:
                     self._events.append(Broken())
@@ -140,11 +147,16 @@ class NativeReader:
     """`PythonReader` in C (`signaling/native/reorder.c` and `frames.c`)."""
 
     def __init__(self, module: ModuleType, kind: Kind, level_id: int) -> None:
-        self._ffi, self._lib, self._audio = module.ffi, module.lib, kind == "audio"
+        self._ffi = module.ffi
+        self._lib = module.lib
+        self._audio = kind == "audio"
         self._state = state = self._ffi.gc(self._ffi.new("reader_t *"), self._lib.reader_clear)
-        state.video, state.level_id = kind == "video", level_id
-        state.broken, state.loudest = True, rtp.SILENT
-        self._events, self._run = state.events, self._ffi.new("frame_run_t *")
+        state.video = kind == "video"
+        state.level_id = level_id
+        state.broken = True
+        state.loudest = rtp.SILENT
+        self._events = state.events
+        self._run = self._ffi.new("frame_run_t *")
 
     @property
     def broken(self) -> bool:
@@ -155,12 +167,15 @@ class NativeReader:
         return int(self._events.count)
 
     def take_level(self) -> int:
-        level, self._state.loudest = self._state.loudest, rtp.SILENT
+        level = self._state.loudest
+        self._state.loudest = rtp.SILENT
         return int(level)
 
     def push(self, batch: Sequence[feed.TimedPacket]) -> int:
-        packets, state = feed.Packets.of(batch), self._state
-        message, keys = packets.message, self._ffi.from_buffer("uint64_t[]", packets.keys)
+        packets = feed.Packets.of(batch)
+        state = self._state
+        message = packets.message
+        keys = self._ffi.from_buffer("uint64_t[]", packets.keys)
         state.heard_ns = 0
         self._lib.reader_push(state, message, len(message), keys, len(keys), packets.offset_ns)
         if state.out_of_memory:
@@ -178,7 +193,8 @@ class NativeReader:
         node = self._events.first[0]
         event: Event
         if node.kind == self._lib.NODE_FRAME:
-            data, size = self._ffi.buffer(node.data, node.size)[:], (node.width, node.height)
+            data = self._ffi.buffer(node.data, node.size)[:]
+            size = (node.width, node.height)
             event = Frame(node.timestamp, node.arrival_ns, bool(node.key), data, size, node.packets)
         else:
             event = Lost(node.packets) if node.kind == self._lib.NODE_LOST else Broken()
@@ -186,7 +202,8 @@ class NativeReader:
         return event
 
     def take_run(self, last: Unit, cut_at: int) -> Run | None:
-        run, room = self._run, self._events.size + self._events.count * journal.UNIT_OVERHEAD
+        run = self._run
+        room = self._events.size + self._events.count * journal.UNIT_OVERHEAD
         out = uncleared(self._ffi)("uint8_t[]", room)
         end = self._lib.reader_run(self._state, last.ticks, last.arrival_ns, cut_at, run, out, room)
         if not end:

@@ -469,7 +469,9 @@ def _split_speech(effects: Sequence[Effect]) -> tuple[list[Effect], list[Effect]
     for effect in effects:
         if isinstance(effect, Append) and effect.head.source == "microphone":
             sent[effect.head.track] += len(effect.data)
-    tracks, speech, rest = dict(sent.most_common(CAPTIONED_TRACKS)), list[Effect](), list[Effect]()
+    tracks = dict(sent.most_common(CAPTIONED_TRACKS))
+    speech = list[Effect]()
+    rest = list[Effect]()
     for effect in effects:
         spoken = isinstance(effect, Begin | Append | Close) and effect.head.track in tracks
         (speech if spoken else rest).append(effect)

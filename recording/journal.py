@@ -21,7 +21,8 @@ MAGIC = b"chibo-journal 1\n"
 _RECORD = struct.Struct("!IIB")
 _UNIT = struct.Struct("!qqB")
 _CLOCK = struct.Struct("!qq")
-UNIT, CLOCK = 1, 2
+UNIT = 1
+CLOCK = 2
 UNIT_OVERHEAD = _RECORD.size + _UNIT.size
 RATES = {"audio": 48_000, "video": 90_000}  # ticks a second
 

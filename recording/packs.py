@@ -154,7 +154,8 @@ def read_directory(path: Path, file: BinaryIO, skipped: int = 0) -> dict[str, Me
         suppress(zipfile.BadZipFile, NotImplementedError, ValueError),
         zipfile.ZipFile(file) as archive,
     ):
-        listed, end = {}, 0
+        listed = {}
+        end = 0
         for info in archive.infolist():
             start = end + _HEADER.size + len(info.filename)
             listed[info.filename] = Member(path, start, info.file_size)
@@ -166,7 +167,8 @@ def read_directory(path: Path, file: BinaryIO, skipped: int = 0) -> dict[str, Me
 
 def scan(path: Path, file: BinaryIO) -> Iterator[tuple[str, Member]]:
     """Lists a pack by its members' own headers."""
-    at, end = 0, file.seek(0, os.SEEK_END)
+    at = 0
+    end = file.seek(0, os.SEEK_END)
     file.seek(at)
     while len(block := file.read(4096)) >= _HEADER.size:
         stored, size, name_length, extra_length = _HEADER.unpack_from(block)

@@ -73,21 +73,25 @@ class Recorder:
         self._application = application
         self._jobs: dict[str, RecordingJob] = {}
         self._reported: dict[str, _Reported] = {}
-        self._backpressure, self._overload = Backpressure(), OverloadTracker()
-        self._changed, self._job_begun = asyncio.Event(), asyncio.Event()
+        self._backpressure = Backpressure()
+        self._overload = OverloadTracker()
+        self._changed = asyncio.Event()
+        self._job_begun = asyncio.Event()
         self._reports: set[asyncio.Task[None]] = set()
         self._unreported: dict[str, dict[str, Any]] = {}
         self._retry_at: dict[str, float] = {}
         self._refused: dict[str, str] = {}  # sessions that cannot be recorded, and why
         self._recovered = False
-        self._disk_problem, self._disk_tried = "", -DISK_CHECK_INTERVAL
+        self._disk_problem = ""
+        self._disk_tried = -DISK_CHECK_INTERVAL
 
     async def serve(self, stop: asyncio.Event) -> None:
         stopped = spawn(stop.wait())
         checkpointing = spawn(self._checkpoint_loop())
         jobs = Jobs()
         while not stop.is_set():
-            asked_at, idle = time.monotonic(), not (jobs.mine or self._jobs or self._unreported)
+            asked_at = time.monotonic()
+            idle = not (jobs.mine or self._jobs or self._unreported)
             poll = spawn(self._fetch_jobs(wait=idle))
             await asyncio.wait([poll, stopped], return_when=asyncio.FIRST_COMPLETED)
             if not poll.done():
@@ -135,7 +139,8 @@ class Recorder:
     def _apply_backpressure(self, stalled: float) -> None:
         # The direct feed knows only the lag of what was read, and a stalled process reads nothing.
         behind = max((max(job.behind, stalled) for job in self._jobs.values()), default=0.0)
-        before, now = self._backpressure.layer, time.monotonic()
+        before = self._backpressure.layer
+        now = time.monotonic()
         if (layer := self._backpressure.update(behind, now)) < before:
             log.warning("%.1f s behind: cameras are recorded smaller (layer %s)", behind, layer)
         elif layer > before:
@@ -219,7 +224,8 @@ class Recorder:
 
     def _report_if_due(self, spec: JobSpec) -> None:
         reported = self._reported.get(spec.session_id, _Reported())
-        now, job = time.monotonic(), self._jobs.get(spec.session_id)
+        now = time.monotonic()
+        job = self._jobs.get(spec.session_id)
         status = job.status() if job else None
         state: State = status.state if status else "stopped"
         outages = [gap.id for gap in status.gaps if not gap.track_sid] if status else []

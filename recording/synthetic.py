@@ -14,11 +14,15 @@ from PIL import Image, ImageDraw
 
 from signaling.client.assets import Asset, Frame, write
 
-WIDTH, HEIGHT, FPS = 320, 180, 10
-VIDEO_CLOCK, AUDIO_CLOCK = 90_000, 48_000
+WIDTH = 320
+HEIGHT = 180
+FPS = 10
+VIDEO_CLOCK = 90_000
+AUDIO_CLOCK = 48_000
 OPUS_SAMPLES = 960  # 20 ms
 KEYFRAME_EVERY = FPS // 2  # a new subscriber's longest wait: assets cannot answer a PLI
-FLASH_EVERY, FLASH_LENGTH = 2.0, 0.2  # seconds
+FLASH_EVERY = 2.0  # seconds
+FLASH_LENGTH = 0.2  # seconds
 BEEP_HZ = 1000
 HAIR = ("#231c18", "#3a2c24", "#8d8781")
 SPOKEN = "Kính thưa các đồng chí, tôi xin phát biểu ý kiến về nội dung này."
@@ -110,8 +114,11 @@ def _sitting(name: str, hue: int, offsets: Iterable[Offset]) -> Iterator[Image.I
 
 def _encode_video(images: list[Image.Image], bit_rate: int) -> Asset:
     context = av.CodecContext.create("libvpx", "w")
-    context.width, context.height, context.pix_fmt = WIDTH, HEIGHT, "yuv420p"
-    context.time_base, context.framerate = Fraction(1, FPS), Fraction(FPS)
+    context.width = WIDTH
+    context.height = HEIGHT
+    context.pix_fmt = "yuv420p"
+    context.time_base = Fraction(1, FPS)
+    context.framerate = Fraction(FPS)
     context.bit_rate = bit_rate
     context.thread_count = 1  # libvpx's threads spin while they wait, which a busy machine prolongs
     context.options = {
@@ -128,7 +135,8 @@ def _encode_video(images: list[Image.Image], bit_rate: int) -> Asset:
         picture = None
         if image is not None:
             picture = _picture(image)
-            picture.pts, picture.time_base = n, Fraction(1, FPS)
+            picture.pts = n
+            picture.time_base = Fraction(1, FPS)
         for packet in context.encode(picture):
             time = int(packet.pts or 0) * VIDEO_CLOCK // FPS
             frames.append(Frame(time, packet.is_keyframe, 0, bytes(packet)))
@@ -146,7 +154,9 @@ def _picture(image: Image.Image) -> av.VideoFrame:
 def _encode_audio(samples: Samples, seconds: int, bit_rate: int) -> Asset:
     whole = samples + array("h", bytes(2 * (seconds * AUDIO_CLOCK - len(samples))))
     context = av.CodecContext.create("libopus", "w")
-    context.sample_rate, context.layout, context.format = AUDIO_CLOCK, "mono", "s16"
+    context.sample_rate = AUDIO_CLOCK
+    context.layout = "mono"
+    context.format = "s16"
     context.bit_rate = bit_rate
     context.options = {"application": "voip", "frame_duration": "20"}
     context.open()
@@ -155,7 +165,8 @@ def _encode_audio(samples: Samples, seconds: int, bit_rate: int) -> Asset:
     for n, block in enumerate(blocks):
         frame = av.AudioFrame(format="s16", layout="mono", samples=OPUS_SAMPLES)
         frame.planes[0].update(block.tobytes())
-        frame.sample_rate, frame.pts = AUDIO_CLOCK, n * OPUS_SAMPLES
+        frame.sample_rate = AUDIO_CLOCK
+        frame.pts = n * OPUS_SAMPLES
         packets += [bytes(p) for p in context.encode(frame)]
     packets += [bytes(p) for p in context.encode(None)]
     frames = tuple(

@@ -19,10 +19,12 @@ WINDOW_NS = 30_000_000_000  # clocks drift some 3 ms in this time
 SLEW = 1000  # the applied offset changes by 1 ms a second
 MAX_SLEWED_NS = 500_000_000  # a larger change is applied at once
 # Browsers date audio when they encode it, so a busy device's report may be late.
-AUDIO_REPORTS, MAX_REPORT_ERROR_NS = 3, 1_000_000_000
+AUDIO_REPORTS = 3
+MAX_REPORT_ERROR_NS = 1_000_000_000
 NO_TRANSIT = 1 << 80
 # Of one segment. A longer slip stays a hole, which the verifier counts as unrecorded.
-MIN_SLIP_NS, MAX_SLIP_NS = 30_000_000, 1_800_000_000
+MIN_SLIP_NS = 30_000_000
+MAX_SLIP_NS = 1_800_000_000
 PAUSE_TICKS = 480  # the shortest empty Opus packet
 
 
@@ -43,7 +45,8 @@ class MinOffset:
 
     def observe(self, offset_ns: int, now_ns: int) -> None:
         if now_ns - self._since_ns >= WINDOW_NS:
-            self._previous, self._current = self._current, None
+            self._previous = self._current
+            self._current = None
             self._since_ns = now_ns
         if self._current is None or offset_ns < self._current:
             self._current = offset_ns
@@ -95,8 +98,10 @@ class TrackClock:
 
     def restart(self) -> None:
         """Resets the mapping from RTP time to wall time, after the stream's RTP clock stopped."""
-        self._report, self._arrival = None, MinOffset()
-        self._measured, self._dated = False, None
+        self._report = None
+        self._arrival = MinOffset()
+        self._measured = False
+        self._dated = None
 
     def arrived(self, ticks: int, arrival_ns: int) -> None:
         self.transit = arrival_ns - self._span(ticks)
@@ -113,7 +118,8 @@ class TrackClock:
 
     def utc_ns(self, ticks: int) -> int:
         """Converts RTP time to Unix ns. Without a sender report, uses the fastest arrival."""
-        captured, offset = self._captured(ticks), self._publisher.value
+        captured = self._captured(ticks)
+        offset = self._publisher.value
         if captured is not None and offset is not None:
             return captured + self._publisher.applied
         arrival = self._arrival.value
@@ -121,7 +127,8 @@ class TrackClock:
 
     def may_have_slipped(self, last: int, transits: Transits) -> bool:
         """Whether audio up to RTP time `last` arrived late, and no report has yet told why."""
-        origin, offset = self._captured(0), self._publisher.value
+        origin = self._captured(0)
+        offset = self._publisher.value
         if self._report is None or origin is None or offset is None or self._report[1] >= last:
             return False
         return transits.final - min(transits.least, origin + offset) >= MIN_SLIP_NS
@@ -132,7 +139,8 @@ class TrackClock:
         Call once for each segment, in order.
         """
         self._publisher.in_use |= self.by_report
-        origin, offset = self._captured(0), self._publisher.value
+        origin = self._captured(0)
+        offset = self._publisher.value
         if origin is None or offset is None or self._rate != RATES["audio"] or not self._measured:
             return self.utc_ns(first), 0
         # Whatever the report says, nothing was captured after it arrived.
@@ -158,10 +166,12 @@ class TrackClock:
 
 def with_pauses(units: Sequence[Unit], slip_ns: int) -> list[Unit]:
     """Inserts pauses of up to `slip_ns` in all, wherever all later audio arrived later."""
-    rate, second = RATES["audio"], 1_000_000_000
+    rate = RATES["audio"]
+    second = 1_000_000_000
     transits = (unit.arrival_ns - unit.ticks * second // rate for unit in reversed(units))
     floors = list(accumulate(transits, min))[::-1]
-    moved, shift = [], 0
+    moved = []
+    shift = 0
     for unit, floor in zip(units, floors, strict=True):
         late = min(floor - floors[0], slip_ns) * rate // second
         if late - shift >= 2 * PAUSE_TICKS:

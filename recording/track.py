@@ -224,7 +224,8 @@ class TrackRecorder:
         """Whether a screen share is merely static. Browsers send nothing then, and some clients
         report it as muted; a participant who stops sharing ends the track."""
         if self._clock.reports != self._reports:
-            self._reports, self._reported_ns = self._clock.reports, now_ns
+            self._reports = self._clock.reports
+            self._reported_ns = now_ns
         still = now_ns - self._heard_ns > MUTED_QUIET_NS
         known = self.muted or now_ns - self._reported_ns < STALL_NS
         return self.track.source == "screen_share" and self._open is not None and still and known
@@ -268,7 +269,8 @@ class TrackRecorder:
         return []
 
     def _write(self, unit: Unit, size: tuple[int, int]) -> list[Effect]:
-        returned, self._returned = self._returned, False
+        returned = self._returned
+        self._returned = False
         effects: list[Effect] = []
         if returned:
             late = unit.arrival_ns - self._clock.utc_ns(unit.ticks) > STILL_NS
@@ -304,20 +306,25 @@ class TrackRecorder:
 
     def _append(self, data: bytes, previous_ticks: int, last: Unit) -> Append:
         """Adds journal records, which end with the unit `last`, to the open segment."""
-        segment, utc = self._open, self._clock.utc_ns(last.ticks)
+        segment = self._open
+        utc = self._clock.utc_ns(last.ticks)
         assert segment is not None
         segment.packets += self._new_packets
         self._new_packets = 0
-        transits, transit = segment.transits, self._clock.transit
-        transits.least, transits.final = min(transits.least, transit), transit
+        transits = segment.transits
+        transit = self._clock.transit
+        transits.least = min(transits.least, transit)
+        transits.final = transit
         if self._undated:  # a delay that passes was no slip
             before = self._undated[1].transits
             before.final = max(before.least, min(before.final, transit))
         if last is not segment.first:
-            segment.previous_ticks, segment.last = previous_ticks, last
+            segment.previous_ticks = previous_ticks
+            segment.last = last
         if not self.muted:
             self.state = "recording"
-        self._covered_ns, self._newest = utc, last
+        self._covered_ns = utc
+        self._newest = last
         if last.key and self._clock.by_report:
             data += journal.clock_bytes(last.ticks, utc)
         return Append(segment.head, data, utc)
@@ -358,7 +365,8 @@ class TrackRecorder:
         self._unheard = 0
 
     def _hole_until(self, unit: Unit, utc: int) -> Gap | None:
-        hole, self._hole = self._hole, None
+        hole = self._hole
+        self._hole = None
         if hole is None or self._newest is None:
             return None
         since = self._covered_ns
@@ -410,7 +418,8 @@ class TrackRecorder:
         return [Begin(head, unit.data)]
 
     def _close(self, why: str, successor: Unit | None = None) -> list[Effect]:
-        segment, self._open = self._open, None
+        segment = self._open
+        self._open = None
         if segment is None:
             return []
         if successor is not None:
@@ -423,7 +432,8 @@ class TrackRecorder:
             if self.track.source == "screen_share":
                 stood = self._covered_ns - self._clock.utc_ns(segment.last.ticks)
                 last_ticks = max(last_ticks, stood * self._rate // 1_000_000_000)
-        lost, self._lost_in_segment = segment.lost + self._lost_in_segment, 0
+        lost = segment.lost + self._lost_in_segment
+        self._lost_in_segment = 0
         close = Close(segment.head, 0, last_ticks, segment.packets, lost, tuple(segment.gaps), why)
         earlier = self._date()
         self._undated = close, segment
@@ -442,7 +452,8 @@ class TrackRecorder:
         """Dates and finishes the segment that waits for it, if any."""
         if self._undated is None:
             return []
-        (close, segment), self._undated = self._undated, None
+        close, segment = self._undated
+        self._undated = None
         start, slip = self._clock.date(segment.first.ticks, segment.last.ticks, segment.transits)
         if abs(segment.first.arrival_ns - start) >= MISDATED_NS:
             start = segment.first.arrival_ns

@@ -8,7 +8,9 @@ from numpy.typing import NDArray
 
 from recording.errors import BadSegment
 
-WIDTH, HEIGHT, RATE = 64, 36, 10  # RATE: pictures a second
+WIDTH = 64
+HEIGHT = 36
+RATE = 10  # pictures a second
 
 
 def grey_pictures(file: bytes, seconds: int) -> NDArray[np.uint8]:

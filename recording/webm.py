@@ -51,7 +51,8 @@ def wrap(head: SegmentHead, clusters: Clusters, last_ticks: int) -> bytes:
     tracks = _video(head.width, head.height) if head.kind == "video" else _audio(clusters.stereo)
     seek_head = _seek_head(len(info))
     parts: list[bytes | bytearray | memoryview] = [info, tracks]
-    at, cues = len(seek_head) + len(info) + len(tracks), b""
+    at = len(seek_head) + len(info) + len(tracks)
+    cues = b""
     for ms, key, blocks in clusters.items:
         if key or not cues:
             position = _ebml(CueTrack=1, CueClusterPosition=at)
@@ -112,7 +113,8 @@ def _video(width: int, height: int) -> bytes:
 
 
 def _audio(stereo: bool) -> bytes:
-    channels, rate = 1 + stereo, RATES["audio"]
+    channels = 1 + stereo
+    rate = RATES["audio"]
     return _tracks(
         CodecID=b"A_OPUS",
         SeekPreRoll=80_000_000,

@@ -35,7 +35,8 @@ from voting.translatable import join
 MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than the hash
 KINDS = ("cell", "committee")
 # Recorded sessions of fifteen members, with all processes on one machine: docs/operating/scaling.md
-SESSIONS_PER_CORE, ON_TWO_CORES = 8, 25
+SESSIONS_PER_CORE = 8
+ON_TWO_CORES = 25
 
 
 _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X25519 keys
@@ -147,7 +148,8 @@ class Config:
         host = read.text("CHIBO_HOST", "127.0.0.1")
         port = read.number("CHIBO_PORT", 8000, NOT_A_PORT, PORTS)
         media_port = read.number("CHIBO_MEDIA_PORT", 7880, NOT_A_PORT, PORTS)
-        tls_cert, tls_key = read.text("CHIBO_TLS_CERT"), read.text("CHIBO_TLS_KEY")
+        tls_cert = read.text("CHIBO_TLS_CERT")
+        tls_key = read.text("CHIBO_TLS_KEY")
         secure = "s" if tls_cert else ""
         public = _origin(read, "CHIBO_PUBLIC_URL", f"http{secure}://localhost:{port}")
         # Browsers reach the engine at our public host; our own processes reach it locally.

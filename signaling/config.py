@@ -14,7 +14,8 @@ VIDEO_CODECS = ("vp8", "h264", "vp9", "av1")
 MAX_WORKERS = 64
 # Bytes of kernel buffer for packets that arrive while we are busy: the least that will do, and what
 # holds a dozen sessions for the seconds in which all of them vote.
-SOCKET_BUFFER, RECEIVE_BUFFER = 4 << 20, 32 << 20
+SOCKET_BUFFER = 4 << 20
+RECEIVE_BUFFER = 32 << 20
 SUPPORTS_WORKERS = sys.platform == "linux"  # elsewhere the kernel does not end orphans
 MIN_SECRET = 32  # bytes: an HS256 key shorter than its hash is weaker than the hash
 

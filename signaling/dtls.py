@@ -185,7 +185,8 @@ class Transport(RTCDtlsTransport):
     def srtp(self) -> Srtp:
         """Returns the SRTP sessions; call once the keys exist."""
         assert self._ssl is not None
-        name, gcm = self._ssl.get_selected_srtp_profile(), b""
+        name = self._ssl.get_selected_srtp_profile()
+        gcm = b""
         if b"GCM" in name:  # RFC 5764 §4.2
             profile = next(known for known in self._srtp_profiles if known.openssl_profile == name)
             size = 2 * (profile.key_length + profile.salt_length)
@@ -215,7 +216,8 @@ class Srtp:
     def __init__(self, rx: Session, tx: Session, gcm: bytes = b"") -> None:
         self.gcm = gcm
         self._sessions = (rx, tx)  # keeps the pointers below valid
-        self._rx, self._tx = rx._srtp[0], tx._srtp[0]
+        self._rx = rx._srtp[0]
+        self._tx = tx._srtp[0]
 
     @property
     def addresses(self) -> tuple[int, int]:

@@ -17,7 +17,8 @@ from signaling.load_shedding import ShedLevel
 from signaling.sfu.allocator import OFF
 
 PAUSE_DELAY = 5.0  # seconds before a layer nobody takes is switched off: people scroll back
-FIRST_REPEAT, MAX_REPEAT = 1.0, 16.0  # seconds until an announcement is repeated: first, longest
+FIRST_REPEAT = 1.0  # seconds until an announcement is repeated
+MAX_REPEAT = 16.0  # seconds
 
 
 @dataclass(slots=True)
@@ -74,7 +75,8 @@ class Dynacast:
 def _repeat_if_due(announced: _Announced, now: float) -> int | None:
     if now - announced.at < announced.repeat:
         return None
-    announced.at, announced.repeat = now, min(2 * announced.repeat, MAX_REPEAT)
+    announced.at = now
+    announced.repeat = min(2 * announced.repeat, MAX_REPEAT)
     return announced.top
 
 

@@ -69,7 +69,8 @@ class Engine:
         self._gc_at: float | None = None
         self._room_opened = asyncio.Event()
         self.revocations = Revocations()
-        self.shedder, self.work_queue = LoadShedder(), WorkQueue(self.clock)
+        self.shedder = LoadShedder()
+        self.work_queue = WorkQueue(self.clock)
         self.overload = OverloadTracker()
         self._permissions = Permissions()  # of rooms that another worker has lost
 
@@ -111,7 +112,8 @@ class Engine:
             await connection.closed()
 
     async def _run(self) -> None:
-        now, upkeep_at = self.clock(), 0.0
+        now = self.clock()
+        upkeep_at = 0.0
         while True:
             if not (self.rooms or self.shedder.shed_level or self.shedder.late):
                 await self._wait_for_room()
@@ -342,7 +344,8 @@ class Engine:
         )
 
     def _ice_servers(self, connection: Connection) -> list[ICEServer]:
-        config, identity = self.config, connection.participant.identity
+        config = self.config
+        identity = connection.participant.identity
         return turn.turn_servers(config.turn_urls, config.turn_secret, identity, time.time())
 
     def _send_speakers(self, runtime: RoomRuntime, connection: Connection) -> None:

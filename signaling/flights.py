@@ -7,7 +7,9 @@ packets would bring: if it has the first one, its replay window drops the second
 
 from __future__ import annotations
 
-CHANGE_CIPHER, HANDSHAKE, APPLICATION = 20, 22, 23  # content types, RFC 5246 §6.2.1
+CHANGE_CIPHER = 20  # these three are content types, RFC 5246 §6.2.1
+HANDSHAKE = 22
+APPLICATION = 23
 OPENING = (b"\x01", b"\x02", b"\x03")  # client, server hello, its verification: RFC 6347 §4.3.2
 RECORD_HEADER = 13  # bytes before the handshake type
 MAX_DATAGRAM = 1200  # bytes; tunnels and relays take them whole

@@ -13,7 +13,9 @@ SEVERE_LAG = 0.15  # average lag although members get hardly any video: too much
 OVERRUN_LAG = 0.5  # seconds of lag at which the socket is about to overflow: shed all at once
 STEP_INTERVAL = 1.0  # seconds until a step shows in the lag
 # Seconds without lag before a level is left: at first, after one failed attempt, at most.
-FIRST_BACKOFF, SECOND_BACKOFF, MAX_BACKOFF = 1.5, 4.0, 60.0
+FIRST_BACKOFF = 1.5
+SECOND_BACKOFF = 4.0
+MAX_BACKOFF = 60.0
 SPREAD = 25  # samples over which rooms recover one by one: all at once might overflow the socket
 
 
@@ -81,7 +83,8 @@ class LoadShedder:
         elif self._relieved_since is None:
             self._relieved_since = now
         self._grown += relieved
-        twice, self._last = min(behind, self._last) > OVERRUN_LAG, behind
+        twice = min(behind, self._last) > OVERRUN_LAG
+        self._last = behind
         self.overrun = twice or (self.overrun and behind > SHED_LAG)
         if self.overrun:
             while self.shed_level < ShedLevel.LOW_LAYER_ONLY:
@@ -108,4 +111,5 @@ class LoadShedder:
                 MAX_BACKOFF, max(SECOND_BACKOFF, self._backoff[self.shed_level] * 2)
             )
             self._grew = float("-inf")
-        self._stepped, self._grown = now, SPREAD
+        self._stepped = now
+        self._grown = SPREAD

@@ -148,7 +148,8 @@ def matches(codec: sdp.Codec, name: str, fmtp: str) -> bool:
     other = sdp.Codec(0, name, 0, 1, fmtp)
     match name:
         case "h264":
-            mode, profile = codec.parameter("packetization-mode"), h264_profile(other)
+            mode = codec.parameter("packetization-mode")
+            profile = h264_profile(other)
             same = (mode or "0") == (other.parameter("packetization-mode") or "0")
             return same and profile in (h264_profile(codec), CONSTRAINED_BASELINE)
         case "vp9":
@@ -307,7 +308,8 @@ class Answerer:
         # may, and have our keys one round trip earlier.
         setup = "passive" if section.setup == "active" else "active"
         reply = local.section(section.kind, section.mid, setup)
-        reply.port, reply.direction = 0 if rejected else 9, "inactive"
+        reply.port = 0 if rejected else 9
+        reply.direction = "inactive"
         return reply
 
     def _fill(
@@ -356,8 +358,10 @@ class Answerer:
 
 
 def name_section(section: sdp.Section, sent: Sent, with_rtx: bool) -> None:
-    section.stream, section.track = sent.stream, sent.track_sid
-    section.ssrcs, section.cname = [sent.ssrc], sent.cname
+    section.stream = sent.stream
+    section.track = sent.track_sid
+    section.ssrcs = [sent.ssrc]
+    section.cname = sent.cname
     if with_rtx:
         section.ssrcs.append(sent.rtx_ssrc)
         section.repairs = {sent.rtx_ssrc: sent.ssrc}
@@ -389,7 +393,8 @@ def _receive(section: sdp.Section, reply: sdp.Section, published: Published) -> 
     reply.extensions = _kept_extensions(section, codec.name, UP_EXTENSIONS)
     rids = section.rids if section.rid_direction == "send" else []
     if rids:
-        reply.rids, reply.rid_direction = rids, "recv"
+        reply.rids = rids
+        reply.rid_direction = "recv"
     return Received(
         section.mid,
         published.track_sid,

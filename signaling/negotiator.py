@@ -41,9 +41,14 @@ class Negotiator:
         work_queue: WorkQueue,
         clock: Callable[[], float],
     ) -> None:
-        self._publisher, self._subscriber, self._candidates = publisher, subscriber, candidates
-        self._published, self._downlink = published, downlink
-        self._send, self._work_queue, self._clock = send, work_queue, clock
+        self._publisher = publisher
+        self._subscriber = subscriber
+        self._candidates = candidates
+        self._published = published
+        self._downlink = downlink
+        self._send = send
+        self._work_queue = work_queue
+        self._clock = clock
         self._single = publisher is subscriber
         self._answerer = Answerer(secrets.randbits(62))
         self._offerer = Offerer(secrets.randbits(62))

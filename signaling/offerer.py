@@ -70,7 +70,8 @@ class Offerer:
             return
         for slot in self._slots:
             if slot.sent is not None and slot.sent.track_sid == track_sid:
-                slot.sent, slot.released = None, True
+                slot.sent = None
+                slot.released = True
                 self.dirty = True
 
     def offer(self, local: sdp.Transport) -> Offer:
@@ -93,7 +94,8 @@ class Offerer:
                 slot.sent = replace(sent, stream=f"{publisher}|{sent.track_sid}")
         self._waiting.clear()
         self.version += 1
-        self.outstanding, self.dirty = True, False
+        self.outstanding = True
+        self.dirty = False
         sections = [local.section("application", "0", "actpass")]
         sections += [self._media(slot, local) for slot in self._slots]
         description = sdp.Description(

@@ -61,7 +61,8 @@ class Permissions:
             return own
         bound = ParticipantPermission()
         bound.CopyFrom(permission)
-        bound.hidden, bound.recorder = own.hidden, own.recorder  # fixed at joining
+        bound.hidden = own.hidden  # fixed at joining
+        bound.recorder = own.recorder  # fixed at joining
         return bound
 
     def of_room(self, room: str) -> Iterator[tuple[str, float, ParticipantPermission]]:

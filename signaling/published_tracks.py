@@ -35,7 +35,9 @@ class PublishedTracks:
     """Owns a client's uplink and tracks. Its offer and `add_track` may come in either order."""
 
     def __init__(self, room: PublisherRoom, participant: Participant, peer: Peer) -> None:
-        self._room, self._participant, self._sid = room, participant, participant.sid
+        self._room = room
+        self._participant = participant
+        self._sid = participant.sid
         self.tracks: dict[str, UpTrack] = {}
         self.uplink = Uplink(peer.ssrc, peer.send_rtcp, peer.native)
         peer.on_rtp = self.uplink.on_rtp
@@ -63,7 +65,8 @@ class PublishedTracks:
 
     def configure(self, received: Iterable[Received], extensions: dict[str, int]) -> None:
         """Starts receiving the client's tracks that our SDP answer has accepted."""
-        self._received, self._extensions = list(received), extensions
+        self._received = list(received)
+        self._extensions = extensions
         self._configure_uplink()
 
     def announce(self) -> None:
@@ -145,7 +148,8 @@ class PublishedTracks:
         codec = "opus" if section.kind == "audio" else track.codec.upper()
         publication.info.mime_type = f"{section.kind}/{codec}"
         if section.kind == "audio" and publication.info.source != TrackSource.SCREEN_SHARE_AUDIO:
-            speakers, sid = self._room.speakers, self._sid
+            speakers = self._room.speakers
+            sid = self._sid
             track.on_level = lambda level, now: speakers.level(sid, level)
         self.tracks[section.track_sid] = track
         return track

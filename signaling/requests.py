@@ -26,7 +26,8 @@ def dispatch(connection: Connection, data: bytes, now_ms: int) -> bool:
     """Carries out one request. Returns False if the client is leaving. Raises MalformedMessage."""
     request = decode(data)
     room = connection.room
-    state, sid = room.state, connection.sid
+    state = room.state
+    sid = connection.sid
     match request.WhichOneof("message"):
         case "offer":
             connection.negotiator.on_offer(request.offer)

@@ -53,7 +53,8 @@ MAX_TEXT = 256  # characters of each text that describes a track
 STREAM = re.compile(r"[A-Za-z0-9_.+-]*")
 RECORDED_VIDEO = ("vp8",)  # the codecs that the recorder can write
 MAX_LISTED = 16  # layers, codecs or audio features of one track
-RELIABLE, LOSSY = "_reliable", "_lossy"
+RELIABLE = "_reliable"
+LOSSY = "_lossy"
 
 
 class Room:
@@ -224,14 +225,14 @@ class Room:
             len(k.encode()) + len(v.encode()) for k, v in request.attributes.items()
         )
         if not participant.permission.can_update_metadata:
-            reason, text = (
-                RequestResponse.NOT_ALLOWED,
-                "does not have permission to update own metadata",
-            )
+            reason = RequestResponse.NOT_ALLOWED
+            text = "does not have permission to update own metadata"
         elif size > MAX_METADATA:
-            reason, text = RequestResponse.LIMIT_EXCEEDED, "metadata is too long"
+            reason = RequestResponse.LIMIT_EXCEEDED
+            text = "metadata is too long"
         else:
-            reason, text = RequestResponse.OK, ""
+            reason = RequestResponse.OK
+            text = ""
         response = RequestResponse(
             request_id=request.request_id, reason=reason, message=text, update_metadata=request
         )

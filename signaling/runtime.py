@@ -41,7 +41,8 @@ log = logging.getLogger(__name__)
 QUALITY_INTERVAL = 0.5  # seconds between checks of which layers are wanted
 CROWDED_QUALITY_INTERVAL = 2.0  # a new subscription or preference is still checked at once
 CONNECTION_INTERVAL = 5.0
-GOOD_LOSS, POOR_LOSS = 0.02, 0.08
+GOOD_LOSS = 0.02
+POOR_LOSS = 0.08
 NO_LOAD = LoadState()
 BATCH = 10  # connections served before the event loop may forward media again
 
@@ -170,7 +171,8 @@ class RoomRuntime:
 
     async def tick(self, now: float, load_state: LoadState = NO_LOAD) -> None:
         """Runs media upkeep, timeouts and periodic announcements; call every 50 ms."""
-        previous, self._load_state = self._load_state, load_state
+        previous = self._load_state
+        self._load_state = load_state
         load_changed = previous != self._load_state
         due = [c for c in self.connections.values() if load_changed or not c.tick_if_steady(now)]
         async for connection in self._in_turn(due):

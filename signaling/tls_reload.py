@@ -28,7 +28,8 @@ class CertificateReloader:
     """Watches the certificate and key files of `context`."""
 
     def __init__(self, context: ssl.SSLContext, cert: str, key: str) -> None:
-        self._context, self._files = context, (cert, key)
+        self._context = context
+        self._files = (cert, key)
         self._seen = self._refused = self._times()
 
     async def watch(self) -> None:

@@ -116,12 +116,14 @@ def _verify(token: str, keys: Mapping[str, str], now: float) -> Grants:
         raise Denied("invalid token") from None
     if issuer not in keys:
         raise Denied("invalid API key")
-    expires, begins = _number(claims, "exp"), _number(claims, "nbf")
+    expires = _number(claims, "exp")
+    begins = _number(claims, "nbf")
     if now > expires + LEEWAY:
         raise Denied("token has expired")
     if now < begins - LEEWAY:
         raise Denied("token is not valid yet")
-    video, attributes = claims.get("video", {}), claims.get("attributes", {})
+    video = claims.get("video", {})
+    attributes = claims.get("attributes", {})
     if not isinstance(video, dict) or not isinstance(attributes, dict):
         raise Denied("invalid token")
     return Grants(

@@ -29,7 +29,8 @@ if TYPE_CHECKING:  # the control process needs the calls, not the engine
 log = logging.getLogger(__name__)
 
 MAX_BODY = 1 << 20  # bytes
-JSON, PROTOBUF = "application/json", "application/protobuf"
+JSON = "application/json"
+PROTOBUF = "application/protobuf"
 MAX_NAME = 256  # characters of a room name
 STATUS = {
     "malformed": 400,

@@ -52,7 +52,8 @@ def resolve(day: date, levels: Sequence[Sequence[Ruling]]) -> Resolution:
     yielding = set()
     for level, rulings in enumerate(levels):
         for ruling in _current(rulings, day, _built_in(edition)):
-            placed, limit = Placed(level, ruling), limits.get(ruling.key)
+            placed = Placed(level, ruling)
+            limit = limits.get(ruling.key)
             if limit and not is_within(ruling.key, ruling.value, limit.ruling.value):
                 yielding.add(placed)
                 continue

@@ -88,7 +88,8 @@ def rules_for(day: date, rulings: tuple[Ruling, ...]) -> RuleSet:
     latest = {r.key: r for r in sorted(began, key=lambda ruling: ruling.effective_from)}
     for ruling in latest.values():
         with suppress(RuleMissing, RuleNotAdjustable):
-            key, since = ruling.key, ruling.effective_from
+            key = ruling.key
+            since = ruling.effective_from
             if since < rules.rule(key).effective_from:
                 continue
             if ruling.changes_guidance:

@@ -13,7 +13,8 @@ _24HD_VPTW = date(2026, 10, 3)
 
 
 def _cautious(key: str, value: int | bool, note_vi: str) -> Rule:
-    source, since = "chưa thấy quy định; mặc định thận trọng", date(2022, 12, 27)
+    source = "chưa thấy quy định; mặc định thận trọng"
+    since = date(2022, 12, 27)
     return dated(f"archive.{key}", value, source, Confidence.DEFAULT, since, note_vi, True)
 
 

@@ -8,7 +8,9 @@ from datetime import date
 
 from voting.ruleset import Confidence, Rule, RuleValue, dated
 
-_STATUTES, _190QD, _PRODUCT = date(2011, 1, 19), date(2024, 10, 10), date(2022, 12, 27)
+_STATUTES = date(2011, 1, 19)
+_190QD = date(2024, 10, 10)
+_PRODUCT = date(2022, 12, 27)
 
 
 def _cautious(key: str, value: RuleValue, note_vi: str) -> Rule:

@@ -21,8 +21,11 @@ from voting.ruleset import Confidence, Rule, dated
 
 LABEL = "vn-chibo"
 
-_SEEN, _REPORTED = Confidence.SEEN, Confidence.REPORTED
-_MEMORY, _INFERENCE, _DEFAULT = Confidence.MEMORY, Confidence.INFERENCE, Confidence.DEFAULT
+_SEEN = Confidence.SEEN
+_REPORTED = Confidence.REPORTED
+_MEMORY = Confidence.MEMORY
+_INFERENCE = Confidence.INFERENCE
+_DEFAULT = Confidence.DEFAULT
 
 _STATUTES = date(2011, 1, 19)  # Điều lệ Đảng
 _24QD = date(2021, 7, 30)
@@ -57,7 +60,8 @@ def _decision(
     )
 
 
-_HALF, _TWO_THIRDS = "more_than_half", "at_least_two_thirds"
+_HALF = "more_than_half"
+_TWO_THIRDS = "at_least_two_thirds"
 _B = ("official", "24-QĐ/TW khoản 9.3.2", _SEEN)
 _OPEN = ("open", "thẻ đảng viên hoặc giơ tay", _MEMORY)
 _SECRET = ("secret", "bỏ phiếu; hiểu là kín", _MEMORY)

@@ -14,7 +14,8 @@ _SINCE = date(2022, 12, 27)  # wherever 03-HD/TW holds
 
 def _question(key: str, value: RuleValue, before: RuleValue, note_vi: str) -> tuple[Rule, Rule]:
     """Builds an adjustable rule, and its variant for older logs that lack it."""
-    source, default = "chưa thấy quy định; mặc định thận trọng", Confidence.DEFAULT
+    source = "chưa thấy quy định; mặc định thận trọng"
+    default = Confidence.DEFAULT
     rule = dated(key, value, source, default, _SINCE, note_vi, adjustable=True)
     return rule, replace(rule, value=before, source="cách làm khi chưa ghi thành quy định")
 

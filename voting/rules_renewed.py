@@ -10,7 +10,9 @@ from datetime import date, timedelta
 
 from voting.ruleset import Confidence, Rule
 
-_INFERENCE, _REPORTED, _SEEN = Confidence.INFERENCE, Confidence.REPORTED, Confidence.SEEN
+_INFERENCE = Confidence.INFERENCE
+_REPORTED = Confidence.REPORTED
+_SEEN = Confidence.SEEN
 
 _LAW_117 = date(2026, 3, 1)
 _01HD = date(2026, 5, 19)

@@ -60,7 +60,8 @@ def score_lines(
 
 def _measured(rules: RuleSet, group: str, name: str, measure: Measure, claimed: int) -> ScoreLine:
     steps = scale(rules.text(f"score.scale.{name}"))
-    label, most = text_of(f"measure.{name}"), steps[0][1]
+    label = text_of(f"measure.{name}")
+    most = steps[0][1]
     if not measure.whole:
         return ScoreLine(name, group, label, most, claimed)
     reached = [points for least, points in steps if measure.part * 100 >= least * measure.whole]

@@ -134,7 +134,8 @@ class PublicKey:
             return False
         if len(raw) != 2 * _COORDINATE:
             return False
-        r, s = int.from_bytes(raw[:_COORDINATE], "big"), int.from_bytes(raw[_COORDINATE:], "big")
+        r = int.from_bytes(raw[:_COORDINATE], "big")
+        s = int.from_bytes(raw[_COORDINATE:], "big")
         verifies = _verifies_statement if len(data) <= _STATEMENT_BYTES else curve.verifies
         return verifies(self.spki, bytes(data), r, s)
 

@@ -31,11 +31,14 @@ def _english(text: str, templates: Sequence[Template], nested: Collection[str]) 
     """Of the readings as several sentences and as one, takes that with the shorter parameters."""
     readings = []
     for end in (r"(?: |\Z)", r"\Z"):
-        sentences, rest, untranslated = [], text, 0
+        sentences = []
+        rest = text
+        untranslated = 0
         while rest and (first := _first_sentence(rest, templates, nested, end)):
             sentence, match = first
             sentences.append(sentence)
-            rest, untranslated = rest[match.end() :], untranslated + _parameter_length(match)
+            rest = rest[match.end() :]
+            untranslated = untranslated + _parameter_length(match)
         if not rest:
             readings.append((untranslated, len(sentences), " ".join(sentences)))
     return min(readings)[2] if readings else text

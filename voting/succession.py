@@ -21,7 +21,8 @@ class Rotation:
 
     @classmethod
     def make(cls, installation: str, former: PrivateKey, new: PrivateKey, time: str) -> Self:
-        old, spki = to_base64url(former.public.spki), to_base64url(new.public.spki)
+        old = to_base64url(former.public.spki)
+        spki = to_base64url(new.public.spki)
         statement = _statement(installation, old, spki, time)
         return cls(installation, old, spki, time, former.sign(statement), new.sign(statement))
 

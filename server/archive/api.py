@@ -111,7 +111,8 @@ async def show_archive_status(call: Call) -> Archived:
 
     `?recording=1` also checks access to the recording, since a download cannot ask for a step-up.
     """
-    row, read = await _received_dossier(call), call.services.database.read
+    row = await _received_dossier(call)
+    read = call.services.database.read
     await wants_recording(call)
     stored = await read(queries.get_session, call.path["session_id"])
     if stored is None:
@@ -130,7 +131,8 @@ async def show_archive_status(call: Call) -> Archived:
 
 async def record_filing(call: Call[FilingBody]) -> Archived:
     """Records where a session's documents were filed. A duplicate entry is ignored."""
-    before, reference = await show_archive_status(call), one_line(call.body.reference)
+    before = await show_archive_status(call)
+    reference = one_line(call.body.reference)
     if not reference:
         raise BadInput("filing_without_reference")
     if len(before.filings) >= MAX_FILINGS:
@@ -167,7 +169,8 @@ async def download_transfer_list(call: Call) -> Response:
             scope = assignments.access_scope(conn, me, call.actor.today)
             stored = queries.received_sessions(conn, scope)
         stored = sorted(stored, key=lambda session: title_order(session.cell_name))
-        book, transfers = RuleBook(conn), queries.transferred(conn)
+        book = RuleBook(conn)
+        transfers = queries.transferred(conn)
         rules = (
             book.of_records((s.peer_id, s.cell_id), s.starts_at, call.actor.today) for s in stored
         )
@@ -204,10 +207,8 @@ async def show_fixity_status(call: Call) -> StoreChecked:
         request = key_values.get(conn, CHECK_REQUESTED_KEY)
         damaged = [Damaged.from_row(row) for row in queries.damaged(conn)]
         sums = queries.archive_totals(conn, request[1] if request else None)
-        check, listed = (
-            queries.last_full_fixity_check(conn),
-            {fault for session in damaged for fault in session.faults},
-        )
+        check = queries.last_full_fixity_check(conn)
+        listed = {fault for session in damaged for fault in session.faults}
         return StoreChecked.from_row(
             sums,
             disposals=disposal.pending(conn, call.actor),

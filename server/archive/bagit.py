@@ -13,8 +13,10 @@ from voting.succession import Rotation
 
 class Bag:
     def __init__(self, archive: zipfile.ZipFile, folder: str) -> None:
-        self._archive, self._folder = archive, folder
-        self._payload, self._bytes = list[str](), 0
+        self._archive = archive
+        self._folder = folder
+        self._payload = list[str]()
+        self._bytes = 0
         # Written first, so that a truncated download is still recognised as a dossier.
         declared = b"BagIt-Version: 1.0\nTag-File-Character-Encoding: UTF-8\n"
         self._tags = [self._write(DECLARATION, declared)]

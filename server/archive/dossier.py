@@ -59,7 +59,10 @@ class DossierSource:
         export: dict[str, bytes],
         now: datetime,
     ) -> None:
-        self.services, self.row, self.export, self.now = services, row, export, now
+        self.services = services
+        self.row = row
+        self.export = export
+        self.now = now
         self.log: Sequence[VerifiedEntry] = valid_entries(export[LOG].split(b"\n")[:-1])
         if not self.log:
             raise Unavailable("archive_log_damaged")
@@ -154,7 +157,8 @@ class DossierSource:
             return LOST
 
     async def _receipts(self, row: ReceivedReport) -> list[dict[str, Any]]:
-        ack, key = ReportReceipt.model_validate_json(row.receipt), (self.session, row.sha256)
+        ack = ReportReceipt.model_validate_json(row.receipt)
+        key = (self.session, row.sha256)
         receipt = statements.receipt(*key, ack.number, ack.committee, ack.received_at)
         signed: list[dict[str, Any]] = [{"record": receipt, "signature": ack.signature}]
         status = await report_status(self.services, row.peer_id, self.session)
@@ -197,7 +201,9 @@ async def write_dossier(source: DossierSource, with_recording: bool) -> BinaryIO
 
 
 async def _fill(bag: Bag, source: DossierSource, with_recording: bool) -> None:
-    metadata, keys, absent = await source.metadata(), source.services.keys, []
+    metadata = await source.metadata()
+    keys = source.services.keys
+    absent = []
     bag.add(parts.METADATA, canonical_bytes(metadata))
     async for name, content in source.parts(with_recording):
         if with_recording:

@@ -48,8 +48,11 @@ log = structlog.get_logger()
 
 class SessionFixityCheck:
     def __init__(self, services: CoreServices, session_id: str) -> None:
-        self.services, self.session, self.read = services, session_id, services.database.read
-        self.files, self.faults = 0, list[str]()
+        self.services = services
+        self.session = session_id
+        self.read = services.database.read
+        self.files = 0
+        self.faults = list[str]()
         self._received: ReceivedReport | None = None  # at a committee
         self._log: list[VerifiedEntry] = []  # at a cell
 

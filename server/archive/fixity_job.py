@@ -21,9 +21,11 @@ from server.store.federation import dispatches, peers, verdicts
 from server.store.federation.dispatch_envelopes import has_valid_signature
 from server.store.tables.ops import StoredFileRow
 
-CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY = "archive.check_days", "archive_check_asked"
+CHECK_PERIOD_RULE = "archive.check_days"
+CHECK_REQUESTED_KEY = "archive_check_asked"
 WAKE_FIXITY_CHECKS = (CHECK_REQUESTED_KEY, stored_files.REPAIRED_KEY)
-DAY, MAX_LISTED = timedelta(days=1), 20
+DAY = timedelta(days=1)
+MAX_LISTED = 20
 BATCH_SIZE = 100  # files
 REPAIRS_SETTLE = timedelta(seconds=10)  # files that come back together share one check
 # Files of releases without a ledger. Only these are adopted, as the bucket may be shared.
@@ -153,7 +155,8 @@ def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
 
     Otherwise returns None.
     """
-    asked, last = key_values.get(conn, CHECK_REQUESTED_KEY), queries.last_full_fixity_check(conn)
+    asked = key_values.get(conn, CHECK_REQUESTED_KEY)
+    last = queries.last_full_fixity_check(conn)
     if asked and asked[1] <= now and (last is None or last.checked_at < asked[1]):
         return asked[1]
     if reports.running(conn) or (last and now - DAY <= last.checked_at):
@@ -172,7 +175,8 @@ async def check_store_fixity(
 
     Files found intact since `before` are skipped. Raises Unavailable.
     """
-    database, after = services.database, ""
+    database = services.database
+    after = ""
     for kind in LEGACY_PREFIXES:
         await _adopt(services, await services.blobs.list_folder(kind))
     while rows := await database.read(stored_files.due_for_fixity_check, before, after, BATCH_SIZE):
@@ -190,7 +194,8 @@ async def check_store_fixity(
 
 async def _adopt(services: CoreServices, names: list[str]) -> None:
     """Registers files that have no recorded hash yet, with their current hash."""
-    database, blobs = services.database, services.blobs
+    database = services.database
+    blobs = services.blobs
     for begin in range(0, len(names), BATCH_SIZE):
         some = set(names[begin : begin + BATCH_SIZE])
         for name in some - await database.read(stored_files.known, some):

@@ -54,7 +54,8 @@ async def destroy_old_ballots(services: CoreServices, client: PeerClient) -> Non
 
     Other counted ballots are a disposal, which two people must agree to.
     """
-    database, now = services.database, services.clock()
+    database = services.database
+    now = services.clock()
     # Never waits: key parts that stay would endanger the secrecy of the vote.
     await secrets.erase_older(database, now - LEFTOVER_AGE)
     with suppress(Conflict):
@@ -81,11 +82,13 @@ def _destroy(conn: Connection, session_id: str, now: datetime) -> None:
 
 async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | None:
     """Destroys the records approved for disposal. Returns when to retry any blocked ones."""
-    database, retry_at = services.database, None
+    database = services.database
+    retry_at = None
     for row in await database.read(disposals.pending):
         if not row.approved:
             continue
-        key, done = (row.session_id, row.kind), row.destroyed
+        key = (row.session_id, row.kind)
+        done = row.destroyed
         try:
             await database.read(gate.require_open)
             if not done:
@@ -237,7 +240,8 @@ async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -
 
     Those copies are recognised by starting with the unsigned document's bytes.
     """
-    blobs, to_delete = services.blobs, set(done["blobs"])
+    blobs = services.blobs
+    to_delete = set(done["blobs"])
     for folder in done.get("folders", ()):
         await blobs.clear(folder)
     for name in await blobs.list_folder("issued") if done["documents"] else ():

@@ -32,7 +32,9 @@ def retention_schedule(rules: RuleSet, ended: datetime) -> list[Retention]:
     """Returns how long each kind of record is kept, counting from the session year's end."""
     terms = []
     for kind in KINDS:
-        rule, until, words = rules.rule(f"archive.{kind}_permanent"), None, say("archive.permanent")
+        rule = rules.rule(f"archive.{kind}_permanent")
+        until = None
+        words = say("archive.permanent")
         if not rule.value:
             rule = rules.rule(f"archive.{kind}_years")
             until = last_day_after_years(ended, rules.number(rule.key))

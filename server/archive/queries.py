@@ -16,7 +16,9 @@ from server.store.tables.oversight import FollowedHeaderRow, followed, followed_
 from server.store.tables.people import cell
 
 WHOLE = ""  # stands for the session id in a check of the whole store
-_s, _f, _c = session.c, followed.c, archive_check.c
+_s = session.c
+_f = followed.c
+_c = archive_check.c
 _received = select(
     _f.session_id, _f.peer_id, _f.cell_id, _f.cell_name, _f.title, _f.starts_at, meets_at(followed),
     inbox.c.received_at.label("since"),

@@ -116,7 +116,8 @@ def _store(
         if kind is None:
             mark_destroyed(conn, decision)
         else:
-            done, sender = decision.pop("done"), "" if is_cell(services) else peer_id
+            done = decision.pop("done")
+            sender = "" if is_cell(services) else peer_id
             disposals.change(conn, session_id, kind, decision | {"hold": None})
             mark_disposed(conn, sender, session_id, kind, done)
     verdicts.mark_stale(conn, peer_id, session_id)
@@ -148,13 +149,15 @@ def _decrypt(services: CoreServices, record: DestructionRecord, context: str) ->
 
 
 async def show_record(call: Call) -> DestructionRecord:
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
     await require_reported(services, call.principal.peer_id or "", session_id)
     return await services.database.read(_load, services, session_id, call.path["name"])
 
 
 async def receive_record(call: Call[DestructionRecord]) -> Done:
-    services, session = call.services, (call.principal.peer_id or "", call.path["session_id"])
+    services = call.services
+    session = (call.principal.peer_id or "", call.path["session_id"])
     await require_reported(services, *session)
     await services.database.write(_store, services, *session, call.path["name"], call.body)
     return Done()

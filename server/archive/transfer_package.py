@@ -26,7 +26,8 @@ from server.oversight.desk.sheets import Rows, Value, as_xlsx
 from server.session.minutes.numbers import format_document_number
 from server.session.record.record import SessionRecord
 
-SHEET, CHECKLIST = "phieu-thong-tin.xlsx", "viec-can-lam.txt"
+SHEET = "phieu-thong-tin.xlsx"
+CHECKLIST = "viec-can-lam.txt"
 
 
 async def build_filing_package(services: Services, session_id: str, now: datetime) -> bytes:
@@ -35,7 +36,8 @@ async def build_filing_package(services: Services, session_id: str, now: datetim
     if folder.course.facts is None or folder.awaits_sealed_report:
         raise NotFound("report_not_ready")
     metadata = await (await load_dossier_source(services, session_id, None, now)).metadata()
-    files, records = dict[str, bytes](), dict[str, Record]()
+    files = dict[str, bytes]()
+    records = dict[str, Record]()
     latest_versions: dict[str, int] = {}
     for number, versions in enumerate(filter(None, folder.versions.values()), 1):
         version = _version_to_file(versions)
@@ -77,7 +79,8 @@ def _labelled(**values: Value) -> Rows:
 
 
 def _session_rows(metadata: Mapping[str, Any], record: SessionRecord) -> Rows:
-    began, ended = stamp_vi(record.opened_at), stamp_vi(record.ended_at)
+    began = stamp_vi(record.opened_at)
+    ended = stamp_vi(record.ended_at)
     attended = sum(person.attended for person in record.people.values())
     field_names = ("identifier", "title", "creator", "audience", "temporal", "accessRights")
     return [

@@ -84,9 +84,12 @@ class Giver:
 
 def may(giver: Giver, power: Power, account: Account) -> bool:
     """Returns whether the actor (`giver`) has the permission `power` over the account."""
-    own, administers = giver.id == account.id, _administers(giver, account)
-    home, stays = account.home.cell_id if account.home else "", bool(account.managing_cell)
-    secretary, deputy = ("secretary", home), ("deputy", home)
+    own = giver.id == account.id
+    administers = _administers(giver, account)
+    home = account.home.cell_id if account.home else ""
+    stays = bool(account.managing_cell)
+    secretary = ("secretary", home)
+    deputy = ("deputy", home)
     rights = {secretary, deputy} if secretary in giver.offices else {deputy} & giver.offices
     leads = bool(rights)
     outranks = leads and not account.staff_roles and account.offices <= rights

@@ -41,8 +41,11 @@ def follow_key_changes(
     `seals` are our installation's keys, which sign manually accepted changes.
     """
     changes = [Rotation(**fields) for fields in announced["rotations"]]
-    before, signed = _predecessors(key, changes), _successors(key, changes)
-    accepted, acceptance, current = list[PublicKey](), None, (key, *signed)[-1]
+    before = _predecessors(key, changes)
+    signed = _successors(key, changes)
+    accepted = list[PublicKey]()
+    acceptance = None
+    current = (key, *signed)[-1]
     while _text(current) != announced["spki"]:
         vouched = _find_acceptance(current, announced.get("acceptances", ()), seals)
         step = (
@@ -52,7 +55,8 @@ def follow_key_changes(
         )
         if not step or step[0] in (key, *signed, *accepted):
             return KeyChain(before, signed)  # it does not lead to the announced key
-        acceptance, current = vouched or acceptance, step[0]
+        acceptance = vouched or acceptance
+        current = step[0]
         accepted.append(current)
     return KeyChain(before, signed, tuple(accepted), acceptance)
 

@@ -21,7 +21,9 @@ from voting.errors import KeyUnusable
 from voting.signing import PrivateKey, PublicKey, to_base64url
 from voting.succession import Rotation
 
-SIGNING_KEY_FILE, NEXT_SIGNING_KEY_FILE, ROTATIONS = "seal.pem", "seal.next.pem", "rotations.json"
+SIGNING_KEY_FILE = "seal.pem"
+NEXT_SIGNING_KEY_FILE = "seal.next.pem"
+ROTATIONS = "rotations.json"
 FILES = (SIGNING_KEY_FILE, "master.key", "installation.id")
 NONCE = 12  # bytes, NIST SP 800-38D
 MASTER = 32  # bytes, AES-256
@@ -64,10 +66,8 @@ class Keyring:
         elif len(existing) < len(FILES):
             missing = ", ".join(sorted(set(FILES) - set(existing)))
             raise KeysUnusable(say("keys.some", folder=folder, missing=missing))
-        master, signing_key = (
-            read_master(folder / "master.key"),
-            _read_signing_key(folder / SIGNING_KEY_FILE),
-        )
+        master = read_master(folder / "master.key")
+        signing_key = _read_signing_key(folder / SIGNING_KEY_FILE)
         rotations = _rotations(folder)
         if rotations and rotations[-1].spki != to_base64url(signing_key.public.spki):
             raise KeysUnusable(say("keys.broken_off", folder=folder))

@@ -41,7 +41,8 @@ def normalized(form: Literal["NFC", "NFD", "NFKC"], text: str) -> str:
     """
     if text.isascii():
         return text
-    chars, run = [], 0
+    chars = []
+    run = 0
     for char in text:
         run = run + 1 if unicodedata.combining(char) else 0
         if run <= MAX_MARKS:
@@ -205,7 +206,8 @@ def _folded(name: str) -> str:
 
 def _word_order(word: str) -> tuple[tuple[int, ...], tuple[int, ...]]:
     """Returns a word's Vietnamese sort key: letters first, then tones."""
-    letters, tones = [], []
+    letters = []
+    tones = []
     for char in word:
         if unicodedata.combining(char):
             continue  # belongs to the letter before it, which has no place of its own in the order

@@ -6,9 +6,15 @@ import struct
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-PR_SET_MM, PR_SET_MM_MAP = 35, 14  # prctl(2); this operation needs no privilege
+PR_SET_MM = 35  # prctl(2)
+PR_SET_MM_MAP = 14  # this operation needs no privilege
 # The numbers of these fields in /proc/pid/stat, proc(5).
-START_CODE, END_CODE, START_STACK, START_DATA, END_DATA, START_BRK = 26, 27, 28, 45, 46, 47
+START_CODE = 26
+END_CODE = 27
+START_STACK = 28
+START_DATA = 45
+END_DATA = 46
+START_BRK = 47
 
 
 def set_process_title(arguments: Iterable[str], env: Mapping[str, str]) -> None:

@@ -57,7 +57,8 @@ class Tree:
 
     def subtree(self, tops: Iterable[str]) -> frozenset[str]:
         """Returns the ids of these bodies and all their descendants."""
-        visited, waiting = set(), list(tops)
+        visited = set()
+        waiting = list(tops)
         while waiting:
             if (body_id := waiting.pop()) not in visited:
                 visited.add(body_id)

@@ -151,7 +151,8 @@ def shorten(text: str, limit: int, keep_end: int = 0) -> str:
     """
     if len(text) <= limit:
         return text
-    room, start = limit - len(MARK) - keep_end, len(text) - keep_end
+    room = limit - len(MARK) - keep_end
+    start = len(text) - keep_end
     if (space := text.rfind(" ", room // 2, room + 1)) > 0:
         room = space
     while room > 0 and unicodedata.combining(text[room]):
@@ -160,7 +161,8 @@ def shorten(text: str, limit: int, keep_end: int = 0) -> str:
         start = space
     while start < len(text) and unicodedata.combining(text[start]):
         start += 1
-    head, end = text[:room].rstrip(" ,;"), text[start:]
+    head = text[:room].rstrip(" ,;")
+    end = text[start:]
     if len(head + MARK + end) > limit:
         end = end[1:]  # the space before its first word
     return head + MARK + end
@@ -177,7 +179,9 @@ def shorten_list(names: Sequence[str], most: int) -> str:
 
 def distinct_name(name: str, taken: Iterable[str], limit: int) -> str:
     """Shortens a name and appends (2), (3) and so on while it is taken, ignoring case."""
-    others, unique, number = {other.casefold() for other in taken}, shorten_name(name, limit), 1
+    others = {other.casefold() for other in taken}
+    unique = shorten_name(name, limit)
+    number = 1
     while unique.casefold() in others:
         number += 1
         unique = shorten_name(f"{name} ({number})", limit)

@@ -37,7 +37,8 @@ def add_help(top: ArgumentParser, language: Language, **params: object) -> None:
     manual = words["manual"].format(folder=_manual_folder(language))
 
     def describe(command: ArgumentParser, table: Table) -> None:
-        command.description, command.epilog = table["about"], manual
+        command.description = table["about"]
+        command.epilog = manual
         for action in command._actions:
             if action.metavar in words["placeholder"]:
                 action.metavar = words["placeholder"][action.metavar]

@@ -33,7 +33,8 @@ async def demo_people(call: Call) -> models.DemoPeople:
 async def sign_in_as(call: Call[models.DemoSignInBody]) -> Annotated[Response, Done]:
     """Signs in as a fictional person, whose password and code the demo publishes anyway."""
     _require_demo(call.services)
-    database, phone = call.services.database, call.body.phone
+    database = call.services.database
+    phone = call.body.phone
     fictional = any(person.phone == phone for person in PEOPLE)
     account = await database.read(people.account_by_phone, phone) if fictional else None
     if account is None or account.disabled:

@@ -22,7 +22,8 @@ class BoxPhone:
     """A simulated phone in a secret ballot. Methods default to the session's current motion."""
 
     def __init__(self, member: HeadlessMember, random: belenios.Random = os.urandom) -> None:
-        self.member, self.random = member, random
+        self.member = member
+        self.random = random
         self.seeds: dict[str, str] = {}  # by box, like the next two
         self.parts: dict[str, str] = {}
         self.credentials: dict[str, str] = {}
@@ -63,9 +64,12 @@ class BoxPhone:
         return str(status["round"])
 
     def key_message(self, motion: Motion, status: dict[str, Any]) -> dict[str, Any]:
-        box, board, me = motion["box"]["id"], motion["box"]["board"], self.member.view["me"]
+        box = motion["box"]["id"]
+        board = motion["box"]["board"]
+        me = self.member.view["me"]
         seed = self.seeds.setdefault(box, belenios.make_seed(self.random))
-        certs, key = status["certs"], self.member.key
+        certs = status["certs"]
+        key = self.member.key
         match status["round"]:
             case "cert":
                 payload = belenios.make_cert(seed, board.index(me), len(board), self.random)
@@ -116,14 +120,16 @@ class BoxPhone:
     async def share(self, motion: Motion | None = None) -> dict[str, Any]:
         """Sums the encrypted ballots and returns this phone's signed partial decryption."""
         motion = motion or self.member.view["motion"]
-        box, key = await self.election(motion), self.member.key
+        box = await self.election(motion)
+        key = self.member.key
         listed = await self._get(f"boxes/{box.id}/ballots")
         counted = _event(listed["entries"], events.BoxClosed, box.id).counted
         by_hash = {belenios.digest(text): text for text in listed["ballots"].values()}
         tally = await asyncio.to_thread(
             belenios.add_up, box, [by_hash[hash_] for _, hash_ in counted]
         )
-        part, digest = self.parts[box.id], belenios.digest(tally)
+        part = self.parts[box.id]
+        digest = belenios.digest(tally)
         share = await asyncio.to_thread(belenios.make_share, box, tally, part, self.random)
         me = self.member.view["me"]
         signature = key.sign(self._address(motion).share_statement(digest, share, me, key.key_id))

@@ -37,8 +37,10 @@ class SimulatedChair(SimulatedMember):
         report: Callable[[str], None] = lambda line: None,
     ) -> None:
         super().__init__(config, CHAIR)
-        self.visitor, self.report = visitor, report
-        self._step, self._step_since = "", time.monotonic()
+        self.visitor = visitor
+        self.report = report
+        self._step = ""
+        self._step_since = time.monotonic()
 
     def reaction_seconds(self) -> float:
         return 0.2
@@ -76,10 +78,12 @@ class SimulatedChair(SimulatedMember):
             self.report(f"The chair has to wait ({refusal['code']}): {refusal['reason']}")
 
     def _is_due(self, chair: HeadlessMember, act: dict[str, Any]) -> bool:
-        view, (kind, item_seconds) = chair.view, current_item(chair)
+        view = chair.view
+        kind, item_seconds = current_item(chair)
         step = kind if act["code"] == "finish_item" else act["code"]
         if step != self._step:
-            self._step, self._step_since = step, time.monotonic()
+            self._step = step
+            self._step_since = time.monotonic()
         if self._waits_for_people(step, view, item_seconds):
             self._step_since = time.monotonic()
             return False

@@ -22,7 +22,8 @@ MAX_PAUSE = 25  # packets before a speech
 
 class Devices:
     def __init__(self, url: str, token: Token, person: FictionalPerson) -> None:
-        self._person, self._random = person, Random()
+        self._person = person
+        self._random = Random()
         self._client = HeadlessClient(url, token, QuietHandler(), auto_subscribe=False)
         self._microphone = self._client.publish_live("microphone", muted=True)
         self._sending: dict[Publication, asyncio.Task[None]] = {}

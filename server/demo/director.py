@@ -47,7 +47,8 @@ class SessionWatch:
     """Tracks a session's stage, and whether anybody outside the simulated `cast` attends."""
 
     def __init__(self, database: Database, id: str, cast: Collection[FictionalPerson]) -> None:
-        self.id, self._database = id, database
+        self.id = id
+        self._database = database
         self.stage = Stage.CONVENED
         self.first_vote_at = ""
         self.attended_until: datetime | None = None  # unless a visitor acts again
@@ -67,7 +68,8 @@ class SessionWatch:
     def add(self, entry: Entry) -> None:
         logged = entry.logged()
         state = apply(self._state, logged) if self._state else initial_state(self.id, logged)
-        self._state, self.stage = state, state.stage
+        self._state = state
+        self.stage = state.stage
         event = logged.event
         if isinstance(event, VoteOpened):
             self.first_vote_at = self.first_vote_at or entry.time
@@ -87,7 +89,8 @@ class SessionWatch:
 
 class Director:
     def __init__(self, cell: CoreServices, committee: CoreServices) -> None:
-        self.cell, self.committee = cell, committee
+        self.cell = cell
+        self.committee = committee
         self._tasks: set[asyncio.Task[Any]] = set()
         self._one_short_session = asyncio.Lock()
         self._one_follow_up = defaultdict[str, asyncio.Lock](asyncio.Lock)  # by session
@@ -168,7 +171,8 @@ class Director:
         )
 
     async def _hold_with_visitor(self, tour: DemoTour) -> None:
-        config, visitor = self.cell.config, VISITORS[tour.role]
+        config = self.cell.config
+        visitor = VISITORS[tour.role]
         cast = [person for person in TOUR_CAST if person != visitor]
         async with self._short_session(cast, SimulatedChair(config, visitor)) as session:
             if visitor == CHAIR:

@@ -77,7 +77,8 @@ class WitnessDevice:
     """
 
     def __init__(self, committee: Config, officer: Account, member_id: str) -> None:
-        self.api, self.member_id = officer, member_id
+        self.api = officer
+        self.member_id = member_id
         self.file = committee.data_dir / "synthetic" / f"{member_id}.pem"
         self.is_enrolled = self.file.exists()
         self.key = (
@@ -138,7 +139,8 @@ async def final_verdict(officer: Account, session_id: str) -> Any:
 
 
 async def download(officer: Account, path: str, file: Path) -> None:
-    response, unfinished = await officer.http.get(path), file.with_suffix(".tmp")
+    response = await officer.http.get(path)
+    unfinished = file.with_suffix(".tmp")
     await asyncio.to_thread(unfinished.write_bytes, response.raise_for_status().content)
     await asyncio.to_thread(unfinished.replace, file)
 

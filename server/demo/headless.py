@@ -34,7 +34,9 @@ class ServerRefused(Exception):
 
     def __init__(self, status: int, code: str, message: str) -> None:
         super().__init__(f"{status} {code}: {message}")
-        self.status, self.code, self.message = status, code, message
+        self.status = status
+        self.code = code
+        self.message = message
 
 
 class Account:
@@ -87,7 +89,8 @@ class HeadlessMember:
     """A browserless client for one member in a session: follows it live and sends commands."""
 
     def __init__(self, account: Account, session_id: str) -> None:
-        self.account, self.session_id = account, session_id
+        self.account = account
+        self.session_id = session_id
         self.path = f"/api/sessions/{session_id}"
         self.key = PrivateKey.generate()
         self.view: dict[str, Any] = {}
@@ -210,7 +213,8 @@ class HeadlessMember:
         if command_id:
             body["command_id"] = command_id
         ack = await self.command("cast-ballot", **body)
-        self._counter, self._previous = ballot.counter, ballot.ballot_hash
+        self._counter = ballot.counter
+        self._previous = ballot.ballot_hash
         return ack
 
     async def cast_encrypted(self, ballot: Ballot, box: str, encrypted: str) -> dict[str, Any]:
@@ -218,7 +222,8 @@ class HeadlessMember:
         statement = ballot.to_statement()
         body = {"ballot": encrypted, "statement": statement, "signature": self.key.sign(statement)}
         ack = await self.send(f"boxes/{box}/ballots", ballot.ballot_hash, body)
-        self._counter, self._previous = ballot.counter, ballot.ballot_hash
+        self._counter = ballot.counter
+        self._previous = ballot.ballot_hash
         return ack
 
     async def vote(self, choice: str) -> dict[str, Any]:

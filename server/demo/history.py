@@ -87,10 +87,8 @@ def simulate_sessions(
     sessions = list[SimulatedSession]()
     for months_ago in range(months, 0, -1):
         year, month = divmod(now.year * 12 + now.month - 1 - months_ago, 12)
-        at, matter = (
-            datetime(year, month + 1, 3, 19, tzinfo=VIETNAM),
-            MATTERS[months_ago % len(MATTERS)],
-        )
+        at = datetime(year, month + 1, 3, 19, tzinfo=VIETNAM)
+        matter = MATTERS[months_ago % len(MATTERS)]
         tasks = _assigned_tasks(sessions[-1]) if sessions else ()
         session = SimulatedSession(convened(keys, cell, at, matter, tasks, pages), at)
         hold(session, matter, random.Random(months_ago))
@@ -101,7 +99,8 @@ def simulate_sessions(
 def store_sessions(conn: Connection, sessions: list[SimulatedSession], number: int = 8) -> None:
     """Stores a cell with its members and sessions. `number` gives its code and phone numbers."""
     first = sessions[0].state.convened
-    cell_id, cell = first.cell_id, CELL | {"name": first.cell_name, "code": f"MT-{number:02}"}
+    cell_id = first.cell_id
+    cell = CELL | {"name": first.cell_name, "code": f"MT-{number:02}"}
     people.create_cell(conn, {**cell, "id": cell_id, "created_at": sessions[0].now})
     for n, line in enumerate(first.roster, 1):
         member = {
@@ -146,7 +145,8 @@ def convened(
     tasks: tuple[events.TaskLine, ...],
     pages: str,
 ) -> events.Convened:
-    rules, count = cell.rules or rules_at(at.date()), len(cell.members)
+    rules = cell.rules or rules_at(at.date())
+    count = len(cell.members)
     roster = tuple(
         events.RosterLine(
             id=f"p{n:02}",

@@ -30,7 +30,8 @@ class LanAddress:
     folder: Path
 
     def env(self, media_port: int) -> dict[str, str]:
-        certificate, key = str(self.folder / "server.pem"), str(self.folder / "server.key")
+        certificate = str(self.folder / "server.pem")
+        key = str(self.folder / "server.key")
         return {
             "CHIBO_HOST": "0.0.0.0",
             "CHIBO_MEDIA_HOST": "0.0.0.0",
@@ -52,7 +53,8 @@ class LanAddress:
 
 def prepare_lan(root: Path) -> LanAddress:
     """Finds this machine's address, and makes the authority and certificate when needed."""
-    host, folder = local_address(), root / "lan"
+    host = local_address()
+    folder = root / "lan"
     prepare_certificate(folder, host)
     return LanAddress(host, folder)
 

@@ -65,7 +65,8 @@ class LogVerifier:
         known = dict.fromkeys((*self.former, *chain.before, self.witness, *chain.signed))
         self.witness = (self.witness, *chain.signed)[-1]
         self.former = tuple(key for key in known if key != self.witness)
-        self.awaiting, self.accepted = chain.accepted, chain.word
+        self.awaiting = chain.accepted
+        self.accepted = chain.word
 
     def confirm(self, typed: str) -> bool:
         """Trusts the committee's new key if the typed fingerprint matches; returns success."""
@@ -74,7 +75,9 @@ class LogVerifier:
         if normalise_typed_code(typed) != normalise_typed_code(fingerprint(self.awaiting[-1].spki)):
             return False
         self.former = (*self.former, self.witness, *self.awaiting[:-1])
-        self.witness, self.awaiting, self.accepted = self.awaiting[-1], (), None
+        self.witness = self.awaiting[-1]
+        self.awaiting = ()
+        self.accepted = None
         return True
 
     def verify_update(
@@ -114,7 +117,8 @@ class LogVerifier:
         return self.headers[index]["hash"] if 0 <= index < len(self.headers) else None
 
     def _line(self, header: dict[str, Any]) -> None:
-        seq, last = header["seq"], self.headers[-1] if self.headers else None
+        seq = header["seq"]
+        last = self.headers[-1] if self.headers else None
         if last and seq <= last["seq"]:
             if self._known(seq) not in (None, header["hash"]):
                 raise HistoryChanged(f"line {seq} has changed")

@@ -42,7 +42,8 @@ def portrait_of(person: FictionalPerson) -> Asset:
     from recording import synthetic  # loads FFmpeg
 
     rng = Random(person.slug)
-    seat, turn = rng.uniform(-70, 70), rng.uniform(0, math.tau)
+    seat = rng.uniform(-70, 70)
+    turn = rng.uniform(0, math.tau)
     angles = (turn + math.tau * pose / POSES for pose in range(POSES))
     poses = [(seat + 5 * math.cos(angle), 4 * math.sin(angle)) for angle in angles]
     moves = [(poses[start], poses[end]) for start, end in MOVES]
@@ -51,7 +52,8 @@ def portrait_of(person: FictionalPerson) -> Asset:
 
 def moving(portrait: Asset, rng: Random) -> Iterator[Frame]:
     """Yields endless video from the clips: a walk through the poses that avoids earlier paths."""
-    length, walked = len(portrait.frames) // len(MOVES), Counter[tuple[int, ...]]()
+    length = len(portrait.frames) // len(MOVES)
+    walked = Counter[tuple[int, ...]]()
     path: tuple[int, ...] = (0,)
     while True:
         options = [(*path, pose)[-REMEMBERED:] for pose in range(POSES) if pose != path[-1]]

@@ -30,7 +30,9 @@ class SimulatedMember:
     """A simulated person who attends a demo session through the same API as the web pages."""
 
     def __init__(self, config: Config, person: FictionalPerson, choice: str = "approve") -> None:
-        self.config, self.person, self.choice = config, person, choice
+        self.config = config
+        self.person = person
+        self.choice = choice
         self._random = random.Random(person.slug)
         self._discussed: set[str] = set()
 

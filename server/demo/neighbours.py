@@ -55,14 +55,16 @@ async def seed_neighbours(cell: CoreServices, committee: Config) -> None:
 
 
 def _store(services: CoreServices) -> None:
-    write, pages = services.database.write_blocking, Bundle.load(services.config.web_dist).hash
+    write = services.database.write_blocking
+    pages = Bundle.load(services.config.web_dist).hash
     hour = datetime.now(VIETNAM).replace(minute=0, second=0, microsecond=0)
     names = [" ".join(name) for name in product(FAMILIES, GIVEN)]
     Random(0).shuffle(names)
     for n, neighbour in enumerate(NEIGHBOURS):
         if write(people.cell_named, neighbour.name) is None:
             members = {new_id(): name for name in names[n :: len(NEIGHBOURS)]}
-            at, matter = hour + neighbour.starts_in, history.MATTERS[n]
+            at = hour + neighbour.starts_in
+            matter = history.MATTERS[n]
             rules = write(rules_of_cell, cell_id := new_id(), at.date())
             cell = history.Cell(cell_id, neighbour.name, members, rules)
             first = history.convened(services.keys, cell, at, matter, (), pages)

@@ -28,7 +28,8 @@ class Results:
 async def download(committee: Config, session_id: str, folder: Path) -> Results:
     """Downloads a session's report, recording and dossier as the officer."""
     path = f"/api/officer/sessions/{session_id}"
-    report, dossier = folder / "report.pdf", folder / "dossier.zip"
+    report = folder / "report.pdf"
+    dossier = folder / "dossier.zip"
     await asyncio.to_thread(folder.mkdir)
     async with acting_as(committee, OFFICER) as officer:
         answers = (await officer.get(f"{path}/verdict"))["answers"]
@@ -69,7 +70,8 @@ async def verify(results: Results) -> bool:
 
 def _show_alteration(dossier: Path) -> bool:
     """Changes a ballot in a copy of the dossier. Returns whether the verifier finds it."""
-    original, copy = dossier.read_bytes(), dossier.with_name("altered.zip")
+    original = dossier.read_bytes()
+    copy = dossier.with_name("altered.zip")
     alteration = alterations_of(original)["ballot"]
     copy.write_bytes(alteration.applied_to(original))
     line = '\nNow the ballot of {name} is changed from "{before}" to "{after}" in a copy.'

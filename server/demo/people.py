@@ -94,7 +94,9 @@ PEOPLE: tuple[FictionalPerson, ...] = (
     ),
 )  # fmt: skip
 BY_SLUG = {person.slug: person for person in PEOPLE}
-CHAIR, MINUTE_TAKER, OFFICER = BY_SLUG["chung"], BY_SLUG["men"], BY_SLUG["quyet"]
+CHAIR = BY_SLUG["chung"]
+MINUTE_TAKER = BY_SLUG["men"]
+OFFICER = BY_SLUG["quyet"]
 # Whom the visitor plays in each tour.
 VISITORS: dict[models.TourRole, FictionalPerson] = {
     "chair": CHAIR,
@@ -129,7 +131,8 @@ async def demo_people_now(services: Services, now: datetime, only_here: bool) ->
 
 
 def _local_people(conn: Connection, services: Services, now: datetime) -> list[models.DemoPerson]:
-    config, shown = services.config, []
+    config = services.config
+    shown = []
     for person in PEOPLE:
         if person.installation == config.installation_kind:
             code, left = _next_code(conn, services, person.phone, now)
@@ -151,7 +154,8 @@ def _local_people(conn: Connection, services: Services, now: datetime) -> list[m
 
 def _messages(conn: Connection, person: FictionalPerson, public_url: str) -> list[str]:
     """Returns a demo person's latest SMS and e-mail texts, with links to their own host."""
-    texts, base = [], address(person.slug, public_url)
+    texts = []
+    base = address(person.slug, public_url)
     for message in messages.sent_lately(conn, person.phone):
         render = wording.sms_text if message.way == "sms" else wording.email_body
         texts.append(render(message.kind, message.starts_at, link_to(base, message)))

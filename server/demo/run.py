@@ -91,9 +91,11 @@ class Options:
 
 def run_demo(options: Options, forker: Forker) -> int:
     """Runs the demo until stopped (with `once`, for one session); returns the exit status."""
-    root, env = Path(os.environ.get("CHIBO_DATA") or "data/demo").resolve(), dict(os.environ)
+    root = Path(os.environ.get("CHIBO_DATA") or "data/demo").resolve()
+    env = dict(os.environ)
     if options.once:  # may run beside another demo
-        root, env = root / folder.ONCE, free_ports() | env
+        root = root / folder.ONCE
+        env = free_ports() | env
     fresh = options.fresh or options.once
     check_settings(env, fresh)
     stored_here = not any(env.get(per_installation_setting(name, "cell")) for name in OF_EACH)

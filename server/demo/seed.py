@@ -277,7 +277,8 @@ async def put(account: Account, path: str, **body: Any) -> Any:
 
 def _give_accounts(config: Config, wanted: list[FictionalPerson]) -> None:
     """Gives these demo people a password, an authenticator and staff roles if they have none."""
-    keys, database = Keyring.open(config.keys_dir), Database(config.database_url)
+    keys = Keyring.open(config.keys_dir)
+    database = Database(config.database_url)
     try:
         for person in wanted:
             with database.engine.connect() as conn:
@@ -324,7 +325,8 @@ async def enter_ruling(
 
 def issue_permit(cell: Config, committee: Config, cell_id: str, officer: str) -> None:
     """Stores the authorisation to meet online at both installations, to save waiting for it."""
-    committee_keys, cell_keys = Keyring.open(committee.keys_dir), Keyring.open(cell.keys_dir)
+    committee_keys = Keyring.open(committee.keys_dir)
+    cell_keys = Keyring.open(cell.keys_dir)
     now = datetime.now(UTC)
     today = now.astimezone(VIETNAM).date()
     envelope = sign_dispatch(
@@ -347,7 +349,8 @@ def issue_permit(cell: Config, committee: Config, cell_id: str, officer: str) ->
 
 def typed_resolution(day: date) -> str:
     """Returns the text of the demo's draft resolution for a session on that day."""
-    soon, later = day + timedelta(days=14), day + timedelta(days=45)
+    soon = day + timedelta(days=14)
+    later = day + timedelta(days=45)
     return f"""
 NGHỊ QUYẾT
 Lãnh đạo thực hiện nhiệm vụ tháng {day.month}

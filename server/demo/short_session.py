@@ -105,7 +105,8 @@ async def end_unfinished(config: Config) -> AsyncIterator[str]:
 
 
 async def _command(chair: Account, session_id: str, name: str, **body: str) -> None:
-    path, command_id = f"/api/sessions/{session_id}/commands/{name}", new_id()
+    path = f"/api/sessions/{session_id}/commands/{name}"
+    command_id = new_id()
     await poll(
         lambda: chair.post(path, command_id=command_id, **body),
         retry_on=("camera_not_recorded", "recorder_silent", "secretary_not_here"),

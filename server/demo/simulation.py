@@ -25,7 +25,8 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import events
 
-CHAIR, SECRETARY = "p01", "p03"
+CHAIR = "p01"
+SECRETARY = "p03"
 NOTICE = timedelta(days=3)
 
 
@@ -45,7 +46,8 @@ class SimulatedSession:
     def __init__(
         self, first: log_events.Convened, starts_at: datetime, session_id: str = ""
     ) -> None:
-        self.id, self.now = session_id or new_id(), starts_at - NOTICE
+        self.id = session_id or new_id()
+        self.now = starts_at - NOTICE
         self.entries = [
             make_entry(self.id, 1, GENESIS, to_text(self.now), CHAIR, first, None, os.urandom(32))
         ]

@@ -14,7 +14,8 @@ from server.gateway.sip.proxy_config import find_kamailio
 from server.ops.gateway import gateway_faults, port_faults
 from server.ops.launch import CannotStart
 
-PORT, TLS_PORT = 5080, 5081  # softphones take 5060 and 5061
+PORT = 5080  # softphones take 5060
+TLS_PORT = 5081  # softphones take 5061
 ROOM_SYSTEM = "Phòng họp trực tuyến xã"
 CREDENTIALS = "room-system.json"  # in the cell's data folder
 RULE = "telephone.allowed"
@@ -64,7 +65,8 @@ async def register_room_system(cell: Config) -> None:
 
 
 def show_sip_addresses(cell: Config) -> None:
-    settings, system = cell.gateway, json.loads((cell.data_dir / CREDENTIALS).read_text())
+    settings = cell.gateway
+    system = json.loads((cell.data_dir / CREDENTIALS).read_text())
     terminal.say(
         "  Call from a softphone on this machine.\n"
         f"  As a telephone:   sip:hop@{settings.host}:{settings.port}\n"

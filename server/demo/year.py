@@ -34,7 +34,8 @@ from server.store.tables.messages import CellNoticeRow
 
 MONTHS = 12
 PLACE = "Nhà văn hóa bản Nà Lúa"
-SECRETARY, ELDEST = "Lò Văn Chung", "Lường Thị Sen"
+SECRETARY = "Lò Văn Chung"
+ELDEST = "Lường Thị Sen"
 UNPAID = 4  # members, in the present month
 NOTICE = (
     "Dọn đường bản sáng thứ Bảy",
@@ -123,7 +124,9 @@ def store_year(
 
 
 def _prepare(conn: Connection, cell_id: str, starts_at: datetime) -> Preparation:
-    session_id, month, theme = new_id(), starts_at.month, THEMES[starts_at.month - 1]
+    session_id = new_id()
+    month = starts_at.month
+    theme = THEMES[starts_at.month - 1]
     convening.create_session(
         conn,
         {

@@ -37,7 +37,8 @@ from server.store.federation import peer_keys, peers
 from server.store.meeting import sessions
 from server.store.tables.federation import OutboxRow, PeerBackoffRow, PeerRow
 
-FIRST_DELAY, LONGEST_DELAY = 1.0, 300.0  # seconds
+FIRST_DELAY = 1.0  # seconds
+LONGEST_DELAY = 300.0  # seconds
 BULK_TIME_SLICE = timedelta(seconds=30)  # after it, the lane's other kinds have their turn
 log = structlog.get_logger()
 
@@ -54,7 +55,8 @@ class RetryLater(Exception):
 
     def __init__(self, reason: str, delay: timedelta | None = None) -> None:
         super().__init__(reason)
-        self.reason, self.delay = reason, delay
+        self.reason = reason
+        self.delay = delay
 
 
 @dataclass(frozen=True, slots=True)
@@ -163,7 +165,10 @@ class Outbox:
         random: Callable[[], float],
         kinds: Sequence[Kind[Any]],
     ) -> None:
-        self.services, self.client, self.random, self.kinds = services, client, random, kinds
+        self.services = services
+        self.client = client
+        self.random = random
+        self.kinds = kinds
         # By peer: when each poll last succeeded and is next due. A new worker polls at once.
         self._polled = defaultdict[str, dict[str, tuple[datetime, datetime]]](dict)
         self._paused: dict[str, datetime] = {}  # by peer: until when it asked us to send nothing
@@ -197,7 +202,8 @@ class Outbox:
         return min(times, default=None)
 
     async def _send_kind(self, kind: Kind[Any], peer_id: str | None) -> list[datetime]:
-        database, times = self.services.database, []
+        database = self.services.database
+        times = []
         entries, obsolete = await database.read(self._entries, kind, peer_id)
         if obsolete:
             await database.write(store.forget_failures, obsolete)
@@ -213,7 +219,8 @@ class Outbox:
 
     def _postponed_until(self, kind: Kind[Any], entry: _Entry) -> datetime | None:
         """Returns when the message may next be sent, or None if it is due now."""
-        now, row = self.services.clock(), entry.row
+        now = self.services.clock()
+        row = entry.row
         if (paused := self._paused.get(entry.peer.id)) and _is_in_force(paused, now):
             return paused
         if polled := self._polled[entry.peer.id].get(entry.id):
@@ -226,7 +233,8 @@ class Outbox:
         self, conn: Connection, kind: Kind[Any], peer_id: str | None
     ) -> tuple[list[_Entry], list[str]]:
         """Returns the pending messages, and the rows of failed ones that are no longer pending."""
-        entries, obsolete = [], list[str]()
+        entries = []
+        obsolete = list[str]()
         for peer in kind.receivers(conn):
             if peer_id not in (None, peer.id):
                 continue
@@ -239,7 +247,8 @@ class Outbox:
 
     async def _attempt(self, kind: Kind[Any], entry: _Entry) -> datetime:
         """Sends one message unless its peer is down. Returns when to try it again."""
-        write, clock = self.services.database.write, self.services.clock
+        write = self.services.database.write
+        clock = self.services.clock
         # A new report restarts the backoff: its chair is waiting, and the peer may be back.
         restart = entry.is_new and kind.name in store.QUEUED_KINDS
         if retry_at := await self._down_until(entry.peer, restart):
@@ -275,7 +284,8 @@ class Outbox:
 
     async def _down_until(self, peer: Peer, restart: bool) -> datetime | None:
         """Returns a peer's next retry time, or None if it is up. Probes it once backoff ends."""
-        database, now = self.services.database, self.services.clock()
+        database = self.services.database
+        now = self.services.clock()
         backoff = await database.read(store.backoff, peer.id)
         if backoff is None:
             return None
@@ -287,7 +297,8 @@ class Outbox:
         return None
 
     async def _failed(self, kind: Kind[Any], entry: _Entry, error: Exception) -> datetime:
-        write, fault = self.services.database.write, False
+        write = self.services.database.write
+        fault = False
         again: datetime | None = None
         about = {"kind": kind.name, "session": entry.message.session_id, "reason": str(error)}
         match error:
@@ -306,16 +317,19 @@ class Outbox:
                 if not error.code and not await self.client.is_reachable(address(entry.peer)):
                     again = await write(self._extend_backoff, entry.peer.id, False)
             case BlobMissing():
-                reason, fault = say("outbox.error.file_missing"), True
+                reason = say("outbox.error.file_missing")
+                fault = True
             case _:
                 log.error("delivery_crashed", **about, exc_info=error)
-                reason, fault = say("outbox.error.unexpected"), True
+                reason = say("outbox.error.unexpected")
+                fault = True
         retry_at = await write(self._record_failure, kind, entry, reason, again, fault)
         log.warning("delivery_failed", **about, again_at=retry_at.isoformat())
         return retry_at
 
     def _extend_backoff(self, conn: Connection, peer_id: str, restart: bool) -> datetime:
-        now, before = self.services.clock(), store.backoff(conn, peer_id)
+        now = self.services.clock()
+        before = store.backoff(conn, peer_id)
         if before and _is_in_force(before.retry_at, now) and not restart:
             return before.retry_at  # another outbox of this worker has just found the same
         failures = before.failures if before and not restart else 0
@@ -333,7 +347,8 @@ class Outbox:
         again: datetime | None,
         fault: bool = False,
     ) -> datetime:
-        now, row = self.services.clock(), store.get(conn, entry.id)
+        now = self.services.clock()
+        row = store.get(conn, entry.id)
         if row is None:
             about = entry.id, entry.peer.id, kind.name, entry.message.session_id
             store.queue(conn, *about, now, sha256=entry.message.key)

@@ -203,13 +203,15 @@ def outbox_kind(replica: Replica, link_to: Callable[[Peer], Link]) -> Kind[Diffe
 
     def still_differs(conn: Connection, link: Link, difference: Difference) -> bool:
         """Whether a queued record still needs copying; ours may since be destroyed or withheld."""
-        subject, item = difference.subject, difference.item
+        subject = difference.subject
+        item = difference.item
         local = [i for _, i in replica.below(conn, Scope(link.services, link.peer.id, [subject]))]
         remote = [item] if difference.direction == "fetch" else []
         return difference in replica.differences(subject, local, remote)
 
     async def copy(peer: Peer, difference: Difference) -> None:
-        link, key = link_to(peer), replica.message(difference).key
+        link = link_to(peer)
+        key = replica.message(difference).key
         database = link.services.database
         transfer = replica.send if difference.direction == "send" else replica.fetch
         if transfer is not None and await database.read(still_differs, link, difference):

@@ -27,7 +27,8 @@ from signaling.shared.tasks import first_result, spawn
 
 LIMITS = runner.Limits(seconds=24 * 3600, memory=3072 * runner.MB)
 RETRY_INTERVAL = 1.0  # seconds between two attempts to reach the application
-STALLS_AFTER, HANGS_AFTER = 10.0, 90.0  # seconds without a report of the media process
+STALLS_AFTER = 10.0  # seconds without a report of the media process
+HANGS_AFTER = 90.0  # seconds without a report of the media process
 FAREWELL = 30.0  # seconds that the last prompts may take
 SAME_KEYS_WITHIN = 5.0  # seconds between a key's RTP event and its SIP INFO
 MAX_UNSENT = 64  # reports
@@ -60,7 +61,10 @@ class Call:
     ) -> None:
         if not system_id and not prompts.is_dir():
             raise OSError(errno.ENOENT, "no telephone prompts")
-        self._config, self._prompts, self._dialog, self._id = config, prompts, dialog, call_id
+        self._config = config
+        self._prompts = prompts
+        self._dialog = dialog
+        self._id = call_id
         path = protocol.ROOM_SYSTEM_PATH if system_id else protocol.TELEPHONE_PATH
         self._path = path.format(call_id=call_id, system_id=system_id)
         kinds = ("audio", "video") if system_id else ("audio",)
@@ -79,7 +83,8 @@ class Call:
         self._reports = asyncio.Queue[protocol.CallReport](MAX_UNSENT)
         self._hearing = Hearing(hearing=False)
         self._ordered_at = 0.0  # when the application last sent anything
-        self._key_by_sip, self._key_at = False, 0.0  # of the last key
+        self._key_by_sip = False  # of the last key
+        self._key_at = 0.0  # of the last key
 
     def offer(self, *, refresh: bool = False) -> str:
         return self._negotiation.offer(refresh=refresh)
@@ -211,7 +216,8 @@ class Call:
         """Some exchanges send each key both by RTP and by SIP. Only the first way counts."""
         now = time.monotonic()
         if by_sip == self._key_by_sip or now - self._key_at > SAME_KEYS_WITHIN:
-            self._key_by_sip, self._key_at = by_sip, now
+            self._key_by_sip = by_sip
+            self._key_at = now
             self._report(key)
 
     def _report(self, report: protocol.CallReport) -> None:

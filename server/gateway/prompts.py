@@ -18,7 +18,8 @@ TABLE = "telephone_prompt."
 FOLDER = "telephone-prompts"  # in the data folder
 STAMP = ".sources"  # in that folder: a hash of what the prompts were made from
 MAX_SECONDS = 30  # of one recording
-FIRST_BACKOFF, MAX_BACKOFF = 5.0, 300.0  # seconds
+FIRST_BACKOFF = 5.0  # seconds
+MAX_BACKOFF = 300.0  # seconds
 log = structlog.get_logger()
 
 
@@ -51,7 +52,8 @@ def voice_fault(config: Config) -> str | None:
 
 async def prepare_prompts(config: Config) -> Path:
     """Makes the prompts' folder unless it is up to date, trying until it succeeds."""
-    folder, pause = prompts_folder(config), FIRST_BACKOFF
+    folder = prompts_folder(config)
+    pause = FIRST_BACKOFF
     while True:
         try:
             await _prepare(config, folder)
@@ -64,7 +66,9 @@ async def prepare_prompts(config: Config) -> Path:
 
 
 async def _prepare(config: Config, folder: Path) -> None:
-    piper, texts, recordings = _piper(config), prompt_texts(), _recordings(config)
+    piper = _piper(config)
+    texts = prompt_texts()
+    recordings = _recordings(config)
     files = [(file, file.stat().st_size, file.stat().st_mtime) for file in recordings.values()]
     stamp = hashlib.sha256(repr((piper, texts, config.gateway.prompts, files)).encode()).digest()
     if (folder / STAMP).is_file() and (folder / STAMP).read_bytes() == stamp:
@@ -96,7 +100,8 @@ def _recordings(config: Config) -> dict[str, Path]:
 def _is_playable(file: Path) -> bool:
     try:
         with wave.open(str(file)) as sound:
-            frames, size = sound.getnframes(), sound.getnchannels() * sound.getsampwidth()
+            frames = sound.getnframes()
+            size = sound.getnchannels() * sound.getsampwidth()
             in_limits = 0 < frames <= MAX_SECONDS * sound.getframerate()
             return bool(in_limits and len(sound.readframes(frames)) == frames * size)
     except (OSError, EOFError, RuntimeError, wave.Error):
@@ -104,5 +109,6 @@ def _is_playable(file: Path) -> bool:
 
 
 def _piper(config: Config) -> tuple[str, Path] | None:
-    program, model = piper_program(), voice_in(config.voice.folder)
+    program = piper_program()
+    model = voice_in(config.voice.folder)
     return (program, model) if program and model else None

@@ -13,14 +13,19 @@ from PIL import Image, ImageDraw, ImageFont, ImageOps
 from server.base.gateway_protocol import Screen
 
 FONTS = Path(__file__).parent.parent / "documents" / "render" / "fonts"
-WIDTH, HEIGHT, BANNER_HEIGHT = 1280, 720, 64
+WIDTH = 1280
+HEIGHT = 720
+BANNER_HEIGHT = 64
 MARGIN = 48  # a television may crop the edges
 QR_SIZE = 400
 HEADING_SIZE = 52
 TEXT_SIZES = (72, 60, 50, 42, 36)  # the largest at which the text fits is used
 FOOTER_SIZES = (38, 32, 26)
 LINE_SPACING = 1.22  # leaves room for two accents above a letter
-BACKGROUND, BAR, TEXT, ACCENT = "#14181f", "#2b3340", "#ffffff", "#ffd75e"
+BACKGROUND = "#14181f"
+BAR = "#2b3340"
+TEXT = "#ffffff"
+ACCENT = "#ffd75e"
 Font = ImageFont.FreeTypeFont
 
 
@@ -32,7 +37,8 @@ def card(screen: Screen) -> Image.Image:
     if page := _page(screen.page, bottom):
         image.paste(page, ((WIDTH - page.width) // 2, (bottom - page.height) // 2))
         return image
-    width, font = WIDTH - 2 * MARGIN, _font(HEADING_SIZE, "Bold")
+    width = WIDTH - 2 * MARGIN
+    font = _font(HEADING_SIZE, "Bold")
     top = _write(image, _fit([screen.heading], font, width, 2)[0], font, (MARGIN, 32), ACCENT) + 20
     if screen.qr:
         code = _qr_code(screen.qr)
@@ -50,7 +56,8 @@ def card(screen: Screen) -> Image.Image:
 def banner(screen: Screen, name: str) -> Image.Image:
     """Draws the strip below the speaker's video: the name, then the footer."""
     image = Image.new("RGB", (WIDTH, BANNER_HEIGHT), BAR)
-    left, font = MARGIN, _font(FOOTER_SIZES[0], "Bold")
+    left = MARGIN
+    font = _font(FOOTER_SIZES[0], "Bold")
     if rows := _fit([name], font, 540 if screen.footer else WIDTH - 2 * MARGIN, 1)[0]:
         _write(image, rows, font, (left, 10), TEXT)
         left += int(font.getlength(rows[0])) + 32
@@ -94,9 +101,11 @@ def _fit(lines: list[str], font: Font, width: int, most: int) -> tuple[list[str]
 
 def _wrap(lines: list[str], font: Font, width: float) -> Iterator[str]:
     for line in "\n".join(lines).splitlines():
-        row, used = "", 0.0
+        row = ""
+        used = 0.0
         for character in " ".join(line.split()):
-            row, used = row + character, used + _advance(font, character)
+            row = row + character
+            used = used + _advance(font, character)
             if used > width:
                 gap = " · " if " · " in row[len(row) // 3 :] else " "  # keeps a count's label whole
                 full, row = row.rsplit(gap, 1) if gap in row else (row[:-1], row[-1])

@@ -24,14 +24,16 @@ from server.gateway.sip.proxy import Proxy
 from signaling.shared.tasks import first_result, spawn
 
 log = structlog.get_logger()
-FIRST_BACKOFF, MAX_BACKOFF = 0.2, 3.0  # seconds
+FIRST_BACKOFF = 0.2  # seconds
+MAX_BACKOFF = 3.0  # seconds
 
 
 async def serve(config: Config) -> None:
     """Takes calls until SIGINT or SIGTERM, then hangs them up."""
     calls = Calls(config, prompts_folder(config))
     await calls.stack.open()
-    proxy, stop = Proxy(config, calls.stack, calls.registrations.clear), asyncio.Event()
+    proxy = Proxy(config, calls.stack, calls.registrations.clear)
+    stop = asyncio.Event()
     for number in (signal.SIGINT, signal.SIGTERM):
         asyncio.get_running_loop().add_signal_handler(number, stop.set)
 
@@ -53,7 +55,9 @@ class _Control:
     """The control socket. While it is closed, new calls are refused and running ones go on."""
 
     def __init__(self, config: Config, calls: Calls, proxy: Proxy) -> None:
-        self._config, self._calls, self._proxy = config, calls, proxy
+        self._config = config
+        self._calls = calls
+        self._proxy = proxy
         self._dialling: set[asyncio.Task[None]] = set()
 
     async def run(self, stop: asyncio.Event) -> None:

@@ -54,7 +54,8 @@ async def authenticate(services: CoreServices, request: HTTPConnection, now: dat
     config = services.config
     scheme, _, bearer = request.headers.get("authorization", "").partition(" ")
     if scheme.lower() == "bearer":
-        presented, recorder_key = bearer.encode(), config.recorder_service_key.value.encode()
+        presented = bearer.encode()
+        recorder_key = config.recorder_service_key.value.encode()
         if recorder_key and hmac.compare_digest(presented, recorder_key):
             return Principal("recorder")
         gateway_key = config.gateway.service_key.encode()
@@ -133,7 +134,8 @@ def check_origin(
 
 def same_origin(config: Config, request: HTTPConnection, required: bool) -> bool:
     """Returns whether Origin and Sec-Fetch-Site show that our own pages sent the request."""
-    site, origin = request.headers.get("sec-fetch-site"), request.headers.get("origin")
+    site = request.headers.get("sec-fetch-site")
+    origin = request.headers.get("origin")
     if site not in (None, "same-origin", "none"):
         return False
     if origin is None:

@@ -51,7 +51,8 @@ async def authorise(
 async def _check_locked(
     core: CoreServices, route: Route, path: Path, principal: Principal, now: datetime
 ) -> Principal:
-    check, restricted = CHECKS[route.who], idle_lock.restrict(route, principal)
+    check = CHECKS[route.who]
+    restricted = idle_lock.restrict(route, principal)
     try:
         return await check(core, path, restricted, now)
     except (Forbidden, NotFound):
@@ -253,7 +254,8 @@ def _officer_of_cell(may: Callable[[AccessScope, Cell], bool], otherwise: str) -
         core: CoreServices, path: Path, principal: Principal, now: datetime
     ) -> Principal:
         principal = await officer(core, path, principal, now)
-        cell, today = (path["peer_id"], path["cell_id"]), now.astimezone(VIETNAM).date()
+        cell = (path["peer_id"], path["cell_id"])
+        today = now.astimezone(VIETNAM).date()
         scope = await core.database.read(
             scopes.access_scope, principal.account_id or "", today, cell
         )

@@ -90,7 +90,9 @@ class HttpEndpoint:
         await response(scope, receive, send)
 
     async def answer(self, request: Request) -> Response:
-        route, services, now = self.route, self.services, self.services.clock()
+        route = self.route
+        services = self.services
+        now = self.services.clock()
         declared = request.headers.get("content-length", "0")
         if declared.isdecimal() and int(declared) > route.max_body:
             raise TooLarge(limit=size_text(route.max_body))
@@ -141,7 +143,9 @@ class SocketEndpoint:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         scope["chibo.route"] = self.route.path
         socket = _limited_socket(scope, receive, send, self.route.max_body)
-        route, services, now = self.route, self.services, self.services.clock()
+        route = self.route
+        services = self.services
+        now = self.services.clock()
         try:
             principal = await authenticate(services, socket, now)
             check_origin(services.config, services.keys, route, socket, principal)
@@ -176,7 +180,8 @@ def _limited_socket(scope: Scope, receive: Receive, send: Send, limit: int) -> W
 
 def limit_body(receive: Receive, limit: int) -> Receive:
     """Wraps `receive` with a deadline and a size limit, whatever Content-Length says."""
-    received, deadline = 0, asyncio.get_running_loop().time() + BODY_GRACE_SECONDS
+    received = 0
+    deadline = asyncio.get_running_loop().time() + BODY_GRACE_SECONDS
 
     async def limited_receive() -> Message:
         nonlocal received, deadline

@@ -26,7 +26,8 @@ def signed_headers(
     keys: Keyring, receiver: str, method: str, path: str, body: bytes, now: datetime
 ) -> dict[str, str]:
     """Returns the headers that sign a request to `receiver`. `path` includes the query."""
-    time, nonce = now.isoformat(), secrets.token_hex(16)
+    time = now.isoformat()
+    nonce = secrets.token_hex(16)
     return {
         "X-Peer": keys.installation_id,
         "X-Receiver": receiver,
@@ -57,7 +58,8 @@ async def authenticate_peer(
     receiver = core.keys.installation_id
     if headers.get("x-receiver") != receiver:
         raise NotSignedIn("peer_receiver")
-    time, nonce = headers.get("x-time", ""), headers.get("x-nonce", "")
+    time = headers.get("x-time", "")
+    nonce = headers.get("x-nonce", "")
     try:
         key = PublicKey.from_text(row.spki)
         sent_at = datetime.fromisoformat(time)

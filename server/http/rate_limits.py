@@ -21,7 +21,8 @@ MAX_BUCKETS = 20_000  # an idle bucket is full again, so evicting it changes not
 MAX_LARGE_BODIES = 2  # requests over a megabyte that one sender may have in flight
 SWEPT = 2  # buckets checked for expiry per request
 # Transactions that wait or run: about half a second and a second of a process's work.
-MAX_BACKLOG, MAX_BACKLOG_IF_URGENT = 50, 100
+MAX_BACKLOG = 50
+MAX_BACKLOG_IF_URGENT = 100
 RETRY_SECONDS = 10
 
 
@@ -96,7 +97,8 @@ class RateLimiter:
         """Counts a request against the caller's rate limit. Raises TooMany if it is exceeded."""
         if not self.enforced:
             return
-        now, key = self._clock(), (rate, caller)
+        now = self._clock()
+        key = (rate, caller)
         bucket, wait = take_token(self._buckets.pop(key, None), rate, now)
         self._buckets[key] = bucket
         self._evict_idle(now)

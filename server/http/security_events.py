@@ -83,7 +83,8 @@ async def log_failure(
         if action not in _THROTTLED:
             caller = about if action == FORBIDDEN else address
             services.rate_limiter.require(f"{action} {caller}", FAILURE_RATE)
-        now, entry = services.clock(), {"address": address, "route": route}
+        now = services.clock()
+        entry = {"address": address, "route": route}
         await _write(services, lambda conn: write_failure(conn, now, action, about=about, **entry))
 
 

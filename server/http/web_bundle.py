@@ -79,7 +79,8 @@ class Bundle:
         total = hashlib.sha256()
         for path in sorted(dist.rglob("*")) if dist.is_dir() else []:
             if path.is_file() and path.suffix not in (".gz", ".br", ".map"):
-                name, body = path.relative_to(dist).as_posix(), path.read_bytes()
+                name = path.relative_to(dist).as_posix()
+                body = path.read_bytes()
                 digest = hashlib.sha256(body).hexdigest()
                 total.update(f"{name}\0{digest}\n".encode())
                 assets[name] = _asset(name, body, digest)

@@ -11,7 +11,8 @@ from server.store import leases
 from server.store.core import CoreServices
 
 LEASE_NAME = "worker"
-LEASE, RENEW = 15, 4.0  # seconds; a ten-second database stall cancels no job
+LEASE = 15  # seconds; a ten-second database stall cancels no job
+RENEW = 4.0  # seconds
 STOP_MARGIN = 0.5  # seconds before an unrenewed lease expires, at which the work is cancelled
 log = structlog.get_logger()
 
@@ -20,7 +21,8 @@ Work = Callable[[], Coroutine[None, None, None]]
 
 class Leadership:
     def __init__(self, services: CoreServices) -> None:
-        self._database, self._seat = services.database, services.config.seat
+        self._database = services.database
+        self._seat = services.config.seat
         self._holder = f"{self._seat}/{services.config.instance}"
 
     async def run(self, work: Work) -> None:

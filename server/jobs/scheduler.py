@@ -17,7 +17,8 @@ from server.store.core import CoreServices
 from server.store.tables.ops import JobStatus
 from signaling.shared.tasks import spawn
 
-FIRST_BACKOFF, MAX_BACKOFF = 0.5, 30.0  # seconds; doubled by each failure in a row
+FIRST_BACKOFF = 0.5  # seconds; doubled by each failure in a row
+MAX_BACKOFF = 30.0  # seconds
 SAVE_INTERVAL = 60.0  # seconds; a failure or a recovery is saved at once
 SAVE_DELAY = 1.0  # seconds, so that jobs that end together are saved together
 FALLBACK_POLL_INTERVAL = 0.5  # seconds, while change notifications do not work
@@ -59,7 +60,8 @@ class Scheduler:
 
     def __init__(self, services: CoreServices, jobs: Sequence[Job]) -> None:
         self.jobs = {job.name: job for job in jobs}
-        self._database, self._clock = services.database, services.clock
+        self._database = services.database
+        self._clock = services.clock
         self._woken = {name: asyncio.Event() for name in self.jobs}
         self._statuses: dict[str, JobStatus] = {}
         # By job and part (None: the job itself): failures in a row, and when it is due.
@@ -129,7 +131,8 @@ class Scheduler:
         loop = asyncio.get_running_loop()
         while True:
             woken.clear()
-            started, started_at = loop.time(), self._clock()
+            started = loop.time()
+            started_at = self._clock()
             await _wait(woken, await self._run_once(job, part, run))
             # The loop's time counts too, because the services' clock can step back.
             passed = max(loop.time() - started, (self._clock() - started_at).total_seconds())
@@ -137,17 +140,21 @@ class Scheduler:
 
     async def _run_once(self, job: Job, part: str | None, run: Run) -> float:
         """Runs the job or a part, and records the outcome. Returns the seconds until it is due."""
-        runs, delay, failures = self._runs[job.name], job.max_interval, 0
+        runs = self._runs[job.name]
+        delay = job.max_interval
+        failures = 0
         try:
             due = await run()
         except Exception as error:
             log.exception("job_failed", job=job.name)
-            now, before = self._clock(), self._statuses[job.name]
+            now = self._clock()
+            before = self._statuses[job.name]
             after = replace(before, last_error_at=now, last_error=_name(error))
             failures = runs[part][0] + 1 if part in runs else 1
             delay = retry_backoff(failures)
         else:
-            now, before = self._clock(), self._statuses[job.name]
+            now = self._clock()
+            before = self._statuses[job.name]
             after = replace(before, last_success_at=now)
             if due is not None:
                 delay = min(delay, max(0.0, (due - now).total_seconds()))

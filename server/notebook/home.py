@@ -78,7 +78,8 @@ async def show_confirming(call: Call) -> SessionConfirming:
 
 
 async def show_home(call: Call) -> MemberHome:
-    account_id, database = call.principal.account_id or "", call.services.database
+    account_id = call.principal.account_id or ""
+    database = call.services.database
     signers = [member for member, _ in await database.read(permissions.memberships, account_id)]
     signers += await database.read(permissions.former_signers, account_id)
     signatures = []

@@ -38,7 +38,8 @@ async def list_signed(call: Call) -> SignedDocuments:
 
     Leaders get all of their cell's. Members get those issued to everybody and those they signed.
     """
-    reader, account_id = call.principal, call.principal.account_id or ""
+    reader = call.principal
+    account_id = call.principal.account_id or ""
     led = [cell for _, cell in reader.roles if cell is not None and leads(reader, cell)]
 
     def read(conn: Connection) -> SignedDocuments:

@@ -44,7 +44,8 @@ async def enter_numbers(call: Call[LastNumbersBody]) -> DocumentNumbers:
         raise BadInput("last_number_unfit", most=MAX_NUMBER)
 
     def write(conn: Connection) -> DocumentNumbers:
-        years, cell = _years(conn, call), people.cell_by_id(conn, cell_id)
+        years = _years(conn, call)
+        cell = people.cell_by_id(conn, cell_id)
         assert cell is not None
         for kind, number in call.body.last.items():
             before = register.last_number(conn, cell_id, years, kind)
@@ -64,7 +65,8 @@ def _years(conn: Connection, call: Call) -> range:
 
 
 def _numbers(conn: Connection, call: Call) -> DocumentNumbers:
-    years, series = _years(conn, call), []
+    years = _years(conn, call)
+    series = []
     for kind in get_args(NumberedKind):
         last = register.last_number(conn, call.path["cell_id"], years, kind)
         following = format_document_number(kind, [(kind, last + 1)])

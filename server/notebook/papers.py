@@ -41,7 +41,8 @@ class LibraryBody(Model):
 
 async def list_papers(call: Call[LibraryBody]) -> LibraryPapers:
     """Lists the newest papers of a cell that the caller may read."""
-    me, most = call.principal.account_id or "", call.body.most
+    me = call.principal.account_id or ""
+    most = call.body.most
     rows = await call.services.database.read(
         paper_access.newest, me, call.path["cell_id"], most + 1
     )
@@ -55,7 +56,8 @@ async def show_paper(call: Call) -> LibraryPaper:
 
 async def mark_read(call: Call[ReadBody]) -> Done:
     """Records how far the caller has read. A notice stays unread until it is opened itself."""
-    account_id, page = call.principal.account_id or "", call.body.page
+    account_id = call.principal.account_id or ""
+    page = call.body.page
 
     def write(conn: Connection) -> None:
         for paper in paper_access.readable(conn, account_id, call.path["paper_id"]):

@@ -21,7 +21,8 @@ async def copy_blobs(config: Config, source_url: str) -> str:
     """
     if urlsplit(source_url).scheme not in ("file", "s3") or source_url == config.blob_url:
         raise ConfigError([say("copy_blobs.bad_source", target=config.blob_url)])
-    source, target = open_blobs(source_url), open_blobs(config.blob_url)
+    source = open_blobs(source_url)
+    target = open_blobs(config.blob_url)
     with _using(source_url):
         names = [name for name in await source.list_folder("") if name != PROBE]
     if not names:

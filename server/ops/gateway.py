@@ -63,7 +63,8 @@ def _kill_orphaned_proxy(config: Config) -> None:
 
 def gateway_faults(config: Config) -> Iterator[str]:
     """Yields a sentence, with the remedy, for each missing program, library or file."""
-    settings, kamailio = config.gateway, find_kamailio()
+    settings = config.gateway
+    kamailio = find_kamailio()
     if not settings.listeners:
         yield say("gateway_fault.no_callers")
     if bind_errno(settings.host, 0) == errno.EADDRNOTAVAIL:

@@ -123,8 +123,10 @@ def _child_env(plan: Plan) -> dict[str, str]:
 
 def programs(plan: Plan) -> list[Program]:
     """Returns the processes to supervise for one installation."""
-    config, env = plan.config, _child_env(plan)
-    kind, local = config.installation_kind, env["CHIBO_APP_URL"]
+    config = plan.config
+    env = _child_env(plan)
+    kind = config.installation_kind
+    local = env["CHIBO_APP_URL"]
     ready = readiness_probe(local, ("database",))
     children = [Program(f"{kind}/app", ("app",), env, ready, hangs=unresponsive_probe(local))]
     if plan.media:
@@ -137,12 +139,11 @@ def programs(plan: Plan) -> list[Program]:
     if kind == "cell":
         # The recorder's links to the engine are inside this machine or network.
         internal = env | {"LIVEKIT_INTERNAL_URL": _socket_url(config.livekit_internal_url)}
-        ready, hangs = (
-            readiness_probe(local, ("recorder",)),
-            missing_heartbeat_probe(local, "recorder"),
-        )
+        ready = readiness_probe(local, ("recorder",))
+        hangs = missing_heartbeat_probe(local, "recorder")
         children.append(Program(f"{kind}/recorder", ("recorder",), internal, ready, hangs=hangs))
-    ready, hangs = readiness_probe(local, ("worker",)), missing_heartbeat_probe(local, "worker")
+    ready = readiness_probe(local, ("worker",))
+    hangs = missing_heartbeat_probe(local, "worker")
     children.append(Program(f"{kind}/worker", ("worker",), env, ready, hangs=hangs))
     if config.words.recognises:
         children.append(Program(f"{kind}/scribe", ("scribe",), env, _always_ready))
@@ -159,7 +160,8 @@ async def _always_ready() -> bool:
 @cache
 def _opener() -> urllib.request.OpenerDirector:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # only for local probes
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
     direct = urllib.request.ProxyHandler({})
     return urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=context))
 
@@ -228,7 +230,8 @@ def missing_heartbeat_probe(url: str, check: str) -> Probe:
 
 def _lost_heartbeat_probe(url: str, check: str) -> Probe:
     """Like `missing_heartbeat_probe`, but false until the process has been ready once."""
-    ready, missing = readiness_probe(url, (check,)), missing_heartbeat_probe(url, check)
+    ready = readiness_probe(url, (check,))
+    missing = missing_heartbeat_probe(url, check)
     was_ready = False
 
     async def hangs() -> bool:
@@ -242,7 +245,8 @@ def _lost_heartbeat_probe(url: str, check: str) -> Probe:
 def prepare_database(config: Config) -> str | None:
     """Migrates the database. Returns a set-up link if there is no administrator yet."""
     config.data_dir.mkdir(parents=True, exist_ok=True)
-    database, now = Database(config.database_url), _now()
+    database = Database(config.database_url)
+    now = _now()
     try:
         _query_database(lambda: database.write_blocking(current), database)
         if message := upgrade_database(config, database):

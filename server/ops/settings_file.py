@@ -148,7 +148,8 @@ def _lines(text: str) -> dict[str, str]:
 
 class _Refused(Exception):
     def __init__(self, code: str, **more: str) -> None:
-        self.code, self.more = code, more
+        self.code = code
+        self.more = more
 
 
 def _setting(line: str, value_of: Callable[[str], str]) -> tuple[str, str]:
@@ -176,16 +177,21 @@ def _value(text: str) -> str:
     Quotes count where the value begins, and again after a closing one. Systemd lets a value go on
     in the next line and takes a comment behind it for a part of it; we refuse both.
     """
-    value, quote, begun, escaped = "", "", False, False
+    value = ""
+    quote = ""
+    begun = False
+    escaped = False
     for at, char in enumerate(text):
         if escaped:
             value += char if not quote or char in '"\\`$' else "\\" + char
             escaped = False
         elif char == "\\" and quote != "'":
-            escaped, begun = True, True
+            escaped = True
+            begun = True
         elif quote:
             if char == quote:
-                quote, begun = "", False
+                quote = ""
+                begun = False
             else:
                 value += char
         elif char in "'\"" and not begun:

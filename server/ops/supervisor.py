@@ -31,10 +31,13 @@ from signaling.shared.tasks import spawn
 log = structlog.get_logger()
 
 STOP_SECONDS = 4.0  # from SIGTERM to SIGKILL; all are signalled at once
-FIRST_BACKOFF, MAX_BACKOFF = 0.1, 10.0  # seconds before a restart; doubled while it keeps dying
+FIRST_BACKOFF = 0.1  # seconds before a restart; doubled while it keeps dying
+MAX_BACKOFF = 10.0  # seconds
 STEADY_SECONDS = 10.0  # a child that lived this long is restarted without any delay
-PROBE_EVERY, PROBE_AT_LEAST_EVERY = 0.1, 2.0  # seconds; rarer as a start takes longer
-WATCH_EVERY, HUNG = 15.0, 3  # probe interval in seconds; failures in a row that mean a hang
+PROBE_EVERY = 0.1  # seconds; rarer as a start takes longer
+PROBE_AT_LEAST_EVERY = 2.0  # seconds
+WATCH_EVERY = 15.0  # probe interval in seconds
+HUNG = 3  # failures in a row that mean a hang
 MAX_FAILED_STARTS = 3  # failed starts of a child before giving up
 START_CPU_SECONDS = 60.0  # a start takes about 3; a process that has used this many is looping
 
@@ -246,7 +249,8 @@ async def _watch(child: Child) -> None:
     hang. Nor is a slow start: probes count only once the child has been ready, and not while a
     restarted process is still computing.
     """
-    failed_probes, probe_took = 0, 0.0
+    failed_probes = 0
+    probe_took = 0.0
     while child.program.hangs is not None:
         process = child.process
         used = cpu_seconds(process.pid) if process else 0.0
@@ -285,7 +289,8 @@ def _send_signal(child: Child, number: signal.Signals) -> None:
 
 def stop_event() -> asyncio.Event:
     """Returns an event set by SIGINT or SIGTERM. A second signal restores default handling."""
-    stop, loop = asyncio.Event(), asyncio.get_running_loop()
+    stop = asyncio.Event()
+    loop = asyncio.get_running_loop()
 
     def on_signal() -> None:
         if stop.is_set():

@@ -51,7 +51,8 @@ async def peer_access(call: Call) -> AccessRecord:
 
 async def peer_access_log(call: Call) -> ReadingRecord:
     """Returns our access log for a session that the calling installation reported."""
-    read, session_id = call.services.database.read, call.path["session_id"]
+    read = call.services.database.read
+    session_id = call.path["session_id"]
     if await read(store.inbox_row, call.principal.peer_id or "", session_id) is None:
         raise NotFound
     return await read(load_access_log, session_id)
@@ -63,7 +64,8 @@ async def show_access(call: Call) -> SessionAccess:
     The committee's log is fetched on each request. Leaders also see the progress of the
     recording's transfer.
     """
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
     cell_log = build_access_log(await services.database.read(access_log.list_entries, session_id))
     committee = await services.database.read(
         routing.committee_of_session, session_id, call.actor.today

@@ -36,7 +36,8 @@ from server.store.rows import Values
 
 LEASE_SECONDS = 10  # how long a dead recorder's sessions wait for another
 RENEW_MARGIN = 5  # seconds before the lease expires
-POLLING, POLLING_SECONDS = "recorders-polling", 4  # a lease; recorders poll every second
+POLLING = "recorders-polling"  # a lease
+POLLING_SECONDS = 4  # recorders poll every second
 NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # the supervisor's slot id, then the instance id
 
 
@@ -48,7 +49,8 @@ async def list_jobs(call: Call) -> models.RecorderJobs:
     for large video. `?wait=1` long-polls while the installation is idle. The nonce changes when a
     vote opens or closes, which makes the recorder send a checkpoint at once.
     """
-    services, jobs = call.services, []
+    services = call.services
+    jobs = []
     query = call.request.query_params
     recorder = query.get("recorder", "")
     if recorder and not NAME.fullmatch(recorder):
@@ -92,7 +94,9 @@ async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
     Refuses one no newer than the last: a replay could hide that the recorder has stopped.
     """
     posted = await _verified_body(call)
-    services, statement, now = call.services, call.body, call.now
+    services = call.services
+    statement = call.body
+    now = call.now
     last = await services.database.read_batched(sessions.last_checkpoints, statement.session_id)
     if last is not None and last.body.encode() == posted.body:
         return Done()

@@ -76,7 +76,8 @@ def _event_chapter(state: State, entry: LoggedEvent) -> Chapter | None:
 
 
 def _roll_call(state: State, at: datetime) -> Chapter:
-    record, figures = SessionRecord(state), ""
+    record = SessionRecord(state)
+    figures = ""
     for count in map(record.count_at, record.steps(events.RollCallFinished)):
         figures = say("chapters.attendance", present=count.present, base=count.base)
     until = state.roll_at or at

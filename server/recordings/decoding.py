@@ -24,7 +24,8 @@ def samples_of_each(files: Sequence[bytes]) -> list[bytes | None]:
 
 def excerpt(segments: Sequence[tuple[int, bytes]], from_ms: int, to_ms: int) -> bytes:
     """Returns a WAV excerpt of a time range, from (start time, segment) pairs."""
-    starts, files = [start for start, _ in segments], [file for _, file in segments]
+    starts = [start for start, _ in segments]
+    files = [file for _, file in segments]
     return _run("excerpt", files, 1, starts=starts, from_ms=from_ms, to_ms=to_ms)[0]
 
 

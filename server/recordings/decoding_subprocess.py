@@ -12,7 +12,9 @@ from server.base.confined.frames import pack, unpack
 
 
 def main() -> None:
-    task, args, files = sys.argv[1], json.loads(sys.argv[2]), unpack(sys.stdin.buffer.read())
+    task = sys.argv[1]
+    args = json.loads(sys.argv[2])
+    files = unpack(sys.stdin.buffer.read())
     if task == "samples":
         results = [audio.decoded(file) for file in files]
     elif task == "excerpt":

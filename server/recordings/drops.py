@@ -29,7 +29,8 @@ def cut_off(
 
     `closed` maps each segment's end time to the reason why it ended.
     """
-    begins, ends = {begin for begin, _ in recorded}, {end for _, end in recorded}
+    begins = {begin for begin, _ in recorded}
+    ends = {end for _, end in recorded}
     return [
         (begin, end)
         for begin, end in holes
@@ -76,7 +77,8 @@ def lost_marks(timeline: Timeline, state: State) -> Iterable[TimelineMark]:
         drops = _unfilled_drops(timeline, state, person, spans)
         for begin, end in subtract_spans(drops, recorder_down):
             if end - begin >= SHORTEST_LOSS_MS:
-                name, seconds = state.name(person), round((end - begin) / 1000)
+                name = state.name(person)
+                seconds = round((end - begin) / 1000)
                 refused = _follows_mute(state, person, round(begin))
                 yield TimelineMark(
                     at_ms=round(begin) - timeline.start_ms,
@@ -120,7 +122,8 @@ def _unfilled_drops(
     closed: dict[float, str] = {seg.start_ms + seg.duration_ms: seg.closed for seg in live}
     if not timeline.ended and closed and closed[max(closed)] == "cut":
         turns = clip_spans(turns, 0, max(closed))  # the next segment is still being written
-    holes, names = subtract_spans(turns, recorded), {track.track for track in tracks}
+    holes = subtract_spans(turns, recorded)
+    names = {track.track for track in tracks}
     # A gap of the manifest also covers a drop that began before the turn.
     gaps = (gap for gap in timeline.gaps if gap.track in names)
     stated = (part for gap in gaps for part in clip_spans(holes, gap.from_ms, gap.to_ms))

@@ -14,7 +14,8 @@ STORAGE_INTERVAL = timedelta(seconds=5)  # while recordings are still to be uplo
 
 
 def jobs(services: CoreServices, client: PeerClient) -> list[Job]:
-    destroyer, uploader = RecordingDestroyer(services, client), SegmentUploader(services)
+    destroyer = RecordingDestroyer(services, client)
+    uploader = SegmentUploader(services)
 
     async def store_recordings() -> datetime | None:
         """Destroys recordings that are due, then uploads others, so the two never overlap."""

@@ -26,7 +26,8 @@ MAX_SPEECH_GAP_MS = 3000
 
 def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
     """Builds the player's view of a recording: tracks, markers and gaps, with URLs at `base`."""
-    state, clock = with_distinct_names(state), RecordingClock(timeline.start_ms, timeline.end_ms)
+    state = with_distinct_names(state)
+    clock = RecordingClock(timeline.start_ms, timeline.end_ms)
     lost = list(lost_marks(timeline, state))
     return Recording(
         session_id=state.session,
@@ -219,9 +220,11 @@ def _attachment_marks(
 
 
 def _vote_mark(motion: Motion, opened_at: datetime, clock: RecordingClock) -> TimelineMark:
-    detail, outcome = "", ""
+    detail = ""
+    outcome = ""
     if motion.stage is MotionStage.VOID:
-        detail, outcome = say("recordings.vote_void", reason=motion.void_reason), "void"
+        detail = say("recordings.vote_void", reason=motion.void_reason)
+        outcome = "void"
     elif motion.result is not None:
         detail = motion.result.sentence_vi
         outcome = "passed" if motion.result.passed else "failed"

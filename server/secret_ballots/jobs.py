@@ -35,7 +35,9 @@ class BoxJob:
     """Advances ballot boxes. Its memory is only a cache; a new worker resumes from the database."""
 
     def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
-        self.services, self.app, self.client = services, app, client
+        self.services = services
+        self.app = app
+        self.client = client
         self._logs: SessionLog | None = None
         self._retries: dict[str, tuple[BoxStage | None, datetime]] = {}  # by box
         self._forwarded: dict[str, int] = {}  # by box: seq of the last ballot that was sent on
@@ -49,7 +51,9 @@ class BoxJob:
         """Advances each unfinished ballot box one step. Returns the next retry time, if any."""
         rows = await self.services.database.read(cell_boxes.all_boxes)
         if not rows:
-            self._logs, self._retries, self._forwarded = None, {}, {}
+            self._logs = None
+            self._retries = {}
+            self._forwarded = {}
             return None
         if part is not None:
             query = {row.session_id for row in rows}, vietnam_day(self.services.clock())
@@ -99,11 +103,14 @@ class BoxJob:
         except PeerUnavailable:
             return say("box_problem.committee_away"), AFTER_OUTAGE
         except BoxRefused as refusal:
-            code, sentence = refusal.code, refusal.sentence
+            code = refusal.code
+            sentence = refusal.sentence
         except Refused as refusal:
-            code, sentence = refusal.code, refusal.message
+            code = refusal.code
+            sentence = refusal.message
         except VotingError as error:
-            code, sentence = type(error).__name__, say("box_problem.unusable")
+            code = type(error).__name__
+            sentence = say("box_problem.unusable")
         else:
             self._forwarded[box.id] = last
             return "", None

@@ -33,7 +33,8 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
     lacking: set[str] = set()  # the committees that allow less than we do
 
     async def compare(to: Peer) -> None:
-        database, now = services.database, services.clock()
+        database = services.database
+        now = services.clock()
         local = await database.read(_allowed, to.id, vietnam_day(now))
         remote = protocol.TrusteeStatus(allowed=[], ballots={}, wanted_since=now)
         try:
@@ -53,7 +54,8 @@ def box_status_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
 
 def _allowed(conn: Connection, peer_id: str, today: date) -> dict[str, set[str]]:
     """Returns, by cell, the kinds of decision for which secret ballots are allowed."""
-    book, placements = RuleBook(conn), placements_on(conn, today)
+    book = RuleBook(conn)
+    placements = placements_on(conn, today)
     kinds = cache(lambda body_id: set(protocol.allowed_kinds(book.of_body(body_id, today))))
     cells = routing.cells_of_committee(conn, peer_id, today)
     return {id_: allowed for id_ in cells if (allowed := kinds(placements.body_of(("", id_))))}

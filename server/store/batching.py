@@ -40,7 +40,8 @@ class Batcher(Generic[K, T]):
 
     async def _drain(self) -> None:
         while self._queue:
-            batch, self._queue = self._queue[:MAX_BATCH], self._queue[MAX_BATCH:]
+            batch = self._queue[:MAX_BATCH]
+            self._queue = self._queue[MAX_BATCH:]
             await self._answer(batch)
 
     async def _answer(self, batch: list[tuple[K, asyncio.Future[T]]]) -> None:

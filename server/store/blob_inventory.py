@@ -19,7 +19,8 @@ LISTED_ELSEWHERE = "recording/"
 
 class InventoriedBlobs:
     def __init__(self, files: Blobs, database: Database) -> None:
-        self.files, self.database = files, database
+        self.files = files
+        self.database = database
 
     async def put(self, name: str, data: bytes) -> None:
         if name.startswith(LISTED_ELSEWHERE):

@@ -122,7 +122,8 @@ def table(name: str, row_type: type, *constraints: SchemaItem, tag: Tag | None =
 
 
 def _column(name: str, hint: Any) -> Column[Any]:
-    options, nullable = None, False
+    options = None
+    nullable = False
     while (origin := get_origin(hint)) in (Annotated, Union, UnionType):
         hint, *others = get_args(hint)
         if origin is Annotated:

@@ -25,7 +25,8 @@ from server.base.texts import say
 from server.store import changes
 from server.store.batching import Batcher
 
-AWAY, FULL = "database_away", "disk_full"  # codes of refusals
+AWAY = "database_away"  # the code of a refusal
+FULL = "disk_full"  # the code of a refusal
 READ_ONLY = "25006"  # PostgreSQL's SQLSTATE for a write to a read-only server
 JOURNAL_WAIT = 0.25  # seconds
 log = structlog.get_logger()

@@ -14,7 +14,8 @@ from server.store import key_values
 from server.store.tables.ops import upkeep
 
 SHORTEST = timedelta(minutes=1)  # a restart delays nothing that a verdict would mention
-_RUNNING, _OFF = "running", "off/"
+_RUNNING = "running"
+_OFF = "off/"
 # Not `key_values.put`, which would wake the worker each time.
 _RENEW = update(upkeep).where(upkeep.c.name == _RUNNING).values(at=bindparam("now"))
 

@@ -26,7 +26,8 @@ SEARCH_INDEX = "passage_words"  # tables in SQLite; PostgreSQL builds an index o
 
 def first_obstacle(conn: Connection) -> str:
     """Returns a message about the first table, column or value that cannot move, or ""."""
-    tables, inspector = whole_schema().sorted_tables, inspect(conn)
+    tables = whole_schema().sorted_tables
+    inspector = inspect(conn)
     found = {
         f"{name}.{field['name']}"
         for name in inspector.get_table_names()

@@ -92,7 +92,8 @@ def settle_state(conn: Connection, returned: RevocationRow) -> bool:
     A decision made since the restore stays, whatever the clocks said. If it is dated earlier, it
     is logged again, so that it also stays after the next restore.
     """
-    states, epoch = history(conn, returned.kind, returned.subject), _epoch(conn)
+    states = history(conn, returned.kind, returned.subject)
+    epoch = _epoch(conn)
     since_restore = [row for row in states if row.detail["epoch"] == epoch]
     valid = (since_restore or states)[-1]
     if valid.id != states[-1].id:

@@ -23,7 +23,8 @@ from server.store.database import Database, without_password
 from server.store.portability import first_obstacle
 from server.store.tables.ops import job_lease
 
-BATCH_ROWS, BATCH_BYTES = 5000, 4_000_000
+BATCH_ROWS = 5000
+BATCH_BYTES = 4_000_000
 PROGRESS_STEP = 5  # percent
 SESSION_SETTINGS = {
     "timezone": "UTC",  # SQLite's times name no zone
@@ -101,7 +102,9 @@ class Transfer:
     """Copies and compares all tables in batches. Raises TransferFailed."""
 
     def __init__(self, source: Connection, target: Connection, report: Report) -> None:
-        self._source, self._target, self._report = source, target, report
+        self._source = source
+        self._target = target
+        self._report = report
         report(say("move.checking"))
         if obstacle := first_obstacle(source):
             raise TransferFailed(obstacle)
@@ -124,7 +127,8 @@ class Transfer:
     def _copy_table(self, table: Table, batch: int, advance: Callable[[int], None]) -> None:
         driver = self._target.connection.driver_connection
         assert isinstance(driver, psycopg.Connection)
-        name, fields = sql.Identifier(table.name), map(sql.Identifier, table.c.keys())
+        name = sql.Identifier(table.name)
+        fields = map(sql.Identifier, table.c.keys())
         statement = sql.SQL("COPY {} ({}) FROM STDIN").format(name, sql.SQL(",").join(fields))
         as_stored = select(*(sa.type_coerce(field, sa.types.NullType()) for field in table.c))
         # One COPY for each batch: libpq would buffer without limit for a slower server.
@@ -149,7 +153,8 @@ class Transfer:
                 raise TransferFailed(say("move.differs", table=table.name))
 
     def _progress(self, code: str) -> Callable[[float], None]:
-        done, shown = 0.0, 0
+        done = 0.0
+        shown = 0
 
         def advance(rows: float) -> None:
             nonlocal done, shown

@@ -91,10 +91,12 @@ def _altered(raw: bytes, number: int, fault: str, log: Sequence[VerifiedEntry]) 
     """Reports an invalid entry, and what it claims to be if it stands in its own place."""
     with suppress(*DATA_ERRORS):
         row = json.loads(raw)
-        kind, at = row["type"], datetime.fromisoformat(row["time"]).astimezone(VIETNAM)
+        kind = row["type"]
+        at = datetime.fromisoformat(row["time"]).astimezone(VIETNAM)
         if row["prev"] == log[-1].hash and re.fullmatch("[a-z-]{1,40}", kind):
             names = {p["id"]: p["name"] for x in log for p in (x.data or {}).get("roster", ())}
-            time, person = f"{at:%H:%M}", names.get(row["actor"])
+            time = f"{at:%H:%M}"
+            person = names.get(row["actor"])
             if person and kind in ("ballot-cast", "box-ballot"):
                 return finding(
                     "chain.ballot_altered",

@@ -31,7 +31,8 @@ def verify(path: Path, judge: Judge | None = None) -> Findings:
 
     `judge` replays an intact log under the rules of procedure, which this package does not know.
     """
-    findings, evidence = Findings(), None
+    findings = Findings()
+    evidence = None
     with checking("files", findings), open_source(path) as source:
         evidence = check_export(source, findings)
         if judge is not None and not findings.first_break:
@@ -76,7 +77,8 @@ def main(
     parser.add_argument("paths", nargs="+", type=Path, help=phrase("command.help_paths"))
     parser.add_argument("--known", action="append", default=[], metavar=phrase("command.help_code"))
     parser.add_argument("--language", choices=("vi", "en"), default="vi")
-    options, statuses = parser.parse_args(arguments), set[int]()
+    options = parser.parse_args(arguments)
+    statuses = set[int]()
     for path in options.paths:
         verdict = verify_dossier(path, Means(judge, signatures, options.known))
         findings = verdict.findings if verdict else verify(path, judge)

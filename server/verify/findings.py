@@ -9,7 +9,9 @@ from server.verify.catalogue import Level as Level
 from voting.signing import PublicKey
 
 # Codes that the answers look for.
-LAW_REPLAYED, SIGNATURE_PASSED, SPEECH_LOST = "law", "signature_passed", "speech_lost"
+LAW_REPLAYED = "law"
+SIGNATURE_PASSED = "signature_passed"
+SPEECH_LOST = "speech_lost"
 FILES_SAMPLED = "files_sampled"  # the files that stay at the cell were checked by a sample
 CHECK_FAILED = "check_failed"  # our machine or code failed
 MARK = {
@@ -38,7 +40,8 @@ class Finding:
 
 def finding(key: str, moment: Moment = None, /, **params: object) -> Finding:
     """Builds the catalogue's finding of this key, as the result of a check."""
-    row, sentence = row_of(key), phrase(key, **params)
+    row = row_of(key)
+    sentence = phrase(key, **params)
     level = row.level or WEIGHTS[row.weight][0]
     return Finding(level, sentence, row.question, row.weight == "doubt", row.code, moment)
 

@@ -44,7 +44,8 @@ class FolderSource:
 
     def names(self) -> list[str]:
         """Lists the files at any depth. `Path.rglob` is too slow for a recording's thousands."""
-        files, folders = [], [""]
+        files = []
+        folders = [""]
         for folder in folders:
             with (
                 suppress(FileNotFoundError, NotADirectoryError, PermissionError),
@@ -83,9 +84,11 @@ def _repacked_blocks(archive: zipfile.ZipFile, info: zipfile.ZipInfo) -> Iterato
         raise Unreadable(phrase("source.locked")) from None
 
     raw = copy.copy(info)
-    raw.compress_type, raw.file_size = zipfile.ZIP_STORED, info.compress_size
+    raw.compress_type = zipfile.ZIP_STORED
+    raw.file_size = info.compress_size
     del raw.CRC  # which is of the unpacked bytes
-    left, crc = info.file_size, 0
+    left = info.file_size
+    crc = 0
     with archive.open(raw) as file, suppress(lzma.LZMAError, OSError):
         unpacker: bz2.BZ2Decompressor | lzma.LZMADecompressor = bz2.BZ2Decompressor()
         if info.compress_type == zipfile.ZIP_LZMA:  # APPNOTE 5.8.8, as a header of unknown size
@@ -97,7 +100,8 @@ def _repacked_blocks(archive: zipfile.ZipFile, info: zipfile.ZipInfo) -> Iterato
             block = unpacker.decompress(packed, min(left, _BLOCK))
             if not (packed or block) and starved:
                 break
-            left, crc = left - len(block), zlib.crc32(block, crc)
+            left = left - len(block)
+            crc = zlib.crc32(block, crc)
             yield block
     if left or crc != info.CRC:
         raise zipfile.BadZipFile(f"Bad CRC-32 for file {info.filename!r}")

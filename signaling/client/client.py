@@ -44,9 +44,13 @@ class HeadlessClient:
         auto_subscribe: bool = True,
         on_batch: BatchSink | None = None,
     ) -> None:
-        self._url, self._token, self._handler = url, token, handler
-        self._auto_subscribe, self._on_batch = auto_subscribe, on_batch
-        self._epoch_ns, self._epoch = now_ns(), time.monotonic()
+        self._url = url
+        self._token = token
+        self._handler = handler
+        self._auto_subscribe = auto_subscribe
+        self._on_batch = on_batch
+        self._epoch_ns = now_ns()
+        self._epoch = time.monotonic()
         self._publications: list[Publication] = []
         self._connection: Connection | None = None
         self.failure = ""  # why the last connection ended, or could not be made

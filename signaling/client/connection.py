@@ -59,7 +59,8 @@ class Connection:
         auto_subscribe: bool,
         on_batch: BatchSink | None = None,
     ) -> None:
-        self._handler, self._on_batch = handler, on_batch
+        self._handler = handler
+        self._on_batch = on_batch
         self._publications = publications
         self._epoch_ns = epoch_ns
         self._auto_subscribe = auto_subscribe

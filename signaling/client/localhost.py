@@ -26,7 +26,8 @@ def tls_context(url: str) -> ssl.SSLContext:
     """Returns a TLS context for `url`, without certificate checks if its host is local."""
     context = client_context()
     if is_local(urlsplit(url).hostname or ""):
-        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        context.check_hostname = False
+        context.verify_mode = ssl.CERT_NONE
     return context
 
 

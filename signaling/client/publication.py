@@ -26,7 +26,9 @@ class Publication:
     """
 
     def __init__(self, asset: Asset, source: str, *, muted: bool) -> None:
-        self.asset, self.source, self.muted = asset, source, muted
+        self.asset = asset
+        self.source = source
+        self.muted = muted
         self.cid = secrets.token_hex(8)
         self.sid = ""
         self.ssrc = 0
@@ -53,7 +55,8 @@ class Publication:
         self._sent.clear()
 
     def set_muted(self, muted: bool) -> None:
-        self.muted, self.keyframe_wanted = muted, True
+        self.muted = muted
+        self.keyframe_wanted = True
         self._index = None
 
     def due(self, now: float) -> tuple[list[bytes], float | None]:
@@ -119,7 +122,8 @@ class Publication:
         if level is not None:
             voice = 0x80 if level < rtp.SILENT else 0
             extensions[LEVEL_ID] = bytes((voice | level,))
-        mark, stamp = 0x80 if marker else 0, stamp & 0xFFFFFFFF
+        mark = 0x80 if marker else 0
+        stamp = stamp & 0xFFFFFFFF
         packet = rtp.build(
             rtp.Packet(number, mark, self._sequence, stamp, self.ssrc, extensions, payload)
         )

@@ -33,7 +33,10 @@ class Publisher:
         send: Callable[[SignalRequest], None],
         on_lost: Callable[[str], None],
     ) -> None:
-        self._host, self._epoch_ns, self._send, self._on_lost = host, epoch_ns, send, on_lost
+        self._host = host
+        self._epoch_ns = epoch_ns
+        self._send = send
+        self._on_lost = on_lost
         self._transport: MediaTransport | None = None
         self._asked: dict[str, Publication] = {}
         self._offered: list[Publication] = []
@@ -132,7 +135,8 @@ class Publisher:
         if self._transport is None:
             return
         now = now_ns()
-        ntp, media = rtcp.ntp_from_ns(now), (now - self._epoch_ns) / 1e9
+        ntp = rtcp.ntp_from_ns(now)
+        media = (now - self._epoch_ns) / 1e9
         for publication in self._offered:
             if publication.packets:
                 packet = publication.sender_report(media, ntp)

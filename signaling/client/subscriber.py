@@ -109,7 +109,8 @@ class StreamReceiver:
         last, at_ns = self._report or (0, now_ns)
         # Extended sequence numbers start one cycle up. Reports must not, or servers reject them.
         highest = max(0, self._highest - 0x10000)
-        lost, delay = expected - self.received, (now_ns - at_ns) / 1e9
+        lost = expected - self.received
+        delay = (now_ns - at_ns) / 1e9
         return rtcp.report_block(self.ssrc, fraction, lost, highest, int(self._jitter), last, delay)
 
     def _count_jitter(self, timestamp: int, now_ns: int) -> None:
@@ -140,8 +141,11 @@ class Subscriber:
         send: Callable[[SignalRequest], None],
         on_lost: Callable[[str], None],
     ) -> None:
-        self._host, self._handler, self._roster = host, handler, roster
-        self._send, self._on_lost = send, on_lost
+        self._host = host
+        self._handler = handler
+        self._roster = roster
+        self._send = send
+        self._on_lost = on_lost
         self._transport: MediaTransport | None = None
         self._ufrag = ""
         self._version = 1
@@ -210,8 +214,10 @@ class Subscriber:
 
     def take_batch(self, message: bytes, sink: BatchSink) -> None:
         """Delivers a batch of packets sent over the local WebSocket, which needs no NACKs."""
-        self._feed, sent = self._feed or FeedLag(), feed.sent_ns(message)
-        waited, now = self._feed.note(sent, time.monotonic_ns()), now_ns()
+        self._feed = self._feed or FeedLag()
+        sent = feed.sent_ns(message)
+        waited = self._feed.note(sent, time.monotonic_ns())
+        now = now_ns()
         batch = feed.parse(message, now - waited - sent)
         for ssrc, packets in batch.streams.items():
             if (stream := self._streams.get(ssrc)) is not None:
@@ -241,7 +247,8 @@ class Subscriber:
         changed = set(small ^ self._small)
         if QUALITIES[layer] != self._quality:
             changed |= {s.track.sid for s in self._streams.values() if s.track.kind == "video"}
-        self._quality, self._small = QUALITIES[layer], small
+        self._quality = QUALITIES[layer]
+        self._small = small
         for sid in changed & self._offered.keys():
             self._ask_for(sid)
 
@@ -370,9 +377,11 @@ class FeedLag:
 
     def note(self, sent_ns: int, now_ns: int) -> int:
         """Records that a batch was read, and returns how many nanoseconds it waited."""
-        seen, drift = now_ns - sent_ns, (now_ns - self._read_ns) // MAX_DRIFT
+        seen = now_ns - sent_ns
+        drift = (now_ns - self._read_ns) // MAX_DRIFT
         self._offset_ns = seen if self._offset_ns is None else min(seen, self._offset_ns + drift)
-        self._lag_ns, self._read_ns = seen - self._offset_ns, now_ns
+        self._lag_ns = seen - self._offset_ns
+        self._read_ns = now_ns
         return self._lag_ns
 
     def seconds(self, now_ns: int) -> float:

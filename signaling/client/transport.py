@@ -22,7 +22,8 @@ DATAGRAMS_PER_WAKE = 64
 # they arrive: the recorder timestamps a track by its fastest packet.
 POLL_INTERVAL = 0.037  # seconds
 # A poll that is this late shows an overloaded machine; the next one reads a larger batch.
-LATE, LONG_POLL_INTERVAL = 0.008, 3 * POLL_INTERVAL
+LATE = 0.008
+LONG_POLL_INTERVAL = 3 * POLL_INTERVAL
 EARLY = 0.001  # seconds by which a timer may come before its time
 CONNECT_WITHIN = 10.0
 NEVER = float("inf")
@@ -55,7 +56,9 @@ class MediaTransport:
         on_lost: Callable[[str], None],
     ) -> None:
         self._loop = asyncio.get_running_loop()
-        self._on_rtp, self._on_rtcp, self._on_lost = on_rtp, on_rtcp, on_lost
+        self._on_rtp = on_rtp
+        self._on_rtcp = on_rtcp
+        self._on_lost = on_lost
         family = socket.AF_INET6 if ":" in host else socket.AF_INET
         self._socket = socket.socket(family, socket.SOCK_DGRAM)
         self._socket.setblocking(False)
@@ -202,7 +205,8 @@ class MediaTransport:
                 elif count:
                     self._schedule_poll()
                 else:
-                    self._due, self._late = NEVER, 0.0
+                    self._due = NEVER
+                    self._late = 0.0
                     self._loop.add_reader(self._socket, self._readable)
 
     def _schedule_poll(self) -> None:

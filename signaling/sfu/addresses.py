@@ -8,7 +8,8 @@ import socket
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-HOST_UDP, HOST_TCP = 126, 90  # ICE type preferences: TCP only where UDP does not pass
+HOST_UDP = 126  # an ICE type preference
+HOST_TCP = 90  # lower, so that TCP is used only where UDP does not pass
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,7 +16,8 @@ DEFAULT_BITRATES = (
 HEADERS = 1.06  # overhead factor of RTP, SRTP, UDP and IP on a video payload
 # Hysteresis: the current layer may exceed the budget a little, and a new one must fit with room to
 # spare. Bitrates vary from second to second, and video that keeps changing its size is worse.
-KEEP_FACTOR, UPGRADE_FACTOR = 0.9, 1.1
+KEEP_FACTOR = 0.9
+UPGRADE_FACTOR = 1.1
 OFF = -1  # no layer
 
 
@@ -125,7 +126,8 @@ def _upgrade(
 ) -> float:
     """Upgrades videos in turn and returns the budget left; `fluent` raises only frame rates."""
     for demand, index in _steps(group, chosen):
-        step, before = demand.options[index], demand.options[index - 1]
+        step = demand.options[index]
+        before = demand.options[index - 1]
         if fluent and step.layer != before.layer:
             continue
         if _needed(demand, index) - before.cost <= left:

@@ -31,8 +31,12 @@ def parse_vp8(payload: bytes) -> Vp8Descriptor | None:
     start = bool(first & 0x10) and not first & 0x0F
     if not first & 0x80:
         return Vp8Descriptor(1, start, None, False, None, None)
-    flags, at = payload[1], 2
-    picture_id, long_id, tl0, tid_byte = None, False, None, None
+    flags = payload[1]
+    at = 2
+    picture_id = None
+    long_id = False
+    tl0 = None
+    tid_byte = None
     if flags & 0x80:
         if at >= size:
             return None

@@ -15,10 +15,12 @@ from signaling.sfu.tracks import Layer, UpTrack
 from signaling.wire import opus, rtcp, rtp
 from signaling.wire.rtp import Packet
 
-THIN, WIDE = 100_000, 150_000  # bit/s below which audio becomes compact, and from which it stops
+THIN = 100_000  # bit/s below which audio becomes compact
+WIDE = 150_000  # bit/s from which it stops being compact
 VOICE_RATE = 33_000  # bit/s of one voice of the web client, with headers
 MAX_VOICES = 3
-LONG, SHORT = 0.12, 0.06  # seconds in a packet: the most that Opus allows, and on a lossy link
+LONG = 0.12  # seconds in a packet: the most that Opus allows
+SHORT = 0.06  # seconds in a packet on a lossy link
 LOSS_MEMORY = 30.0  # seconds that packets stay short after loss
 MAX_JOINED = 500  # bytes of frames in a packet, so that two fit into one with RED
 MAX_HELD = 160  # packets of a voice that is not selected
@@ -62,7 +64,8 @@ class CompactStream:
     def __init__(self, source: UpTrack, link: CompactAudio, redundant: bool) -> None:
         self.layer = Layer(source, "", 0)
         self.redundant = redundant
-        self._source, self._link = source, link
+        self._source = source
+        self._link = link
         self.voice = Voice()
         self._held: deque[tuple[float, Packet]] = deque(maxlen=MAX_HELD)
         self._frames: list[Packet] = []
@@ -87,7 +90,8 @@ class CompactStream:
             self._previous = None
             self.layer.reset(packet.ssrc)
         self.voice.add(self._level(packet), now)
-        held, oldest = self._held, self.voice.needed_from(now)
+        held = self._held
+        oldest = self.voice.needed_from(now)
         while held and held[0][0] < oldest:
             held.popleft()
         held.append((now, packet))
@@ -132,13 +136,15 @@ class CompactStream:
         return follows(self._frames[-1], packet) and size <= MAX_JOINED
 
     def _flush(self, now: float) -> None:
-        frames, self._frames = self._frames, []
+        frames = self._frames
+        self._frames = []
         if not frames or self._source.muted:
             return
         self._seq = self._seq + 1 & 0xFFFF
         payload = opus.join([frame.payload for frame in frames])
         packet = replace(frames[0], seq=self._seq, payload=payload)
-        previous, self._previous = self._previous, packet
+        previous = self._previous
+        self._previous = packet
         if self.redundant and self._source.red is not None:
             block = None
             if previous is not None and len(previous.payload) + len(payload) <= red.MAX_SIZE:

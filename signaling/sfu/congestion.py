@@ -33,10 +33,12 @@ SILENCE = 5.0  # seconds without feedback after which this estimate says nothing
 LOSSY = 0.22  # usual loss above which pictures of many packets are seldom whole in time
 FLOOR = 30_000  # bit/s
 STEP = 1.5  # factor of the first probe over the budget
-FAST_STEP, FAR_FAST_STEP = 2.0, 3.0  # factor of the probes after one that passed, near and FAR away
+FAST_STEP = 2.0  # factor of the probes after one that passed
+FAR_FAST_STEP = 3.0  # the same, FAR away
 FAR = 0.5  # seconds of round trip: each probe takes more than that
 MARGIN = 1.15  # a probe goes this far above the demand, which varies
-FIRST_WAIT, MAX_WAIT = 1.0, 3.0  # seconds of stability before a probe (backoff)
+FIRST_WAIT = 1.0  # seconds of stability before a probe (backoff)
+MAX_WAIT = 3.0  # seconds
 STABLE_AFTER = 10.0  # seconds without congestion after which a budget counts as good
 STALL_PACKETS = 10  # packets sent without an answer that make a stall
 JUMP = 0.5  # seconds in which a queue that came at once must grow, else it is a longer route
@@ -144,7 +146,8 @@ class BandwidthEstimator:
         """Updates the estimate from a feedback summary, which suffices outside probes."""
         if not summary.known:
             return
-        self._heard, self._sent_since = now, 0
+        self._heard = now
+        self._sent_since = 0
         self._undo_cut_after_pause(summary, now)
         outage = self._ends_outage(summary)
         self._stats.add(summary, now)
@@ -153,7 +156,8 @@ class BandwidthEstimator:
         if self.stalled:
             self.stalled = False
             # What waited in queues during the stall says nothing about the link after it.
-            self._stable_since, self._quiet_until = now, now + 1.0
+            self._stable_since = now
+            self._quiet_until = now + 1.0
             self._stats.forget_loss()
         if self.probe is not None:
             self._judge_probe(now)
@@ -171,7 +175,8 @@ class BandwidthEstimator:
         if summary.octets * 8 / max(BURST, summary.last - self.latest) > CATCH_UP * cut.rate:
             self.limit = cut.before
             self._drained(now)
-            self._emptying, self._queue = False, 0.0
+            self._emptying = False
+            self._queue = 0.0
             self._quiet_until = now
 
     def _ends_outage(self, summary: FeedbackSummary) -> bool:
@@ -181,7 +186,8 @@ class BandwidthEstimator:
         return summary.last - self.latest > OUTAGE and 2 * summary.lost > summary.packets
 
     def _check_queue(self, now: float) -> None:
-        before, self._queue = self._queue, self._stats.queue()
+        before = self._queue
+        self._queue = self._stats.queue()
         queue = self._queue
         if queue <= LONG_QUEUE:
             self._emptying = False
@@ -212,7 +218,8 @@ class BandwidthEstimator:
     def note_local_delay(self, now: float) -> None:
         """Ignores recent delay, which arose on this machine. Missing feedback is ignored too,
         because an overloaded machine leaves feedback unread."""
-        self._local_delay_until, self._sent_since = now + LOCAL_DELAY_WINDOW, 0
+        self._local_delay_until = now + LOCAL_DELAY_WINDOW
+        self._sent_since = 0
         self._quiet_until = max(self._quiet_until, now + LOCAL_DELAY_WINDOW)
         if self.limit is not None and now - self._lowered_at < LOCAL_DELAY_WINDOW:
             self.limit = self._trial = self._draining = self._cut = None
@@ -250,7 +257,9 @@ class BandwidthEstimator:
         if before is not None and queue < 1.1 * before and (self._stats.loss() or 0.0) < 0.05:
             self._useless_cuts += 1
             if self._useless_cuts >= MAX_USELESS_CUTS:
-                self._useless_cuts, self._draining, self._emptying = 0, None, False
+                self._useless_cuts = 0
+                self._draining = None
+                self._emptying = False
                 self._cut = None
                 self._stats.rebase()
                 return
@@ -310,7 +319,9 @@ class BandwidthEstimator:
             self._sent_at = now
         elif self.stalled and now - self._sent_at > STALL:
             # Nobody speaks, and without packets there is no feedback: video has to be tried again.
-            self.stalled, self._heard, self._sent_since = False, now, 0
+            self.stalled = False
+            self._heard = now
+            self._sent_since = 0
         silent = self._heard is not None and now - self._heard > STALL + self.round_trip
         if (
             silent

@@ -280,7 +280,9 @@ class Downlink:
 
     def _update_stats(self, now: float) -> None:
         """Updates sending rate, loss and round-trip time; call each second."""
-        octets, loss, round_trip = 0, 0.0, 0.0
+        octets = 0
+        loss = 0.0
+        round_trip = 0.0
         for down in self._by_ssrc.values():
             octets += down.octets
             down.standby_on_lower()
@@ -291,8 +293,10 @@ class Downlink:
             if down.round_trip > round_trip:
                 round_trip = down.round_trip
         self._sending = max(0, octets - self._octets) * 8 / (now - self._octets_at)
-        self._octets, self._octets_at = octets, now
-        self.worst_loss, self.round_trip = loss, round_trip or self.round_trip
+        self._octets = octets
+        self._octets_at = now
+        self.worst_loss = loss
+        self.round_trip = round_trip or self.round_trip
 
     def _send_sender_reports(self, now: float) -> None:
         if self._reader is not None:
@@ -306,7 +310,8 @@ class Downlink:
 
     def _probe(self, now: float) -> None:
         """Starts or continues a bandwidth probe by sending padding, if one is due."""
-        estimator, log = self._estimator, self._log
+        estimator = self._estimator
+        log = self._log
         if estimator.probe is None:
             target = estimator.probe_due(self._need, now)
             if target is None:
@@ -358,8 +363,11 @@ class Downlink:
 
     def _choose_audio(self, now: float) -> None:
         """Turns low-bitrate audio and audio redundancy (RED) on or off, by bandwidth and loss."""
-        estimator, compact, red = self._estimator, self._compact, self._red_policy
-        before, trusted = (compact.on, red.on), estimator.trusted(now)
+        estimator = self._estimator
+        compact = self._compact
+        red = self._red_policy
+        before = (compact.on, red.on)
+        trusted = estimator.trusted(now)
         loss = estimator.loss if trusted else self.worst_loss
         if compact.on:
             loss = max(loss, self.worst_loss)  # the estimator may see too few packets to tell

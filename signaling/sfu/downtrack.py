@@ -195,7 +195,8 @@ class DownTrack:
             return
         if self.target is not None and self.target is not self.current:
             self.target.detach(self)
-        self.target, self._overdue = layer, False
+        self.target = layer
+        self._overdue = False
         if layer is None:
             self.standby(OFF)
             self._stop()
@@ -212,7 +213,8 @@ class DownTrack:
         publisher answers keyframe requests. With `any_layer`, video starts on whichever layer has a
         keyframe first, and takes each step towards the target.
         """
-        self._wanted, self._any_layer = wanted, any_layer
+        self._wanted = wanted
+        self._any_layer = any_layer
         self._update_standby()
 
     def standby_on_lower(self) -> None:
@@ -224,7 +226,9 @@ class DownTrack:
         self._awaited = awaited
 
     def _update_standby(self) -> None:
-        target, current, layers = self.target, self.current, self.source.layers
+        target = self.target
+        current = self.current
+        layers = self.source.layers
         if target is None or len(layers) == 1:
             self._set_standby([])
             return
@@ -287,7 +291,8 @@ class DownTrack:
         if state.last_seq < 0:
             first = packet.seq & MAX_FIRST
             state.last_seq = first - 1
-            self.began, self._doubled = now, first
+            self.began = now
+            self._doubled = first
         elif layer.ssrc != self._source_ssrc:
             offset = self._map_time(layer, clock, packet.timestamp, now)
         if self._redundant:
@@ -312,7 +317,8 @@ class DownTrack:
 
         Sender reports of both layers give it exactly; without them, elapsed time does.
         """
-        rate, state = self.source.clock_rate, self._state
+        rate = self.source.clock_rate
+        state = self._state
         elapsed = max(1, int((now - state.last_sent) * rate))
         guess: int = state.last_time + elapsed
         if clock is not None and layer.clock is not None:
@@ -352,13 +358,15 @@ class DownTrack:
 
     def report(self, ntp: int, timestamp: int) -> None:
         """Queues the publisher's sender report, translated to this stream's timestamps."""
-        self.reports.pending, self.reports.ntp = 1, ntp
+        self.reports.pending = 1
+        self.reports.ntp = ntp
         self.reports.rtp = timestamp + self._state.time_offset & 0xFFFFFFFF
 
     def take_report(self, now: float) -> bytes | None:
         """Returns the sender report to forward, if a new one has come from the publisher."""
         reports = self.reports
-        pending, reports.pending = reports.pending, 0
+        pending = reports.pending
+        reports.pending = 0
         if not pending or not self.packets:
             return None
         reports.sent_ids = (*reports.sent_ids, reports.ntp >> 16 & 0xFFFFFFFF)[1:]
@@ -373,7 +381,8 @@ class DownTrack:
                 reports.round_trip = max(0.0, now - sent - report.delay)
 
     def on_nack(self, seqs: tuple[int, ...], now: float) -> None:
-        sound, newest = self.source.kind == "audio", self._state.last_seq
+        sound = self.source.kind == "audio"
+        newest = self._state.last_seq
         useful = min(STALE, MAX_AUDIO_AGE + round(self.round_trip / SOUND_INTERVAL))
         if self.compact is not None:
             useful = MAX_COMPACT_AGE
@@ -410,7 +419,8 @@ class DownTrack:
         """
         if not (self._playout_id and self._transport_cc):
             return
-        log, newest = self._log, self._state.last_seq
+        log = self._log
+        newest = self._state.last_seq
         since = now - self.playout.seconds - SKIPPED_AFTER
         for back in range(RECENT):
             seq = newest - back & 0xFFFF

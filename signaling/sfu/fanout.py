@@ -27,7 +27,8 @@ MAX_PASSED = 8  # header extensions copied per packet
 PADDING = 224  # bytes of padding in one packet, a multiple of four below 256
 KEPT_REPORTS = 4  # sender reports to which a receiver report may refer
 MAX_JOINED = 1000  # bytes of Opus frames in a packet
-KEYFRAMES, EVERYTHING = 1, 2  # values of `intercept`
+KEYFRAMES = 1  # a value of `intercept`
+EVERYTHING = 2  # a value of `intercept`
 
 
 def follows(last: Packet, packet: Packet) -> bool:
@@ -203,7 +204,8 @@ class PythonFanout:
 
     def _hold(self, frame: bytes, seq: int, now: float) -> None:
         if not self.held:
-            self._held_seq, self._held_size = seq, 0
+            self._held_seq = seq
+            self._held_size = 0
         self.held += 1
         self._held_size += len(frame)
         if (self.held + 1) * opus.frame_samples(frame) > self.join_samples:
@@ -211,7 +213,8 @@ class PythonFanout:
 
     def release(self, now: float) -> None:
         """Sends the held frames as one packet."""
-        frames, self.held = self.held, 0
+        frames = self.held
+        self.held = 0
         if frames and (cached := self.joined(self._held_seq, frames)) is not None:
             for outlet in self._outlets:
                 try:
@@ -234,7 +237,8 @@ class PythonFanout:
         return first._replace(packet=replace(first.packet, extensions=extensions, payload=payload))
 
     def _keep(self, cached: CachedPacket) -> None:
-        seq, mask = cached.seq, self._mask
+        seq = cached.seq
+        mask = self._mask
         before = self._ring[seq & mask]
         if before is not None and before.seq > seq:
             return  # arrived too late to be asked for
@@ -335,7 +339,9 @@ class PythonOutlet:
 
     def enable_rtx(self, ssrc: int, payload_type: int, first: int) -> None:
         """Sends retransmissions as RTX (RFC 4588), numbered from `first` on."""
-        self._rtx_ssrc, self._rtx_payload_type, self._rtx_seq = ssrc, payload_type, first
+        self._rtx_ssrc = ssrc
+        self._rtx_payload_type = payload_type
+        self._rtx_seq = first
 
     def enter(
         self,
@@ -481,7 +487,8 @@ class PythonOutlet:
         return self._written(0xA0, 0, label, items) + bytes(PADDING - 1) + bytes((PADDING,))
 
     def _rtx_label(self, timestamp: int, send_time: int, number: int) -> HeaderFields:
-        seq, self._rtx_seq = self._rtx_seq, self._rtx_seq + 1 & 0xFFFF
+        seq = self._rtx_seq
+        self._rtx_seq = self._rtx_seq + 1 & 0xFFFF
         return HeaderFields(
             self._rtx_payload_type, seq, timestamp, self._rtx_ssrc, send_time, number
         )
@@ -526,7 +533,8 @@ class PythonOutlet:
             )
             self._emit(self._padding(label))
             return sent.number
-        packet, descriptor = cached.packet, sent.descriptor
+        packet = cached.packet
+        descriptor = sent.descriptor
         payload = descriptor + packet.payload[len(descriptor) :]
         timestamp = packet.timestamp + segment.time_offset & 0xFFFFFFFF
         if self._rtx_payload_type:

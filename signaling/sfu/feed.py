@@ -11,7 +11,8 @@ from signaling.sfu.native import NativeTransport
 from signaling.wire import feed
 
 # Seconds between batches. Longer ones cost less at both ends, and delay captions.
-FEED_INTERVAL, CROWDED_FEED_INTERVAL = 0.2, 0.6
+FEED_INTERVAL = 0.2
+CROWDED_FEED_INTERVAL = 0.6
 MAX_QUEUED_BATCHES = 16  # behind so many unsent messages, the next batch keeps growing
 MAX_BATCH = 6 << 20  # bytes: a second of a hundred cameras. The last quarter is kept for audio
 
@@ -20,7 +21,8 @@ class Feed:
     """Batches packets for a local recorder, with the same send methods as a `Peer`."""
 
     def __init__(self) -> None:
-        self._rtcp, self._records = bytearray(), bytearray()
+        self._rtcp = bytearray()
+        self._records = bytearray()
         self._native: NativeTransport | None = None
         self.send_rtp: Callable[[bytes], None] = self._add
         if (media := media_path.media()) is not None:

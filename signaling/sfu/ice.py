@@ -69,7 +69,8 @@ class IceLite:
         self._catch_up()
         while len(self.credentials) > 1:
             del self.credentials[next(iter(self.credentials))]
-        self.ufrag, self.password = secrets.token_hex(6), secrets.token_hex(16)
+        self.ufrag = secrets.token_hex(6)
+        self.password = secrets.token_hex(16)
         self.credentials[self.ufrag] = self.password
         self._grace = 0.0 if self.last_check is None else RESTART_GRACE
 
@@ -94,7 +95,8 @@ class IceLite:
             pair = self.addresses[key] = CandidatePair(path, _udp_key(key) in self._relayed)
         pair.heard = self.last_check = now
         self._grace = 0.0
-        used, before = self._pair, pair.nominated
+        used = self._pair
+        before = pair.nominated
         if check.nominates:
             pair.nominated = check
         if used is None or now - used.heard > QUIET:

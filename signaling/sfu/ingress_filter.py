@@ -12,16 +12,24 @@ import socket
 import struct
 import sys
 
-SO_ATTACH_FILTER, SO_DETACH_FILTER, SO_MEMINFO = 26, 27, 55
-START, STOP = 0.7, 0.5  # parts of the buffer
+SO_ATTACH_FILTER = 26
+SO_DETACH_FILTER = 27
+SO_MEMINFO = 55
+START = 0.7  # share of the buffer
+STOP = 0.5  # share of the buffer
 # Each client numbers its payload types, so video is told by size. A redundant packet of speech has
 # under 350 bytes.
 MAX_AUDIO = 500
 UDP_HEADER = 8
-RECEIVER_REPORT, TRANSPORT_FEEDBACK = 201, 205
+RECEIVER_REPORT = 201
+TRANSPORT_FEEDBACK = 205
 
 # Classic BPF: operation, instructions to skip if true, and if false, operand.
-_BYTE, _LENGTH, _EQUAL, _GREATER, _RETURN = 0x30, 0x80, 0x15, 0x25, 0x06
+_BYTE = 0x30
+_LENGTH = 0x80
+_EQUAL = 0x15
+_GREATER = 0x25
+_RETURN = 0x06
 _PROGRAM = (
     (_BYTE, 0, 0, UDP_HEADER),
     (_GREATER, 0, 5, 127),  # STUN and DTLS begin with a smaller byte

@@ -39,8 +39,13 @@ class FeedbackSummary(NamedTuple):
 
 
 def summarize(outcomes: Sequence[PacketResult], latest: float | None) -> FeedbackSummary:
-    packets, lost, octets, sent = len(outcomes), 0, 0, 0.0
-    quickest, last, jumped = float("inf"), None, False
+    packets = len(outcomes)
+    lost = 0
+    octets = 0
+    sent = 0.0
+    quickest = float("inf")
+    last = None
+    jumped = False
     for outcome in outcomes:
         if outcome.arrived is None:
             lost += 1
@@ -118,7 +123,8 @@ class LinkStats:
             self._lost -= old.lost
         if summary.last is not None:
             self._note_base(summary.quickest, now)
-            trip, known = now - summary.sent, self.round_trip
+            trip = now - summary.sent
+            known = self.round_trip
             # The minimum, which slowly rises towards the usual value.
             self.round_trip = trip if known is None else min(trip, known + (trip - known) * 0.02)
 
@@ -154,7 +160,8 @@ class LinkStats:
 
     def _quickest(self) -> float:
         """Returns the smallest one-way delay of the last QUEUE_WINDOW seconds."""
-        quickest, since = float("inf"), None
+        quickest = float("inf")
+        since = None
         for batch in reversed(self._batches):
             if since is None:
                 since = batch.at - QUEUE_WINDOW

@@ -39,7 +39,8 @@ class Voice:
         """Adds one packet's audio level, in -dBov (RFC 6464)."""
         self._overlap *= math.exp((self._at - now) / MEMORY)
         self._speech = min(now - self._at, LONGEST_PACKET) if level <= SPEECH else 0.0
-        self._power, self._at = self.power(now) + 10 ** (-level / 10), now
+        self._power = self.power(now) + 10 ** (-level / 10)
+        self._at = now
         if level <= SPEECH:
             if not self.speaks(now):
                 self.began = now
@@ -97,7 +98,8 @@ class Loudest:
         elif self._trial is None:
             new = voice.begins(now) and self._tried.get(voice, -math.inf) < voice.began
             if (new and not voice.background) or self._beats(voice, self._weakest(now), now):
-                self._trial, self._tried[voice] = voice, now
+                self._trial = voice
+                self._tried[voice] = now
         return voice in self
 
     def remove(self, voice: Voice) -> None:
@@ -115,7 +117,8 @@ class Loudest:
         if len(self._selected) >= self.limit:
             weakest = self._weakest(now)
             wins = self._beats(voice, weakest, now)
-            both, loser = weakest.speaks(now) and voice.speaks(now), weakest if wins else voice
+            both = weakest.speaks(now) and voice.speaks(now)
+            loser = weakest if wins else voice
             if both and now - self._tried[voice] < TRIAL and not loser.background:
                 return
             if wins:

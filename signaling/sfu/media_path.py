@@ -105,9 +105,11 @@ class NativeFeedback:
     def __init__(self, media: NativeMedia, log: SendHistory, transport: object = None) -> None:
         self._media = media
         self._watched: object = None  # what `_stable` points into
-        self._null, self._read = media.ffi.NULL, media.lib.feedback_read
+        self._null = media.ffi.NULL
+        self._read = media.lib.feedback_read
         self._log = shared(media.ffi, log)
-        self._one, self._stable = media.ffi.new("summary_t *"), media.ffi.new("stable_t *")
+        self._one = media.ffi.new("summary_t *")
+        self._stable = media.ffi.new("stable_t *")
         self._gathered = self._stable.summary
         for summary in (self._one, self._gathered):
             summary.counter, summary.times, summary.sizes = self._log
@@ -115,19 +117,24 @@ class NativeFeedback:
         self._transport: Any = None
         self._gathers = False
         if isinstance(transport, NativeTransport):
-            self._transport, transport.feedback = transport.state, self
+            self._transport = transport.state
+            transport.feedback = self
 
     def watch(self, outlets: Mapping[int, Outlet]) -> None:
         """Sets the subscriber's outlets, by SSRC."""
-        new, stable = self._media.ffi.new, self._stable
+        new = self._media.ffi.new
+        stable = self._stable
         pointers = new("outlet_t *[]", [outlet.state for outlet in outlets.values()])
         ssrcs = new("uint32_t[]", list(outlets))
-        stable.outlets, stable.ssrcs, stable.outlet_count = pointers, ssrcs, len(outlets)
+        stable.outlets = pointers
+        stable.ssrcs = ssrcs
+        stable.outlet_count = len(outlets)
         self._watched = outlets, pointers, ssrcs
 
     def take_reports(self, per_packet: int, now: float) -> Iterator[bytes]:
         """Yields the outlets' pending sender reports as compound packets."""
-        ffi, lib = self._media.ffi, self._media.lib
+        ffi = self._media.ffi
+        lib = self._media.lib
         out = ffi.new("uint8_t[]", per_packet * lib.SR_SIZE)
         while size := lib.reports_write(self._stable, out, len(out), now):
             yield ffi.buffer(out, size)[:]
@@ -135,7 +142,8 @@ class NativeFeedback:
     def read(self, body: bytes, latest: float | None) -> FeedbackSummary | None:
         """Summarises a feedback packet; ignores it (None) if malformed or after a clock jump."""
         summary = self._one
-        summary.has_latest, summary.latest = latest is not None, latest or 0.0
+        summary.has_latest = latest is not None
+        summary.latest = latest or 0.0
         return _summary(summary) if self._read(summary, body, len(body)) else None
 
     def gather(self, ceiling: float, latest: float | None) -> None:
@@ -145,15 +153,19 @@ class NativeFeedback:
         """
         if self._transport is not None:
             summary = self._gathered
-            summary.known, summary.has_latest, summary.latest = 0, latest is not None, latest or 0.0
+            summary.known = 0
+            summary.has_latest = latest is not None
+            summary.latest = latest or 0.0
             self._stable.ceiling = ceiling
-            self._transport.stable, self._gathers = self._stable, True
+            self._transport.stable = self._stable
+            self._gathers = True
 
     def take(self) -> tuple[FeedbackSummary, float] | None:
         """Stops accumulating; returns the feedback's summary and when the last of it arrived."""
         if not self._gathers:
             return None
-        self._transport.stable, self._gathers = self._null, False
+        self._transport.stable = self._null
+        self._gathers = False
         return _summary(self._gathered), self._stable.at
 
 

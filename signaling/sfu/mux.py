@@ -25,11 +25,13 @@ BATCH = 64  # datagrams read per wake-up, so that a flood cannot starve signalli
 MAX_DATAGRAM = 2048
 # Under load, a port that wakes us twice within BUSY seconds is polled instead of waited on, until
 # EMPTY polls in a row have found nothing.
-BUSY, EMPTY = 0.004, 4
+BUSY = 0.004
+EMPTY = 4
 # Batches read before other work runs. With only one, upkeep and signalling would get most of an
 # overloaded machine, the socket buffer would overflow, and the repairs would be more upkeep still.
 MAX_BATCHES = 16
-SO_RCVBUFFORCE, SO_TIMESTAMPNS = 33, 35  # Linux; Python has no names for them
+SO_RCVBUFFORCE = 33  # Linux; Python has no name for it
+SO_TIMESTAMPNS = 35  # likewise
 
 
 class UdpPath:
@@ -102,20 +104,24 @@ class Mux:
 
     def _wake(self) -> None:
         """Reads from an idle port, or switches to polling if packets come in quick succession."""
-        sock, now = self._sock, self._clock()
+        sock = self._sock
+        now = self._clock()
         if sock is None:
             return
-        before, self._woken = self._woken, now
+        before = self._woken
+        self._woken = now
         if now - before > BUSY or not self._batching:
             self._read(sock)
         else:
             asyncio.get_running_loop().remove_reader(sock)
-            self._empty, self._due = 0, now
+            self._empty = 0
+            self._due = now
             self._poll()
 
     def _poll(self) -> None:
         """Reads what arrived since the last poll, and schedules the next one."""
-        sock, count = self._sock, 1
+        sock = self._sock
+        count = 1
         if sock is None:
             return
         try:
@@ -201,7 +207,8 @@ class Mux:
                 lambda data, address: self._on_datagram(sock, data, address_of(address), now),
             )
         if not self._full:
-            self.caught_up, self._overflowed = now, False
+            self.caught_up = now
+            self._overflowed = False
         elif self._native and not self._overflowed and (waited := self._native.waited()):
             self.caught_up = max(self.caught_up, now - waited)
         self._received += count

@@ -165,7 +165,8 @@ class NativeTransport:
         if gcm:
             self._cipher = srtp_encrypt.prepare(self.media.ffi, self.state.cipher, gcm)
         cast = self.media.ffi.cast
-        self.state.tx, self.state.rx = cast("void *", tx), cast("void *", rx)
+        self.state.tx = cast("void *", tx)
+        self.state.rx = cast("void *", rx)
         self.state.open = 1
 
     def open_feed(self, room: int) -> None:
@@ -176,7 +177,8 @@ class NativeTransport:
         self.state.open = self.state.records = 1
 
     def take_feed(self) -> bytes:
-        size, self.state.feed_size = self.state.feed_size, 0
+        size = self.state.feed_size
+        self.state.feed_size = 0
         return bytes(self.media.ffi.buffer(self._feed, size))
 
     def close(self) -> None:
@@ -186,7 +188,8 @@ class NativeTransport:
     def route(self, fd: int, address: bytes) -> None:
         """Sets the UDP socket and destination; with an empty address, Python does the sending."""
         self.media.ffi.memmove(self.state.address, address, len(address))
-        self.state.socket, self.state.address_size = fd, len(address)
+        self.state.socket = fd
+        self.state.address_size = len(address)
 
     def answer_repeats(
         self, check: stun.Request, response: bytes, password: str, now: float
@@ -196,9 +199,13 @@ class NativeTransport:
         if sha1 is None or len(check.raw) > self.media.lib.MAX_CHECK:
             return
         consent = self.media.ffi.new("consent_t *")
-        consent.sha1, consent.password, consent.heard = sha1, password.encode(), now
-        consent.request, consent.request_size = check.raw, len(check.raw)
-        consent.response, consent.response_size = response, len(response)
+        consent.sha1 = sha1
+        consent.password = password.encode()
+        consent.heard = now
+        consent.request = check.raw
+        consent.request_size = len(check.raw)
+        consent.response = response
+        consent.response_size = len(response)
         consent.integrity_at = check.integrity_at
         self.state.consent = self._consent = consent
 
@@ -209,7 +216,9 @@ class NativeTransport:
 
     def take_check(self) -> tuple[stun.Request, float] | None:
         """Leaves all further checks to Python; returns the last one and when it arrived."""
-        consent, self._consent, self.state.consent = self._consent, None, self.media.ffi.NULL
+        consent = self._consent
+        self._consent = None
+        self.state.consent = self.media.ffi.NULL
         if consent is None:
             return None
         check = stun.parse(self.media.ffi.buffer(consent.request, consent.request_size)[:])
@@ -229,11 +238,15 @@ class NativeTransport:
         self._streams = self.media.ffi.new("stream_t[]", len(streams) or 1)
         for index, (ssrc, payload_type, fanout, whole) in enumerate(streams):
             stream = self._streams[index]
-            stream.ssrc, stream.payload_type, stream.fanout = ssrc, payload_type, fanout.state
+            stream.ssrc = ssrc
+            stream.payload_type = payload_type
+            stream.fanout = fanout.state
             if whole is not None:
                 stream.whole = whole.state
-        self.state.streams, self.state.stream_count = self._streams, len(streams)
-        self.state.transport_cc, self.state.level = transport_cc & 0xFF, level & 0xFF
+        self.state.streams = self._streams
+        self.state.stream_count = len(streams)
+        self.state.transport_cc = transport_cc & 0xFF
+        self.state.level = level & 0xFF
 
     def is_steady(self, silent: float, now: float) -> bool:
         """Whether no stream has started, paused for `silent` seconds, or is needed by Python."""
@@ -244,15 +257,18 @@ class NativeTransport:
 
         Returns None unless their sequence numbers are consecutive from `first`.
         """
-        deltas, count = self.media.deltas, self.state.arrival_count
+        deltas = self.media.deltas
+        count = self.state.arrival_count
         reference = self.media.lib.arrivals_run(self.state, first & 0xFFFF, deltas)
         return None if reference < 0 else (reference, self.media.ffi.buffer(deltas, count)[:])
 
     def take_arrivals(self) -> Iterator[tuple[int, float]]:
         """Takes the (transport-wide number, arrival time) pairs that the C code has recorded."""
-        state, unpack = self.state, self.media.ffi.unpack
+        state = self.state
+        unpack = self.media.ffi.unpack
         count = state.arrival_count
-        numbers, times = unpack(state.arrival_numbers, count), unpack(state.arrival_times, count)
+        numbers = unpack(state.arrival_numbers, count)
+        times = unpack(state.arrival_times, count)
         state.arrival_count = 0
         return zip(numbers, times, strict=True)
 
@@ -288,7 +304,8 @@ class NativePort:
 
     def receive(self, fd: int, now: float, datagram: Callable[[bytes, bytes], None]) -> int:
         """Reads a batch and returns its size; non-media goes to `datagram(data, address)`."""
-        media, items = self.media, self._items
+        media = self.media
+        items = self._items
         count = self._lib.media_receive(media.handle, self._handle, fd, now, items, self._count)
         for index in range(count):
             item = items[index]

@@ -31,9 +31,12 @@ class NativeFanout:
         state.clock_rate = clock_rate
         state.highest = state.first = 1 << 16
         state.last_packet = state.window = state.clock_at = -1.0
-        state.mask, state.ring, state.keep = size - 1, self._ring, KEEP
+        state.mask = size - 1
+        state.ring = self._ring
+        state.keep = KEEP
         # What is kept was allocated by C; the ring has to outlive the state for this.
-        ring, restart = self._ring, self._lib.fanout_restart
+        ring = self._ring
+        restart = self._lib.fanout_restart
 
         def free(fanout: Any, ring: Any = ring) -> None:
             restart(fanout)
@@ -50,7 +53,8 @@ class NativeFanout:
         pointers = self._media.ffi.new("outlet_t *[]", [outlet.state for outlet in outlets])
         self.state.outlet_count = 0
         self.state.outlets = pointers
-        self._pointers, self._outlets = pointers, outlets
+        self._pointers = pointers
+        self._outlets = outlets
         self.state.outlet_count = len(outlets)
 
     def restart(self) -> None:
@@ -82,7 +86,9 @@ class NativeTemporal:
         self._unpack = ffi.unpack  # several times quicker than slicing
         self._state = state
         state.wanted = state.now = ALL
-        state.levels, state.shares[0], state.began = 1, 1.0, -1.0
+        state.levels = 1
+        state.shares[0] = 1.0
+        state.began = -1.0
 
     @property
     def wanted(self) -> int:
@@ -133,9 +139,13 @@ class NativeOutlet:
         self._ring = ffi.new("sent_t[]", size)
         self._log = shared(ffi, log)
         state = self.state = ffi.new("outlet_t *")
-        state.to, state.ssrc, state.ring, state.mask = to.state, ssrc, self._ring, size - 1
+        state.to = to.state
+        state.ssrc = ssrc
+        state.ring = self._ring
+        state.mask = size - 1
         state.log_counter, state.log_times, state.log_sizes = self._log
-        state.log_mask, state.log_overhead = SIZE - 1, HEAD + OVERHEAD
+        state.log_mask = SIZE - 1
+        state.log_overhead = HEAD + OVERHEAD
         state.highest = state.last_seq = -1
         state.last_picture = state.last_tl0 = -1
         state.pictures.count = 1
@@ -150,15 +160,19 @@ class NativeOutlet:
     ) -> None:
         state = self.state
         state.payload_type = payload_type
-        state.abs_send_time, state.transport_cc = abs_send_time, transport_cc
+        state.abs_send_time = abs_send_time
+        state.transport_cc = transport_cc
         state.passed_count = 0
         for index, (number, own) in enumerate(passed[:MAX_PASSED]):
-            state.passed[index].number, state.passed[index].own = number, own
+            state.passed[index].number = number
+            state.passed[index].own = own
             state.passed_count = index + 1
 
     def enable_rtx(self, ssrc: int, payload_type: int, first: int) -> None:
         state = self.state
-        state.rtx_ssrc, state.rtx_payload_type, state.rtx_seq = ssrc, payload_type, first
+        state.rtx_ssrc = ssrc
+        state.rtx_payload_type = payload_type
+        state.rtx_seq = first
 
     def enter(
         self,

@@ -40,7 +40,8 @@ class Pacer:
     def run(self, now: float) -> None:
         """Sends the packets that are due. Call it at every packet and every tick."""
         if self.rate is None:
-            self._credit, self._at = 0.0, None
+            self._credit = 0.0
+            self._at = None
             while self._queue:
                 self._pop(now)
             return

@@ -215,7 +215,8 @@ class Peer:
             self.ice.path.send(data)
 
     def _send_rtp(self, packet: bytes) -> None:
-        path, srtp = self.ice.path, self._srtp
+        path = self.ice.path
+        srtp = self._srtp
         if not self.connected or path is None or srtp is None or len(packet) > MAX_PACKET:
             return
         protected = srtp.protect(packet)
@@ -224,7 +225,8 @@ class Peer:
             path.send(protected)
 
     def send_rtcp(self, packet: bytes) -> None:
-        path, srtp = self.ice.path, self._srtp
+        path = self.ice.path
+        srtp = self._srtp
         if not self.connected or path is None or srtp is None or len(packet) > MAX_PACKET:
             return
         protected = srtp.protect_control(packet)

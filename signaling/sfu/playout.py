@@ -7,7 +7,8 @@ The playout-delay header extension asks them to wait.
 
 from __future__ import annotations
 
-NACKS, WINDOW = 3, 5.0  # so many NACKs in so many seconds mean lasting loss
+NACKS = 3  # so many NACKs within WINDOW mean lasting loss
+WINDOW = 5.0  # seconds
 HOLD = 20.0  # seconds for which the delay outlasts the loss: each change is visible
 NOTICE = 0.12  # seconds, beyond the round trip, until a lost retransmission is reported
 MIN_CHANGE = 0.04  # seconds; smaller changes of the delay are not made

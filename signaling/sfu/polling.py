@@ -14,7 +14,8 @@ HALF_LIFE = 0.25  # seconds after which a slow poll counts half
 NORMAL_LAG = 0.01
 # Datagrams a second, in and out, from which they are batched, and below which batching ends. The
 # two differ because receivers see each change as jitter.
-HEAVY_RATE, LIGHT_RATE = 22_000, 18_000
+HEAVY_RATE = 22_000
+LIGHT_RATE = 18_000
 RATE_WINDOW = 1.0  # seconds
 
 
@@ -31,7 +32,8 @@ class PollScheduler:
         self._slowest = self._at = 0.0
         self._least = SHORTEST
         self._loaded = False
-        self._total, self._counted_at = 0, float("-inf")
+        self._total = 0
+        self._counted_at = float("-inf")
 
     @property
     def batching(self) -> bool:
@@ -43,11 +45,13 @@ class PollScheduler:
         if now - self._counted_at >= RATE_WINDOW:
             rate = (total - self._total) / (now - self._counted_at)
             self._loaded = rate >= (LIGHT_RATE if self._loaded else HEAVY_RATE)
-            self._total, self._counted_at = total, now
+            self._total = total
+            self._counted_at = now
 
     def expect_handshake(self, now: float) -> None:
         """Polls quickly for a while: a handshake would wait at each of its steps."""
-        self._slowest, self._at = 2 * MAX_LATENCY, now
+        self._slowest = 2 * MAX_LATENCY
+        self._at = now
 
     def set_lag(self, behind: float, many_rooms: bool = False) -> None:
         """Lengthens the minimum socket polling interval under lag or with many rooms.

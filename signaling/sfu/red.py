@@ -12,8 +12,10 @@ from typing import Generic, Protocol, TypeVar
 from signaling.wire.rtp import Packet, unwrap
 
 MAX_BLOCKS = 8  # redundant blocks in one packet; browsers send one or two
-MAX_AGE, MAX_SIZE = 0x3FFF, 0x3FF  # of a block: 14 and 10 bits
-LOSSY, CLEAN = 0.03, 0.01  # loss from which RED is sent, and below which it stops
+MAX_AGE = 0x3FFF  # of a block: 14 bits
+MAX_SIZE = 0x3FF  # of a block: 10 bits
+LOSSY = 0.03  # loss from which RED is sent
+CLEAN = 0.01  # loss below which it stops
 CLEAN_DURATION = 10.0  # seconds that a link must have been clean
 MIN_BANDWIDTH = 150_000  # bit/s below which there is no room for RED
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 INTERVAL = 0.02  # seconds, or half the round trip, between two retransmissions of a packet
 # At most so many packets in so many seconds, so that a broken client cannot amplify traffic.
-MAX_RESENDS, WINDOW = 200, 0.05
+MAX_RESENDS = 200
+WINDOW = 0.05
 DUPLICATE_AFTER = (
     3  # requests for one packet from which two copies are sent: loss took the former ones
 )
@@ -18,7 +19,8 @@ class RetransmissionLimiter:
     def __init__(self, kept: int) -> None:
         self._kept = kept
         self._asked: dict[int, tuple[float, int]] = {}  # when it was last sent, requests until then
-        self._answers, self._since = 0, float("-inf")
+        self._answers = 0
+        self._since = float("-inf")
 
     def sent_early(self, seq: int, now: float) -> None:
         """Records that a packet was resent before any NACK asked for it."""
@@ -31,7 +33,8 @@ class RetransmissionLimiter:
         that is not `counted` comes from the engine itself and leaves the count as it was.
         """
         if now - self._since >= WINDOW:
-            self._answers, self._since = 0, now
+            self._answers = 0
+            self._since = now
         at, times = self._asked.get(seq, (float("-inf"), 0))
         times = times if now - at < EXPIRY else 0
         if self._answers >= MAX_RESENDS or now - at < max(INTERVAL, 0.5 * round_trip):

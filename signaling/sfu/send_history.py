@@ -92,7 +92,9 @@ class SendHistory:
         following = self.counter[0]
         first = unwrap(feedback.base, following)
         results = []
-        sizes, times, oldest = self.sizes, self.times, following - SIZE
+        sizes = self.sizes
+        times = self.times
+        oldest = following - SIZE
         for number, arrived in enumerate(feedback.arrivals, first):
             if not oldest <= number < following:
                 continue
@@ -100,7 +102,8 @@ class SendHistory:
             size = sizes[index]
             if not size or size & REPORTED:
                 continue
-            late, repeated = bool(size & MISSED), bool(size & REPEATED)
+            late = bool(size & MISSED)
+            repeated = bool(size & REPEATED)
             if arrived is None and late:
                 continue
             sizes[index] = size | (MISSED if arrived is None else REPORTED)

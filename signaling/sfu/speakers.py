@@ -63,7 +63,8 @@ class Speakers:
             speaking = meter.loud >= SHARE * expected
             loudness = max(0.0, 1 - meter.peak / THRESHOLD) ** 0.5 if speaking else 0.0
             level = meter.level + SMOOTHING * (loudness - meter.level)
-            was, meter.active = meter.active, speaking or level > 0.15
+            was = meter.active
+            meter.active = speaking or level > 0.15
             # Steps of an eighth keep the announcements few.
             quantised = round(level * 8) / 8
             if meter.active and (not was or quantised != round(meter.level * 8) / 8):

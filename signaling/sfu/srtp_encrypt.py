@@ -9,7 +9,8 @@ from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 from signaling.sfu.openssl import functions
 
 SALT = 12  # bytes, RFC 7714 §12
-KEY_LABEL, SALT_LABEL = 0, 2  # RFC 3711 §4.3.2
+KEY_LABEL = 0  # RFC 3711 §4.3.2
+SALT_LABEL = 2  # RFC 3711 §4.3.2
 
 
 def prepare(ffi: Any, state: Any, master: bytes) -> object:
@@ -23,7 +24,9 @@ def prepare(ffi: Any, state: Any, master: bytes) -> object:
     cipher = {16: openssl.EVP_aes_128_gcm, 32: openssl.EVP_aes_256_gcm}[len(key)]()
     if openssl.EVP_EncryptInit_ex(context, cipher, ffi.NULL, key, ffi.NULL) != 1:
         return None
-    state.openssl, state.context, state.salt = openssl, context, _derived(master, SALT_LABEL, SALT)
+    state.openssl = openssl
+    state.context = context
+    state.salt = _derived(master, SALT_LABEL, SALT)
     return context
 
 

@@ -50,7 +50,11 @@ def parse(data: bytes) -> Request | None:
     kind, length, cookie, transaction = HEADER.unpack_from(data)
     if kind != BINDING_REQUEST or cookie != COOKIE or length != len(data) - 20 or length % 4:
         return None
-    at, username, nominates, priority, integrity_at = 20, b"", False, 0, 0
+    at = 20
+    username = b""
+    nominates = False
+    priority = 0
+    integrity_at = 0
     while at + 4 <= len(data):
         attribute, size = struct.unpack_from("!HH", data, at)
         value = data[at + 4 : at + 4 + size]

@@ -57,7 +57,8 @@ class Subscription:
 
     def audio_rate(self, now: float) -> float:
         """Returns the bit/s that this track uses on the link if it is audio; 0 for video."""
-        down, layer = self.down, self.down.audio_layer
+        down = self.down
+        layer = self.down.audio_layer
         if down.source.kind != "audio" or not down.bound or self.preference.disabled:
             return 0.0
         if down.source.muted or not layer.alive(now):
@@ -69,7 +70,8 @@ class Subscription:
 
     def demand(self, wanted: int, speaks: bool, now: float) -> Demand:
         """Returns the video's quality options and priority, for the bandwidth allocator."""
-        source, preference = self.down.source, self.preference
+        source = self.down.source
+        preference = self.preference
         layers = [LayerState(layer.alive(now), layer.steady_rate(now)) for layer in source.layers]
         if source.muted:
             return Demand(source.sid, [Option(min(wanted, len(layers) - 1), ALL, 0.0)])

@@ -55,7 +55,8 @@ class TcpLink(asyncio.Protocol):
 
     def data_received(self, data: bytes) -> None:
         self._buffer += data
-        buffer, at = self._buffer, 0
+        buffer = self._buffer
+        at = 0
         now = self._server.clock()
         while len(buffer) - at >= 2:
             size = buffer[at] << 8 | buffer[at + 1]

@@ -77,5 +77,6 @@ class Temporal:
         top = max((i for i in range(LEVELS) if self._octets[i]), default=0)
         self._shares = tuple(sum(self._octets[: i + 1]) / total for i in range(top + 1))
         self._rates = tuple(sum(self._pictures[: i + 1]) / span for i in range(top + 1))
-        self._octets, self._pictures = [0] * LEVELS, [0] * LEVELS
+        self._octets = [0] * LEVELS
+        self._pictures = [0] * LEVELS
         self._began = now

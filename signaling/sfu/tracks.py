@@ -19,7 +19,9 @@ from signaling.wire.rtp import AUDIO_LEVEL, Packet, unwrap
 SILENT = 0.8  # seconds without a packet after which a layer counts as stopped
 # Smoothing of a layer's bitrate: seconds between samples, and the weight of a rising and a falling
 # one. A camera that stalls for a moment must not make its large layer seem cheap.
-RATE_INTERVAL, RISE, FALL = 0.09, 0.3, 0.02
+RATE_INTERVAL = 0.09
+RISE = 0.3
+FALL = 0.02
 KEYFRAME_INTERVAL = 0.5  # seconds between keyframe requests for one layer
 STALE = 30  # packets of audio, 0.6 s, behind the newest: repeating them would only add delay
 PATIENCE = 0.06  # seconds that held audio frames wait for the next one
@@ -114,7 +116,8 @@ class Layer:
         since = now - self._rate_at
         if since >= RATE_INTERVAL:
             self._rate_at = now
-            old, new = self._steady_rate, self.bitrate
+            old = self._steady_rate
+            new = self.bitrate
             kept = (1 - (RISE if new > old else FALL)) ** max(1, round(min(since, 10.0) / 0.1))
             self._steady_rate = new + kept * (old - new) if old and new else new
         return self._steady_rate
@@ -234,7 +237,8 @@ class Layer:
         if awaited and is_keyframe(track.codec, payload):
             self._needs_keyframe = False
             entering = self._waiting + self._standby_sinks
-            self._waiting, self._standby_sinks = [], []
+            self._waiting = []
+            self._standby_sinks = []
             for sink in entering:
                 self._sinks.append(sink)
                 sink.enter(self, packet, seq, vp8, now)
@@ -267,11 +271,14 @@ class Layer:
             state.window = now
         elif now - state.window >= RATE_WINDOW:
             state.bitrate = state.octets * 8 / (now - state.window)
-            state.octets, state.window = 0, now
+            state.octets = 0
+            state.window = now
 
     def on_sender_report(self, report: rtcp.SenderReport, now: float) -> None:
         state = self._state
-        state.clock_ntp, state.clock_rtp, state.clock_at = report.ntp, report.rtp, now
+        state.clock_ntp = report.ntp
+        state.clock_rtp = report.rtp
+        state.clock_at = now
         for sink in self._sinks:
             sink.report(report.ntp, report.rtp)
         for tap in self._taps:
@@ -288,7 +295,8 @@ class Layer:
         lost = max(0, fresh - (state.packets - before_packets))
         self._reported = (expected, state.packets)
         self.track.loss = lost / fresh if fresh > 0 else 0.0
-        last, delay = 0, 0.0
+        last = 0
+        delay = 0.0
         if state.clock_at >= 0:
             last = state.clock_ntp >> 16 & 0xFFFFFFFF
             delay = now - state.clock_at
@@ -347,7 +355,9 @@ class Layer:
         """Detaches all subscribers; native code leaves further packets to Python."""
         for sink in self._sinks:
             self._remove(sink)
-        self._sinks, self._waiting, self._standby_sinks = [], [], []
+        self._sinks = []
+        self._waiting = []
+        self._standby_sinks = []
         self._count_paced()
         self._state.started = 0
         self.fanout.restart()

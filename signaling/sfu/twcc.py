@@ -105,9 +105,11 @@ class Arrivals:
 
     def run(self, reference: int, deltas: bytes) -> bytes:
         """Encodes feedback for consecutive packets from `following`, given their time deltas."""
-        first, count = self._next, len(deltas)
+        first = self._next
+        count = len(deltas)
         assert first is not None
-        self._highest, self._next = first + count - 1, first + count
+        self._highest = first + count - 1
+        self._next = first + count
         return self._body(first, count, reference, struct.pack("!H", 1 << 13 | count) + deltas)
 
     def feedback(self) -> list[bytes]:
@@ -153,7 +155,8 @@ class Arrivals:
 
 def _chunks(symbols: list[int]) -> list[bytes]:
     """Encodes packet statuses as run-length chunks (seven or more alike) or two-bit vectors."""
-    chunks, at = [], 0
+    chunks = []
+    at = 0
     while at < len(symbols):
         run = at
         while run < len(symbols) and symbols[run] == symbols[at]:

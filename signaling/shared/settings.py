@@ -18,7 +18,8 @@ class SettingsReader:
     """Reads typed settings and collects `problems`; `unreadable` formats secret-file errors."""
 
     def __init__(self, env: Mapping[str, str], *, unreadable: Message) -> None:
-        self._env, self._unreadable = env, unreadable
+        self._env = env
+        self._unreadable = unreadable
         self.problems: list[str] = []
 
     def text(self, name: str, default: str = "") -> str:

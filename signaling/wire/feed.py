@@ -78,11 +78,14 @@ def sent_ns(message: bytes) -> int:
 def parse(message: bytes, offset_ns: int) -> Batch:
     """Parses a batch of RTP packets, adding `offset_ns` to their times. Raises struct.error."""
     at = HEAD.size + HEAD.unpack_from(message)[1]
-    keys, streams, start = _index(message, at), {}, 0
+    keys = _index(message, at)
+    streams = {}
+    start = 0
     while start < len(keys):
         ssrc = keys[start] >> 32
         end = bisect_left(keys, ssrc + 1 << 32, start)
-        streams[ssrc], start = Packets(message, keys[start:end], offset_ns), end
+        streams[ssrc] = Packets(message, keys[start:end], offset_ns)
+        start = end
     return Batch(message[HEAD.size : at], streams)
 
 

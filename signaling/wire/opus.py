@@ -26,7 +26,8 @@ def concealed(packet: bytes, room: int) -> bytes | None:
     """
     if room < 480:
         return None
-    config, long = packet[0] >> 3, room >= 960
+    config = packet[0] >> 3
+    long = room >= 960
     if config < 12:
         config = config & ~3 | long
     elif config < 16:
@@ -69,7 +70,8 @@ def _code3_samples(packet: bytes, per_frame: int) -> int | None:
     count = packet[1] & 0x3F
     if count == 0 or count * per_frame > MAX_SAMPLES:
         return None
-    at, padding = 2, 0
+    at = 2
+    padding = 0
     if packet[1] & 0x40:
         while True:
             if at >= len(packet):
@@ -86,7 +88,8 @@ def _code3_samples(packet: bytes, per_frame: int) -> int | None:
             sized = _read_length(packet, at)
             if sized is None:
                 return None
-            at, used = sized[0], used + sized[1]
+            at = sized[0]
+            used = used + sized[1]
         last = end - at - used
         return count * per_frame if 0 <= last <= MAX_FRAME else None
     body = end - at

@@ -7,9 +7,16 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
-SR, RR, SDES, RTPFB, PSFB = 200, 201, 202, 205, 206
-NACK, TWCC = 1, 15
-PLI, FIR, AFB = 1, 4, 15
+SR = 200
+RR = 201
+SDES = 202
+RTPFB = 205
+PSFB = 206
+NACK = 1
+TWCC = 15
+PLI = 1
+FIR = 4
+AFB = 15
 HEAD = struct.Struct("!BBH").unpack_from
 CLOCK = struct.Struct("!IQI").unpack_from
 BLOCK = struct.Struct("!IIIIII").unpack_from
@@ -68,7 +75,8 @@ Item = SenderReport | Report | Nack | KeyframeRequest | Estimate | TransportFeed
 def parse(data: bytes) -> list[Item]:
     """Parses a compound RTCP packet, stopping at the first malformed part."""
     items: list[Item] = []
-    at, size = 0, len(data)
+    at = 0
+    size = len(data)
     while at + 4 <= size:
         first, kind, words = HEAD(data, at)
         end = at + 4 + 4 * words
@@ -156,7 +164,8 @@ def remb(sender: int, bitrate: int, ssrcs: Iterable[int]) -> bytes:
 def nack(sender: int, ssrc: int, seqs: Iterable[int]) -> bytes:
     """Builds a generic NACK for 16-bit sequence numbers in ascending (wrapping) order."""
     body = struct.pack("!II", sender, ssrc)
-    first, mask = -1, 0
+    first = -1
+    mask = 0
     for seq in seqs:
         distance = (seq - first) & 0xFFFF
         if first >= 0 and 1 <= distance <= 16:
@@ -164,7 +173,8 @@ def nack(sender: int, ssrc: int, seqs: Iterable[int]) -> bytes:
             continue
         if first >= 0:
             body += struct.pack("!HH", first, mask)
-        first, mask = seq, 0
+        first = seq
+        mask = 0
     if first >= 0:
         body += struct.pack("!HH", first, mask)
     return _packet(NACK, RTPFB, body)

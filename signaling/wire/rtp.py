@@ -167,7 +167,8 @@ class Unwrapper:
     __slots__ = ("_bits", "_highest", "_mask")
 
     def __init__(self, bits: int) -> None:
-        self._bits, self._mask = bits, (1 << bits) - 1
+        self._bits = bits
+        self._mask = (1 << bits) - 1
         self._highest = 0
 
     def widen(self, value: int) -> int:

@@ -27,7 +27,8 @@ class Acceptor:
     """
 
     def __init__(self, serve: Serve, tls: ssl.SSLContext | None) -> None:
-        self._serve, self._tls = serve, tls
+        self._serve = serve
+        self._tls = tls
         self._waiting: dict[asyncio.Task[None], None] = {}  # oldest first
         self._pumps: set[asyncio.Task[None]] = set()
 

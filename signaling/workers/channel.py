@@ -11,7 +11,8 @@ import json
 import socket
 from dataclasses import asdict, dataclass
 
-CONNECTION, RESTORE = b"c", b"r"
+CONNECTION = b"c"
+RESTORE = b"r"
 MAX_MESSAGE = 160 << 10  # bytes; a socket pair carries at least this by default
 
 

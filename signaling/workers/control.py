@@ -51,7 +51,8 @@ def serve(config: MediaConfig, sockets: list[socket.socket], fork_server: ForkSe
 async def _serve(
     config: MediaConfig, sockets: list[socket.socket], fork_server: ForkServer
 ) -> None:
-    stop, loop = asyncio.Event(), asyncio.get_running_loop()
+    stop = asyncio.Event()
+    loop = asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, stop.set)
     pool = WorkerPool(config.workers, fork_server)
@@ -91,7 +92,8 @@ class Control:
     """Handles the HTTP requests of accepted connections."""
 
     def __init__(self, config: MediaConfig, pool: WorkerPool) -> None:
-        self._config, self._pool = config, pool
+        self._config = config
+        self._pool = pool
         self._keys = {config.api_key: config.api_secret}
         self._room_service = RoomService(pool, self._keys)
 

@@ -162,7 +162,9 @@ async def send_request(
     if body:
         out.append(http.send(h11.Data(data=body)))
     out.append(http.send(h11.EndOfMessage()))
-    status, content_type, answer = 0, "", bytearray()
+    status = 0
+    content_type = ""
+    answer = bytearray()
     with sock:
         async with asyncio.timeout(seconds):
             await loop.sock_sendall(sock, b"".join(part or b"" for part in out))

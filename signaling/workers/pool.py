@@ -29,7 +29,8 @@ STOP_SECONDS = 2.5  # for the workers to disconnect their clients
 SETTLED = 5.0  # a room placed this recently may not exist yet, so it does not count as ended
 ROOM_ALLOWANCE = 0.1  # of a core, until a new room's own load shows
 STARTS_WITHIN = 5.0  # a new worker gets rooms for this long before it is ready; requests wait
-FIRST_BACKOFF, MAX_BACKOFF = 0.1, 10.0  # before forking a worker that keeps dying
+FIRST_BACKOFF = 0.1  # seconds before forking a worker that keeps dying
+MAX_BACKOFF = 10.0  # seconds
 STEADY = 10.0  # a worker that lived this long is forked again at once
 
 
@@ -164,7 +165,8 @@ class WorkerPool:
         try:
             answer = await worker.send_request("GET", "/load")
             report = json.loads(answer.body)
-            cpu, rooms = float(report["cpu"]), set(report["rooms"])
+            cpu = float(report["cpu"])
+            rooms = set(report["rooms"])
         except (OSError, TimeoutError, ValueError, KeyError):
             if time.monotonic() - worker.heard > STUCK_AFTER:
                 log.error("worker %d does not answer and is replaced", worker.index)
@@ -173,7 +175,9 @@ class WorkerPool:
         if self._workers.get(worker.index) is not worker:
             return
         load = (cpu - worker.cpu) / max(asked_at - worker.heard, HEALTH_CHECK_INTERVAL / 2)
-        worker.cpu, worker.heard, worker.overloaded = cpu, asked_at, report["overload"]
+        worker.cpu = cpu
+        worker.heard = asked_at
+        worker.overloaded = report["overload"]
         for room in self.placement.reported(worker.index, load, rooms, asked_at):
             self.store.forget(room)
 
@@ -260,7 +264,10 @@ class Placement:
 
     def started(self, index: int, now: float) -> None:
         slot = self.slots[index]
-        slot.started, slot.serving, slot.load, slot.fresh = now, False, 0.0, []
+        slot.started = now
+        slot.serving = False
+        slot.load = 0.0
+        slot.fresh = []
 
     def came_up(self, index: int) -> None:
         self.slots[index].serving = True
@@ -269,7 +276,8 @@ class Placement:
         """Records a worker's death; returns its rooms and the time at which to restart it."""
         slot = self.slots[index]
         slot.failures = 0 if now - slot.started > STEADY else slot.failures + 1
-        slot.started, slot.serving = -1.0, False
+        slot.started = -1.0
+        slot.serving = False
         rooms = [room for room, placed in self._rooms.items() if placed.index == index]
         for room in rooms:
             del self._rooms[room]

@@ -28,7 +28,8 @@ class RoomService:
     """Proxies RoomService calls to the workers, and stores state that must outlive them."""
 
     def __init__(self, pool: WorkerPool, keys: Mapping[str, str]) -> None:
-        self._pool, self._keys = pool, keys
+        self._pool = pool
+        self._keys = keys
 
     async def answer(self, name: str, request: Request, incoming: HttpConnection) -> Response:
         """Handles one RoomService call, reading the request body only after the token passes."""
@@ -60,9 +61,11 @@ class RoomService:
             body, content_type = twirp.serialised(reply, is_json)
             return Response(200, body, content_type)
         except CallFailed as error:
-            code, text = error.code, str(error)
+            code = error.code
+            text = str(error)
         except (OSError, TimeoutError):
-            code, text = "unavailable", "the worker with this room cannot be reached"
+            code = "unavailable"
+            text = "the worker with this room cannot be reached"
         return Response(twirp.STATUS[code], twirp.error_body(code, text), twirp.JSON)
 
     async def _at_worker(self, name: str, call: Any, bearer: str) -> Response:

@@ -34,7 +34,8 @@ class WorkerHandle:
         self.cpu = 0.0  # CPU seconds at the last report
         self.overloaded: int | None = None  # seconds since an overload, as last reported
         self._sock = sock
-        self._on_ready, self._on_end = on_ready, on_end
+        self._on_ready = on_ready
+        self._on_end = on_end
         asyncio.get_running_loop().add_reader(sock, self._on_message)
 
     def _on_message(self) -> None:
@@ -46,7 +47,8 @@ class WorkerHandle:
             data = b""
         if data:
             self.ready = channel.Ready.decode(data)
-            self.heard, self.cpu = time.monotonic(), self.ready.cpu
+            self.heard = time.monotonic()
+            self.cpu = self.ready.cpu
             self._on_ready(self)
         else:
             self.close()

@@ -50,7 +50,8 @@ class Claim(NamedTuple):
 
 def combine(ciphertexts: Sequence[Ciphertext]) -> Ciphertext:
     """Adds ciphertexts homomorphically, giving the encryption of their sum."""
-    alphas, betas = [term.alpha for term in ciphertexts], [term.beta for term in ciphertexts]
+    alphas = [term.alpha for term in ciphertexts]
+    betas = [term.beta for term in ciphertexts]
     return Ciphertext(multiply(alphas), multiply(betas))
 
 
@@ -88,7 +89,8 @@ def sign_ballot(box: Box, answers: object, secret: int, random: Random) -> str:
 def check_ballot(box: Box, ballot: str) -> str:
     """Verifies an encrypted ballot's form, signature and proofs; returns its credential."""
     value = read_ballot(box, ballot)
-    credential, signature = value["credential"], value.pop("signature")
+    credential = value["credential"]
+    signature = value.pop("signature")
     hashed = fingerprint(write(value))
     require(signature["hash"] == hashed, "signature")
     require(logarithm_holds(f"sig|{hashed}", [(G, credential)], signature["proof"]), "signature")
@@ -158,7 +160,8 @@ def _make_answer(
     randomness = [random_scalar(random) for _ in bits]
     pairs = list(zip(bits, randomness, strict=True))
     choices = [Ciphertext(power(G, r), product((box.key, r), (G, bit))) for bit, r in pairs]
-    total, summed = sum(bits[question.blank :]), sum(randomness[question.blank :])
+    total = sum(bits[question.blank :])
+    summed = sum(randomness[question.blank :])
     # For each claim: its true case, and the randomness of that case's ciphertext.
     if question.blank and bits[0]:
         witnesses = [*pairs, (0, randomness[0]), (1, summed)]

@@ -72,7 +72,8 @@ def check_cert(cert: str, index: int, size: int) -> dict[str, Any]:
 
 
 def make_polynomial(seed: str, certs: Sequence[str], random: Random) -> str:
-    members, signing = _members(certs), _signing(seed)
+    members = _members(certs)
+    signing = _signing(seed)
     own = members[_own_index(seed, members)]["encryption"]
     coefficients = [random_scalar(random) for _ in range(threshold(len(certs)))]
     exponentials = [power(G, coefficient) for coefficient in coefficients]
@@ -104,7 +105,8 @@ def make_verification_key(
 ) -> tuple[str, str]:
     """Combines the key shares sent to a vote counter; returns their secret and public key."""
     members = _members(certs)
-    index, secret = _own_index(seed, members), 0
+    index = _own_index(seed, members)
+    secret = 0
     committed = _all_exponentials(certs, polynomials)
     for sender, polynomial, exponentials in zip(members, polynomials, committed, strict=True):
         sent = read(polynomial)["secrets"][index]
@@ -215,7 +217,8 @@ def _read_polynomial(polynomial: str, size: int) -> Any:
 def _exponentials(
     coefexps: dict[str, Any], view: Proof, index: int, certs: Sequence[str]
 ) -> list[str]:
-    signer, shape = _signer(index, certs), {"coefexps": [point] * threshold(len(certs))}
+    signer = _signer(index, certs)
+    shape = {"coefexps": [point] * threshold(len(certs))}
     exponentials: list[str] = read(coefexps["message"], shape)["coefexps"]
     check_signature(coefexps["message"], coefexps["signature"], signer)
     check_signature(_view_of_certs(certs, exponentials), view, signer)

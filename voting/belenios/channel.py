@@ -13,8 +13,10 @@ _ENCRYPTED = {"algorithm": string, "alpha": point, "beta": point, "data": string
 
 def send(message: object, signing: int, recipient: str, random: Random) -> str:
     inner = signed({"recipient": recipient, "message": write(message)}, signing, random)
-    randomness, shared = random_scalar(random), power(G, random_scalar(random))
-    alpha, beta = power(G, randomness), product((recipient, randomness), (shared, 1))
+    randomness = random_scalar(random)
+    shared = power(G, random_scalar(random))
+    alpha = power(G, randomness)
+    beta = product((recipient, randomness), (shared, 1))
     data = _cipher(shared, alpha, write(inner).encode(), encrypt=True)
     return write({"algorithm": ALGORITHM, "alpha": alpha, "beta": beta, "data": data.hex()})
 
@@ -39,7 +41,8 @@ def _cipher(shared: str, alpha: str, data: bytes, *, encrypt: bool) -> bytes:
     from cryptography.exceptions import InvalidTag
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
-    cipher, nonce = AESGCM(sha256(f"key|{shared}")), sha256(f"iv|{alpha}")
+    cipher = AESGCM(sha256(f"key|{shared}"))
+    nonce = sha256(f"iv|{alpha}")
     try:
         return (cipher.encrypt if encrypt else cipher.decrypt)(nonce, data, None)
     except InvalidTag:

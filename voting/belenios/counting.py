@@ -33,7 +33,8 @@ def add_up(box: Box, ballots: Iterable[str]) -> str:
 
 def make_share(box: Box, tally: str, secret: str, random: Random) -> str:
     """Makes a trustee's partial decryption with proofs. It must have summed the tally itself."""
-    context, key = _context(box, box.owner_of(secret)), secret_scalar(secret)
+    context = _context(box, box.owner_of(secret))
+    key = secret_scalar(secret)
     rows = [[(total, power(total.alpha, key)) for total in row] for row in _read_tally(box, tally)]
 
     def prove(context: str, total: Ciphertext) -> Proof:
@@ -121,7 +122,8 @@ def _factors(
     kinds = ("decryption_proofs", BOUND) if bound else ("decryption_proofs",)
     shape = {"decryption_factors": _for_each_sum(box, any_point)}
     value = read(share, shape | dict.fromkeys(kinds, _for_each_sum(box, PROOF)))
-    context, key = _context(box, owner), box.keys[owner - 1]
+    context = _context(box, owner)
+    key = box.keys[owner - 1]
     factors: list[list[str]] = value["decryption_factors"]
     for kind in kinds:
         for row in zip(sums, factors, value[kind], strict=True):

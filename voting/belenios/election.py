@@ -10,7 +10,9 @@ from voting.belenios.keys import KEY, check_key, known_key, public_key
 from voting.paper import Slip
 
 FORMAT = "belenios/1"
-CELL, COMMITTEE, BOARD = 1, 2, 3  # trustee numbers; board members are numbered from BOARD up
+CELL = 1  # a trustee's number
+COMMITTEE = 2  # a trustee's number
+BOARD = 3  # board members are numbered from here up
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,7 +122,8 @@ def _check_trustees(trustees: str) -> tuple[str, tuple[str, ...]]:
     require((cell[0], committee[0], board[0]) == ("Single", "Single", "Pedersen"), "malformed")
     servers = (known_key(cell[1]), known_key(committee[1]))
     board_key, members = check_parameters(board[1])
-    key, keys = multiply((*servers, board_key)), (*servers, *members)
+    key = multiply((*servers, board_key))
+    keys = (*servers, *members)
     require(IDENTITY not in (key, board_key) and len(set(keys)) == len(keys), "key")
     return key, keys
 

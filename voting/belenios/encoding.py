@@ -42,7 +42,8 @@ def read(text: str, shape: object = None) -> Any:
         value = json.loads(text)
         exact = write(value) == text
     except (ValueError, RecursionError):
-        value, exact = None, False  # raised below: the parser's own error holds the text
+        value = None
+        exact = False  # raised below: the parser's own error holds the text
     require(exact, "malformed")
     check_shape(value, shape)
     return value

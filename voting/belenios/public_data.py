@@ -63,7 +63,8 @@ class _Chain:
         named = {} if payload is None else {"payload": self.data(payload)}
         text = write({**self._parent, "height": self._height, "type": kind, **named})
         self._files[f"{digest(text)}.event.json"] = text
-        self._parent, self._height = {"parent": digest(text)}, self._height + 1
+        self._parent = {"parent": digest(text)}
+        self._height = self._height + 1
 
     def tar(self) -> bytes:
         return b"".join(_member(*file, self._timestamp) for file in self._files.items())

@@ -63,17 +63,21 @@ def find_unusual_access(
 def _bulk_access(entries: Sequence[AccessEntry], limits: AccessThresholds) -> list[UnusualAccess]:
     """Returns the periods in which many dossiers were read, merging overlapping ones."""
     entries = [access for access in entries if not access.glance]
-    periods, begin, window = list[UnusualAccess](), 0, timedelta(minutes=limits.minutes)
+    periods = list[UnusualAccess]()
+    begin = 0
+    window = timedelta(minutes=limits.minutes)
     for end, access in enumerate(entries, 1):
         while access.at - entries[begin].at >= window:
             begin += 1
         sessions = frozenset(entry.session_id for entry in entries[begin:end])
         if len(sessions) < limits.many:
             continue
-        first, peak = entries[begin].at, len(sessions)
+        first = entries[begin].at
+        peak = len(sessions)
         if periods and first <= periods[-1].last:
             before = periods.pop()
-            first, peak = before.first, max(peak, before.dossiers)
+            first = before.first
+            peak = max(peak, before.dossiers)
             sessions |= before.sessions
         periods.append(UnusualAccess("many", access.name, first, access.at, peak, sessions))
     return periods

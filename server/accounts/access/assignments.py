@@ -50,7 +50,8 @@ def _followers(conn: Connection, actor: Actor) -> Followers:
     staff = store.officers_by_body(conn, tree)
 
     def followed(cell: Cell, name: str) -> CellFollowed:
-        body_id, assigned = scope.placements.body_of(cell), scope.assigned.get(cell, {})
+        body_id = scope.placements.body_of(cell)
+        assigned = scope.assigned.get(cell, {})
         return CellFollowed(
             peer_id=cell[0],
             cell_id=cell[1],
@@ -85,7 +86,9 @@ def _followers_revision(officers: Collection[str]) -> str:
 
 async def assign_followers(call: Call[FollowersBody]) -> Followers:
     """Assigns officers to a cell. An empty list gives access to all officers of its body."""
-    cell, chosen, actor = (call.body.peer_id, call.body.cell_id), call.body.officers, call.actor
+    cell = (call.body.peer_id, call.body.cell_id)
+    chosen = call.body.officers
+    actor = call.actor
 
     def write(conn: Connection) -> Followers:
         scope = store.administered(conn, actor.account_id or "", actor.today, cell)
@@ -125,7 +128,8 @@ def apply_assignment(
     if _followers_revision(before) != revision or set(officers) - known.keys():
         raise Conflict("approval_outdated")
     store.assign(conn, key, officers, actor.now)
-    name, who = store.cell_name(conn, key) or "", ", ".join(known[id_] for id_ in officers)
+    name = store.cell_name(conn, key) or ""
+    who = ", ".join(known[id_] for id_ in officers)
     for about in sorted(set(before) ^ set(officers)) or [""]:
         actor.audit(conn, "followers.assign", f"{name}: {who}" if who else name, about)
 
@@ -136,13 +140,18 @@ async def list_grants(call: Call) -> Grants:
 
 
 def _grants(conn: Connection, call: Call) -> Grants:
-    me, today = call.principal.account_id or "", call.actor.today
-    officer, admin = store.access_scope(conn, me, today), store.administered(conn, me, today)
-    rows, tree = store.grants(conn, officer, admin), tree_on(conn, today)
+    me = call.principal.account_id or ""
+    today = call.actor.today
+    officer = store.access_scope(conn, me, today)
+    admin = store.administered(conn, me, today)
+    rows = store.grants(conn, officer, admin)
+    tree = tree_on(conn, today)
     names = store.cell_names(conn, {(row.peer_id, row.cell_id) for row in rows})
-    staff, shown = store.officers_by_body(conn, tree), []
+    staff = store.officers_by_body(conn, tree)
+    shown = []
     for row in rows:
-        cell, mine = (row.peer_id, row.cell_id), row.account_id == me
+        cell = (row.peer_id, row.cell_id)
+        mine = row.account_id == me
         grant = _grant(row, names.get(cell, ""), today, not mine)
         if not mine:
             body_id = (admin if admin.oversees(cell) else officer).placements.body_of(cell)
@@ -188,7 +197,9 @@ def _require_purpose(purpose: str) -> str:
 
 async def request_grant(call: Call[AskBody]) -> Grants:
     """Requests temporary access to a session or cell to which the officer is not assigned."""
-    body, actor, purpose = call.body, call.actor, _require_purpose(call.body.purpose)
+    body = call.body
+    actor = call.actor
+    purpose = _require_purpose(call.body.purpose)
     me = actor.account_id or ""
 
     def write(conn: Connection) -> Grants:
@@ -222,7 +233,9 @@ def _requested(conn: Connection, body: AskBody) -> tuple[Cell, datetime | None]:
 
 async def decide_grant(call: Call[DecisionBody]) -> Grants:
     """Approves an access request until the end of the given day, or refuses it."""
-    grant_id, until, actor = call.path["grant_id"], call.body.until, call.actor
+    grant_id = call.path["grant_id"]
+    until = call.body.until
+    actor = call.actor
 
     def write(conn: Connection) -> Grants:
         max_days = _max_grant_days(conn, actor.today)
@@ -241,7 +254,8 @@ async def decide_grant(call: Call[DecisionBody]) -> Grants:
 
 async def revoke_grant(call: Call) -> Grants:
     """Revokes an access grant early. The holder's next request fails, even during playback."""
-    grant_id, actor = call.path["grant_id"], call.actor
+    grant_id = call.path["grant_id"]
+    actor = call.actor
 
     def write(conn: Connection) -> Grants:
         if not store.end_grant(conn, grant_id, actor.today, actor.now):

@@ -79,7 +79,8 @@ async def log_cross_session_access(
 
 
 def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[str, str]) -> None:
-    last, account_id = queries.last_entry(conn, chain), call.principal.account_id or ""
+    last = queries.last_entry(conn, chain)
+    account_id = call.principal.account_id or ""
     seq, prev = (last.seq + 1, last.hash) if last else (1, FIRST_PREV)
     record = {
         "time": to_text(call.now),
@@ -122,7 +123,9 @@ def _hash(line: AccessLineRow) -> str:
 
 def build_access_log(rows: Sequence[AccessLineRow]) -> ReadingRecord:
     """Returns the access log for display, with whether its hash chain is intact."""
-    prev, intact, lines = FIRST_PREV, True, []
+    prev = FIRST_PREV
+    intact = True
+    lines = []
     for seq, row in enumerate(rows, 1):
         intact = intact and (row.seq, row.prev, row.hash) == (seq, prev, _hash(row))
         prev = row.hash

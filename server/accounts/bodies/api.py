@@ -61,7 +61,8 @@ def _detail(conn: Connection, actor: Actor, body_id: str) -> models.BodyDetail:
         (key for key, cell in placed.items() if cell.body_id == body_id),
         key=lambda key: title_order(placed[key].name),
     )
-    changes, moves = queries.changes_of_body(conn, body_id), queries.cell_moves(conn)
+    changes = queries.changes_of_body(conn, body_id)
+    moves = queries.cell_moves(conn)
     names = queries.authors(conn)
 
     def shown(change: queries.TreeChange) -> models.TreeChangeShown:
@@ -124,7 +125,8 @@ def _staff(conn: Connection, actor: Actor) -> models.Staff:
         by_account.setdefault(role.account_id, []).append(role)
 
     def person(roles: list[administration.StaffRoleHeld]) -> models.StaffPerson:
-        first, bodies = roles[0], managed.tree.bodies
+        first = roles[0]
+        bodies = managed.tree.bodies
         in_roster = first.cell_id and placements.body_of(("", first.cell_id)) in managed
         return models.StaffPerson.from_row(
             first,

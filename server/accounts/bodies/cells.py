@@ -55,7 +55,8 @@ def cell_values(
     committee: str,
 ) -> dict[str, str]:
     """Validates and normalises a cell's name, committee and code. Raises Refused."""
-    name, code = one_line(name), one_line(code)
+    name = one_line(name)
+    code = one_line(code)
     committee = one_line(committee) if body_id == tree.root else tree.bodies[body_id].name
     if not (2 <= len(name) <= 120 and 2 <= len(committee) <= 120) or len(code) > 40:
         raise BadInput("bad_cell")
@@ -112,7 +113,8 @@ def transfer_cells(
         left.setdefault(source.id, []).append(cell.name)
     queries.set_committee(conn, cells, target.name)
     for source_id, names in left.items():
-        listed, source = shorten(", ".join(names), 300), tree.bodies[source_id]
+        listed = shorten(", ".join(names), 300)
+        source = tree.bodies[source_id]
         subject = say("tree.cell_moved", cells=listed, source=source.name, target=target.name)
         tell_staff(conn, actor, (source_id, target.id), rules.with_decision(subject, decision))
 

@@ -57,7 +57,8 @@ def rename_body(
     The former name is recorded only if an official `decision` is cited.
     """
     managed = rules.locked_tree(conn, actor)
-    tree, body = managed.tree, rules.existing_body(managed, body_id)
+    tree = managed.tree
+    body = rules.existing_body(managed, body_id)
     require_revision(revision, body_revision(body))
     parent_id = tree.parents.get(body_id, "")
     name, code = rules.valid_name(tree, body_id, parent_id, name, code)
@@ -75,7 +76,8 @@ def rename_body(
     if name != body.name and body_id != tree.root:
         placed = store.placements_on(conn, actor.today).placed
         queries.set_committee(conn, [key for key in placed if placed[key] == body_id], name)
-    before, after = _described(body.name, body.level, body.code), _described(name, level, code)
+    before = _described(body.name, body.level, body.code)
+    after = _described(name, level, code)
     subject = say("tree.renamed", before=before, after=after)
     if decision.document:
         former = body.name if name != body.name else ""

@@ -221,7 +221,8 @@ def _merge(
 def _split(
     conn: Connection, actor: Actor, tree: Tree, body: Body, change: SplitBody, decision: Decision
 ) -> _Effect:
-    own, keys = _cells_in(conn, actor, body), _keys(change.cells)
+    own = _cells_in(conn, actor, body)
+    keys = _keys(change.cells)
     if not (keys or change.bodies):
         raise BadInput("body_split_empty")
     if keys - own.keys() or set(change.bodies) - set(tree.children(body.id)):

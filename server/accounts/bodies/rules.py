@@ -63,7 +63,8 @@ def existing_body(managed: Managed, body_id: str) -> Body:
 
 def valid_name(tree: Tree, body_id: str, parent_id: str, name: str, code: str) -> tuple[str, str]:
     """Returns the normalised name, unique among siblings, and code, unique in the tree."""
-    name, code = one_line(name), one_line(code)
+    name = one_line(name)
+    code = one_line(code)
     if not 2 <= len(name) <= 120 or len(code) > 40:
         raise BadInput("body_name_unfit")
     siblings = (tree.bodies[child] for child in tree.children(parent_id) if child != body_id)
@@ -86,7 +87,8 @@ def require_parent_managed(managed: Managed, body: Body) -> None:
 def require_below(name: str, level: Level, parent_name: str, parent_level: Level) -> None:
     """Raises Conflict unless the level is below the parent's. This also rules out cycles."""
     if LEVELS.index(level) <= LEVELS.index(parent_level):
-        lower, upper = say(f"body_level.{level}"), say(f"body_level.{parent_level}")
+        lower = say(f"body_level.{level}")
+        upper = say(f"body_level.{parent_level}")
         raise Conflict("body_level_order", name=name, lower=lower, parent=parent_name, upper=upper)
 
 
@@ -110,7 +112,8 @@ def record(
     **more: str,
 ) -> None:
     """Writes the change to the history and to the audit log."""
-    who, now = actor.account_id, actor.now
+    who = actor.account_id
+    now = actor.now
     change = queries.TreeChange(
         kind, decision.day, decision.document, body_id, subject, who, now, **more
     )

@@ -118,7 +118,8 @@ def end_staff_role(conn: Connection, actor: Actor, account_id: str, role_id: str
 
 
 def end_role(conn: Connection, actor: Actor, role: RoleRow, body: Body) -> None:
-    by, name = accounts.name_of(conn, actor.account_id), accounts.name_of(conn, role.account_id)
+    by = accounts.name_of(conn, actor.account_id)
+    name = accounts.name_of(conn, role.account_id)
     words = {"by": by, "name": name, "role": say(f"role.{role.role}"), "cell": body.name}
     recipients = {role.account_id} - {actor.account_id}
     access_grants.notify_accounts(conn, "role_ended", recipients, words, actor.now)
@@ -178,10 +179,8 @@ def request_reset(conn: Connection, actor: Actor, account_id: str, reason: str) 
     Once the colleague has agreed, the reset needs an administrator's approval like any other.
     """
     managed = rules.locked_tree(conn, actor)
-    account, reason = (
-        managed_account(conn, actor, managed, account_id),
-        recovery.valid_reason(reason),
-    )
+    account = managed_account(conn, actor, managed, account_id)
+    reason = recovery.valid_reason(reason)
     _require_in_no_cell(conn, actor, account_id)
     bodies = (body_id for _, body_id in store.staff_roles(conn, account_id))
     highest = min(bodies, key=lambda body_id: len(managed.tree.chain(body_id)), default="")

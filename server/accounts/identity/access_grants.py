@@ -23,7 +23,10 @@ from server.store.database import Connection
 from server.store.tables.accounts import FactorKind
 
 End = Callable[[Connection, str, datetime], object]
-MEMBER, SELF, ROOM, PEER = "a member", "oneself", "the meeting room", "another installation"
+MEMBER = "a member"
+SELF = "oneself"
+ROOM = "the meeting room"
+PEER = "another installation"
 
 
 class Grantor(Protocol):

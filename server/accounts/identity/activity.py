@@ -23,7 +23,8 @@ class IdleState(Model):
 
 async def report_activity(call: Call[ActivityBody]) -> IdleState:
     """Puts a staff sign-in under the idle lock, and postpones a lock that is not yet due."""
-    services, principal = call.services, call.principal
+    services = call.services
+    principal = call.principal
     if principal.active_at is None and idle_lock.applies_to(services.config, principal):
         # The page may have been closed between the sign-in and its first report.
         principal = await _record(call, principal.factor_at or call.now)

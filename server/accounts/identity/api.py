@@ -60,7 +60,8 @@ async def installation(call: Call) -> models.Installation:
 async def give_password(call: Call[models.PasswordBody]) -> Annotated[Response, models.FactorStep]:
     """Starts a sign-in. An unknown phone and a wrong password fail alike, in equal time."""
     body = call.body
-    database, keys = call.services.database, call.services.keys
+    database = call.services.database
+    keys = call.services.keys
     phone = sign_in_number(body.phone)
     source = client_address(call.request)
     tries = [
@@ -102,12 +103,15 @@ async def give_factor(call: Call[models.CodeBody]) -> Annotated[Response, models
 
 async def begin_totp(call: Call) -> models.TotpSecret:
     """Starts adding an authenticator app. Needs a step-up unless it is the first factor."""
-    database, keys, config = call.services.database, call.services.keys, call.services.config
+    database = call.services.database
+    keys = call.services.keys
+    config = call.services.config
     account_id = account_of(call)
     await require_may_add_factor(call)
     account = await database.read(accounts.by_id, account_id)
     assert account is not None
-    secret, factor_id = codes.new_secret(), new_id()
+    secret = codes.new_secret()
+    factor_id = new_id()
     await database.write(factors.drop_pending, account_id, "totp", call.now)
     await database.write(
         sign_in.add_factor, keys, account_id, factor_id, "totp", secret, call.now,
@@ -119,7 +123,8 @@ async def begin_totp(call: Call) -> models.TotpSecret:
 
 async def confirm_totp(call: Call[models.CodeBody]) -> Annotated[Response, models.RecoveryCodes]:
     """Activates the new authenticator app with a code, which also completes the sign-in."""
-    database, keys = call.services.database, call.services.keys
+    database = call.services.database
+    keys = call.services.keys
     account_id = account_of(call)
     await require_may_add_factor(call)
     await database.write(throttling.count_attempt, throttle_keys(call), call.now)
@@ -184,7 +189,8 @@ async def prove_factor(call: Call[models.CodeBody]) -> models.Me:
 async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     """Changes the caller's password and ends their other sign-ins."""
     body = call.body
-    database, account_id = call.services.database, account_of(call)
+    database = call.services.database
+    account_id = account_of(call)
     tries = [
         throttling.key(call.services.keys, throttling.SIGN_IN, call.principal.sign_in_id or "")
     ]
@@ -206,7 +212,8 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
 
 async def _end_other_devices(call: Call) -> None:
     """Revokes the account's other sign-ins, which a holder of the old secret may be using."""
-    account_id, here = account_of(call), call.principal.sign_in_id
+    account_id = account_of(call)
+    here = call.principal.sign_in_id
     await call.services.database.write(sign_ins.revoke_all, account_id, call.now, here)
     await revoke_device_keys(call.services, account_id, "member", call.now, but=here)
 
@@ -243,7 +250,8 @@ async def revoke_sign_in(call: Call) -> Done:
 async def _check_code(call: Call[models.CodeBody]) -> None:
     """Consumes the request's one-time code. Raises Refused if throttled, wrong or used."""
     body = call.body
-    database, keys = call.services.database, call.services.keys
+    database = call.services.database
+    keys = call.services.keys
     tries = throttle_keys(call)
     await database.write(throttling.count_attempt, tries, call.now)
     valid = await database.write(
@@ -304,7 +312,8 @@ async def remove_factor(call: Call) -> Done:
 
 def _remove(conn: Connection, call: Call) -> str:
     """Revokes the factor in the URL, and returns its kind."""
-    account_id, factor_id = account_of(call), call.path["factor_id"]
+    account_id = account_of(call)
+    factor_id = call.path["factor_id"]
     confirmed = factors.confirmed(conn, account_id)
     row = next((factor for factor in confirmed if factor.id == factor_id), None)
     if row is None:

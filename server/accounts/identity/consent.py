@@ -172,7 +172,8 @@ def _move_control(conn: Connection, actor: Actor, member: MemberRow) -> None:
 
     A code card in use stays valid, as it may be the only second factor.
     """
-    account_id, to = member.named_account, accounts.cell_name(conn, member.cell_id) or ""
+    account_id = member.named_account
+    to = accounts.cell_name(conn, member.cell_id) or ""
     entries = control.entries_of(conn, account_id)
     for former in (entry for entry in entries if entry.control == "manages"):
         people.change_member(conn, former.id, {"control": "shares"})
@@ -188,7 +189,8 @@ def _move_control(conn: Connection, actor: Actor, member: MemberRow) -> None:
 
 def _needs_confirming(conn: Connection, actor: Actor, member: MemberRow) -> bool:
     """Returns whether somebody outside the cell could have chosen the account's password."""
-    account_id, cell_id = member.named_account, member.cell_id
+    account_id = member.named_account
+    cell_id = member.cell_id
     if actor.account_id == account_id or not _has_password(conn, account_id):
         return False
     trusted = set(accounts.leaders_of(conn, cell_id))
@@ -216,7 +218,8 @@ def _close(conn: Connection, giver: Actor, member: MemberRow) -> None:
 def _ask(
     conn: Connection, actor: Actor, step: Step, member: MemberRow, *, manage: bool = False
 ) -> None:
-    account_id, cell_id = member.named_account, member.cell_id
+    account_id = member.named_account
+    cell_id = member.cell_id
     change = {"member_id": member.id, "manage": manage}
     waiting = approvals.find(conn, kind=step, account_id=account_id, state="waiting")
     if any((row.change, row.asked_by) == (change, actor.account_id) for row in waiting):

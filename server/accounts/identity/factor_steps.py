@@ -25,7 +25,8 @@ def account_of(call: Call) -> str:
 
 def throttle_keys(call: Call) -> list[throttling.Key]:
     """Returns the throttle keys that a failed attempt counts against."""
-    keys, account_id = call.services.keys, account_of(call)
+    keys = call.services.keys
+    account_id = account_of(call)
     if call.principal.complete:
         # Counted apart from the password, or giving that would clear the count of wrong codes.
         return [throttling.key(keys, throttling.SIGN_IN, call.principal.sign_in_id or "", "factor")]

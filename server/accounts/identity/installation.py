@@ -113,7 +113,8 @@ def _key_of(conn: Connection, committee: PeerRow) -> models.SigningKey:
 def describe_installation(
     services: Services, committee: Countersigner, passkey_alone: bool
 ) -> models.Installation:
-    config, keys = services.config, services.keys
+    config = services.config
+    keys = services.keys
     signing_key = models.SigningKey(
         key_id=keys.seal.key_id,
         spki=to_base64url(keys.seal.public.spki),

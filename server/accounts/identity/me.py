@@ -106,7 +106,8 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
         for role, cell_id in sorted(principal.roles, key=str)
         if cell_id
     ]
-    proven, stepped_up = principal.factor_at, principal.stepped_up_at
+    proven = principal.factor_at
+    stepped_up = principal.stepped_up_at
     return models.Me(
         account_id=principal.account_id or "",
         member_id=principal.member_id,

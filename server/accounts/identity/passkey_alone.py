@@ -68,7 +68,9 @@ async def authentication_options(call: Call) -> PasskeyAloneQuestion:
 
 async def enter(call: Call[PasskeyAloneAnswer]) -> Annotated[Response, Done]:
     """Signs in the owner of a passkey that verified its user."""
-    database, keys, body = call.services.database, call.services.keys, call.body
+    database = call.services.database
+    keys = call.services.keys
+    body = call.body
     tries = [throttling.key(keys, throttling.SOURCE, client_address(call.request))]
     await database.write(throttling.count_attempt, tries, call.now)
     sign_in_id = _sign_in_id(call)
@@ -85,7 +87,8 @@ async def enter(call: Call[PasskeyAloneAnswer]) -> Annotated[Response, Done]:
         name = await database.read(accounts.name_of, row.account_id)
         raise Conflict("passkey_of_other", name=name)
     first_password = await _first_password(call, row.account_id)
-    token, device = keys.token(), describe_device(call.request)
+    token = keys.token()
+    device = describe_device(call.request)
     new = sign_in.NewSignIn(
         sign_in_id, row.account_id, token_hash(token), device, passkey_alone=not first_password
     )

@@ -36,7 +36,8 @@ MAX_PASSKEYS = 10  # of one account
 async def registration_options(call: Call) -> models.PasskeyQuestion:
     """Returns the WebAuthn options with which the browser creates a passkey."""
     await require_may_add_factor(call)
-    account_id, challenge = account_of(call), await _challenge(call)
+    account_id = account_of(call)
+    challenge = await _challenge(call)
     account = await call.services.database.read(accounts.by_id, account_id)
     passkeys = await call.services.database.read(factors.passkeys, account_id)
     assert account is not None
@@ -116,8 +117,10 @@ async def prove(call: Call[models.PasskeyAnswer]) -> models.Me:
 
 async def _check(call: Call[models.PasskeyAnswer]) -> None:
     """Verifies a passkey assertion. Failures are refused and throttled like wrong codes."""
-    database, tries = call.services.database, throttle_keys(call)
-    challenge, assertion = await _consume_challenge(call), call.body.credential
+    database = call.services.database
+    tries = throttle_keys(call)
+    challenge = await _consume_challenge(call)
+    assertion = call.body.credential
     await database.write(throttling.count_attempt, tries, call.now)
     passkeys = await database.read(factors.passkeys, account_of(call))
     row = next((key for key in passkeys if key.credential_id == assertion.get("id")), None)

@@ -37,8 +37,10 @@ async def invite(call: Call) -> models.Invitation:
 
 
 async def invite_account(call: Call, account: AccountRow) -> models.Invitation:
-    services, actor = call.services, call.actor
-    token, expires = services.keys.token(), call.now + INVITATION_LASTS
+    services = call.services
+    actor = call.actor
+    token = services.keys.token()
+    expires = call.now + INVITATION_LASTS
     waits = await services.database.write(_invite, actor, account, token, expires)
     return models.Invitation(
         member_name=account.name,
@@ -78,8 +80,10 @@ async def issue_card(call: Call) -> models.Card:
     A member with a role outside the cell gets none: one leader alone would create a second factor
     for more than that leader is responsible for.
     """
-    account, secret = await account_of_member(call, "card"), codes.new_secret()
-    keys, actor = call.services.keys, call.actor
+    account = await account_of_member(call, "card")
+    secret = codes.new_secret()
+    keys = call.services.keys
+    actor = call.actor
     await call.services.database.write(write_card, keys, actor, account, secret)
     return models.Card(member_name=account.name, first_number=1, codes=codes.card_codes(secret))
 
@@ -103,8 +107,10 @@ async def account_of_member(call: Call, power: Power) -> AccountRow:
 
 async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
     """Records a leader's request to reset a member's account, for an administrator to approve."""
-    database, actor = call.services.database, call.actor
-    reason, account = valid_reason(call.body.reason), await account_of_member(call, "vouch")
+    database = call.services.database
+    actor = call.actor
+    reason = valid_reason(call.body.reason)
+    account = await account_of_member(call, "vouch")
 
     def ask(conn: Connection) -> str:
         access_grants.prepare_grant(conn, access_grants.ASKED, actor, account.id)
@@ -138,7 +144,8 @@ async def list_resets(call: Call) -> models.Resets:
 
 
 def _resets_managed(conn: Connection, actor: Actor, only: str | None = None) -> list[NamedReset]:
-    managed, today = administration.managed_by(conn, actor.account_id, actor.today), actor.today
+    managed = administration.managed_by(conn, actor.account_id, actor.today)
+    today = actor.today
     among = None if managed.whole else administration.accounts_within(managed.bodies, today)
     rows = accounts.resets(conn, only, among)
     rows = [row for row in rows if control.administers(conn, managed, row.account_id, today)]
@@ -154,7 +161,8 @@ def _is_outdated(conn: Connection, row: NamedReset, actor: Actor) -> bool:
 
 async def approve_reset(call: Call) -> models.Reset:
     """Approves a reset: revokes password, factors and sign-ins, and returns a one-time link."""
-    services, reset_id = call.services, call.path["reset_id"]
+    services = call.services
+    reset_id = call.path["reset_id"]
     token = services.keys.token()
     account_id = await services.database.write(_approve, call, reset_id, token)
     await revoke_device_keys(services, account_id, "reset", call.now)
@@ -166,7 +174,8 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     rows = _resets_managed(conn, call.actor, reset_id)
     if not rows:
         raise NotFound
-    row, me = rows[0], call.principal.account_id or ""
+    row = rows[0]
+    me = call.principal.account_id or ""
     if row.secretary_id == me or row.account_id == me:
         raise Forbidden("second_person_needed")
     control.lock(conn, row.account_id)
@@ -175,7 +184,8 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     if not accounts.approve_reset(conn, reset_id, me, call.now):
         raise Conflict("reset_done")
     accounts.close_request_notices(conn, "reset_waits", reset_id, call.now)
-    account_id, actor = row.account_id, call.actor
+    account_id = row.account_id
+    actor = call.actor
     to_notify = {*leaders_over(conn, account_id), *accounts.administrator_ids(conn)}
     if row.secretary_id:
         to_notify.add(row.secretary_id)

@@ -51,7 +51,8 @@ def role_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id
 
 
 def _password_came_from_cell(conn: Connection, account_id: str) -> bool:
-    account, givers = accounts.by_id(conn, account_id), control.link_givers(conn, account_id)
+    account = accounts.by_id(conn, account_id)
+    givers = control.link_givers(conn, account_id)
     in_use = account is not None and account.password_hash is not None
     return in_use and not all(staff_roles(conn, giver) for giver in givers)
 
@@ -158,7 +159,8 @@ def ask_about_invitation(conn: Connection, actor: Actor, account_id: str, link_i
 def ask_about_reset(conn: Connection, actor: Actor, account_id: str, link_id: str) -> None:
     """Asks the other cells in which the account holds an office to approve its reset link."""
     withdraw(conn, account_id, "invitation", actor.now)
-    account, name = control.load(conn, account_id), accounts.name_of(conn, account_id)
+    account = control.load(conn, account_id)
+    name = accounts.name_of(conn, account_id)
     for role, cell_id in sorted(account.offices):
         others = deciders(conn, cell_id, account_id)
         if cell_id != account.managing_cell and others and actor.account_id not in others:

@@ -29,7 +29,8 @@ def attempts_of(conn: Connection, account_id: str, most: int = MOST) -> list[Sig
         *history.newest(conn, "account_id", account_id, _SUCCESSES, most),
         *history.newest(conn, "about_id", account_id, _FAILURES, most),
     ]
-    attempts, completed = [], dict[str, datetime]()
+    attempts = []
+    completed = dict[str, datetime]()
     for row in sorted(rows, key=lambda row: (row.at, row.n), reverse=True):
         if row.action in _SECOND_STEPS:
             completed[row.address] = row.at

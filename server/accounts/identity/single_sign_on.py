@@ -79,7 +79,8 @@ async def begin_sign_in(call: Call[SsoBeginBody]) -> Annotated[Response, SsoRedi
 async def finish_sign_in(call: Call[SsoCallbackBody]) -> Annotated[Response, SsoSignedIn]:
     """Completes single sign-on in place of the password. Disabled accounts appear unknown."""
     attempt, identity = await _identify(call, link_to="")
-    settings, token = _provider(call).settings, call.services.keys.token()
+    settings = _provider(call).settings
+    token = call.services.keys.token()
     factor_at = flow.factor_given_at(settings, attempt, identity)
 
     def enter(conn: Connection) -> models.FactorStep | None:
@@ -105,7 +106,8 @@ async def finish_sign_in(call: Call[SsoCallbackBody]) -> Annotated[Response, Sso
 
 async def show_link(call: Call) -> SsoLink:
     settings = call.services.config.sso
-    issuer, read = settings.issuer if settings else "", call.services.database.read
+    issuer = settings.issuer if settings else ""
+    read = call.services.database.read
     return SsoLink(linked_at=await read(outside_identities.linked_at, account_of(call), issuer))
 
 
@@ -118,7 +120,8 @@ async def finish_link(call: Call[SsoCallbackBody]) -> Annotated[Response, Done]:
     """Links the provider's identity to the account. Checks the step-up before using the code."""
     await require_step_up(call.services, call.principal, call.now)
     attempt, identity = await _identify(call, link_to=call.principal.sign_in_id or "")
-    settings, account_id = _provider(call).settings, account_of(call)
+    settings = _provider(call).settings
+    account_id = account_of(call)
     if flow.was_silent(attempt, identity):
         raise Forbidden("sso_silent", label=settings.label)
     subject_hash = _subject_hash(call, identity)
@@ -157,7 +160,8 @@ async def remove_link(call: Call) -> Done:
 
 
 async def _begin(call: Call, *, return_to: str = "", link_to: str = "") -> Response:
-    provider, token = _provider(call), call.services.keys.token
+    provider = _provider(call)
+    token = call.services.keys.token
     attempt = flow.Attempt(
         state=(LINKING if link_to else "") + token(),
         nonce=token(),
@@ -176,7 +180,8 @@ async def _identify(
     call: Call[SsoCallbackBody], link_to: str
 ) -> tuple[flow.Attempt, flow.Identity]:
     """Validates the single sign-on callback; returns the sign-in attempt and the identity."""
-    provider, attempt = _provider(call), _read_attempt_cookie(call)
+    provider = _provider(call)
+    attempt = _read_attempt_cookie(call)
     if (
         attempt is None
         or not hmac.compare_digest(attempt.state.encode(), call.body.state.encode())
@@ -226,7 +231,8 @@ def _json(answer: Model) -> Response:
 
 def _set_attempt_cookie(call: Call, response: Response, attempt: flow.Attempt | None) -> Response:
     """Stores the single sign-on attempt in an encrypted cookie, or with None deletes it."""
-    config, keys = call.services.config, call.services.keys
+    config = call.services.config
+    keys = call.services.keys
     response.set_cookie(
         f"{cookie_name(config)}-sso",
         keys.encrypt(_ATTEMPT.dump_json(attempt), "sso-attempt").hex() if attempt else "",

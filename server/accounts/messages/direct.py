@@ -66,7 +66,8 @@ def skip_or_postpone(message: MessageRow, now: datetime) -> dict[str, object] | 
 
 
 def mail(services: CoreServices, message: MessageRow) -> Mail:
-    subject, text = _say("subject", services, message), _say("letter", services, message)
+    subject = _say("subject", services, message)
+    text = _say("letter", services, message)
     return plain_mail(services.config, message.id, message.recipient, subject, text)
 
 

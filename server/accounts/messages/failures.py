@@ -27,7 +27,9 @@ class NotSent(Exception):
         self, code: str, *, personal: bool = False, final: bool = False, **words: str
     ) -> None:
         super().__init__(say(f"outgoing.error.{code}", **words))
-        self.code, self.personal, self.final = code, personal, final
+        self.code = code
+        self.personal = personal
+        self.final = final
 
     @property
     def concerns_administrator(self) -> bool:

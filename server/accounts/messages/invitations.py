@@ -39,7 +39,8 @@ def link_of(services: CoreServices, link_id: str) -> str:
 
 
 async def release_next(services: CoreServices, way: str) -> None:
-    now, database = services.clock(), services.database
+    now = services.clock()
+    database = services.database
     if way in CHANNELS and not _is_night(now) and await database.read(invitations.has_held, way):
         await database.write(
             invitations.release, way, now, most=AT_A_TIME, most_pending=MAX_PENDING
@@ -74,7 +75,8 @@ def skip_or_postpone(
 
 
 def mail(services: CoreServices, message: InvitationMessage) -> Mail:
-    subject, text = _say("subject", services, message), _say("letter", services, message)
+    subject = _say("subject", services, message)
+    text = _say("letter", services, message)
     return plain_mail(services.config, message.id, message.recipient, subject, text)
 
 

@@ -195,7 +195,8 @@ def compose_message(server: MailServer, mail: Mail) -> EmailMessage:
     message.set_content(mail.text)
     if mail.calendar:
         # Gmail and Outlook read it as another form of the text, Apple's Mail as an attachment.
-        method, data = mail.calendar.method, mail.calendar.data
+        method = mail.calendar.method
+        data = mail.calendar.data
         params = {"method": method, "charset": "UTF-8"}
         message.add_alternative(data, maintype="text", subtype="calendar", params=params)
         message.add_attachment(data, maintype="application", subtype="ics", filename="hop.ics")

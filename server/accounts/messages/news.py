@@ -30,7 +30,8 @@ def skip_or_postpone(message: NewsMessage, to: str, now: datetime) -> dict[str, 
 
 
 def mail(config: Config, message: NewsMessage) -> Mail:
-    subject, text = say(f"outgoing.news.{message.kind}"), _say("letter", config, message)
+    subject = say(f"outgoing.news.{message.kind}")
+    text = _say("letter", config, message)
     return plain_mail(config, message.id, message.email, subject, text)
 
 

@@ -69,7 +69,8 @@ class PushConnections:
 
     async def send(self, message: MessageRow, page: str) -> None:
         """Sends one push message. Raises NotSent; unclear outcomes are retried, as push is free."""
-        services, settings = self._services, self._services.config.push
+        services = self._services
+        settings = self._services.config.push
         device = await services.database.read(
             app_devices.by_id, message.recipient, services.clock()
         )
@@ -116,8 +117,10 @@ class PushConnections:
     def _authorisation(self, service: str) -> dict[str, str]:
         from py_vapid import Vapid02
 
-        keys, sender = self._services.keys, self._services.config.public_url
-        now, scope = int(self._services.clock().timestamp()), (public_key(keys), sender, service)
+        keys = self._services.keys
+        sender = self._services.config.public_url
+        now = int(self._services.clock().timestamp())
+        scope = (public_key(keys), sender, service)
         signed_at, header = _tokens.get(scope, (0, {}))
         if not 0 <= now - signed_at < TOKEN_REUSED_SECONDS:
             claims = {"aud": service, "sub": sender, "exp": now + TOKEN_SECONDS}

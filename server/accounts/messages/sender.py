@@ -39,7 +39,9 @@ log = structlog.get_logger()
 
 async def send_due(services: CoreServices, way: str) -> datetime | None:
     """Sends the due messages until the server cannot be used. Returns when the next is due."""
-    config, database, clock = services.config, services.database, services.clock
+    config = services.config
+    database = services.database
+    clock = services.clock
     due = await database.read(messages.due, way, clock(), BATCH_SIZE)
     invited = 0
     async with AsyncExitStack() as stack:
@@ -105,7 +107,9 @@ def _sms_text(services: CoreServices, message: MessageRow) -> str:
 
 def _member_mail(config: Config, message: AddressedMessage) -> Mail:
     assert config.mail is not None
-    kind, starts_at, to = message.kind, message.starts_at, address(message)
+    kind = message.kind
+    starts_at = message.starts_at
+    to = address(message)
     link = link_to(config.public_url, message)
     appointment = Appointment(
         session_id=message.session_id,
@@ -176,7 +180,8 @@ def _skip_or_postpone(
         return news.skip_or_postpone(message, address(message), now)
     if not isinstance(message, AddressedMessage):
         return direct.skip_or_postpone(message, now)
-    starts_at, to = message.starts_at, address(message)
+    starts_at = message.starts_at
+    to = address(message)
     if is_too_late(message.kind, starts_at, now):
         return {"state": "failed", "error": message.error or say("outgoing.error.late")}
     if not to:

@@ -99,7 +99,8 @@ async def send(gateway: Gateway, number: str, text: str) -> str:
     import httpx  # slow to import, and most processes send nothing
 
     url, headers, body = request(gateway, number, text)
-    at, answer = urlsplit(url).hostname or "", bytearray()
+    at = urlsplit(url).hostname or ""
+    answer = bytearray()
     timeout = httpx.Timeout(None, connect=SECONDS * CONNECT_SHARE)
     trusted = client_context()
     # The errors of httpx hold the URL with its secrets, so none is chained.

@@ -4,7 +4,8 @@ from datetime import datetime, timedelta
 
 from server.base.times import VIETNAM
 
-QUIET_FROM, QUIET_UNTIL = 22, 6  # hours of the day in Vietnam
+QUIET_FROM = 22  # hour of the day in Vietnam
+QUIET_UNTIL = 6  # hour of the day in Vietnam
 SOON = timedelta(minutes=10)
 RECENTLY_NOTIFIED = timedelta(hours=1)  # a member notified this recently needs no reminder
 LINK_LIFETIME = timedelta(days=14)  # of the committee's link to confirm a session

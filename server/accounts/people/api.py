@@ -41,7 +41,8 @@ async def list_cells(call: Call) -> models.Cells:
 
 
 def _cells(conn: Connection, principal: Principal, today: date) -> models.Cells:
-    account_id, placements = principal.account_id or "", placements_on(conn, today)
+    account_id = principal.account_id or ""
+    placements = placements_on(conn, today)
     only: set[str] | None = None
     if not is_administrator(principal):
         only = {cell_id for _, cell_id in principal.roles if cell_id is not None}
@@ -58,7 +59,8 @@ def _cells(conn: Connection, principal: Principal, today: date) -> models.Cells:
 
 
 async def create_cell(call: Call[models.CellBody]) -> models.Cell:
-    actor, new = call.actor, call.body
+    actor = call.actor
+    new = call.body
 
     def create(conn: Connection) -> models.Cell:
         managed = locked_tree(conn, actor)
@@ -75,13 +77,13 @@ async def create_cell(call: Call[models.CellBody]) -> models.Cell:
 
 async def change_cell(call: Call[models.CellBody]) -> models.Cell:
     """Changes a cell's name, code or committee. Refuses to move it to another body."""
-    actor, cell_id, new = call.actor, call.path["cell_id"], call.body
+    actor = call.actor
+    cell_id = call.path["cell_id"]
+    new = call.body
 
     def change(conn: Connection) -> models.Cell:
-        tree, body_id = (
-            locked_tree(conn, actor).tree,
-            body_of_cell(conn, ("", cell_id), actor.today),
-        )
+        tree = locked_tree(conn, actor).tree
+        body_id = body_of_cell(conn, ("", cell_id), actor.today)
         require_revision(new.revision, _cell_revision(members.locked_cell(conn, cell_id)))
         if new.body_id not in ("", body_id):
             raise BadInput("tree_cell_not_moved")
@@ -120,7 +122,8 @@ async def list_members(call: Call) -> models.Members:
 async def _affected_summonses(call: Call) -> list[models.SummonedOtherwise]:
     """Lists upcoming sessions whose summons no longer matches the roster, as an early warning."""
     affected = []
-    read, sessions = call.services.database.read, call.services.session
+    read = call.services.database.read
+    sessions = call.services.session
     for row in await read(convening.upcoming_sessions, call.path["cell_id"]):
         names = await sessions.roster_changes(row.id)
         if names:
@@ -152,7 +155,8 @@ async def delete_member(call: Call) -> Done:
 
 
 async def change_roles(call: Call[models.RolesBody]) -> models.Member:
-    member_id, wanted = call.path["member_id"], set(call.body.roles)
+    member_id = call.path["member_id"]
+    wanted = set(call.body.roles)
     waiting = await call.services.database.write(
         members.change_roles, call.actor, member_id, wanted, call.body.revision
     )
@@ -181,7 +185,8 @@ async def list_authorisations(call: Call) -> models.Authorisations:
 
 
 async def create_authorisation(call: Call[models.AuthorisationBody]) -> models.Authorisation:
-    actor, body = call.actor, call.body
+    actor = call.actor
+    body = call.body
     document = validate_document(body, actor.today)
     if body.valid_until < body.date:
         raise BadInput("authorisation_backwards")

@@ -162,7 +162,8 @@ def _ask(
     conn: Connection, actor: Actor, account_id: str, cell_id: str, change: dict[str, Any]
 ) -> None:
     access_grants.require_recent_factor(conn, actor)
-    name, cell = accounts.name_of(conn, account_id), accounts.cell_name(conn, cell_id)
+    name = accounts.name_of(conn, account_id)
+    cell = accounts.cell_name(conn, cell_id)
     subject = say("approval.return", name=name, cell=cell or "")
     second_person.ask(conn, actor, "return", account_id, cell_id, change, subject)
 

@@ -18,7 +18,8 @@ class Cited(Protocol):
 
 def validate_document(body: Cited, today: date) -> dict[str, Any]:
     """Returns a cited document's issuer, number and date. Refuses incomplete or future ones."""
-    issuer, number = one_line(body.issuer), one_line(body.number)
+    issuer = one_line(body.issuer)
+    number = one_line(body.number)
     if not (2 <= len(issuer) <= 160 and 2 <= len(number) <= 160):
         raise BadInput("bad_document")
     if body.date > today:

@@ -34,7 +34,8 @@ def standing_changes(history: MemberHistory) -> list[StandingChange]:
 
 
 def _changes(history: MemberHistory, field: DatedField) -> Iterator[StandingChange]:
-    timeline, member = history.stored(field), history.member
+    timeline = history.stored(field)
+    member = history.member
     days: list[date | None] = [*timeline.days]
     if field == "kind" and member.kind == "official" and member.official_on:
         days = days[:-1]
@@ -69,7 +70,8 @@ def require_after_last_change(
 
 def correct_day(conn: Connection, actor: Actor, member: MemberRow, body: EffectiveDayBody) -> None:
     """Moves one change to another day, and audits it. The caller has locked the cell."""
-    history, field = member_periods.history_of(conn, member.id), body.field
+    history = member_periods.history_of(conn, member.id)
+    field = body.field
     change = next((row for row in _changes(history, field) if row.day == body.before), None)
     if change is None:
         raise Conflict("effective_day_changed")

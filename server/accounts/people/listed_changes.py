@@ -49,7 +49,8 @@ def apply_listed_change(conn: Connection, actor: Actor, change: ListedChange) ->
         case "office":
             _set_office(conn, actor, member.id, change.office)
         case "contact":
-            phone, email = change.phone or member.phone, change.email or member.email
+            phone = change.phone or member.phone
+            email = change.email or member.email
             _change(conn, actor, member, phone=phone, email=email)
             if change.email and member.control == "manages":  # a link may have gone astray
                 accounts.end_links(conn, member.account_id or "", actor.now)

@@ -45,7 +45,8 @@ class ReturnNeedsApproval(Conflict):
 
     def __init__(self, account_id: str, cell_id: str, name: str) -> None:
         super().__init__("return_needs_approval", name=name)
-        self.account_id, self.cell_id = account_id, cell_id
+        self.account_id = account_id
+        self.cell_id = cell_id
 
 
 def held_roles(member: MemberRow, roles: Iterable[RoleRow]) -> list[Role]:
@@ -160,12 +161,14 @@ def change_member(
         owner = store.account_by_phone(conn, values["phone"])
         if owner is not None and owner.id != before.named_account and not switches:
             raise Conflict("phone_of_another", phone=values["phone"])
-    account_id, returns = before.named_account, before.left_at is not None and not leaves
+    account_id = before.named_account
+    returns = before.left_at is not None and not leaves
     if returns and account_id and not approved:
         _require_may_return(conn, actor, account_id, cell.id)
     link: dict[str, Any] = {}
     if switches:
-        link, account_id = _account_for(conn, actor, cell, values, approved=approved), ""
+        link = _account_for(conn, actor, cell, values, approved=approved)
+        account_id = ""
         _leave_account(conn, actor, before)
     elif account_id and ("phone" in changed or "name" in changed):
         _rename_account(conn, actor, before, values["phone"], values["name"])
@@ -274,7 +277,8 @@ def change_roles(
         cell_id = cell.id if name in LEADERS else ""
         if second_person.role_needs_approval(conn, actor, account_id, cell_id):
             words = {"name": member.name, "role": say(f"role.{name}"), "cell": cell.name}
-            change, subject = {"member_id": member_id, "role": name}, say("approval.role", **words)
+            change = {"member_id": member_id, "role": name}
+            subject = say("approval.role", **words)
             second_person.ask(conn, actor, "role", account_id, cell_id, change, subject)
             waiting.append(name)
         else:
@@ -322,7 +326,8 @@ def _require_may_hold(conn: Connection, actor: Actor, member: MemberRow, roles: 
 def _grant(
     conn: Connection, actor: Actor, member: MemberRow, cell: CountedCell, name: Role
 ) -> None:
-    account_id, role = member.account_id or "", say(f"role.{name}")
+    account_id = member.account_id or ""
+    role = say(f"role.{name}")
     others = set(accounts.administrator_ids(conn))
     if name in LEADERS:
         if sessions := approvals.count_sessions(conn, cell.id):
@@ -385,7 +390,8 @@ def locked_member(
     if member is None:
         raise NotFound()
     if revision is not None:  # an import sends none, and is spared a query for each line
-        roles, whole = roles_of(conn, member), is_leader(conn, actor, cell.id)
+        roles = roles_of(conn, member)
+        whole = is_leader(conn, actor, cell.id)
         require_revision(revision, member_revision(member, roles, with_record=whole))
     return member, cell
 
@@ -414,7 +420,8 @@ def _generate_sign_in_number(conn: Connection, actor: Actor) -> str:
 
 def _validated_values(actor: Actor, body: MemberBody, present: str) -> dict[str, Any]:
     """Validates and normalises a member's fields. The `present` phone passes even if invalid."""
-    name, phone = normalise_name(body.name), normalise_phone(body.phone)
+    name = normalise_name(body.name)
+    phone = normalise_phone(body.phone)
     if (typed := "".join(body.phone.split())) in ("", present):
         phone = typed
     if name is None:
@@ -487,7 +494,8 @@ def roles_of(conn: Connection, member: MemberRow) -> list[RoleRow]:
 def end_role(conn: Connection, actor: Actor, row: RoleRow, name: str, cell: str) -> None:
     """Ends a role and notifies its holder and the cell's leaders, so that they can object."""
     to = {row.account_id, *(accounts.leaders_of(conn, row.cell_id) if row.cell_id else ())}
-    by, role = accounts.name_of(conn, actor.account_id), say(f"role.{row.role}")
+    by = accounts.name_of(conn, actor.account_id)
+    role = say(f"role.{row.role}")
     words = {"by": by, "name": name, "role": role, "cell": cell}
     access_grants.notify_accounts(
         conn, "role_ended", to - {actor.account_id or ""}, words, actor.now

@@ -56,7 +56,8 @@ def record_values(
     reason = body.left_reason or (before.left_reason if before else "transferred")
     transferred = body.left_at is not None and reason == "transferred"
     values["transferred_to"] = one_line(values["transferred_to"]) if transferred else ""
-    admitted, official = values["admitted_on"], values["official_on"]
+    admitted = values["admitted_on"]
+    official = values["official_on"]
     if any(day and not PARTY_FOUNDED <= day <= today for day in (admitted, official)):
         raise BadInput("party_date_unfit")
     if admitted and official and official < admitted:

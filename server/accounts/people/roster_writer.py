@@ -64,7 +64,8 @@ class RosterWriter:
         notes: tuple[str, ...] = ()
         if shares_phone and known and not same_name(known.name, body.name):
             notes = (say("csv.phone_shared", name=known.name),)
-            body, known = body.model_copy(update={"phone": ""}), None
+            body = body.model_copy(update={"phone": ""})
+            known = None
         elif not body.phone:
             notes = (say("csv.no_phone"),)
         if known is None and (known := self._without_phone(conn, body)) is not None:

@@ -43,16 +43,20 @@ from voting.translatable import join, transform
 
 def rules_in_force(conn: Connection, day: date, body_id: str | None = None) -> RulesInForce:
     """Lists the rules and rulings in force on a day for a body, by default the root."""
-    levels, tree = RuleBook(conn).levels(body_id, day), tree_on(conn, day)
-    resolved, above = resolve_levels(levels, day), resolve_levels(levels[:-1], day)
+    levels = RuleBook(conn).levels(body_id, day)
+    tree = tree_on(conn, day)
+    resolved = resolve_levels(levels, day)
+    above = resolve_levels(levels[:-1], day)
     own = levels[-1].body_id
     names = [row.name or tree.bodies[row.body_id].name for row in levels] if levels[1:] else [""]
     built_in = {rule.key: rule for rule in rules_at(day).entries}
     rulings = _list_rulings(levels, names, resolved, day)
-    may_replace, replaced = may_replace_guidance(conn, tree), replaced_keys(resolved.rules)
+    may_replace = may_replace_guidance(conn, tree)
+    replaced = replaced_keys(resolved.rules)
 
     def listed(rule: Rule) -> RuleListed:
-        holding, limit = resolved.holding.get(rule.key), above.limits.get(rule.key)
+        holding = resolved.holding.get(rule.key)
+        limit = above.limits.get(rule.key)
         open_to = _open_to(built_in[rule.key])
         if rule.key in replaced or (rule.key in OF_INSTALLATION and own != tree.root):
             open_to["open_to"] = None
@@ -169,17 +173,21 @@ def is_applicable(ruling: Ruling) -> bool:
 
 def _open_to(rule: Rule) -> dict[str, Any]:
     """Returns the kind of value, the unit and the choices that a body may set for a rule."""
-    kind, unit = None, ""
+    kind = None
+    unit = ""
     choices: list[RuleValue] = []
     match rule.value:
         case _ if not rule.adjustable:
             kind = "confirmation" if rule.to_be_confirmed else None
         case bool():
-            kind, choices = "one", [True, False]
+            kind = "one"
+            choices = [True, False]
         case tuple():
-            kind, choices = "several", [(name,) for name in rule.value]
+            kind = "several"
+            choices = [(name,) for name in rule.value]
         case int():
-            kind, unit = "number", transform(say(f"rule_number.{rule.key}", n=""), str.strip)
+            kind = "number"
+            unit = transform(say(f"rule_number.{rule.key}", n=""), str.strip)
         case str() if rule.key in DAY_LISTS:
             kind = "days"
         case str() if entries(rule.value):

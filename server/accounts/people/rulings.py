@@ -41,7 +41,8 @@ def rule_on(conn: Connection, actor: Actor, body: RulingBody, body_id: str | Non
 
 def record(conn: Connection, actor: Actor, tree: Tree, body_id: str, body: RulingBody) -> None:
     """The same for a caller who has locked the tree and checked who may rule for the body."""
-    document, since = validate_document(body, actor.today), body.effective_from
+    document = validate_document(body, actor.today)
+    since = body.effective_from
     if since < body.date:
         raise BadInput("ruling_backwards", day=f"{body.date:%d/%m/%Y}")
     decided = [_parse_ruling(setting, rules_at(since), body.binding) for setting in body.settings]

@@ -45,12 +45,17 @@ _SERVER = """
     setpgid getsid getpgid getpgrp getpriority setrlimit pause alarm rt_sigsuspend rt_sigtimedwait
     setitimer
 """
-_CLONE_THREAD, _CLONE_NAMESPACES = 0x10000, 0x7E020000
-_FIOCLEX, _FIONCLEX, _FIONBIO, _FIONREAD = 0x5451, 0x5450, 0x5421, 0x541B
+_CLONE_THREAD = 0x10000
+_CLONE_NAMESPACES = 0x7E020000
+_FIOCLEX = 0x5451
+_FIONCLEX = 0x5450
+_FIONBIO = 0x5421
+_FIONREAD = 0x541B
 _SOCKET_TYPE = 0xF  # without its flags
 _F_SETLKW = 7  # later commands of fcntl can direct signals to other processes
 _F_DUPFD_CLOEXEC = 1030
-_PR_SET_PDEATHSIG, _PR_SET_NAME = 1, 15
+_PR_SET_PDEATHSIG = 1
+_PR_SET_NAME = 15
 _STACK = 8 * 1024 * 1024  # bytes of address space that each thread reserves
 
 
@@ -173,7 +178,8 @@ def _restrict_calls(request: Rights) -> None:
     def allow(name: str, *conditions: tuple[int, ...]) -> None:
         calls.add_rule(pyseccomp.ALLOW, name, *(pyseccomp.Arg(*test) for test in conditions))
 
-    equal, masked = pyseccomp.EQ, pyseccomp.MASKED_EQ
+    equal = pyseccomp.EQ
+    masked = pyseccomp.MASKED_EQ
     allowed = (_ALLOWED + _NETWORK if request["network"] else _ALLOWED).split()
     if request["server"]:
         allowed += _SERVER.split()
@@ -229,7 +235,8 @@ def _set_limits(request: Request) -> None:
         value = wanted if ceiling == resource.RLIM_INFINITY else min(wanted, ceiling)
         resource.setrlimit(limit, (value, value))
     # The C library of this process has already read the inherited stack limit.
-    libc, attributes = ctypes.CDLL(None), (ctypes.c_long * 16)()
+    libc = ctypes.CDLL(None)
+    attributes = (ctypes.c_long * 16)()
     libc.pthread_attr_init(attributes)
     libc.pthread_attr_setstacksize(attributes, ctypes.c_size_t(_STACK))
     libc.pthread_setattr_default_np(attributes)

@@ -15,7 +15,8 @@ def pack(parts: Iterable[bytes]) -> bytes:
 
 def unpack(data: bytes) -> list[bytes]:
     """Splits length-prefixed data into parts; returns none if it is truncated or has too many."""
-    parts, at = list[bytes](), 0
+    parts = list[bytes]()
+    at = 0
     while at < len(data) and len(parts) < MAX_PARTS:
         end = at + 4 + int.from_bytes(data[at : at + 4], "big")
         parts.append(data[at + 4 : end])

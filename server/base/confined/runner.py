@@ -120,7 +120,8 @@ def run_blocking(job: Job, cancelled: threading.Event | None = None) -> Finished
 
 def _run_process(job: Job, cancelled: threading.Event) -> Finished:
     home = str(job.folder.absolute()) if job.folder else "/nonexistent"
-    request, env = _request(job), {**_ENVIRONMENT, "HOME": home, "TMPDIR": home, **job.env}
+    request = _request(job)
+    env = {**_ENVIRONMENT, "HOME": home, "TMPDIR": home, **job.env}
     with paths.held_open(request["readable"]), _start(job, env) as child:
         try:
             output, errors, seconds = _exchange(child, job, request, cancelled)
@@ -153,7 +154,8 @@ def _last_line(errors: bytes) -> str:
 
 async def run(job: Job) -> Finished:
     """Runs a confined job asynchronously. Cancellation waits until the process has ended."""
-    cancelled, thread = threading.Event(), ThreadPoolExecutor(1, "confined")
+    cancelled = threading.Event()
+    thread = ThreadPoolExecutor(1, "confined")
     running = asyncio.wrap_future(thread.submit(run_blocking, job, cancelled))
     thread.shutdown(wait=False)
     try:
@@ -295,7 +297,8 @@ def _exchange(
     """Writes the request and the input, and returns both outputs and the processor seconds."""
     assert child.stdin and child.stdout and child.stderr  # noqa: PT018
     unsent = memoryview(pack([json.dumps(request).encode()]) + job.input)
-    output, errors = bytearray(), bytearray()
+    output = bytearray()
+    errors = bytearray()
     seconds = 0.0
     began = measured = time.monotonic()
     os.set_blocking(child.stdin.fileno(), False)

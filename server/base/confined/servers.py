@@ -23,9 +23,11 @@ from server.base.child_processes import die_with_parent
 from server.base.confined import confinement, paths
 from server.base.confined.memory_files import memory_file
 
-_CREATE_RULESET, _RESTRICT_SELF = 444, 446  # Landlock's system calls
+_CREATE_RULESET = 444  # a system call of Landlock
+_RESTRICT_SELF = 446  # a system call of Landlock
 _SCOPE_SIGNAL = 2
-_PR_GET_SECCOMP, _PR_SET_NO_NEW_PRIVS = 21, 38
+_PR_GET_SECCOMP = 21
+_PR_SET_NO_NEW_PRIVS = 38
 
 
 def read_rules(*more: Path | str) -> dict[str, bool]:
@@ -39,7 +41,8 @@ def restrict_signals() -> None:
     """
     if _is_fatal():
         return
-    libc, attributes = ctypes.CDLL(None), struct.pack("3Q", 0, 0, _SCOPE_SIGNAL)
+    libc = ctypes.CDLL(None)
+    attributes = struct.pack("3Q", 0, 0, _SCOPE_SIGNAL)
     ruleset = libc.syscall(_CREATE_RULESET, attributes, ctypes.c_size_t(len(attributes)), 0)
     if ruleset >= 0:
         libc.prctl(_PR_SET_NO_NEW_PRIVS, *map(ctypes.c_ulong, (1, 0, 0, 0)))

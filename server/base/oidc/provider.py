@@ -67,7 +67,8 @@ class Provider:
 
         A browser sent to a provider that is down would show only its own error page.
         """
-        settings, endpoints = self.settings, await self.reach()
+        settings = self.settings
+        endpoints = await self.reach()
         options: dict[str, Any] = {}
         if attempt.link_to:  # whoever used this browser before may still be signed in there
             # Some providers check the age again after the sign-in, and loop if it is zero.
@@ -201,7 +202,8 @@ class UnknownKey(ProviderError):
 
 def signing_keys(document: dict[str, Any]) -> KeySet:
     """Imports a JWK set's signing keys. Raises ProviderError if none is usable."""
-    listed, keys = document.get("keys"), []
+    listed = document.get("keys")
+    keys = []
     for jwk in listed if isinstance(listed, list) else ():
         with suppress(*_MALFORMED):
             if jwk["kty"] in ("RSA", "EC") and jwk.get("use", "sig") == "sig":

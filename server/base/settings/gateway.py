@@ -61,10 +61,12 @@ class GatewaySettings:
         port = partial(read.number, invalid=partial(say, "config.port"), allowed=range(1, 65535))
         count = partial(read.number, invalid=partial(say, "config.number"), allowed=range(1000))
         host = _address(read, "CHIBO_SIP_HOST", LOOPBACK)
-        plain_port, tls_port = port("CHIBO_SIP_PORT", 5060), port("CHIBO_SIP_TLS_PORT", 5061)
+        plain_port = port("CHIBO_SIP_PORT", 5060)
+        tls_port = port("CHIBO_SIP_TLS_PORT", 5061)
         if plain_port in (tls_port, tls_port + 1):
             read.problems.append(say("gateway_setting.same_port"))
-        cert, key = _file(read, "CHIBO_SIP_TLS_CERT"), _file(read, "CHIBO_SIP_TLS_KEY")
+        cert = _file(read, "CHIBO_SIP_TLS_CERT")
+        key = _file(read, "CHIBO_SIP_TLS_KEY")
         if bool(cert) != bool(key):
             read.problems.append(say("gateway_setting.half_tls"))
         telephones = count("CHIBO_SIP_TELEPHONES", 4)

@@ -57,9 +57,12 @@ class MailServer:
         """
         try:
             parts = urlsplit(url.strip())
-            port, host = parts.port, parts.hostname
+            port = parts.port
+            host = parts.hostname
         except ValueError:
-            parts, port, host = urlsplit(""), None, None
+            parts = urlsplit("")
+            port = None
+            host = None
         if parts.scheme not in ("smtp", "smtps") or not host or parts.path.strip("/"):
             raise BadMailServer(say("config.mail_server"))
         user = unquote(parts.username or "")
@@ -118,7 +121,8 @@ class Gateway:
     @classmethod
     def parse(cls, url: str, headers: str, body: str, accepted: str) -> Self:
         """Validates the SMS gateway's settings; `headers` is a JSON object. Raises BadGateway."""
-        url, body = url.strip(), body.strip()
+        url = url.strip()
+        body = body.strip()
         try:
             parts = urlsplit(url)
             valid = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0

@@ -13,7 +13,8 @@ from server.base.settings.messages import mail_address
 from server.base.texts import say
 from signaling.shared.settings import SettingsReader
 
-SECURITY_LOG_DAYS, MIN_SECURITY_LOG_DAYS = 730, 90
+SECURITY_LOG_DAYS = 730
+MIN_SECURITY_LOG_DAYS = 90
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,6 +92,7 @@ class OperationsSettings:
 def _certificate(
     read: SettingsReader, cert: str, key: str = "", *, media: bool = False
 ) -> Iterator[CertificateFiles]:
-    cert_file, key_file = read.text(cert), read.text(key)
+    cert_file = read.text(cert)
+    key_file = read.text(key)
     if cert_file:
         yield CertificateFiles(Path(cert_file), Path(key_file) if key_file else None, media)

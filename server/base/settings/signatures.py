@@ -20,7 +20,8 @@ class SigningSettings:
     @classmethod
     def read(cls, read: SettingsReader, data: Path) -> Self:
         url = read.secret("CHIBO_TSA_URL")
-        folder, module = read.text("CHIBO_TRUST_DIR"), read.text("CHIBO_PKCS11_MODULE")
+        folder = read.text("CHIBO_TRUST_DIR")
+        module = read.text("CHIBO_PKCS11_MODULE")
         if folder and not Path(folder).is_dir():
             read.problems.append(say("signatures.config.folder", path=folder))
         if module and not Path(module).is_file():

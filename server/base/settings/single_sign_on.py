@@ -51,7 +51,8 @@ class SingleSignOnSettings:
     @classmethod
     def read(cls, read: SettingsReader) -> Self | None:
         """Reads the single sign-on settings; returns None if it is off."""
-        issuer, client_id = read.text("CHIBO_OIDC_ISSUER"), read.text("CHIBO_OIDC_CLIENT_ID")
+        issuer = read.text("CHIBO_OIDC_ISSUER")
+        client_id = read.text("CHIBO_OIDC_CLIENT_ID")
         if not issuer and not client_id:
             return None
         scopes = read.text("CHIBO_OIDC_SCOPES").replace(",", " ").split()

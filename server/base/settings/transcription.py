@@ -76,7 +76,8 @@ class TranscriptionSettings:
             base_url = url if urlsplit(url).path else f"{url}/v1"
             return ModelServer(base_url, read.text(model), read.secret(key))
 
-        switch, path = read.text("CHIBO_SCRIBE", "on"), read.text("CHIBO_SCRIBE_DIR")
+        switch = read.text("CHIBO_SCRIBE", "on")
+        path = read.text("CHIBO_SCRIBE_DIR")
         if switch not in ("on", "off"):
             read.problems.append(say("words.setting.switch", value=switch))
         on = switch == "on" and read.text("CHIBO_KIND") != "committee"

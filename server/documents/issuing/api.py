@@ -63,7 +63,8 @@ async def fix_version(call: Call[IssueBody]) -> IssuedDocuments:
 
 
 async def read_issued(call: Call) -> Response:
-    folder, form = await _folder(call), call.path["form"]
+    folder = await _folder(call)
+    form = call.path["form"]
     version = _readable_version(call, folder)
     data = await files.read_version_file(call.services, folder.course, version, form)
     if not _for_members(version):
@@ -86,8 +87,10 @@ async def sign_here(call: Call[SignBody]) -> IssuedDocuments:
 
 async def sign_all(call: Call[SignAllBody]) -> SignedAll:
     """Signs several documents at once, or none if any has changed since it was shown."""
-    folder, shown = await _folder(call), call.body.documents
-    person, session_id = folder.person(call.principal.account_id), call.path["session_id"]
+    folder = await _folder(call)
+    shown = call.body.documents
+    person = folder.person(call.principal.account_id)
+    session_id = call.path["session_id"]
     if len({document.name for document in shown}) < len(shown):
         raise BadInput("sign_twice")
     signers = [
@@ -148,7 +151,8 @@ def _readable_version(call: Call, folder: SessionDocuments) -> DocumentVersion:
 
 
 def _may_write(call: Call, folder: SessionDocuments) -> bool:
-    state, person = folder.course.state, folder.person(call.principal.account_id)
+    state = folder.course.state
+    person = folder.person(call.principal.account_id)
     in_office = bool(person) and not _is_former(call) and person in (state.chair, state.secretary)
     return in_office or leads(call.principal, state.convened.cell_id)
 
@@ -189,8 +193,10 @@ async def _remind_and_list(call: Call) -> IssuedDocuments:
 
 
 async def _document_listing(call: Call, folder: SessionDocuments) -> IssuedDocuments:
-    writes, reader = _may_write(call, folder), folder.person(call.principal.account_id)
-    base, documents = f"/api/sessions/{call.path['session_id']}", []
+    writes = _may_write(call, folder)
+    reader = folder.person(call.principal.account_id)
+    base = f"/api/sessions/{call.path['session_id']}"
+    documents = []
     for name, versions in folder.versions.items():
         readable = _readable(call, folder, name)
         signer = reader if folder.may_sign(name, reader) else ""

@@ -86,7 +86,8 @@ async def _sign(
     key: SoftwareKey | Pkcs11Token,
 ) -> None:
     # Checked again, because the signatures before this one took seconds.
-    folder, name = await load_session_documents(services, session_id), shown.name
+    folder = await load_session_documents(services, session_id)
+    name = shown.name
     person = folder.person(actor.account_id)
     await in_thread_pool(require_as_shown, folder, shown, person, actor.now)
     if folder.versions[name]:

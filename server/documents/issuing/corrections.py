@@ -46,7 +46,8 @@ class Correction:
     @property
     def excess(self) -> Excess | None:
         """The reason why this change exceeds a spelling correction, or None."""
-        before, changes = self.passage.words, self.changes
+        before = self.passage.words
+        changes = self.changes
         if not self.words.strip() or self.words.count("\n") != before.count("\n"):
             return "point"
         if _NUMBER.findall(before) != _NUMBER.findall(self.words):
@@ -69,7 +70,8 @@ def corrections_of(passages: Iterable[Passage], texts: Mapping[str, str]) -> Ite
 
 def _changes(old: str, new: str) -> Iterator[tuple[str, str]]:
     """Yields each change as (removed, inserted) words, for printing in signed documents."""
-    before, after = old.split(), new.split()
+    before = old.split()
+    after = new.split()
     for tag, old_from, old_to, new_from, new_to in SequenceMatcher(
         None, before, after
     ).get_opcodes():
@@ -83,7 +85,8 @@ def _among(words: str, vocabulary: frozenset[str]) -> list[str]:
 
 def _alters(old: str, new: str, vocabulary: frozenset[str]) -> bool:
     """Whether the change adds, drops or swaps a vocabulary word, typos (khôgn) aside."""
-    before, after = _among(old, vocabulary), _among(new, vocabulary)
+    before = _among(old, vocabulary)
+    after = _among(new, vocabulary)
     exchanged = len(before) == len(after)
     return before != after and (exchanged or not _respelled(old, new))
 
@@ -95,7 +98,8 @@ def _same_letters(old: str, new: str) -> bool:
 def _respelled(old: str, new: str) -> bool:
     if _same_letters(old, new):
         return True
-    before, after = fold_for_matching(old).split(), fold_for_matching(new).split()
+    before = fold_for_matching(old).split()
+    after = fold_for_matching(new).split()
     return len(before) == len(after) and all(
         SequenceMatcher(None, *pair).ratio() >= SIMILAR for pair in zip(before, after, strict=True)
     )

@@ -170,7 +170,9 @@ def _adopted_text(
             f"{adopted.motion}.{own_id}", name, TypedText(words, Origin.VOTED), form, label
         )
 
-    voted, numbers, names = adopted.text, labels(adopted.text.parts), places(adopted.text)
+    voted = adopted.text
+    numbers = labels(adopted.text.parts)
+    names = places(adopted.text)
     title = _after_kind(voted.title) if alone else voted.title
     yield passage("title", text("name.title"), title, "subject" if alone else "heading")
     for part in voted.parts:
@@ -225,10 +227,8 @@ def conclusions(facts: SessionFacts) -> Iterator[Passage]:
         texts = [sentence(words) for words in (*noted, item.conclusion) if words]
         if texts and wording_before(3):
             texts = [said_by_chair(" ".join(words.raw for words in texts))]
-        name, title = (
-            text("name.item_conclusion", item=_label(facts, item.number)),
-            sentence(item.title).cited(),
-        )
+        name = text("name.item_conclusion", item=_label(facts, item.number))
+        title = sentence(item.title).cited()
         for n, words in enumerate(texts):
             own_id = f"item{item.number}.{n}" if n else f"item{item.number}"
             yield Passage(own_id, name, words, "paragraph", "" if n else title)

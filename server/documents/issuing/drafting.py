@@ -95,7 +95,8 @@ class VersionInput:
 @in_session_wording
 def editable_texts(course: SessionHistory, name: str) -> list[EditableText]:
     """Returns the document's editable fields in page order."""
-    kind, convened = kind_of(name), course.state.convened
+    kind = kind_of(name)
+    convened = course.state.convened
     fields = [EditableText("subject", _subject(course, name))]
     fields += [part for part in _leaves(course, name) if isinstance(part, EditableText)]
     if kind not in ANNEXES:
@@ -139,18 +140,22 @@ def sets_apart(_course: SessionHistory, issue: VersionInput | Record) -> bool:
 
 @in_session_wording
 def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
-    kind, state, convened = kind_of(issue.name), course.state, course.state.convened
+    kind = kind_of(issue.name)
+    state = course.state
+    convened = course.state.convened
     texts = {field.key: field.proposed for field in editable_texts(course, issue.name)} | {
         **issue.texts
     }
     if sets_apart(course, issue):
-        subject, blocks = _subject(course, issue.name, texts), _set_apart(course, issue)
+        subject = _subject(course, issue.name, texts)
+        blocks = _set_apart(course, issue)
     else:
         subject = " ".join(texts["subject"].split()) or _subject(course, issue.name)
         parts = _KINDS[kind](course, issue.name)
         blocks = [*_filled(parts, lambda place: _lines(texts[place.key])), *_replacing(issue)]
     *scribes, last = issue.signers
-    annex, behalf = kind in ANNEXES, on_behalf(convened.kind)
+    annex = kind in ANNEXES
+    behalf = on_behalf(convened.kind)
     return Document(
         kind=kind,
         superior=superior_of(convened.committee),
@@ -185,7 +190,8 @@ def sealed_document(name: str, course: SessionHistory) -> Document:
 def document_of(record: Record, course: SessionHistory) -> Document:
     if record.name in IN_SEALED_REPORT:
         return sealed_document(record.name, course)
-    at, written = record.issued_at, (record.texts, record.reason, record.set_apart)
+    at = record.issued_at
+    written = (record.texts, record.reason, record.set_apart)
     issue = VersionInput(
         record.name, record.version, record.number, at, record.printed_signers, *written
     )
@@ -194,7 +200,8 @@ def document_of(record: Record, course: SessionHistory) -> Document:
 
 def source_log_head(course: SessionHistory) -> tuple[int, str]:
     """Returns (seq, hash) of the last log entry that a document covers: the end, or the latest."""
-    facts, state = course.facts, course.state
+    facts = course.facts
+    state = course.state
     return (facts.head_seq, facts.head) if facts else (state.seq, state.head)
 
 
@@ -313,7 +320,8 @@ def _conclusion(course: SessionHistory, _name: str) -> Iterator[Part]:
 
 
 def _decision(course: SessionHistory, name: str) -> Iterator[Part]:
-    facts, vote = course.ended, decisions(course)[name]
+    facts = course.ended
+    vote = decisions(course)[name]
     yield EditableText("grounds", text("decision.grounds"))
     yield passages.according_to_minutes(
         facts, "decision.voted", result=passages.approval_share(vote)
@@ -321,7 +329,8 @@ def _decision(course: SessionHistory, name: str) -> Iterator[Part]:
     proposes = vote.matter.proposes if vote.matter else vote.decision in _ONLY_PROPOSED
     body = facts.cell_name if wording_before(4) else body_that_met(course.state)
     yield Heading(text("decision.proposes" if proposes else "decision.decides", cell=body.upper()))
-    passage, label = decided.motion_passage(facts, vote), text("decision.article", n=1)
+    passage = decided.motion_passage(facts, vote)
+    label = text("decision.article", n=1)
     yield replace(passage, name=label.rstrip("."), form="paragraph", label=label)
     if vote.paper and vote.paper.form != "question":
         yield paper_table(vote.paper)
@@ -343,7 +352,8 @@ def _notice(course: SessionHistory, _name: str) -> Iterator[Part]:
 
 
 def _summons(course: SessionHistory, _name: str) -> Iterator[Part]:
-    state, convened = course.state, course.state.convened
+    state = course.state
+    convened = course.state.convened
     yield paragraph(text("summons.begin", cell=convened.cell_name, title=quoted(convened.title)))
     yield paragraph(f"{time_vi(state.starts_at)}, {date_vi(state.starts_at)}.", text("summons.at"))
     manner = manner_of(convened.mode, state.place)

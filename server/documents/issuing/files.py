@@ -91,7 +91,8 @@ def signatures_of(record: Record) -> Signatures:
 async def issued_files(services: CoreServices, session_id: str) -> dict[str, bytes]:
     """Returns all stored versions' signed records and files by name, skipping lost files."""
     sent = await services.database.read(peers.received, session_id)
-    sender, files = sent.peer_id if sent else issuing.OURS, {}
+    sender = sent.peer_id if sent else issuing.OURS
+    files = {}
     for row in await services.database.read(issuing.versions, sender, session_id):
         record = Record.from_signed_json(row.sealed)
         files[record.file_name("json")] = row.sealed.encode()

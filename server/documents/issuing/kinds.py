@@ -101,7 +101,8 @@ def exceeds_authority(course: SessionHistory, name: str) -> bool:
 
 def issuable_names(course: SessionHistory) -> list[str]:
     """The names of the documents that the log supports now, required ones first."""
-    facts, state = course.facts, course.state
+    facts = course.facts
+    state = course.state
     if facts is None:
         return ["summons"] if state.opened_at is None and state.stage not in ENDED else []
     possible = {

@@ -41,7 +41,8 @@ def document_listing(
     base: str,
     reader: str = "",
 ) -> IssuedDocument:
-    kind, last = kind_of(name), versions[-1].record if versions else None
+    kind = kind_of(name)
+    last = versions[-1].record if versions else None
     number = last.number if last else dict(course.state.numbers).get(name)
     vote = decisions(course).get(name)
     return IssuedDocument(
@@ -79,7 +80,9 @@ def _version(
 
 
 def _version_as_signed(version: DocumentVersion, base: str, reader: str) -> IssuedVersion:
-    record, row, signer = version.record, version.row, version.record.next_signer
+    record = version.record
+    row = version.row
+    signer = version.record.next_signer
     return IssuedVersion(
         version=record.version,
         issued_at=record.issued_at,
@@ -98,7 +101,8 @@ def _version_as_signed(version: DocumentVersion, base: str, reader: str) -> Issu
 
 def _finding(stored: Mapping[str, Any]) -> IssuedFinding:
     """Converts a stored verification result for the API, inferring if it is about a certificate."""
-    level, words = stored["level"], stored_finding(stored["sentence"])
+    level = stored["level"]
+    words = stored_finding(stored["sentence"])
     begins, _, rest = row_of("issuing.valid").vi.partition("{name}")
     valid = level in ("ok", "note") and words.startswith(begins) and rest.split("{")[0] in words
     return IssuedFinding(level=level, sentence=words, about="certificate" if valid else "other")
@@ -131,7 +135,8 @@ def session_listing(
         for document in documents
         if document.owed and all(v.waits_for for v in document.versions)
     ]
-    due, title = due_at(course) if owed else None, course.state.convened.title
+    due = due_at(course) if owed else None
+    title = course.state.convened.title
     return IssuedDocuments(
         title=title, due_at=due, overdue=bool(due and due < now), documents=documents
     )

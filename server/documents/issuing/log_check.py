@@ -111,7 +111,8 @@ def _passed_lawfully(record: Record, course: SessionHistory) -> bool:
     sides = {passed.signer.left for passed in record.passed}
     expected = [signer for signer in record.printed_signers if signer.left not in sides]
     if False in sides:
-        person, state = record.signers[-1].person, course.state
+        person = record.signers[-1].person
+        state = course.state
         if person not in state.members or not state.members[person].line.official:
             return False
         expected.append(replace(record.printed_signers[-1], person=person, name=state.name(person)))
@@ -143,7 +144,8 @@ def pdf_matches_log(name: str, file: bytes, log: bytes) -> bool:
     Raises SignatureFault if the machine could not read it.
     """
     try:
-        entries, printed = parse_log_entries(log), isolation.read_visible_text(file, bare=True)
+        entries = parse_log_entries(log)
+        printed = isolation.read_visible_text(file, bare=True)
     except SignatureFault as fault:
         if "machine" in fault.params:
             raise
@@ -215,7 +217,8 @@ def excess_correction(record: Record, course: SessionHistory) -> Finding | None:
 
 def declared_changes(record: Record, course: SessionHistory) -> Finding:
     """Returns a valid document's verification result, listing its corrections and additions."""
-    corrections, added = declared_corrections(record, course), _added(record, course)
+    corrections = declared_corrections(record, course)
+    added = _added(record, course)
     if not corrections:
         return _extended(finding(f"issuing.{_agreement(record, course)}"), *added)
     listed = (
@@ -241,7 +244,8 @@ def alteration(
     course: SessionHistory, record: Record, document: Document, printed: VisibleText, row: str
 ) -> Finding | None:
     """Returns a finding if the PDF alters decided text; `row` is the first differing line."""
-    passages, convened = decided_passages(course, record.name), course.state.convened
+    passages = decided_passages(course, record.name)
+    convened = course.state.convened
     for passage in passages:
         if any(lacks_words(document, printed, line) for line in _lines(passage, record)):
             return _altered(passage)

@@ -56,10 +56,8 @@ def _back_dated(record: Record, valid: Sequence[ValidSignature]) -> list[Finding
     Backdating would make a revoked certificate good again. Against an outside authority's timestamp
     the cell's clock may be wrong, so that finding is only "unchecked".
     """
-    before, one_clock = (
-        record.issued_at,
-        not any(signature.stamp_independent for signature in valid),
-    )
+    before = record.issued_at
+    one_clock = not any(signature.stamp_independent for signature in valid)
     for signature in valid:
         at = datetime.fromisoformat(signature.at)
         if at < before - CLOCKS_DIFFER:

@@ -36,7 +36,8 @@ async def pass_signature(
 
     Raises Conflict for any other person, or if the version is not the newest.
     """
-    record, course = version.record, folder.course
+    record = version.record
+    course = folder.course
     signer, reason = folder.impeded_signer(record) or (None, None)
     newest = version is folder.versions[record.name][-1]
     if not newest or signer is None or reason is None or signer.person != person:
@@ -50,7 +51,8 @@ async def pass_signature(
         await freeze_version(services, actor, folder, record.name, body)
         return
     leader = await services.database.read(accounts.by_id, actor.account_id or "")
-    by, at = leader.name if leader else "", actor.now.replace(microsecond=0)
+    by = leader.name if leader else ""
+    at = actor.now.replace(microsecond=0)
     record = _passed(folder, record, PassedSignature(signer=signer, reason=reason, by=by, at=at))
     if version.row is None:
         await store_sealed_forms(services, course, version)

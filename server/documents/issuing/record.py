@@ -216,7 +216,8 @@ def signature_findings(
     with `by_body` a committee's). Unless the rules allow a `server_key`, a signature made with a
     server-held key does not prove who signed.
     """
-    findings, own = [], "body_" if by_body else "own_"
+    findings = []
+    own = "body_" if by_body else "own_"
     for valid in signatures:
         words = (
             phrase("issuing.valid", name=valid.name, at=stamp_vi(datetime.fromisoformat(valid.at))),

@@ -27,7 +27,8 @@ def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:
 
     A document whose writer or signer is unavailable is listed for the leaders.
     """
-    titles, state = defaultdict(list), folder.course.state
+    titles = defaultdict(list)
+    state = folder.course.state
     for name, versions in folder.versions.items():
         if versions and (signer := versions[-1].record.next_signer):
             people = {signer.person} if folder.may_sign(name, signer.person) else folder.leaders
@@ -43,7 +44,9 @@ def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:
 
 async def send_reminders(services: CoreServices, folder: SessionDocuments) -> None:
     """Replaces each person's in-app reminder to write or sign, or removes it if they are done."""
-    state, now, due = folder.course.state, services.clock(), due_at(folder.course)
+    state = folder.course.state
+    now = services.clock()
+    due = due_at(folder.course)
     ids = {
         person: sha256_of(f"sign/{state.session}/{person}".encode())[:40]
         for person in state.members
@@ -76,7 +79,9 @@ def _members(folder: SessionDocuments) -> list[str]:
 
 def _queue_messages(conn: Connection, services: CoreServices, folder: SessionDocuments) -> None:
     """Queues reminders by e-mail and SMS until the deadline, as an in-app notice may go unseen."""
-    config, now, due = services.config, services.clock(), due_at(folder.course)
+    config = services.config
+    now = services.clock()
+    due = due_at(folder.course)
     if due is None or due <= now:
         return
     session_id = folder.course.state.session
@@ -99,7 +104,8 @@ def _queue_messages(conn: Connection, services: CoreServices, folder: SessionDoc
 
 
 def _due_sessions(conn: Connection, now: datetime) -> list[str]:
-    book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
+    book = RuleBook(conn)
+    today = now.astimezone(VIETNAM).date()
     return [
         session_id
         for session_id, cell_id, last in issuing.last_reminders(conn, now - REMINDER_PERIOD)
@@ -108,7 +114,8 @@ def _due_sessions(conn: Connection, now: datetime) -> list[str]:
 
 
 async def send_due_reminders(services: CoreServices) -> None:
-    database, now = services.database, services.clock()
+    database = services.database
+    now = services.clock()
     for session_id in await database.read(_due_sessions, now):
         await database.write(
             issuing.mark_reminded, session_id, now

@@ -81,7 +81,8 @@ def _lines(record: Record, course: SessionHistory | None) -> list[str]:
     if course:
         with suppress(*DATA_ERRORS), in_wording(course.state.convened.wording):
             return list(lines_of(document_of(record, course)))
-    kind, number = kind_of(record.name), record.number
+    kind = kind_of(record.name)
+    number = record.number
     numbered = format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else ""
     return [numbered, *"\n".join(record.texts.values()).splitlines()]
 

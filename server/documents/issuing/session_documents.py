@@ -177,12 +177,17 @@ def _sealed_version(conn: Connection, course: SessionHistory, name: str) -> Docu
     pdf, page = (reports.file_row(conn, state.session, name, form) for form in ("pdf", "html"))
     if pdf is None or page is None or not (state.report_sealed or state.corrections):
         return None
-    version, at, (seq, head) = 1, course.ended.ended_at, source_log_head(course)
+    version = 1
+    at = course.ended.ended_at
+    seq, head = source_log_head(course)
     if name == "addendum":
         last = state.corrections[-1]
         if state.report_sealed in ("", None, last.corrects):
             return None
-        version, at, seq, head = last.version, last.at, last.seq, last.head
+        version = last.version
+        at = last.at
+        seq = last.seq
+        head = last.head
     record = Record(
         session=state.session,
         name=name,

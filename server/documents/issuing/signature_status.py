@@ -36,7 +36,8 @@ def required_documents(course: SessionHistory) -> RequiredDocuments | None:
 
     A session convened under a release without digital signatures requires none.
     """
-    due, state = due_at(course), course.state
+    due = due_at(course)
+    state = course.state
     if due is None:
         return None
     signs = any(rule["key"] == SERVER_KEY for rule in state.convened.rules["rules"])

@@ -32,7 +32,8 @@ from server.store.database import Connection
 from server.store.tables.documents import IssuedDocumentRow
 from voting.signing import to_base64url
 
-RENEW_BEFORE, A_WEEK = timedelta(days=180), timedelta(days=7)
+RENEW_BEFORE = timedelta(days=180)
+A_WEEK = timedelta(days=7)
 # Faults with a sentence of their own, which API clients know under a more general code.
 PUBLIC_CODES = {"weak_certificate": "weak", "sha1_authority": "weak", "certified_late": "locked"}
 _OTHER_NAME = ("person", "order", "no_token")  # faults of a certificate that bears another name
@@ -44,14 +45,16 @@ def as_http_refusal(fault: SignatureFault) -> Refused:
         "order": Conflict,
         "stamp_away": Unavailable,
     }
-    code, words = f"sign_{PUBLIC_CODES.get(fault.code, fault.code)}", f"sign_{fault.code}"
+    code = f"sign_{PUBLIC_CODES.get(fault.code, fault.code)}"
+    words = f"sign_{fault.code}"
     refused = kinds.get(fault.code, BadInput)(code, fault=fault.sentence)
     return refused.with_message(words if f"refused.{words}" in catalogue() else "sign_otherwise")
 
 
 def require_turn(folder: SessionDocuments, version: DocumentVersion, person: str) -> Signer:
     """Raises Refused unless that person signs this version next."""
-    record, name = version.record, folder.course.state.name(person)
+    record = version.record
+    name = folder.course.state.name(person)
     people = [signer.person for signer in record.signers]
     if person not in people or not folder.may_sign(record.name, person):
         raise as_http_refusal(SignatureFault("no_authority", name=name))
@@ -73,7 +76,8 @@ async def sign_version(
     by: SoftwareKey | Pkcs11Token | bytes,
 ) -> None:
     """Signs a document version with a key, or accepts a PDF signed elsewhere. Raises Refused."""
-    record, pdf = version.record, await read_issued_blob(services, version.blobs["pdf"])
+    record = version.record
+    pdf = await read_issued_blob(services, version.blobs["pdf"])
     if not record.matches_pdf(pdf):
         raise Unavailable("issued_missing")
     try:
@@ -148,7 +152,8 @@ def _with_other_names(conn: Connection, folder: SessionDocuments, record: Record
     apart. Empty for sessions under procedure version (`law`) 1, whose committee may not support
     corrected names.
     """
-    state, signer = folder.course.state, record.next_signer
+    state = folder.course.state
+    signer = record.next_signer
     if signer is None or signer.person not in state.members or not state.convened.under_law(2):
         return []
     member = member_by_id(conn, state.members[signer.person].line.member_id)
@@ -185,7 +190,8 @@ async def renew_timestamp(services: CoreServices, row: IssuedDocumentRow) -> boo
 def _prepare_signature(
     services: CoreServices, record: Record, now: datetime
 ) -> tuple[Record, SignatureExpectations, TimestampSource]:
-    authority, settings = CertificateAuthority(services.keys), services.config.signing
+    authority = CertificateAuthority(services.keys)
+    settings = services.config.signing
     own = tuple(dict.fromkeys((*record.authorities, to_base64url(authority.certificate))))
     record = record.model_copy(update={"authorities": own})
     expected = record.signature_expectations(now, settings.trust_dir, settings.revocation_cache)

@@ -17,7 +17,8 @@ from server.documents.render.glyphs import printable
 from server.documents.signatures.messages import TextSpan, VisibleText
 from server.session.minutes.document import Aside, Block, Document, Signature, Table, plain
 
-LINE, KERNING = 7, 2  # points: lines are further apart, and neighbours overlap less
+LINE = 7  # points; lines are further apart
+KERNING = 2  # points; neighbouring letters overlap less
 Cells = tuple[str, ...]
 
 
@@ -32,12 +33,15 @@ class Page:
     """The text spans of a PDF page that have not been matched yet."""
 
     def __init__(self, stretches: Sequence[TextSpan]) -> None:
-        self.unread, self.floor = deque(stretches), math.inf
+        self.unread = deque(stretches)
+        self.floor = math.inf
         self.columns: list[list[TextSpan]] = []  # the cells of the last row that had no head
 
     def take(self, wanted: Sequence[str], row: Row) -> list[str]:
         """Matches as much of a row as this page has; returns each cell's unmatched text."""
-        rest, cells, edge = list(wanted), list[list[TextSpan]](), -math.inf
+        rest = list(wanted)
+        cells = list[list[TextSpan]]()
+        edge = -math.inf
         for n in range(len(rest)):
             cell: list[TextSpan] = []
             while self.unread and rest[n].startswith((span := self.unread[0]).text):
@@ -80,7 +84,8 @@ def first_difference(document: Document, printed: VisibleText) -> str | None:
 
 def lacks_words(document: Document, printed: VisibleText, words: str) -> bool:
     """Whether these words are in the expected document but certainly missing from the PDF."""
-    wanted, bodies = _latin(_letters(words)), _bodies(document, printed)
+    wanted = _latin(_letters(words))
+    bodies = _bodies(document, printed)
     paragraphs = (row.cells[0] for row in _rows(document) if len(row.cells) == 1 and not row.head)
     if not bodies or wanted in _latin("".join(span.text for body in bodies for span in body)):
         return False
@@ -93,10 +98,12 @@ def letter_balance(document: Document, printed: VisibleText) -> tuple[int, int]:
     Both are 0 for the document's own text, however it is set or ordered, and for pages that are
     not recognised as the document's.
     """
-    rows, bodies = list(_rows(document)), _bodies(document, printed)
+    rows = list(_rows(document))
+    bodies = _bodies(document, printed)
     expected = _latin(_letters("".join(cell for row in rows for cell in row.cells)))
     shown = _latin("".join(span.text for body in bodies for span in body)) if bodies else expected
-    wanted, actual = Counter(expected), Counter(shown)
+    wanted = Counter(expected)
+    actual = Counter(shown)
     for head in {_latin(_letters("".join(row.head))) for row in rows if row.head}:
         actual -= Counter(head * (shown.count(head) - expected.count(head)))  # again on later pages
     return (wanted - actual).total(), (actual - wanted).total()
@@ -108,7 +115,8 @@ def altered_table_row(document: Document, printed: VisibleText, cell: str) -> Ce
     A row may be split by a page break, so in a table of several pages only missing letters count as
     proof.
     """
-    bodies, lacking = _bodies(document, printed), letter_balance(document, printed)[0]
+    bodies = _bodies(document, printed)
+    lacking = letter_balance(document, printed)[0]
     shown = _latin("".join(span.text for body in bodies for span in body))
     for row in _rows(document) if bodies else ():
         if len(row.head) > 1 and cell in row.cells:
@@ -135,7 +143,8 @@ def _bodies(document: Document, printed: VisibleText) -> list[list[TextSpan]]:
     bodies = []
     for number, page in enumerate(printed, 1):
         body = [span._replace(text=_plain(span.text)) for span in page]
-        downwards, footer = sorted(body, key=lambda span: (-span.y, span.left)), ""
+        downwards = sorted(body, key=lambda span: (-span.y, span.left))
+        footer = ""
         while downwards and footer not in footers:
             footer = downwards.pop().text + footer
         if not downwards:

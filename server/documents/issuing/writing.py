@@ -41,7 +41,8 @@ from server.store.database import Connection
 from server.verify.catalogue import phrase
 
 # Maximum characters and lines of a field. Recipients must fit on one page with the signature.
-DEFAULT_LIMITS, LIMITS_BY_PLACE = (20_000, 400), {"subject": (400, 4), "recipients": (600, 12)}
+DEFAULT_LIMITS = (20_000, 400)
+LIMITS_BY_PLACE = {"subject": (400, 4), "recipients": (600, 12)}
 
 
 def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
@@ -134,7 +135,8 @@ def next_version_input(
     taken = folder.drafts[name].number if name in folder.drafts else None
     number = dict(folder.course.state.numbers).get(name) or taken
     texts = _stored_texts(folder, name)
-    version, at = len(folder.versions[name]) + 1, now.replace(microsecond=0)
+    version = len(folder.versions[name]) + 1
+    at = now.replace(microsecond=0)
     return VersionInput(name, version, number, at, signers, texts, reason if version > 1 else "")
 
 
@@ -142,10 +144,8 @@ async def freeze_version(
     services: CoreServices, actor: Actor, folder: SessionDocuments, name: str, body: IssueBody
 ) -> None:
     """Numbers the draft and renders it as an immutable version. Raises BadInput, Conflict."""
-    issue, course = (
-        next_version_input(folder, name, actor.now, one_line(body.reason)),
-        folder.course,
-    )
+    issue = next_version_input(folder, name, actor.now, one_line(body.reason))
+    course = folder.course
     if issue.version != body.version:
         raise Conflict("issue_changed")
     if issue.version > MAX_VERSIONS:
@@ -153,7 +153,8 @@ async def freeze_version(
     if issue.version > 1 and not issue.reason:
         raise BadInput("issue_reason")
     issue = await services.database.write(_numbered, actor, course, issue, body.revision)
-    files, (seq, head) = await in_thread_pool(_forms, course, issue), source_log_head(course)
+    files = await in_thread_pool(_forms, course, issue)
+    seq, head = source_log_head(course)
     record = Record(
         session=course.state.session,
         name=name,
@@ -186,7 +187,8 @@ def _numbered(
     conn: Connection, actor: Actor, course: SessionHistory, issue: VersionInput, read: int
 ) -> VersionInput:
     """Allocates the document's number and saves it with the draft, so a retry reuses it."""
-    session_id, cell_id = course.state.session, course.state.convened.cell_id
+    session_id = course.state.session
+    cell_id = course.state.convened.cell_id
     draft = issuing.drafts(conn, session_id).get(issue.name)
     require_revision(read, draft.revision if draft else 0, "issue_changed")
     if draft is None:

@@ -19,7 +19,8 @@ from server.documents.papers.text import Doubt, PaperText, TextBlock
 CONTEXT = 4  # words quoted on each side of a difference
 MAX_QUOTE = 600  # characters
 MAX_DOUBTS = 20  # of one block
-_RAISED, _LOWERED = "⁰¹²³⁴⁵⁶⁷⁸⁹", "₀₁₂₃₄₅₆₇₈₉"
+_RAISED = "⁰¹²³⁴⁵⁶⁷⁸⁹"
+_LOWERED = "₀₁₂₃₄₅₆₇₈₉"
 _RAISE = str.maketrans("0123456789", _RAISED, "[]")
 _TOKEN = re.compile(
     rf"\[\d+\]|[{_RAISED}]+|[{_LOWERED}]+|\d+(?:[.,]\d+)*|[^\W\d_{_RAISED}{_LOWERED}]+"
@@ -70,7 +71,8 @@ class Comparison:
         read = [(at, t) for at, block in enumerate(blocks) for t in tokens(block.labelled_text)]
         self.word_of = [at for at, _ in seen]  # by token of the reading
         self.block_of = [at for at, _ in read]  # by token of the text
-        self._seen, self._read = tuple(t for _, t in seen), tuple(t for _, t in read)
+        self._seen = tuple(t for _, t in seen)
+        self._read = tuple(t for _, t in read)
         self.pairs: dict[int, int] = {}  # from a token of the reading to one of the text
         self._taken: set[int] = set()
         for length, unique in _PASSES:
@@ -117,7 +119,8 @@ class Comparison:
         ):
             self.pairs[at] = place
             self._taken.add(place)
-            at, place = at + step, place + step
+            at = at + step
+            place = place + step
 
     def line_of(self, token: int) -> int:
         return self.words[self.word_of[token]][0]
@@ -142,7 +145,8 @@ class Comparison:
     def doubts(self) -> Iterator[tuple[int, Doubt]]:
         """Yields each difference with the index of the block that it is in or follows."""
         for first, last in self._gaps():
-            before, after = self.pairs.get(first - 1, -1), self.pairs.get(last + 1, -1)
+            before = self.pairs.get(first - 1, -1)
+            after = self.pairs.get(last + 1, -1)
             missing = "".join(self._seen[first : last + 1])
             merged = [at for at in (before + 1, after - 1) if self._is_spare_part(at, missing)]
             continues = before >= 0 and self.line_of(first - 1) == self.line_of(first)
@@ -177,7 +181,8 @@ class Comparison:
     def _is_spare_part(self, place: int, missing: str) -> bool:
         if not 0 <= place < len(self._read) or place in self._taken:
             return False
-        spare, whole = bare(self._read[place]), bare(missing)
+        spare = bare(self._read[place])
+        whole = bare(missing)
         return spare == whole or (len(spare) > 1 and spare in whole)
 
     def _quote(self, start: int, end: int) -> str:

@@ -42,7 +42,8 @@ def _draw(data: bytes, request: dict[str, Any]) -> None:
     from server.documents.papers.pdf.page_pictures import as_pictured
     from server.documents.papers.pdf.pdf_pages import without_typed_text
 
-    pdf, number = as_pictured(data), request["page"]
+    pdf = as_pictured(data)
+    number = request["page"]
     page = without_typed_text(pdf, number) if "turn" in request else pdf[number - 1]
     scale = math.sqrt(request["pixels"] / math.prod(page.get_size()))
     drawn = page.render(scale=scale, rotation=request.get("turn", 0), rev_byteorder=True)

@@ -107,7 +107,8 @@ def _legacy_words(words: list[re.Match[str]], font: Font) -> list[re.Match[str]]
 @lru_cache(8192)
 def _is_legacy(word: str, font: Font) -> bool | None:
     """Whether the spelling shows that a word is in this encoding; None if it shows nothing."""
-    before, after = is_syllable(word), is_syllable(_CONVERT[font](word))
+    before = is_syllable(word)
+    after = is_syllable(_CONVERT[font](word))
     if before != after and len(word) > 1:  # alone, × is as likely a sign as TCVN3's ì
         return after
     return False if max(word) > "\xff" else None

@@ -63,7 +63,8 @@ def _written(run: Formatted, before: str) -> str:
     text = shifted(run.text, run.position)
     if run.position == "normal" or not touch(before, text):
         return text
-    mark, words = "^" if run.position == "raised" else "_", text.rstrip()
+    mark = "^" if run.position == "raised" else "_"
+    words = text.rstrip()
     return text.replace(words, f"{mark}({words})", 1)
 
 

@@ -13,7 +13,9 @@ MAX_PARTS = 10_000  # of an archive
 MAX_UNPACKED = 250 * 1024 * 1024  # bytes, of all parts
 MAX_XML = 60 * 1024 * 1024  # bytes, of all XML parts; 200 pages of tables have about 20 MB
 MAX_CELLS = 300_000  # with a value, in all sheets
-_ZIP, _OLE, _RTF = b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", b"{\\rtf"
+_ZIP = b"PK\x03\x04"
+_OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+_RTF = b"{\\rtf"
 
 Kind = Literal["text", "sheets", "slides"]
 
@@ -119,19 +121,23 @@ def _recognise_ole(data: bytes) -> str:
             return content
 
         if file.exists("EncryptedPackage"):  # DOCX, XLSX or PPTX with a password
-            name, locked = "", True
+            name = ""
+            locked = True
         elif file.exists("WordDocument"):
-            name, locked = "doc", bool(stream("WordDocument")[11] & 1)  # [MS-DOC] fEncrypted
+            name = "doc"
+            locked = bool(stream("WordDocument")[11] & 1)  # [MS-DOC] fEncrypted
         elif file.exists("Workbook"):
             book = stream("Workbook")
             second = 4 + int.from_bytes(book[2:4], "little")
             # [MS-XLS] FilePass follows the first record, or a WriteProtect after it.
             records = book[second : second + 6].removeprefix(b"\x86\0\0\0")
-            name, locked = "xls", records.startswith(b"\x2f\0")
+            name = "xls"
+            locked = records.startswith(b"\x2f\0")
         elif file.exists("PowerPoint Document"):
             stream("PowerPoint Document")
             # [MS-PPT] CurrentUserAtom.headerToken
-            name, locked = "ppt", stream("Current User")[12:16] == b"\xdf\xc4\xd1\xf3"
+            name = "ppt"
+            locked = stream("Current User")[12:16] == b"\xdf\xc4\xd1\xf3"
         else:
             raise RejectedOffice("office_not")
     if locked:

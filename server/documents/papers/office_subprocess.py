@@ -61,7 +61,9 @@ def recognise_file(path: Path, has_math: bool = True) -> Findings:
 def clean_file(path: Path) -> Findings:
     """Rewrites a flat OpenDocument file for publication. Raises RejectedOffice."""
     tree = etree.parse(path, etree.XMLParser(huge_tree=True, resolve_entities=False))
-    root, text, sheets = tree.getroot(), None, None
+    root = tree.getroot()
+    text = None
+    sheets = None
     omitted = clean(root)
     style_cells(root)
     convert_fonts(root)
@@ -88,7 +90,8 @@ def clean_file(path: Path) -> Findings:
 
 
 def main() -> None:
-    step, path = sys.argv[1], Path(sys.argv[2])
+    step = sys.argv[1]
+    path = Path(sys.argv[2])
     try:
         findings = clean_file(path) if step == "clean" else recognise_file(path, step != "no-math")
     except RejectedOffice as refusal:

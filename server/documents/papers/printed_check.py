@@ -46,7 +46,8 @@ def _shows(strip: Doubt, area: Doubt) -> bool:
 
 def _lines(pdf: bytes) -> Iterator[list[SeenWord]]:
     for number, page in enumerate(pypdfium2.PdfDocument(pdf), 1):
-        letters, (width, height) = page.get_textpage(), page.get_size()
+        letters = page.get_textpage()
+        width, height = page.get_size()
         last = letters.count_chars() - 1
         for line in re.finditer(r"[^\r\n]+", letters.get_text_range()):
             words = []
@@ -63,7 +64,8 @@ def _lines(pdf: bytes) -> Iterator[list[SeenWord]]:
 
 class _Printed:
     def __init__(self, blocks: Sequence[TextBlock], lines: list[list[SeenWord]]) -> None:
-        self._blocks, self._lines = blocks, lines
+        self._blocks = blocks
+        self._lines = lines
         self._comparison = comparison = Comparison(blocks, lines)
         self._words = [word for _, word in comparison.words]
         pairs = comparison.pairs
@@ -118,7 +120,8 @@ class _Printed:
         """Gives a doubt the box of its words, else of its block, else the block's whole page."""
         if doubt.box:
             return doubt
-        block, (before, own, after) = self._blocks[index], self._surroundings(index)
+        block = self._blocks[index]
+        before, own, after = self._surroundings(index)
         quoted = self._quoted(doubt.original, (own or before or [0])[0])
         if block.rows and doubt.kind == "joined" and quoted:  # with the rows around it
             quoted = [at for at in own if self._words[at].page == self._words[quoted[0]].page]
@@ -134,7 +137,8 @@ class _Printed:
         return doubt.model_copy(update={"page": page or block.page, "box": box})
 
     def _quoted(self, quote: str, near: int) -> list[int]:
-        letters, start = bare(quote), self._starts[near]
+        letters = bare(quote)
+        start = self._starts[near]
         at = self._letters.find(letters, start, start + 20_000) if len(letters) > 8 else -1
         if at < 0:
             return []

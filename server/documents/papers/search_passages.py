@@ -18,11 +18,13 @@ def passages_of(paper_id: str, text: PaperText) -> list[PaperPassageRow]:
 
 def _joined_lines(text: PaperText) -> Iterator[tuple[int, str]]:
     """Yields each passage with its page, and an empty one if there is no text."""
-    page, passage = 1, ""
+    page = 1
+    passage = ""
     for block in text.blocks:
         for line in filter(None, block.labelled_text.replace("\0", " ").splitlines()):
             if passage and (block.page != page or len(passage) + len(line) > JOINED):
                 yield page, passage
                 passage = ""
-            page, passage = block.page, f"{passage}\n{line}".strip()
+            page = block.page
+            passage = f"{passage}\n{line}".strip()
     yield page, passage

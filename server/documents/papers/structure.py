@@ -70,7 +70,8 @@ def classified(content: Iterable[Paragraph | TextBlock]) -> Iterator[TextBlock]:
         if isinstance(part, TextBlock):
             yield part
             continue
-        runs, text = part.runs, part.text.strip(f" {SMALL_PICTURE}")
+        runs = part.runs
+        text = part.text.strip(f" {SMALL_PICTURE}")
         if text.endswith((".", ";", ":")) or len(text) > LONGEST_HEADING:
             in_body = in_body or not (part.aside or text.startswith("-"))
         in_body = in_body and not (is_frame([text]) or _SIGNER.match(text))

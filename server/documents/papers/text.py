@@ -127,7 +127,8 @@ def full_rows(rows: Sequence[Sequence[TextCell]]) -> list[list[GridCell]]:
         for cell in cells:
             while column in grid[top]:
                 column += 1
-            placed, end = GridCell(cell.text, top, column, cell.bold), column + max(cell.columns, 1)
+            placed = GridCell(cell.text, top, column, cell.bold)
+            end = column + max(cell.columns, 1)
             if end * len(rows) > MAX_GRID:
                 raise UnreadableText
             while column < end and column not in grid[top]:

@@ -23,7 +23,8 @@ def piper_program() -> str | None:
 
 async def synthesise(program: str, model: Path, words: str, folder: Path) -> bytes:
     """Speaks the words and returns MP3. The caller provides and deletes the empty `folder`."""
-    program, model = os.path.abspath(program), model.absolute()  # noqa: ASYNC240
+    program = os.path.abspath(program)  # noqa: ASYNC240
+    model = model.absolute()  # noqa: ASYNC240
     readable = [model, model.with_suffix(".onnx.json")]
     command = [program, "--model", str(model), "--output_file", "speech.wav"]
     await _output(Job(command, LIMITS, f"{words}\n".encode(), folder, readable))

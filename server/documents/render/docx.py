@@ -59,7 +59,8 @@ def render_docx(document: Document, at: datetime) -> bytes:
     file = new_file()
     about = file.core_properties
     about.title = _text(f"{document.title} {document.subject}")[:255]
-    about.author, about.comments = _text(document.issuer)[:255], ""
+    about.author = _text(document.issuer)[:255]
+    about.comments = ""
     about.created = about.modified = at
     _styles(file)
     # Otherwise Word stretches a justified line that ends in a break across the page.
@@ -81,7 +82,8 @@ def render_docx(document: Document, at: datetime) -> bytes:
             file.add_paragraph()  # otherwise Word merges adjacent tables
         _block(file, block, "Enacting" if document.kind == "decision" else "Heading 1")
     last = file.paragraphs[-1].paragraph_format
-    last.keep_with_next, last.space_after = True, Pt(18)  # signatures never stand alone
+    last.keep_with_next = True  # signatures never stand alone
+    last.space_after = Pt(18)
     left = [(line, "Recipients Head") for line in document.recipients[:1]]
     left += [(line, "Recipients") for line in document.recipients[1:]]
     _beside(file, left or _signature(document.left), _signature(document.right), 100)
@@ -106,14 +108,19 @@ def _styles(file: Any) -> None:
         style = file.styles[name]
         for themed in style.element.xpath("w:rPr | w:pPr/w:pBdr"):  # the template's colour and font
             themed.getparent().remove(themed)
-        font, form = style.font, style.paragraph_format
-        font.name, font.size = "Times New Roman", Pt(size)
+        font = style.font
+        form = style.paragraph_format
+        font.name = "Times New Roman"
+        font.size = Pt(size)
         font.bold, font.italic, font.underline = (mark in cut for mark in "biu")
         style.element.rPr.append(OxmlElement("w:lang", {qn("w:val"): "vi-VN"}))
-        form.alignment, form.space_before, form.space_after = alignment, Pt(before), Pt(after)
+        form.alignment = alignment
+        form.space_before = Pt(before)
+        form.space_after = Pt(after)
         form.line_spacing = 1
         if alignment == Align.JUSTIFY:
-            form.first_line_indent, form.line_spacing = Mm(10), Pt(18)
+            form.first_line_indent = Mm(10)
+            form.line_spacing = Pt(18)
     file.styles["Enacting"].paragraph_format.keep_with_next = True
     # Word's own 1.9 mm leave too little of a narrow column, and it breaks words to fit.
     for margin in file.styles["Table Grid"].element.xpath(".//w:tblCellMar/*[@w:w != 0]"):
@@ -123,7 +130,8 @@ def _styles(file: Any) -> None:
 def _pages(section: Any, footer: str) -> None:
     section.page_width, section.page_height = Mm(210), Mm(297)
     section.top_margin = section.bottom_margin = Mm(20)
-    section.left_margin, section.right_margin = Mm(30), Mm(15)
+    section.left_margin = Mm(30)
+    section.right_margin = Mm(15)
     section.header_distance = section.footer_distance = Mm(9)
     section.different_first_page_header_footer = True  # numbered from the second page on
     section.header.paragraphs[0]._p.append(OxmlElement("w:fldSimple", {qn("w:instr"): "PAGE"}))

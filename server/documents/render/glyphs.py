@@ -113,10 +113,12 @@ def _in_text_faces() -> frozenset[str]:
 
 
 def _text(text: str) -> str:
-    known, room = printable_characters(), 0  # for marks on the last letter
+    known = printable_characters()
+    room = 0  # for marks on the last letter
     printed: list[str] = []
     for typed in unicodedata.normalize("NFC", _NO_INK.sub("", text)):
-        char, category = EQUIVALENTS.get(typed, typed), unicodedata.category(typed)
+        char = EQUIVALENTS.get(typed, typed)
+        category = unicodedata.category(typed)
         if char.isspace():
             printed.append(char if char in "\n\xa0" else " ")
             room = 0

@@ -38,17 +38,17 @@ from voting.signing import PrivateKey, PublicKey, canonical_bytes, statement_has
 from voting.succession import Rotation
 
 PURPOSE = "session-report"
-MANIFEST, SIGNATURE, LOG, READ = (
-    "manifest.json",
-    "signature.json",
-    "log.jsonl",
-    "minutes-read.txt",
-)
-KINDS, FORMS = ("minutes", "report", "addendum"), ("json", "html", "pdf")
+MANIFEST = "manifest.json"
+SIGNATURE = "signature.json"
+LOG = "log.jsonl"
+READ = "minutes-read.txt"
+KINDS = ("minutes", "report", "addendum")
+FORMS = ("json", "html", "pdf")
 NAMES = frozenset({LOG, READ, *(f"{kind}.{form}" for kind in KINDS for form in FORMS)})
 # Bytes unpacked, of each file and of all; the log of a long session has about 10 MB.
 MAX_BYTES_BY_FILE = {MANIFEST: 1 << 20, SIGNATURE: 1 << 20, LOG: 48 << 20}
-MAX_OTHER_FILE_BYTES, MAX_PACKAGE_BYTES = 8 << 20, 64 << 20
+MAX_OTHER_FILE_BYTES = 8 << 20
+MAX_PACKAGE_BYTES = 64 << 20
 MAX_ZIP_DIRECTORY_BYTES = 16 << 10  # a package has at most 13 files
 _END = struct.Struct("<4s4H2LH")  # APPNOTE.TXT 4.3.16: the end of central directory record
 _LOCATOR = struct.Struct("<4sLQL")  # 4.3.15, which stands before it in a ZIP64 file
@@ -121,7 +121,9 @@ def report_contents(
     `course` is the folded log, if the caller already has it.
     """
     course = course or fold_ended_entries(session, tuple(entries))
-    ended_state, whole, corrections = course.ended, course.whole, correction_facts(course.whole)
+    ended_state = course.ended
+    whole = course.whole
+    corrections = correction_facts(course.whole)
     head = whole.numbered or (ended_state.head_seq, ended_state.head)
     if corrections:
         head = (corrections[-1].seq, corrections[-1].head)
@@ -150,11 +152,13 @@ def render_report_files(
     data = canonical_bytes(_facts.dump_python(facts, mode="json"))
     files = {}
     if corrections:
-        added, at = addendum_document(facts, corrections), corrections[-1].at
+        added = addendum_document(facts, corrections)
+        at = corrections[-1].at
         files["addendum.json"] = canonical_bytes(
             _CORRECTIONS_ADAPTER.dump_python(tuple(corrections), mode="json")
         )
-        files["addendum.html"], files["addendum.pdf"] = render_html(added), render_pdf(added, at)
+        files["addendum.html"] = render_html(added)
+        files["addendum.pdf"] = render_pdf(added, at)
     for document in (minutes_document(facts, read), report_document(facts)):
         files[f"{document.kind}.json"] = data
         files[f"{document.kind}.html"] = render_html(document)
@@ -258,8 +262,10 @@ def unpack_report(data: bytes) -> ReportPackage:
     except _ZIP_ERRORS:
         raise PackageUnusable("not_zip") from None
     try:
-        manifest, signature = json.loads(files.pop(MANIFEST)), json.loads(files.pop(SIGNATURE))
-        key_id, signed = str(signature["key_id"]), str(signature["signature"])
+        manifest = json.loads(files.pop(MANIFEST))
+        signature = json.loads(files.pop(SIGNATURE))
+        key_id = str(signature["key_id"])
+        signed = str(signature["signature"])
         canonical_bytes(manifest)  # or it could be neither hashed nor verified
     except DATA_ERRORS:
         raise PackageUnusable("manifest") from None

@@ -28,7 +28,8 @@ async def search(call: Call[SearchBody], repair: Callable[[str], Awaitable[Sized
     if not phrases:
         raise BadInput("search_empty")
 
-    found, checked = await call.services.database.read(_find, call, phrases), set[str]()
+    found = await call.services.database.read(_find, call, phrases)
+    checked = set[str]()
     while unchecked := [id_ for id_ in _sessions(found) if id_ not in checked]:
         checked.add(unchecked[0])
         if await repair(unchecked[0]):
@@ -43,7 +44,9 @@ def _sessions(found: SearchHits) -> list[str]:
 
 
 def _find(conn: Connection, call: Call[SearchBody], phrases: list[Phrase]) -> SearchHits:
-    kind, skip, me = call.body.kind, call.body.skip, call.principal.account_id or ""
+    kind = call.body.kind
+    skip = call.body.skip
+    me = call.principal.account_id or ""
     end = skip + PAGE + 1
     papers = paper_access.readable(conn, me) if kind in (None, "paper") else []
     hits = list(islice(find_in_papers(conn, papers, phrases), end))
@@ -62,7 +65,8 @@ def _find(conn: Connection, call: Call[SearchBody], phrases: list[Phrase]) -> Se
 
 
 def search_scope(conn: Connection, call: Call) -> queries.SearchScope:
-    me, roles = call.principal.account_id or "", call.principal.roles
+    me = call.principal.account_id or ""
+    roles = call.principal.roles
     officer = any(role == "officer" for role, _ in roles)
     summoned = queries.summoned_to(conn, me)
     return queries.SearchScope(
@@ -78,7 +82,8 @@ def search_scope(conn: Connection, call: Call) -> queries.SearchScope:
 
 
 def _link(row: FoundPassage, scope: queries.SearchScope) -> str:
-    session_id, moment = row.session_id, f"?luc={round(row.at.timestamp() * 1000)}"
+    session_id = row.session_id
+    moment = f"?luc={round(row.at.timestamp() * 1000)}"
     if row.kind == "document" and row.peer_id:
         return f"/ho-so/{session_id}?phan=van-ban"
     if row.kind == "document":

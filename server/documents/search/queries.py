@@ -116,7 +116,8 @@ def find(
         wanted = [_match_clause(conn, phrases)]
     else:  # a step of its own, or the planner repeats it for every session
         within = passage.c.session_id.in_(few), _contains(conn, phrases, passage)
-        source, wanted = select(passage).where(*within).cte().prefix_with("MATERIALIZED"), []
+        source = select(passage).where(*within).cte().prefix_with("MATERIALIZED")
+        wanted = []
     wanted.append(source.c.kind == kind if kind else _is_no_quotation(conn, phrases, source))
     query = (
         select(source, _PEER.label("peer_id"), _CELL.label("cell_id"), summary.c.figures)
@@ -201,7 +202,8 @@ def _match_clause(conn: Connection, phrases: Sequence[Phrase]) -> Any:
 
 
 def _access_filter(scope: SearchScope, source: Any) -> Any:
-    session_id, local = source.c.session_id, _PEER == ""
+    session_id = source.c.session_id
+    local = _PEER == ""
     written = session_id.in_(scope.summoned) & source.c.told
     own = local & (_CELL.in_(scope.leads) | written) & session_id.not_in(scope.shut_out)
     return own if scope.sight is None else own | (~local & scope_filter(scope.sight, summary))

@@ -19,12 +19,14 @@ from server.documents.signatures.messages import SoftwareKey, TimestampSource
 
 DER = serialization.Encoding.DER
 ALWAYS = (datetime(2020, 1, 1, tzinfo=UTC), datetime(2120, 1, 1, tzinfo=UTC))
-PERSONAL_KEY_LIFETIME, SLACK = timedelta(days=730), timedelta(days=1)
+PERSONAL_KEY_LIFETIME = timedelta(days=730)
+SLACK = timedelta(days=1)
 
 
 class CertificateAuthority:
     def __init__(self, keys: Keyring) -> None:
-        self._key, self._stamper = _derive_key(keys, b"root"), _derive_key(keys, b"stamps")
+        self._key = _derive_key(keys, b"root")
+        self._stamper = _derive_key(keys, b"stamps")
         self._label = f"chibo {keys.mac('authority', b'name')[:12]}"
         self._name = _x509_name(self._label)
 
@@ -34,11 +36,10 @@ class CertificateAuthority:
         return self._certify(self._name, self._key, 1, ALWAYS, x509.BasicConstraints(True, 0))
 
     def issue_personal_key(self, name: str, now: datetime) -> SoftwareKey:
-        key, life = (
-            ec.generate_private_key(ec.SECP256R1()),
-            (now - SLACK, now + PERSONAL_KEY_LIFETIME),
-        )
-        serial, leaf = x509.random_serial_number(), x509.BasicConstraints(False, None)
+        key = ec.generate_private_key(ec.SECP256R1())
+        life = (now - SLACK, now + PERSONAL_KEY_LIFETIME)
+        serial = x509.random_serial_number()
+        leaf = x509.BasicConstraints(False, None)
         return SoftwareKey(self._certify(_x509_name(name), key, serial, life, leaf), _plain(key))
 
     def timestamp_source(self, url: str, now: datetime) -> TimestampSource:

@@ -69,7 +69,8 @@ def sign_pdf(
     key: SoftwareKey | Pkcs11Token,
 ) -> ValidatedPdf:
     if isinstance(key, SoftwareKey):
-        sign, held = partial(_sign_in_memory, key), HeldKey(key.certificate)
+        sign = partial(_sign_in_memory, key)
+        held = HeldKey(key.certificate)
     else:
         sign = partial(_use_token, key, expected.signers[turn].name)
         held = HeldKey(sign(None))
@@ -119,7 +120,9 @@ class Broker:
         stamping: TimestampSource | None = None,
         sign: Callable[[bytes], bytes] | None = None,
     ) -> None:
-        self._expected, self._stamping, self._sign = expected, stamping, sign
+        self._expected = expected
+        self._stamping = stamping
+        self._sign = sign
         self._stamps_left = MAX_STAMPS
         self._revocations: RevocationProxy | None = None
 
@@ -132,7 +135,8 @@ class Broker:
             raise ValueError("too large")
         match question:
             case [b"sign", data] if self._sign:
-                sign, self._sign = self._sign, None
+                sign = self._sign
+                self._sign = None
                 return [sign(data)]
             case [b"stamp", digest] if self._stamping and self._stamps_left and len(digest) == 32:
                 from server.documents.signatures.timestamps import timestamper

@@ -29,7 +29,8 @@ class SignatureFault(Exception):
 
     def __init__(self, code: str, **params: str) -> None:
         super().__init__(code)
-        self.code, self.params = code, {key: value[:600] for key, value in params.items()}
+        self.code = code
+        self.params = {key: value[:600] for key, value in params.items()}
 
     @property
     def sentence(self) -> str:

@@ -23,7 +23,8 @@ def require_only_signatures(
 ) -> None:
     """Raises SignatureFault unless only signatures were added, each below its page's top."""
     issued = PdfFileReader(BytesIO(unsigned))
-    first, total = issued.xrefs.total_revisions, reader.xrefs.total_revisions
+    first = issued.xrefs.total_revisions
+    total = reader.xrefs.total_revisions
     begins = [file.xrefs.get_startxref_for_revision(0) for file in (issued, reader)]
     if total > MAX_REVISIONS or begins[0] != begins[1] or reader.encrypted:
         raise SignatureFault("changed")

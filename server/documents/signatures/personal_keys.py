@@ -30,17 +30,17 @@ async def unlock_personal_key(
     The key is replaced if the password does not decrypt it (after a change or reset), if it
     is about to expire, or if it bears another name.
     """
-    account_id, keys = actor.account_id or "", services.keys
-    row, context = await services.database.read(queries.key_of, account_id), f"signing/{account_id}"
+    account_id = actor.account_id or ""
+    keys = services.keys
+    row = await services.database.read(queries.key_of, account_id)
+    context = f"signing/{account_id}"
     if row is not None and _is_usable(row.certificate, name, actor.now):
         with suppress(KeysUnusable, InvalidTag):
             locked = keys.decrypt(row.locked, context)
             cipher = await signing_queue(_cipher, password, locked[:SALT])
             return SoftwareKey(row.certificate, cipher.decrypt(NONCE, locked[SALT:], None))
-    key, salt = (
-        CertificateAuthority(keys).issue_personal_key(name, actor.now),
-        secrets.token_bytes(SALT),
-    )
+    key = CertificateAuthority(keys).issue_personal_key(name, actor.now)
+    salt = secrets.token_bytes(SALT)
     cipher = await signing_queue(_cipher, password, salt)
     locked = keys.encrypt(salt + cipher.encrypt(NONCE, key.private, None), context)
     await services.database.write(queries.put_key, account_id, key.certificate, locked)

@@ -10,7 +10,9 @@ from server.base.times import stamp_vi
 from server.documents.signatures.messages import SignatureFault, Signer
 
 Box = tuple[float, float, float, float]  # left, bottom, right, top; points from the lower left
-WIDTH, HEIGHT, GAP = 190, 46, 8
+WIDTH = 190
+HEIGHT = 46
+GAP = 8
 MIDDLE = 319  # between the two columns of signatures in reports/page.typ
 MARGIN = 50  # points; only the footer stands lower
 _MARK = f"""
@@ -52,7 +54,8 @@ def signature_box(unsigned: bytes, signer: Signer) -> Box:
     """
     with pypdfium2.PdfDocument(unsigned) as document:
         words = document[signature_page(unsigned)].get_textpage()
-        search, positions = words.search(signer.line, match_case=True), []
+        search = words.search(signer.line, match_case=True)
+        positions = []
         while match := search.get_next():
             left, bottom, _, _ = words.get_charbox(match[0])
             right = words.get_charbox(match[0] + match[1] - 1)[2]

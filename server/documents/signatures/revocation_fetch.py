@@ -32,10 +32,14 @@ from server.documents.signatures.trust_files import is_signed_by, read_trust_fol
 from signaling.shared.tls import client_context
 
 # Two signatures, each with its own edition of a list, must fit into MAX_SIGNED_BYTES.
-MAX_LIST_BYTES, MAX_RESPONSE_BYTES = 6 << 20, 64 << 10
-MAX_REDIRECTS, MAX_CHAIN = 3, 10
-REQUEST_SECONDS, TOTAL_SECONDS = 6.0, 12.0  # for one address and one document; a signer waits
-LIST_REUSED, RESPONSE_REUSED = timedelta(hours=1), timedelta(minutes=5)
+MAX_LIST_BYTES = 6 << 20
+MAX_RESPONSE_BYTES = 64 << 10
+MAX_REDIRECTS = 3
+MAX_CHAIN = 10
+REQUEST_SECONDS = 6.0  # for one address
+TOTAL_SECONDS = 12.0  # for one document; a signer waits
+LIST_REUSED = timedelta(hours=1)
+RESPONSE_REUSED = timedelta(minutes=5)
 CACHE_KEPT = timedelta(days=60)
 NO_CACHE = Path(os.devnull)  # a cache that holds nothing
 
@@ -174,7 +178,9 @@ class _Store:
     """Downloads and caches revocation data without parsing it."""
 
     def __init__(self, cache: Path, now: datetime) -> None:
-        self._cache, self._now, self._seconds_left = cache, now.timestamp(), TOTAL_SECONDS
+        self._cache = cache
+        self._now = now.timestamp()
+        self._seconds_left = TOTAL_SECONDS
         self._downloaded: dict[_Source, bytes] = {}
 
     def sources(self, chain: list[x509.Certificate]) -> list[_Source]:
@@ -225,7 +231,8 @@ class _Store:
 
 def _sources(chain: list[x509.Certificate]) -> Iterator[_Source]:
     """Yields the last certificate's revocation sources, OCSP first as it is small and recent."""
-    certificate, issuer = chain[-1], AuthorityWithCert(chain[-2])
+    certificate = chain[-1]
+    issuer = AuthorityWithCert(chain[-2])
     # Responders must understand SHA-1 here (RFC 5019); it only names the issuer.
     query = format_ocsp_request(certificate, issuer, certid_hash_algo="sha1", request_nonces=False)
     sources = [_Source(url, query.dump()) for url in certificate.ocsp_urls]
@@ -238,7 +245,8 @@ def _sources(chain: list[x509.Certificate]) -> Iterator[_Source]:
 
 
 async def _download(http: httpx.AsyncClient, url: httpx.URL, request: bytes | None) -> bytes:
-    named_host, limit = url.host, MAX_RESPONSE_BYTES if request else MAX_LIST_BYTES
+    named_host = url.host
+    limit = MAX_RESPONSE_BYTES if request else MAX_LIST_BYTES
     for _ in range(MAX_REDIRECTS + 1):
         headers = {"host": url.netloc.decode(), "accept-encoding": "identity"}
         if request:

@@ -42,7 +42,8 @@ from server.documents.signatures.trust import Chain, TrustStore
 from server.documents.signatures.validation import check_integrity, validate_signatures
 
 WHOLE_BOX = SimpleBoxLayoutRule(AxisAlignment.ALIGN_MID, AxisAlignment.ALIGN_MID)
-STAMP_ATTEMPTS, STAMP_SECONDS = 16, 15
+STAMP_ATTEMPTS = 16
+STAMP_SECONDS = 15
 # Room for an authority's stamp, in hex digits. A sample says little: its servers' chains differ.
 STAMP_BYTES = 32 << 10
 
@@ -70,7 +71,8 @@ async def add_signature(
     key: SoftwareKey | Pkcs11Token | HeldKey,
 ) -> ValidatedPdf:
     """Signs and time-stamps a PDF as the signer at index `turn`. Raises SignatureFault."""
-    person, field = expected.signers[turn], f"Signature{turn + 1}-{secrets.token_hex(4)}"
+    person = expected.signers[turn]
+    field = f"Signature{turn + 1}-{secrets.token_hex(4)}"
     unsigned = pdf[: expected.unsigned_size]
     page = signature_page(unsigned)
     left, bottom, right, top = map(round, signature_box(unsigned, person))
@@ -104,7 +106,8 @@ async def add_archive_timestamp(
     The signature at index `turn` is the new one and must be valid now; with None, only the
     time stamp is renewed. Raises SignatureFault.
     """
-    trust, chains = TrustStore(expected), []
+    trust = TrustStore(expected)
+    chains = []
     trust.known += RevocationData.parse(stamping.revocations)
     if turn is not None:
         _require_open(PdfFileReader(BytesIO(pdf)), len(expected.signers))
@@ -125,10 +128,12 @@ async def _stamp_file(
     The stamp covers the data about its own server, and one address may have several servers.
     So the file is stamped again until a trusted server answers whose data is embedded.
     """
-    stamper, chains = timestamper(source, now), list(chains)
+    stamper = timestamper(source, now)
+    chains = list(chains)
     if not source.url:
         chains.append(await trust.chain(x509.Certificate.load(source.key.certificate), now))
-    fault, deadline = SignatureFault("stamp_away"), time.monotonic() + STAMP_SECONDS
+    fault = SignatureFault("stamp_away")
+    deadline = time.monotonic() + STAMP_SECONDS
     for _ in range(STAMP_ATTEMPTS):
         paths = [chain.path for chain in chains]
         data = (trust.known + trust.carried).about(cert for path in paths for cert in path)
@@ -160,7 +165,8 @@ def _require_open(reader: PdfFileReader, people: int) -> None:
     """
     if people == 1 or reader.encrypted:
         return
-    signatures, certified = reader.embedded_regular_signatures, read_certification_data(reader)
+    signatures = reader.embedded_regular_signatures
+    certified = read_certification_data(reader)
     if any(sig.docmdp_level is fields.MDPPerm.NO_CHANGES for sig in signatures[: people - 1]):
         raise SignatureFault("locked")
     if certified and signatures and certified.author_sig != signatures[0].sig_object:

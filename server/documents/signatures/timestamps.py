@@ -54,7 +54,8 @@ class _HeldTimestamper(TimeStamper):
 class TimestampClient(TimeStamper):
     def __init__(self, url: str) -> None:
         super().__init__()  # type: ignore[no-untyped-call]
-        self._url, self._tls = url, client_context()
+        self._url = url
+        self._tls = client_context()
 
     async def async_timestamp(self, message_digest: bytes, md_algorithm: str) -> cms.ContentInfo:
         try:
@@ -73,7 +74,8 @@ class TimestampClient(TimeStamper):
 class OwnTimestamper(TimeStamper):
     def __init__(self, key: SoftwareKey, now: datetime) -> None:
         super().__init__()  # type: ignore[no-untyped-call]
-        self._key, self._now = key, now
+        self._key = key
+        self._now = now
 
     async def async_request_tsa_response(self, req: tsp.TimeStampReq) -> tsp.TimeStampResp:
         tst_info = {

@@ -27,5 +27,6 @@ def main() -> None:
                 else:
                     payload = asyncio.run(signer.async_sign_raw(data, "sha256"))
         except SignatureFault as fault:
-            answer, payload = {"fault": fault.code, "params": fault.params}, b""
+            answer = {"fault": fault.code, "params": fault.params}
+            payload = b""
         output.write(pack([b"", json.dumps(answer).encode(), payload]))

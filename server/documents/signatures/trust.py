@@ -95,7 +95,8 @@ class TrustStore:
                     return chain
             if faults:
                 raise faults[0]
-        name, issuer = name_of(certificate.subject), name_of(certificate.issuer)
+        name = name_of(certificate.subject)
+        issuer = name_of(certificate.issuer)
         raise self.missing("untrusted", name=name, issuer=issuer)
 
     async def _paths(

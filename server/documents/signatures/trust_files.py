@@ -84,7 +84,8 @@ def is_signed_by(item: TrustItem, authority: x509.Certificate) -> bool:
 
     if item.issuer != authority.subject:
         return False
-    signed, algorithm = item[0].dump(), item["signature_algorithm"]
+    signed = item[0].dump()
+    algorithm = item["signature_algorithm"]
     try:
         DefaultSignatureValidator().validate_signature(
             item.signature, signed, authority.public_key, algorithm

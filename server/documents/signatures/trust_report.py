@@ -55,7 +55,9 @@ async def try_timestamps(
     url: str, trust_dir: Path, now: datetime, *, fetch: bool
 ) -> tuple[list[str], list[str]]:
     """Requests trial time stamps from `url`; returns their roots' names and any errors."""
-    roots, faults, client = set(), set(), TimestampClient(url)
+    roots = set()
+    faults = set()
+    client = TimestampClient(url)
     cache = NO_CACHE if fetch else None  # root must leave nothing in the service's own cache
     trust = TrustStore(SignatureExpectations(0, (), now, trust_dir, (), cache))
     for _ in range(TRIAL_STAMPS):

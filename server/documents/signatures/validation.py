@@ -71,12 +71,14 @@ async def validate_signatures(pdf: bytes, expected: SignatureExpectations) -> Va
     """Validates a PDF's signatures and time stamps. Raises SignatureFault at the first fault."""
     trust = TrustStore(expected)
     reader = await check_integrity(pdf, expected, trust)
-    (stamps, unknown), valid = await _stamps(reader, trust, expected.now), []
+    stamps, unknown = await _stamps(reader, trust, expected.now)
+    valid = []
     for sig, signer in zip(reader.embedded_regular_signatures, expected.signers, strict=False):
         later = [stamp for stamp in stamps if stamp.revision > sig.signed_revision]
         if not later:
             raise trust.missing("no_stamp", name=signer.name, stamp_root=", ".join(unknown))
-        stamp, chain = later[0], await trust.chain(sig.signer_cert, later[0].at)
+        stamp = later[0]
+        chain = await trust.chain(sig.signer_cert, later[0].at)
         chains = (chain, *(other.chain for other in later))
         sha1 = dict.fromkeys(name for other in chains for name in other.sha1_authorities)
         valid.append(
@@ -103,7 +105,8 @@ async def check_integrity(
 
     Also adds its embedded certificates and revocation data to `trust`.
     """
-    reader, unsigned = PdfFileReader(BytesIO(pdf)), pdf[: expected.unsigned_size]
+    reader = PdfFileReader(BytesIO(pdf))
+    unsigned = pdf[: expected.unsigned_size]
     top = max(signature_box(unsigned, signer)[3] for signer in expected.signers) + LEEWAY
     # Signing programs are often set to the last page, so the space below an annex is allowed too.
     tops = dict([end_of_text(unsigned), (signature_page(unsigned), top)])

@@ -28,12 +28,16 @@ from server.documents.render.glyphs import (
 from server.documents.signatures.messages import SignatureFault, TextSpan, VisibleText
 from server.documents.signatures.placement import Box
 
-MAX_PAGES, LONGEST_SIDE = 200, 1200  # A3 has 1191 points
-SMALLEST, LARGEST, THICKEST_RULE = 7, 24, 2.5  # points; pdfium doubles the width of a stroke
+MAX_PAGES = 200
+LONGEST_SIDE = 1200  # A3 has 1191 points
+SMALLEST = 7  # points
+LARGEST = 24  # points
+THICKEST_RULE = 2.5  # points; pdfium doubles the width of a stroke
 SCALE = 3  # pixels a point: the dot under a letter has several
 # Shades of 255: where one picture is darker than the first of a pair, the other must be darker
 # than the second, within a pixel.
-FADED, ADDED = (60, 170), (235, 255)
+FADED = (60, 170)
+ADDED = (235, 255)
 NEIGHBOURS = 4  # runs on each side of a mark among which its letter is looked for
 _LIGATURES = {"fi": "\ufb01", "fl": "\ufb02"}
 
@@ -57,7 +61,9 @@ class Run:
     letters: list[Letter]
 
     def stretch(self, boxes: list[Box]) -> TextSpan:
-        left, right, y = self.letters[0].left, self.letters[-1].right, self.letters[0].y
+        left = self.letters[0].left
+        right = self.letters[-1].right
+        y = self.letters[0].y
         covered = any(_overlap(box, (left, y, right, y + self.size)) for box in boxes)
         text = "".join(letter.text + letter.marks for letter in self.letters)
         return TextSpan(text, left, right, y, covered)
@@ -84,8 +90,10 @@ def _face(copy: Any, data: bytes) -> Any:
 
 
 def _page(document: Any, index: int, copy: Any, faces: dict[str, Any]) -> tuple[TextSpan, ...]:
-    page, disguised = document[index], SignatureFault("disguised", page=str(index + 1))
-    (width, height), runs = page.get_size(), list(_runs(page))
+    page = document[index]
+    disguised = SignatureFault("disguised", page=str(index + 1))
+    width, height = page.get_size()
+    runs = list(_runs(page))
     legible = all(run.face in faces and _legible(run, width, height) for run in runs)
     if not legible or max(width, height) > LONGEST_SIDE:
         raise disguised
@@ -98,7 +106,8 @@ def _page(document: Any, index: int, copy: Any, faces: dict[str, Any]) -> tuple[
     for run in runs:
         _draw(run, faces[run.face], redrawn)
     unsigned = raw.FPDF_GetSignatureCount(document) == 0
-    shown, expected = _picture(page, unsigned), _picture(redrawn, False)
+    shown = _picture(page, unsigned)
+    expected = _picture(redrawn, False)
     if _has_more(shown, expected, ADDED) or _has_more(expected, shown, FADED):
         raise disguised
     page.close()
@@ -108,7 +117,9 @@ def _page(document: Any, index: int, copy: Any, faces: dict[str, Any]) -> tuple[
 
 def _runs(page: Any) -> Iterator[Run]:
     text = page.get_textpage()
-    x, y, name = ctypes.c_double(), ctypes.c_double(), ctypes.create_string_buffer(100)
+    x = ctypes.c_double()
+    y = ctypes.c_double()
+    name = ctypes.create_string_buffer(100)
     signs = [chr(raw.FPDFText_GetUnicode(text, n)) for n in range(text.count_chars())]
     inked = (n for n, sign in enumerate(signs) if not sign.isspace())
     for _, group in groupby(inked, lambda n: bytes(raw.FPDFText_GetTextObject(text, n))):
@@ -141,7 +152,8 @@ def _attach(run: Run, base: Run) -> bool:
 
     Anywhere else, a mark could hide in a letter's ink.
     """
-    mark, letter = run.letters[0], base.letters[-1]
+    mark = run.letters[0]
+    letter = base.letters[-1]
     if len(run.letters) > 1 or not is_mark(mark.text) or run.face not in TEXT_FACES:
         return False
     whole = letter.text + letter.marks + mark.text
@@ -176,10 +188,12 @@ def _is_rule(path: Any, spans: tuple[TextSpan, ...]) -> bool:
 
 def _annotated(page: Any) -> Iterator[Box]:
     for n in range(raw.FPDFPage_GetAnnotCount(page)):
-        annotation, box = raw.FPDFPage_GetAnnot(page, n), raw.FS_RECTF()
+        annotation = raw.FPDFPage_GetAnnot(page, n)
+        box = raw.FS_RECTF()
         raw.FPDFAnnot_GetRect(annotation, box)
         raw.FPDFPage_CloseAnnot(annotation)
-        across, up = (box.left, box.right), (box.bottom, box.top)
+        across = (box.left, box.right)
+        up = (box.bottom, box.top)
         yield min(across), min(up), max(across), max(up)
 
 
@@ -201,7 +215,8 @@ def _picture(page: Any, annotated: bool) -> Any:
 
 
 def _has_more(picture: Any, other: Any, shades: tuple[int, int]) -> bool:
-    ink, near = _darker(picture, shades[0]), _darker(other, shades[1])
+    ink = _darker(picture, shades[0])
+    near = _darker(other, shades[1])
     for step in (1, other.stride):
         near |= near << step | near >> step
     return bool(ink & ~near)

@@ -19,7 +19,8 @@ PATH = "/api/peer/access-heads"
 
 
 async def _exchange(link: Link, sessions: list[str]) -> None:
-    database, key = link.services.database, PublicKey.from_text(link.peer.spki)
+    database = link.services.database
+    key = PublicKey.from_text(link.peer.spki)
     held = await database.read(access_log.held_heads, sessions)
     heads = {
         session_id: AccessHead.model_validate_json(held[session_id]) if session_id in held else None

@@ -29,7 +29,8 @@ from server.store.database import Connection
 from server.store.federation import subjects
 from voting.decision import DecisionKind
 
-PATH, RULE = "/api/peer/papers", "archive.papers_handed_over"
+PATH = "/api/peer/papers"
+RULE = "archive.papers_handed_over"
 
 
 def may_forward(paper: ReportedAttachment) -> bool:
@@ -44,7 +45,8 @@ def may_forward(paper: ReportedAttachment) -> bool:
 
 
 def _forwardable(conn: Connection, scope: Scope) -> Held:
-    book, today = RuleBook(conn), scope.services.clock().astimezone(VIETNAM).date()
+    book = RuleBook(conn)
+    today = scope.services.clock().astimezone(VIETNAM).date()
     return [
         (row.session_id, row.sha256)
         for row in attachments.reported(conn, scope.subjects)

@@ -36,7 +36,8 @@ class Comparison:
     """
 
     def __init__(self, replicas: Sequence[Replica], link_to: Callable[[Peer], Link]) -> None:
-        self.replicas, self.link_to = replicas, link_to
+        self.replicas = replicas
+        self.link_to = link_to
         self._to_acknowledge: dict[str, dict[str, int]] = {}  # by peer: its changes, compared
         self._last_run: dict[tuple[str, str], datetime] = {}  # by peer and periodic step
 
@@ -74,8 +75,10 @@ class Comparison:
 
         Returns False if either side was restored from a backup.
         """
-        database, peer_id = link.services.database, link.peer.id
-        changed, page = await database.read(store.changed, peer_id, PAGE), list[str]()
+        database = link.services.database
+        peer_id = link.peer.id
+        changed = await database.read(store.changed, peer_id, PAGE)
+        page = list[str]()
         if archive_is_due := self._is_due(link, "archive", ARCHIVE_INTERVAL):
             queries = [
                 shared.below(peer_id) for shared in {kind.subjects for kind in self.replicas}
@@ -110,12 +113,14 @@ class Comparison:
 
         It lists each kind of record separately, and raises a refusal only after trying them all.
         """
-        database, peer_id = link.services.database, link.peer.id
+        database = link.services.database
+        peer_id = link.peer.id
         changed = await database.read(store.changed, peer_id, PAGE)
         remote: dict[str, Inventory] = {}
         failure: PeerRefused | None = None
         for replica in await database.read(self._replicas_for, link.peer):
-            older, own = replica.older, replica.subjects.below(peer_id)
+            older = replica.older
+            own = replica.subjects.below(peer_id)
             try:
                 if older.poll and self._is_due(link, replica.name, older.every):
                     remote[replica.name] = await older.poll(link)

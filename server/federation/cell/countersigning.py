@@ -45,7 +45,9 @@ FIRST_RETRY_DELAY = timedelta(seconds=1)  # after a failure; twice as long after
 ENDED_LATELY = timedelta(days=7)  # the end of an older session is no longer sent
 # Few requests at once to a committee, over connections that stay open: an overloaded server accepts
 # new ones slowly, and cannot tell those that wait to slow down.
-MIN_REQUESTS, MAX_REQUESTS, SESSIONS_PER_REQUEST = 3, 100, 10
+MIN_REQUESTS = 3
+MAX_REQUESTS = 100
+SESSIONS_PER_REQUEST = 10
 log = structlog.get_logger()
 
 
@@ -97,7 +99,10 @@ class CountersignProgress:
             self.told = max(self.told, self.state.witnessed_seq)
             recorded = self.state.recording_finished or self.state.recorder.checkpoint_at is None
             if self.end and self.state.witnessed_seq >= self.end and recorded:
-                self.finished, self.state, self.headers, self.keys = True, None, [], []
+                self.finished = True
+                self.state = None
+                self.headers = []
+                self.keys = []
 
     @property
     def awaits_recording_end(self) -> bool:
@@ -128,7 +133,9 @@ class LogHeadSender:
     """Periodically sends sessions' new log entry headers to their committee to be countersigned."""
 
     def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
-        self.services, self.app, self.client = services, app, client
+        self.services = services
+        self.app = app
+        self.client = client
         self.followers: dict[str, CountersignProgress] = {}
         self._flags: dict[str, bool] = {}  # as last stored by this worker
 
@@ -137,7 +144,8 @@ class LogHeadSender:
 
         With `committee_id`, sends only that committee's sessions.
         """
-        database, now = self.services.database, self.services.clock()
+        database = self.services.database
+        now = self.services.clock()
         sessions, ended = await database.read(_to_countersign, committee_id, now)
         for session_id, progress in list(self.followers.items()):
             if committee_id in (None, progress.committee) and session_id not in sessions:

@@ -46,7 +46,8 @@ from server.store.tables.messages import CellNoticeRow
 from server.store.tables.people import AuthorisationRow
 
 PATH = "/api/peer/dispatches"
-OLDER_POLL_INTERVAL, NAMES_INTERVAL = timedelta(seconds=10), timedelta(minutes=15)
+OLDER_POLL_INTERVAL = timedelta(seconds=10)
+NAMES_INTERVAL = timedelta(minutes=15)
 OTHERS_CELL_DELAY = timedelta(hours=1)
 
 Accept = Callable[[Connection, CoreServices, Envelope], None]  # stores and applies a dispatch
@@ -93,14 +94,17 @@ async def _list_older(link: Link, _changed: Collection[str] = ()) -> Inventory:
 
     Such a committee cannot take back messages of its own that it has lost.
     """
-    services, peer = link.services, link.peer
-    read, today = services.database.read, vietnam_day(services.clock())
+    services = link.services
+    peer = link.peer
+    read = services.database.read
+    today = vietnam_day(services.clock())
     cells = await read(routing.cell_names, peer.id, today) if peer.witness else {}
     request = DispatchesHere(cells=cells, digest=await dispatch_digest(services, peer.id))
     remote = await link.post(PATH, request, DispatchesThere)
     if remote.same:
         return {}
-    local, replies = await read(store.kinds, peer.id), set(remote.replies)
+    local = await read(store.kinds, peer.id)
+    replies = set(remote.replies)
     unsent = [name for name, kind in local.items() if kind in REPLIES and name not in replies]
     new = [(name, PRESENT) for name in (*remote.sent, *remote.replies) if name not in local]
     return inventory(new, unsent)
@@ -123,7 +127,8 @@ async def _send(link: Link, dispatch_id: str, _item: str) -> None:
 async def _fetch(accept: Accept, link: Link, dispatch_id: str, _item: str) -> None:
     try:
         envelope, dispatch = await _download(link, dispatch_id)
-        database, services = link.services.database, link.services
+        database = link.services.database
+        services = link.services
         follows_notice = dispatch.kind in get_args(OnNotice)
         if follows_notice and not await database.read(store.find, id=dispatch.about):
             raise RetryLater(say("outbox.error.after_notice"))
@@ -141,7 +146,8 @@ async def _fetch(accept: Accept, link: Link, dispatch_id: str, _item: str) -> No
 
 async def _download(link: Link, dispatch_id: str) -> tuple[Envelope, Dispatch]:
     """Downloads and verifies a signed message, and stores its PDF. Raises InvalidDispatch."""
-    services, peer_id = link.services, link.peer.id
+    services = link.services
+    peer_id = link.peer.id
     envelope = await link.get(f"{PATH}/{dispatch_id}.json", Envelope)
     keys = await services.database.read(peer_keys.keys_of, peer_id)
     if is_theirs := envelope.spki in keys:
@@ -160,7 +166,8 @@ async def _download(link: Link, dispatch_id: str) -> tuple[Envelope, Dispatch]:
 
 
 def _accept_and_notify(conn: Connection, services: CoreServices, envelope: Envelope) -> None:
-    dispatch, now = dispatch_envelopes.parse_dispatch(envelope), services.clock()
+    dispatch = dispatch_envelopes.parse_dispatch(envelope)
+    now = services.clock()
     if not _may_address(conn, dispatch, vietnam_day(now)):
         raise OthersCell("cell")
     is_new = accept_dispatch(conn, services.keys, envelope, now)
@@ -168,7 +175,8 @@ def _accept_and_notify(conn: Connection, services: CoreServices, envelope: Envel
     if is_new and dispatch.kind != "visit" and not dispatch.is_for_members():
         params = {"title": dispatch.title, "link": f"/chi-bo/{dispatch.cell_id}?phan=above"}
         notice = {"code": f"dispatch_{dispatch.kind}", "params": params, "created_at": now}
-        leaders, new_id = accounts.leaders_of(conn, dispatch.cell_id), services.new_id
+        leaders = accounts.leaders_of(conn, dispatch.cell_id)
+        new_id = services.new_id
         accounts.notify(conn, [{"id": new_id(), "account_id": who, **notice} for who in leaders])
 
 
@@ -238,7 +246,8 @@ def _threads(conn: Connection, cell_id: str) -> Threads:
 
 async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
     """Signs and queues a cell's reply to a finding that its committee raised."""
-    cell_id, about = call.path["cell_id"], call.path["dispatch_id"]
+    cell_id = call.path["cell_id"]
+    about = call.path["dispatch_id"]
     if not call.body.text:
         raise BadInput("dispatch_empty")
 

@@ -49,7 +49,8 @@ async def _send(link: Link, session_id: str, sha256: str) -> None:
 async def _list_older(link: Link) -> Inventory:
     delivered = await link.services.database.read(issuing.delivered, issuing.OURS, link.peer.id)
     remote = await link.get(HOLDINGS_PATH, Holdings)
-    hashes, disposed = set(remote.documents), set(remote.disposed)
+    hashes = set(remote.documents)
+    disposed = set(remote.disposed)
     unwanted = (
         (row.session_id, row.sha256)
         for row in delivered

@@ -41,7 +41,8 @@ async def return_signed_statements(link: Link, report: SentReport) -> None:
 
 
 async def _send_report(link: Link, session_id: str, sha256: str) -> None:
-    services, peer = link.services, link.peer
+    services = link.services
+    peer = link.peer
     versions = await services.database.read(holdings.acknowledged, peer.id, [session_id])
     index = [version.sha256 for version in versions].index(sha256)
     if index:  # a correction is accepted only after the return of the report that it corrects

@@ -98,7 +98,8 @@ async def committee_for(services: CoreServices, session_id: str) -> PeerRow | No
 
     Returns None if no committee is paired, or if it is unclear which one applies.
     """
-    database, today = services.database, vietnam_day(services.clock())
+    database = services.database
+    today = vietnam_day(services.clock())
     if bound := await database.read(routing.bound_committee, session_id):
         return bound
     if await database.read(routing.committee_of_session, session_id, today) is None:

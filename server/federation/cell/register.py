@@ -44,7 +44,8 @@ from server.store.federation import restore_waits, restores
 from server.store.federation.routing import is_cell_of
 from server.store.tables.people import MemberRow
 
-ROSTERS_PATH, OFFICES_PATH = "/api/peer/register", "/api/peer/offices"
+ROSTERS_PATH = "/api/peer/register"
+OFFICES_PATH = "/api/peer/offices"
 POLL_INTERVAL = timedelta(minutes=15)
 
 Record = TypeVar("Record", CellRoster, CellOffices)
@@ -81,7 +82,8 @@ class _RecordSender(ABC, Generic[Record]):
     needs: Formats
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
-        self.services, self.client = services, client
+        self.services = services
+        self.client = client
         self._held: dict[str, dict[str, str]] = {}  # digests, by committee and cell
         # By cell: its stamp, and the digest and emptiness of the record that was built for it.
         self._built: dict[str, tuple[bytes, str, bool]] = {}
@@ -124,7 +126,8 @@ class _RecordSender(ABC, Generic[Record]):
         return messages
 
     async def _send(self, to: Peer, cell_id: str) -> None:
-        database, today = self.services.database, vietnam_day(self.services.clock())
+        database = self.services.database
+        today = vietnam_day(self.services.clock())
         # Thousands of messages take minutes, in which the cell may have moved.
         if await database.read(is_cell_of, to.id, cell_id, today):
             await claim_first(self.services, self.client, to, cell_id)
@@ -151,7 +154,8 @@ class _Rosters(_RecordSender[CellRoster]):
         return {cell_id: entry.digest for cell_id, entry in remote.cells.items()}
 
     async def post(self, to: Peer, record: CellRoster) -> None:
-        database, key = self.services.database, f"register/{record.cell_id}"
+        database = self.services.database
+        key = f"register/{record.cell_id}"
         last = await database.read(last_entries, to.id, record.cell_id)
         body = RosterBody(roster=record, after=last.get(to.id, 0))
         stored = await self.client.post_model(address(to), ROSTERS_PATH, body, RosterHeld)

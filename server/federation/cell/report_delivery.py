@@ -43,7 +43,8 @@ def report_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Outbox
 
     async def send_report(to: Peer, row: OutboxRow) -> None:
         assert row.blob is not None
-        data, again = await services.blobs.get(row.blob), row.attempts > 0
+        data = await services.blobs.get(row.blob)
+        again = row.attempts > 0
         await require_supported_formats(services, client, to, data)
         receipt = await upload_resumable(client, address(to), PATH, data, ReportReceipt, again)
         if not is_receipt_for(receipt, row.session_id, row.sha256, to.spki):

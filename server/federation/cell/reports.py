@@ -86,7 +86,8 @@ class ReportPreparer:
     """Renders, signs and queues session reports. The outbox sends them."""
 
     def __init__(self, services: CoreServices, app: AppClient) -> None:
-        self.services, self.app = services, app
+        self.services = services
+        self.app = app
         self._sealed: set[tuple[str, int]] = set()  # known from the log; saves reading it again
 
     async def advance_all(self) -> None:
@@ -130,7 +131,8 @@ class ReportPreparer:
             return
         day = state.ended_at.astimezone(VIETNAM).date()
         rules = await self.services.database.read(rules_of_cell, state.convened.cell_id, day)
-        years, cell_id = register_years(rules, state.ended_at), state.convened.cell_id
+        years = register_years(rules, state.ended_at)
+        cell_id = state.convened.cell_id
         numbers = await self.services.database.write(
             register.assign, session_id, cell_id, years, kinds_of(state)
         )
@@ -143,10 +145,8 @@ class ReportPreparer:
         history = await asyncio.to_thread(_replay_log, session_id, entries)
         await self._assign_numbers(session_id, history.whole)
         later = await services.database.read(event_store.entries_after, session_id, len(entries))
-        history, key = (
-            extend_folded_log(history, (entry.logged() for entry in later)),
-            services.keys.seal,
-        )
+        history = extend_folded_log(history, (entry.logged() for entry in later))
+        key = services.keys.seal
         written: dict[str, bytes] = {}
         if version > 1:
             former = await self._package(package_blob(session_id, version - 1))
@@ -181,7 +181,8 @@ class ReportPreparer:
         await self.app.append_event(session_id, event)
 
     async def _queue(self, committee_id: str, session_id: str, blob: str) -> None:
-        services, now = self.services, self.services.clock()
+        services = self.services
+        now = self.services.clock()
         digest = (await self._package(blob)).sha256
 
         def write(conn: Connection) -> None:

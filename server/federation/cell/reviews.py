@@ -112,7 +112,8 @@ async def _list_open_at_older(link: Link, _changed: Collection[str] = ()) -> Inv
         for row in rows
         if (review := known_review(row)) is None or review.state != "accepted"
     }
-    listed, sessions = {session_id: ["unknown"] for session_id in hashes}, list(hashes)
+    listed = {session_id: ["unknown"] for session_id in hashes}
+    sessions = list(hashes)
     with suppress(PeerRefused):
         for first in range(0, len(sessions), MAX_SESSIONS):
             request = ReviewsAsked(sessions=sessions[first : first + MAX_SESSIONS])

@@ -44,7 +44,11 @@ class TreeMirror:
     def __init__(
         self, conn: Connection, actor: Actor, to: Peer, own: OwnClaim, answer: TreeAbove
     ) -> None:
-        self.conn, self.actor, self.to, self.own, self.answer = conn, actor, to, own, answer
+        self.conn = conn
+        self.actor = actor
+        self.to = to
+        self.own = own
+        self.answer = answer
         self.tree = store.tree_on(conn, actor.today)
         self.remote = {body.id: body for body in answer.bodies}
         self.parents = {body.id: body.parent for body in answer.bodies}
@@ -134,10 +138,8 @@ class TreeMirror:
 
     def _move_cells(self) -> None:
         placements = store.placements_on(self.conn, self.actor.today)
-        before, moving = (
-            received.placements(self.conn, self.to.id),
-            defaultdict[str, dict[Cell, date]](dict),
-        )
+        before = received.placements(self.conn, self.to.id)
+        moving = defaultdict[str, dict[Cell, date]](dict)
         for name, at in self.answer.cells.items():
             if (cell := self.own.cells.get(name)) is None:
                 continue
@@ -159,11 +161,10 @@ class TreeMirror:
                 bodies_queries.set_committee(self.conn, [("", cell_id)], above.name)
 
     def _transfer(self, cells: Mapping[Cell, date], remote_id: str) -> None:
-        conn, target = self.conn, self.remote[remote_id].name
-        body_id, placed = (
-            self._counterpart(remote_id),
-            bodies_queries.placed_cells(conn, self.actor.today),
-        )
+        conn = self.conn
+        target = self.remote[remote_id].name
+        body_id = self._counterpart(remote_id)
+        placed = bodies_queries.placed_cells(conn, self.actor.today)
         for cell, since in cells.items():
             day = self._day(since, bodies_queries.last_move_of_cell(conn, cell))
             source = self.tree.bodies[placed[cell].body_id]
@@ -189,10 +190,12 @@ class TreeMirror:
             mirrored = self._is_mirrored(remote.parent)
             parent_id = self._counterpart(remote.parent) if mirrored else self.tree.root
             level, peer_id = self._routed(remote, parent_id)
-            code, since = remote.code if self._is_free(remote.code) else "", self._day(remote.since)
+            code = remote.code if self._is_free(remote.code) else ""
+            since = self._day(remote.since)
             new = Body(self.actor.new_id(), level, remote.name, code, since, None, "", peer_id)
             store.create_body(self.conn, new, parent_id)
-            self.ours[remote_id], self.joined[new.id] = new.id, remote_id
+            self.ours[remote_id] = new.id
+            self.joined[new.id] = remote_id
             self._record("created", since, new.id, say("tree_sync.created", name=new.name))
         return self.ours[remote_id]
 
@@ -286,7 +289,8 @@ def build_claim(conn: Connection, to: Peer, today: date) -> OwnClaim:
 
     A lower committee lists all of them; a cells' installation only those that report to `to`.
     """
-    routing, links = routing_on(conn, today), received.links(conn, to.id)
+    routing = routing_on(conn, today)
+    links = received.links(conn, to.id)
     tree = routing.tree
     ours = [id_ for id_ in _from_top(tree) if not to.witness or routing.committee_of(id_) == to.id]
     del ours[MAX_BODIES:]
@@ -300,12 +304,14 @@ def build_claim(conn: Connection, to: Peer, today: date) -> OwnClaim:
         )
         for body_id in ours
     ]
-    cells, homes = dict[str, Cell](), dict[str, str]()
+    cells = dict[str, Cell]()
+    homes = dict[str, str]()
     for cell, placed in sorted(placed_cells(conn, today).items()):
         if len(cells) == MAX_CELLS:
             break
         if (body_id := tree.heir(placed.body_id)) in claimed and not (to.witness and cell[0]):
-            cells[name := _id_in_claim(cell)], homes[name] = cell, body_id
+            cells[name := _id_in_claim(cell)] = cell
+            homes[name] = body_id
     return OwnClaim(Claim(bodies=bodies, cells=homes), cells)
 
 

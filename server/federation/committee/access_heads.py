@@ -28,12 +28,15 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
 
     A hash whose entry is missing here is not replaced, so the cell keeps presenting it.
     """
-    keys, held = call.services.keys, call.body.heads
+    keys = call.services.keys
+    held = call.body.heads
 
     def compare(conn: Connection) -> tuple[dict[str, AccessHead], dict[str, own_records.Part]]:
-        heads, lost = dict[str, AccessHead](), dict[str, own_records.Part]()
+        heads = dict[str, AccessHead]()
+        lost = dict[str, own_records.Part]()
         for row in own_records.reports_of(conn, call.principal.peer_id or "", held.keys()):
-            session_id, remote = row.session_id, held[row.session_id]
+            session_id = row.session_id
+            remote = held[row.session_id]
             last = access_log.last_entry(conn, session_id)
             if last and remote and remote.head == last.hash:
                 continue

@@ -34,10 +34,12 @@ async def list_chunks(call: Call) -> PiecesHeld:
 
 async def receive_chunk(call: Call) -> Done:
     assert isinstance(call.request, Request)
-    (peer_id, digest), place = _upload_key(call, call.path["sha256"]), call.path["place"]
+    peer_id, digest = _upload_key(call, call.path["sha256"])
+    place = call.path["place"]
     if not re.fullmatch(r"[0-9]{1,3}", place) or int(place) >= MAX_CHUNKS:
         raise NotFound
-    write, data = call.services.database.write, await call.request.body()
+    write = call.services.database.write
+    data = await call.request.body()
     await write(chunks.put, peer_id, digest, int(place), data, call.now, 2 * MAX_CHUNKS)
     return Done()
 
@@ -49,7 +51,8 @@ async def read_upload(call: Call) -> bytes:
     if they do not make up the file; they must then be sent again.
     """
     assert isinstance(call.request, Request)
-    digest, database = call.request.query_params.get("parcel"), call.services.database
+    digest = call.request.query_params.get("parcel")
+    database = call.services.database
     if digest is None:
         return await call.request.body()
     data = await database.read(chunks.assemble, *_upload_key(call, digest))

@@ -21,7 +21,9 @@ async def answer_comparison(
 
     Writes nothing to the database if there are none.
     """
-    database, request, peer_id = call.services.database, call.body, call.principal.peer_id or ""
+    database = call.services.database
+    request = call.body
+    peer_id = call.principal.peer_id or ""
 
     def restart(conn: Connection) -> int:
         for shared in {replica.subjects for replica in replicas if replica.fetch}:

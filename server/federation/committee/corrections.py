@@ -9,7 +9,8 @@ from server.base.texts import say
 from server.documents.reports.bundle import LOG, ReportPackage
 from server.federation.protocol.models import Correction
 
-MAX_VERSIONS, MAX_PAGES = 1000, 100_000  # of numbers that are only shown
+MAX_VERSIONS = 1000  # of numbers that are only shown
+MAX_PAGES = 100_000  # of numbers that are only shown
 
 
 def version_of(manifest: Mapping[str, Any]) -> int:

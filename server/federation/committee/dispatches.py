@@ -44,7 +44,8 @@ async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
     The list, which releases up to 0.3.0 need, is omitted with `?list=0` or if the caller's digest
     matches.
     """
-    database, peer_id = call.services.database, call.principal.peer_id or ""
+    database = call.services.database
+    peer_id = call.principal.peer_id or ""
     cells = call.body.cells if call.principal.peer_kind == "cell" else {}
     if await database.read(store.reported_cells, peer_id) != cells:
         await database.write(store.put_cells, peer_id, cells)
@@ -85,7 +86,8 @@ async def download(call: Call) -> Response:
 async def serve_dispatch(call: Call, envelope: Envelope) -> Response:
     """Responds with a committee message's signed JSON or attached PDF, by the path's `form`."""
     dispatch = dispatch_envelopes.parse_dispatch(envelope)
-    name, form = dispatch.id, call.path["form"]
+    name = dispatch.id
+    form = call.path["form"]
     if form == "json":
         return file_response(f"{name}.json", envelope.model_dump_json().encode())
     if form != "pdf" or not dispatch.file:
@@ -120,7 +122,8 @@ async def restore_dispatch(call: Call) -> Done:
 
     The upload is one line of signed JSON, followed by any attached PDF.
     """
-    services, peer_id = call.services, call.principal.peer_id or ""
+    services = call.services
+    peer_id = call.principal.peer_id or ""
     line, _, enclosure = (await read_upload(call)).partition(b"\n")
     try:
         envelope = Envelope.model_validate_json(line)
@@ -133,8 +136,10 @@ async def restore_dispatch(call: Call) -> Done:
         await services.blobs.put(dispatch_envelopes.enclosure_blob(dispatch.file), enclosure)
 
     def write(conn: Connection) -> None:
-        cell, day = (peer_id, dispatch.cell_id), vietnam_day(dispatch.at)
-        tree, own = tree_on(conn, day), body_of_cell(conn, cell, day)
+        cell = (peer_id, dispatch.cell_id)
+        day = vietnam_day(dispatch.at)
+        tree = tree_on(conn, day)
+        own = body_of_cell(conn, cell, day)
         # The dispatch names the body that issued it, but does not have its id.
         bodies = {tree.bodies[body_id].name: body_id for body_id in tree.chain(own)}
         issuer = ({services.config.name: tree.root} | bodies).get(dispatch.issuer, own)
@@ -147,7 +152,8 @@ async def restore_dispatch(call: Call) -> Done:
 
 def verify_reply(conn: Connection, call: Call[Envelope]) -> Dispatch:
     """Verifies that the calling peer signed the reply for us, and returns it. Raises BadInput."""
-    peer_id, own_id = call.principal.peer_id or "", call.services.keys.installation_id
+    peer_id = call.principal.peer_id or ""
+    own_id = call.services.keys.installation_id
     try:
         keys = peer_keys.keys_of(conn, peer_id)
         return dispatch_envelopes.verify_dispatch(call.body, peer_id, keys, own_id)

@@ -30,7 +30,8 @@ RECHECK_INTERVAL = timedelta(days=30)  # revocations, expiring time stamps, bit 
 
 async def verify_received_document(services: CoreServices, row: IssuedDocumentRow) -> None:
     """Verifies a document and stores the findings. Raises Unavailable without its report."""
-    record, now = Record.from_signed_json(row.sealed), services.clock()
+    record = Record.from_signed_json(row.sealed)
+    now = services.clock()
     of_text: list[dict[str, str]] = []
     try:
         data = await services.blobs.get(record.blob_name())
@@ -60,7 +61,8 @@ async def verify_received_document(services: CoreServices, row: IssuedDocumentRo
 
 async def _report(services: CoreServices, row: IssuedDocumentRow) -> ReportPackage:
     """Loads the report to check a document against: the newest, or an addendum's own version."""
-    read, key = services.database.read, (row.peer_id, row.session_id)
+    read = services.database.read
+    key = (row.peer_id, row.session_id)
     for former in await read(peers.returned_reports, *key) if row.name == "addendum" else ():
         package = await load_received_package(services, former.blob)
         if version_of(package.manifest) == row.version:

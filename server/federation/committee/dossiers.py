@@ -40,7 +40,8 @@ async def load_dossier(services: Services, row: ReceivedReport) -> Dossier:
     Raises Unavailable if a file is missing.
     """
     new = await load_received_package(services, row.blob)
-    dossier, shown = await in_thread_pool(build_dossier, row, new), list[FormerReport]()
+    dossier = await in_thread_pool(build_dossier, row, new)
+    shown = list[FormerReport]()
     rows = await services.database.read(store.returned_reports, row.peer_id, row.session_id)
     for former in reversed(rows):  # newest first, so that at most two packages are in memory
         old = await load_received_package(services, former.blob)
@@ -74,7 +75,8 @@ def _former_report(
 
 async def load_report_version(call: Call) -> ReportPackage:
     """Loads the version of a session's report that the path names. Raises NotFound."""
-    row, services = await access_dossier(call), call.services
+    row = await access_dossier(call)
+    services = call.services
     rows = await services.database.read(store.returned_reports, row.peer_id, row.session_id)
     for blob in (row.blob, *(former.blob for former in rows)):
         package = await load_received_package(services, blob)

@@ -252,7 +252,8 @@ async def store_report(
     keys = await services.database.read(peer_keys.keys_of, peer_id)
     known = [PublicKey.from_text(key) for key in keys]
     package = await in_thread_pool(_verify_package, data, peer_id, known, now)
-    session_id, digest = package.manifest["session"], package.sha256
+    session_id = package.manifest["session"]
+    digest = package.sha256
     await services.database.read(_require_own, peer_id, session_id)
     old = await services.database.read(store.inbox_row, peer_id, session_id)
     if old is not None and old.sha256 == digest:
@@ -331,7 +332,8 @@ def _receive(
 
     Raises WriteConflict unless `corrects` is the stored version's hash, or None for a first report.
     """
-    manifest, keys = package.manifest, services.keys
+    manifest = package.manifest
+    keys = services.keys
     _require_own(conn, peer_id, manifest["session"])
     old = store.inbox_row(conn, peer_id, manifest["session"], lock=True)
     if old is not None and old.sha256 == package.sha256:
@@ -343,7 +345,8 @@ def _receive(
     _end_following(conn, peer_id, package, now)
     store.lock_receipts(conn)  # as late as possible: all reports wait for it
     number = store.next_number(conn)
-    label, committee = receipts.format_receipt_number(conn, number), services.config.name
+    label = receipts.format_receipt_number(conn, number)
+    committee = services.config.name
     statement = statements.receipt(manifest["session"], package.sha256, label, committee, now)
     receipt = ReportReceipt(
         number=label,
@@ -422,7 +425,8 @@ async def report_status(services: CoreServices, peer_id: str, session_id: str) -
     )
     if status.state == "received" or status.reviewed_at is None:
         return status
-    signing_key, at = services.keys.seal, to_millisecond(status.reviewed_at)
+    signing_key = services.keys.seal
+    at = to_millisecond(status.reviewed_at)
     statement = statements.review(session_id, status.sha256, status.state, status.note, at)
     signed = {
         "reviewed_at": at,

@@ -82,7 +82,9 @@ def _verified_payload(header: Mapping[str, Any], payload: KeyPayload | None) -> 
 
 
 def _parse_key_event(seq: int, kind: str, data: Mapping[str, Any]) -> DeviceKeyEvent:
-    person, key_id, spki = data["person"], data["key_id"], data.get("spki", "")
+    person = data["person"]
+    key_id = data["key_id"]
+    spki = data.get("spki", "")
     if not all(isinstance(x, str) for x in (person, key_id, spki)):
         raise TypeError("text")
     if len(person) > 12 or len(key_id) > 40 or len(spki) > 400:

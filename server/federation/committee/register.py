@@ -87,7 +87,8 @@ def _note_forgotten(
 
 async def receive_roster(call: Call[RosterBody]) -> RosterHeld:
     """Records a cell's member list in the committee's membership register. Idempotent."""
-    services, peer_id = call.services, call.principal.peer_id or ""
+    services = call.services
+    peer_id = call.principal.peer_id or ""
     cell = await services.database.write(enter_roster, services, peer_id, call.body, call.now)
     return RosterHeld.from_row(cell)
 
@@ -105,7 +106,8 @@ def enter_roster(
     steps = history.read_steps(rows)
     if sum(now - step.entry.at < timedelta(days=1) for step in steps) >= MAX_DAILY_ENTRIES:
         raise Conflict("register_busy", most=MAX_DAILY_ENTRIES)
-    before, last = steps[-1].members if steps else {}, rows[-1].n if rows else 0
+    before = steps[-1].members if steps else {}
+    last = rows[-1].n if rows else 0
     entry = RegisterEntry(
         body_id=body_of_cell(conn, (peer_id, roster.cell_id), vietnam_day(now)),
         peer_id=peer_id,
@@ -138,7 +140,8 @@ def _update_members(
     """Updates the committee's rows of a cell's members to match the latest recorded roster."""
     where = cell.peer_id, cell.cell_id
     rows = {row.person_id: row for row in register.members_of(conn, *where, former=True)}
-    members, since = steps[-1].members, history.identities_since(steps)
+    members = steps[-1].members
+    since = history.identities_since(steps)
     for member in members.values():
         old = rows.get(member.id)
         row = RegisteredMember(

@@ -40,7 +40,8 @@ MARGIN = timedelta(days=1)  # for the two clocks, and for the time that a backup
 
 async def receive_restores(call: Call[Restores]) -> HeldSinceBackup:
     """Stores a cell's signed restore notices and lists what it has sent since the backup."""
-    peer_id, notices = call.principal.peer_id or "", call.body.restores
+    peer_id = call.principal.peer_id or ""
+    notices = call.body.restores
     try:
         since = min(from_text(entry.backup) for entry in notices) - MARGIN
         in_order = all(
@@ -107,8 +108,10 @@ def _held_session(conn: Connection, row: InboxRow) -> HeldSession:
 
 async def return_file(call: Call) -> Response:
     """Returns a report, document or attachment to the restored peer that once sent it."""
-    key, sha256 = (call.principal.peer_id or "", call.path["session_id"]), call.path["sha256"]
-    services, read = call.services, call.services.database.read
+    key = (call.principal.peer_id or "", call.path["session_id"])
+    sha256 = call.path["sha256"]
+    services = call.services
+    read = call.services.database.read
     newest = await read(peers.inbox_row, *key)
     if newest is None or not await read(store.declared, key[0]):
         raise NotFound
@@ -132,7 +135,8 @@ async def return_file(call: Call) -> Response:
 
 
 async def list_holdings(call: Call) -> Holdings:
-    read, peer_id = call.services.database.read, call.principal.peer_id or ""
+    read = call.services.database.read
+    peer_id = call.principal.peer_id or ""
     documents = [row.sha256 for row in await read(issuing.delivered, peer_id)]
     paused, on_hold = await read(
         lambda conn: (gate.reasons(conn), disposals.on_hold(conn, peer_id))
@@ -152,7 +156,8 @@ async def restore_signed_statements(call: Call[OwnWords]) -> Done:
     A later or final decision is never overwritten.
     """
     body = call.body
-    receipt, review = body.receipt, body.review
+    receipt = body.receipt
+    review = body.review
     report = receipt.session_id, receipt.sha256
     at = review.reviewed_at if review else None
 

@@ -30,7 +30,9 @@ async def compare_tree(call: Call[tree_protocol.TreeQuestion]) -> tree_protocol.
 
     If the request lists no bodies and cells, only says whether the peer's copy is current.
     """
-    database, keys, query = call.services.database, call.services.keys, call.body
+    database = call.services.database
+    keys = call.services.keys
+    query = call.body
     peer_id = call.principal.peer_id or ""
     if query.claim is None:
         version = await database.read(_version, keys, peer_id, query.digest, call.actor.today)
@@ -78,7 +80,8 @@ def _placed(conn: Connection, tree: Tree, peer_id: str, today: date) -> dict[str
     placed = {}
     for (_, cell_id), periods in cell_periods(conn, peer_id).items():
         if period := period_on(periods, today):
-            body, heir = tree.bodies[period.body_id], tree.heir(period.body_id)
+            body = tree.bodies[period.body_id]
+            heir = tree.heir(period.body_id)
             if tree.bodies[heir].exists_on(today):
                 placed[cell_id] = heir, body.until or period.since
     return placed
@@ -135,7 +138,8 @@ def _place(
     """Assigns a peer's newly listed cells to Party bodies; past sessions keep their former body."""
     if not new:
         return {}
-    peer, with_sessions = peers.peer_by_id(conn, peer_id), cells_with_sessions(conn, peer_id)
+    peer = peers.peer_by_id(conn, peer_id)
+    with_sessions = cells_with_sessions(conn, peer_id)
     assert peer is not None
     by_body = defaultdict[str, list[str]](list)
     placed = {}
@@ -169,9 +173,12 @@ def _shown(tree: Tree, holding: set[str], claim: tree_protocol.Claim, matches: M
 def _describe(
     conn: Connection, tree: Tree, shown: set[str], today: date
 ) -> list[tree_protocol.BodyAbove]:
-    book, history, described = rulings.RuleBook(conn), TreeHistory(conn), []
+    book = rulings.RuleBook(conn)
+    history = TreeHistory(conn)
+    described = []
     for body in (tree.bodies[body_id] for body_id in sorted(shown)):
-        period, heir = history.parent_period(body.id, today), tree.heir(body.id)
+        period = history.parent_period(body.id, today)
+        heir = tree.heir(body.id)
         described.append(
             tree_protocol.BodyAbove.from_row(
                 body,
@@ -212,7 +219,8 @@ def _own(conn: Connection, tree: Tree, bodies: Collection[str]) -> list[BindingR
 
     Each lasts until the body's next unwithdrawn ruling on that rule.
     """
-    reasons, binding = rulings.withdrawal_reasons(conn), []
+    reasons = rulings.withdrawal_reasons(conn)
+    binding = []
     following: dict[tuple[str, str], date] = {}
     in_order = sorted(rulings.rulings_of(conn, bodies), key=lambda row: row.effective_from)
     for row in reversed(in_order):

@@ -49,14 +49,16 @@ def match_bodies(
     within = tree.subtree([paired])
     allowed = within.union(shown)
     candidates = {key: body for key, body in tree.bodies.items() if tree.heir(key) in allowed}
-    by_code, by_name = defaultdict[str, list[Body]](list), defaultdict[str, list[Body]](list)
+    by_code = defaultdict[str, list[Body]](list)
+    by_name = defaultdict[str, list[Body]](list)
     for body in candidates.values():
         by_code[body.code].append(body)
         if body.until is None:
             by_name[canonical_spelling(body.name)].append(body)
     joined: dict[str, str] = {}
     homes: dict[str, str] = {}
-    only_top, stand_in = sum(not body.parent for body in claimed) == 1, ""
+    only_top = sum(not body.parent for body in claimed) == 1
+    stand_in = ""
 
     def by_path(claim: ClaimedBody) -> list[Body]:
         parent = tree.heir(joined[claim.parent]) if claim.parent in joined else None
@@ -128,8 +130,10 @@ def _unmatched(conn: Connection, account_id: str | None, today: date) -> list[Un
     claimed = {key: value for key, value in key_values.with_prefix(conn, PREFIX).items() if value}
     if not claimed:
         return []
-    managed, placements = managed_by(conn, account_id, today), placements_on(conn, today)
-    names, bodies = assignments.cells(conn), []
+    managed = managed_by(conn, account_id, today)
+    placements = placements_on(conn, today)
+    names = assignments.cells(conn)
+    bodies = []
     for peer in peers.peers(conn):
         for entry in [] if peer.removed_at else claimed.get(peer.id, []):
             keys = [(peer.id, cell_id) for cell_id in entry["cells"]]

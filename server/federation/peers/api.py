@@ -43,10 +43,8 @@ from voting.signing import from_base64url
 
 async def list_peers(call: Call) -> Peers:
     own_fingerprint = fingerprint(call.services.keys.seal.public.spki)
-    read, at_committee = (
-        call.services.database.read,
-        call.services.config.installation_kind != "cell",
-    )
+    read = call.services.database.read
+    at_committee = call.services.config.installation_kind != "cell"
     bodies = await read(hierarchy.pairable_bodies, call.actor.today) if at_committee else ()
     return Peers(ours=own_fingerprint, peers=await read(_peers_with_outbox), bodies=bodies)
 
@@ -55,7 +53,9 @@ def _peers_with_outbox(conn: Connection) -> list[Peer]:
     """Lists all peers with their undelivered outbox messages and the reasons."""
     proposed = peer_keys.proposals(conn)
     proposed_urls = addresses.proposed(conn)
-    failing, recordings, views = outbox.failing(conn), handovers.count_waiting(conn), []
+    failing = outbox.failing(conn)
+    recordings = handovers.count_waiting(conn)
+    views = []
     for row in store.peers(conn):
         backoff = outbox.backoff(conn, row.id)
         waiting = tuple(_waiting_message(msg) for msg in failing if msg.peer_id == row.id)
@@ -86,7 +86,8 @@ def _waiting_message(row: TitledMessage) -> WaitingMessage:
 
 async def create_enrolment_code(call: Call) -> EnrolmentCode:
     """Creates a pairing code for the Party body in `?body=`, replacing its previous code."""
-    services, body_id = call.services, call.request.query_params.get("body", "")
+    services = call.services
+    body_id = call.request.query_params.get("body", "")
     expires_at = call.now + pairing.CODE_TTL
     code = await services.database.write(pairing.issue_code, call.actor, body_id, expires_at)
     return EnrolmentCode(
@@ -109,7 +110,8 @@ async def confirm_peer_fingerprint(call: Call[SeenKeyBody]) -> Peer:
 
 
 async def change_address(call: Call[AddressBody]) -> Peer:
-    peer_id, url = call.path["peer_id"], pairing.validate_peer_url(call.body.url)
+    peer_id = call.path["peer_id"]
+    url = pairing.validate_peer_url(call.body.url)
 
     def write(conn: Connection) -> None:
         _require_peer_revision(conn, peer_id, call.body.revision)
@@ -136,14 +138,16 @@ async def refuse_address(call: Call[OwnAddress]) -> Peer:
 
 
 async def remove_peer(call: Call[RemovalBody]) -> Peer:
-    peer_id, reason = call.path["peer_id"], one_line(call.body.reason)
+    peer_id = call.path["peer_id"]
+    reason = one_line(call.body.reason)
     await call.services.database.write(pairing.remove, call.actor, peer_id, reason)
     return await _peer(call, peer_id)
 
 
 async def set_peer_contact(call: Call[ContactBody]) -> Peer:
     """Sets the person whom officers phone when that installation's report is late."""
-    name, phone = one_line(call.body.name), call.body.phone.strip()
+    name = one_line(call.body.name)
+    phone = call.body.phone.strip()
     number = normalise_phone(phone) or ""
     if phone and not number:
         raise BadInput("bad_phone", phone=phone)
@@ -226,7 +230,8 @@ async def receive_key_rotation(call: Call[KeyRotations]) -> Done:
 
 async def accept_key(call: Call[NewKeyBody]) -> Peer:
     """Accepts a peer's new key if the fingerprint that the administrator typed matches it."""
-    peer_id, typed = call.path["peer_id"], call.body.fingerprint
+    peer_id = call.path["peer_id"]
+    typed = call.body.fingerprint
     if not await call.services.database.write(
         key_rotation.accept, call.services.keys, call.actor, peer_id, typed
     ):

@@ -35,11 +35,14 @@ def has_announced(conn: Connection, peer_id: str, needed: Formats) -> bool:
 
 
 def format_mismatches(conn: Connection) -> FormatMismatches:
-    local, older, newer = own_formats(), [], []
+    local = own_formats()
+    older = []
+    newer = []
     for peer_id, value in key_values.with_prefix(conn, PREFIX).items():
         remote = Formats.model_construct(**value)
         remote.versions.update(ACCESS_REVOCATIONS.versions)  # no report waits for this one
-        behind, ahead = remote.lacks(local), local.lacks(remote)
+        behind = remote.lacks(local)
+        ahead = local.lacks(remote)
         peer = peers.peer_by_id(conn, peer_id) if behind or ahead else None
         if peer is None or peer.removed_at:
             continue

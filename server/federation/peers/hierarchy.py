@@ -47,7 +47,8 @@ def require_local_body(tree: Tree, body_id: str, peer_id: str = "") -> Body:
 
 def pairable_bodies(conn: Connection, today: date) -> tuple[PairableBody, ...]:
     """Lists the Party bodies that a new peer can be paired for, named with their ancestors."""
-    tree, pairable = bodies.tree_on(conn, today), []
+    tree = bodies.tree_on(conn, today)
+    pairable = []
     for body_id in tree.parents:
         chain = [tree.bodies[upper] for upper in tree.chain(body_id)[:-1]]
         if not any(body.peer_id for body in chain):

@@ -141,7 +141,8 @@ def refuse(conn: Connection, actor: Actor, peer_id: str) -> None:
 
 
 def _peer_and_proposal(conn: Connection, peer_id: str) -> tuple[PeerRow, ProposedKeyRow]:
-    row, proposal = store.peer_by_id(conn, peer_id), peer_keys.proposals(conn).get(peer_id)
+    row = store.peer_by_id(conn, peer_id)
+    proposal = peer_keys.proposals(conn).get(peer_id)
     if row is None or proposal is None:
         raise NotFound
     return row, proposal

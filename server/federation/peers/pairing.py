@@ -73,7 +73,8 @@ def issue_code(conn: Connection, actor: Actor, body_id: str, expires_at: datetim
 
 def build_hello(services: CoreServices, code: str) -> PeerHello:
     """Builds the pairing request: this installation's identity, signed together with the code."""
-    config, keys = services.config, services.keys
+    config = services.config
+    keys = services.keys
     spki = to_base64url(keys.seal.public.spki)
     statement = statements.hello(
         code_hash(code),
@@ -186,7 +187,8 @@ async def _present_code(services: CoreServices, url: str, code: str) -> PeerCard
 
 
 async def _post(address: str, body: Model) -> PeerCard:
-    kind, data = {"content-type": "application/json"}, body.model_dump_json().encode()
+    kind = {"content-type": "application/json"}
+    data = body.model_dump_json().encode()
     async with peer_http_client() as http:
         answer = await send_bounded_request(http, "POST", address, kind, data)
     return parse_response(answer, PeerCard)

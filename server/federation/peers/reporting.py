@@ -55,7 +55,9 @@ def _reporting(conn: Connection, actor: Actor) -> Reporting:
     if not committees:
         return Reporting(committees=[], bodies=[])
     routes = routing.routing_on(conn, actor.today)
-    tree, cells, unclear = routes.tree, Counter[str](), Counter[str]()
+    tree = routes.tree
+    cells = Counter[str]()
+    unclear = Counter[str]()
     placed = Counter(routing.bodies_of_cells(conn, actor.today, tree.root).values())
     for body_id, count in placed.items():
         within = dict.fromkeys(tree.chain(tree.heir(body_id)), count)

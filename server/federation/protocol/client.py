@@ -29,7 +29,8 @@ from server.http.peer_signatures import signed_headers
 from server.verify.malformed import DATA_ERRORS
 from signaling.shared.tls import client_context
 
-REQUEST_TIMEOUT, CONNECT_TIMEOUT = 30.0, 5.0
+REQUEST_TIMEOUT = 30.0
+CONNECT_TIMEOUT = 5.0
 TIMEOUT = httpx.Timeout(REQUEST_TIMEOUT, connect=CONNECT_TIMEOUT)
 KEEP_ALIVE_SECONDS = 30.0  # longer than the countersigning interval, even when slowed down
 # Enough that requests which hang at some peers leave connections for the others.
@@ -61,7 +62,8 @@ class PeerUnavailable(Exception):
 
     def __init__(self, reason: str, code: str = "", cause: str = "") -> None:
         super().__init__(f"{reason}: {cause}" if cause else reason)
-        self.code, self.cause = code, cause
+        self.code = code
+        self.cause = cause
 
 
 class PeerBusy(PeerUnavailable):
@@ -82,7 +84,9 @@ class PeerRefused(Exception):
 
     def __init__(self, status: int, code: str, params: Mapping[str, Any]) -> None:
         super().__init__(f"{status} {code}")
-        self.status, self.code, self.params = status, code, params
+        self.status = status
+        self.code = code
+        self.params = params
 
     @property
     def is_unknown_route(self) -> bool:
@@ -107,7 +111,8 @@ class PeerClient:
     """HTTP client that signs each request with the installation's key. Close it after use."""
 
     def __init__(self, keys: Keyring, clock: Callable[[], datetime]) -> None:
-        self.keys, self.clock = keys, clock
+        self.keys = keys
+        self.clock = clock
         self.http = peer_http_client()
         self._pacer = Pacer()
 
@@ -273,7 +278,8 @@ def parse_response(response: httpx.Response, answer: type[M]) -> M:
             raise PeerUnavailable("unreadable answer") from error
     try:
         problem = json.loads(response.content)
-        code, params = str(problem["code"]), dict(problem.get("params") or {})
+        code = str(problem["code"])
+        params = dict(problem.get("params") or {})
     except DATA_ERRORS:
         raise PeerUnavailable(f"status {response.status_code}") from None
     if response.status_code == 429:

@@ -10,7 +10,8 @@ Time = Annotated[str, Field(pattern=r"^2\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$"
 SessionId = Annotated[str, Field(pattern=r"^[A-Za-z0-9]{1,40}$")]
 Digest = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
 Signature = Annotated[str, Field(max_length=200)]
-MAX_RESTORES, MAX_HEADS = 20, 500  # in one message
+MAX_RESTORES = 20  # in one message
+MAX_HEADS = 500  # in one message
 
 
 class SignedRestore(Model):

@@ -176,7 +176,8 @@ def received_recordings(conn: Connection, peer_id: str, sessions: Ids) -> Held:
 
     A separate transfer fetches their media files.
     """
-    destroyed, col = destroyed_recordings(conn, sessions), handed_file.c
+    destroyed = destroyed_recordings(conn, sessions)
+    col = handed_file.c
     manifests = col.peer_id == peer_id, col.name == MANIFEST
     # With `kept_at` in the condition, SQLite would take that index and read every file's row.
     rows = _rows(conn, handed_file, set(sessions) - destroyed, "kept_at", where=manifests)

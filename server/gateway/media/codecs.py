@@ -42,7 +42,8 @@ class AudioDecoder:
     def __init__(self, name: str) -> None:
         library, self.rate = AUDIO[name]
         self._codec = cast(av.AudioCodecContext, av.CodecContext.create(library, "r"))
-        self._codec.sample_rate, self._codec.layout = self.rate, "mono"
+        self._codec.sample_rate = self.rate
+        self._codec.layout = "mono"
         self._table: Samples | None = None
         if name in G711:
             self._table = self.decode(bytes(range(256)))
@@ -64,11 +65,14 @@ class AudioEncoder:
         self.name = name
         library, own_rate = (AUDIO[name][0], rate) if name == "opus" else AUDIO[name]
         self._codec = codec = cast(av.AudioCodecContext, av.CodecContext.create(library, "w"))
-        codec.sample_rate, codec.layout, codec.format = own_rate, "mono", "s16"
+        codec.sample_rate = own_rate
+        codec.layout = "mono"
+        codec.format = "s16"
         if name == "opus":
             codec.bit_rate = OPUS_BITRATE if rate > 8000 else OPUS_BITRATE * 5 // 8
             codec.options = {"application": "lowdelay", "compression_level": "0"}
-        self._factor, self._count = rate // own_rate, 0
+        self._factor = rate // own_rate
+        self._count = 0
         self._resize(rate // 50)
 
     def encode(self, frames: Sequence[Samples]) -> list[bytes]:
@@ -145,11 +149,15 @@ class VideoEncoder:
     """Encodes `picture`, on which the owner draws, with "libvpx" or "libx264"."""
 
     def __init__(self, library: str, size: tuple[int, int], bitrate: int) -> None:
-        self.size, self.bitrate = size, bitrate
+        self.size = size
+        self.bitrate = bitrate
         self._codec = codec = cast(av.VideoCodecContext, av.CodecContext.create(library, "w"))
         codec.width, codec.height = size
-        codec.pix_fmt, codec.thread_count, codec.bit_rate = "yuv420p", 1, bitrate
-        codec.time_base, codec.framerate = Fraction(1, FRAME_RATE), Fraction(FRAME_RATE)
+        codec.pix_fmt = "yuv420p"
+        codec.thread_count = 1
+        codec.bit_rate = bitrate
+        codec.time_base = Fraction(1, FRAME_RATE)
+        codec.framerate = Fraction(FRAME_RATE)
         codec.gop_size = 10 * FRAME_RATE
         limits = {"maxrate": str(bitrate), "bufsize": str(bitrate // 2)}
         codec.options = _VIDEO_OPTIONS[library] | limits

@@ -8,8 +8,10 @@ from server.gateway.media.jitter import FRAMES_PER_SECOND, Samples
 from signaling.wire import rtp
 
 KEYS = "0123456789*#"
-ROWS, COLUMNS = (697, 770, 852, 941), (1209, 1336, 1477)  # Hz (ITU-T Q.23)
-BOTH_TONES, EACH_TONE = 0.7, 0.08  # least shares of a frame's energy
+ROWS = (697, 770, 852, 941)  # Hz (ITU-T Q.23)
+COLUMNS = (1209, 1336, 1477)  # Hz (ITU-T Q.23)
+BOTH_TONES = 0.7  # least share of a frame's energy
+EACH_TONE = 0.08  # least share of a frame's energy
 _MAX_DURATION = 0xFFFF  # a key that is held longer continues with a new timestamp
 _REMEMBERED = 32  # presses
 
@@ -72,7 +74,8 @@ class ToneFilter:
         waves = np.exp(1j * phases) * 2 / np.sqrt(size)
         self._waves = waves.astype(np.complex64).view(np.float32)
         self._silence: Samples = np.zeros(size, np.int16)
-        self._held, self._held_power = self._silence, 0.0
+        self._held = self._silence
+        self._held_power = 0.0
         self._to_silence = 0
 
     def note_key(self) -> None:
@@ -96,5 +99,6 @@ class ToneFilter:
 
 
 def _is_tone(amplitudes: list[float], energy: float) -> bool:
-    row, column = max(amplitudes[: len(ROWS)]) ** 2, max(amplitudes[len(ROWS) :]) ** 2
+    row = max(amplitudes[: len(ROWS)]) ** 2
+    column = max(amplitudes[len(ROWS) :]) ** 2
     return row + column > BOTH_TONES * energy and min(row, column) > EACH_TONE * energy

@@ -6,7 +6,9 @@ from signaling.wire.sdp import Codec
 
 START = b"\0\0\1"
 MAX_FRAME = 2 << 20  # bytes
-SEI, STAP_A, FU_A = 6, 24, 28
+SEI = 6
+STAP_A = 24
+FU_A = 28
 SIZES = ((1280, 720), (1024, 576), (640, 360), (352, 288), (176, 144))
 # From each level on: macroblocks in a picture, and in a second (H.264, table A-1).
 _LEVELS = {0: (99, 1485), 12: (396, 6000), 22: (1620, 20_250), 31: (3600, 108_000)}
@@ -36,7 +38,9 @@ class FrameAssembler:
     """Joins ordered packets into frames. After a loss, the decoder conceals what is missing."""
 
     def __init__(self) -> None:
-        self._frame, self._timestamp, self._in_fragment = bytearray(), 0, False
+        self._frame = bytearray()
+        self._timestamp = 0
+        self._in_fragment = False
 
     def feed(self, item: rtp.Packet | Lost) -> list[bytes]:
         if isinstance(item, Lost):
@@ -65,5 +69,7 @@ class FrameAssembler:
             self._frame += START + payload
 
     def _finish(self) -> list[bytes]:
-        frame, self._frame, self._in_fragment = bytes(self._frame), bytearray(), False
+        frame = bytes(self._frame)
+        self._frame = bytearray()
+        self._in_fragment = False
         return [frame] if frame else []

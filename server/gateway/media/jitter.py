@@ -21,7 +21,8 @@ class JitterBuffer:
     """Reorders, decodes and conceals. It waits longer after late packets, and catches up again."""
 
     def __init__(self, decode: Callable[[bytes], Samples], rate: int) -> None:
-        self._decode, self._size = decode, rate // FRAMES_PER_SECOND
+        self._decode = decode
+        self._size = rate // FRAMES_PER_SECOND
         self._waiting: dict[int, bytes] = {}
         self._next: int | None = None
         self._decoded: Samples = np.zeros(0, np.int16)
@@ -55,7 +56,8 @@ class JitterBuffer:
             self._decode_frame()
         self._adapt()
         if len(self._decoded) >= self._size:
-            self._last, self._decoded = self._decoded[: self._size], self._decoded[self._size :]
+            self._last = self._decoded[: self._size]
+            self._decoded = self._decoded[self._size :]
             self._concealed = 0
         elif self._concealed < CONCEALED_FRAMES:
             self._last = self._last[::-1] >> 1  # reversed, so that it joins without a click
@@ -85,6 +87,8 @@ class JitterBuffer:
         self._frames += 1
         self._fewest = min(self._fewest, len(self._waiting))
         if self._frames % FRAMES_PER_SECOND == 0:
-            self._excess, self._fewest = max(0, self._fewest - self._reserve), MAX_WAITING
+            self._excess = max(0, self._fewest - self._reserve)
+            self._fewest = MAX_WAITING
             if self._frames - self._late_at > CALM_SECONDS * FRAMES_PER_SECOND:
-                self._reserve, self._late_at = max(1, self._reserve - 1), self._frames
+                self._reserve = max(1, self._reserve - 1)
+                self._late_at = self._frames

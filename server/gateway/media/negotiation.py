@@ -21,7 +21,8 @@ SUITES = {"AES_CM_128_HMAC_SHA1_80": 30, "AES_CM_128_HMAC_SHA1_32": 30, "AEAD_AE
 
 _FEEDBACK = ("nack", "nack pli", "ccm fir")
 _H264 = "profile-level-id={}{:02x};packetization-mode={};level-asymmetry-allowed=1"
-_LEVEL, _LEVEL_LIMITS = 31, ";max-fs=3600;max-mbps=108000"  # up to 720p
+_LEVEL = 31  # up to 720p
+_LEVEL_LIMITS = ";max-fs=3600;max-mbps=108000"
 _OURS = {
     "audio": (
         Codec(111, "opus", 48000, 2),
@@ -70,7 +71,8 @@ class Negotiation:
     def __init__(
         self, address: str, ports: Mapping[str, int], *, offers_srtp: bool, requires_srtp: bool
     ) -> None:
-        self._address, self._ports = ipaddress.ip_address(address), ports
+        self._address = ipaddress.ip_address(address)
+        self._ports = ports
         self._requires_srtp = requires_srtp
         self._keys = {
             (kind, suite): base64.b64encode(secrets.token_bytes(size)).decode()
@@ -80,7 +82,9 @@ class Negotiation:
         crypto = ("1", next(iter(SUITES))) if offers_srtp else None
         protocol = "RTP/SAVP" if offers_srtp else "RTP/AVP"
         self._sections = [_Section(k, protocol, codecs=_OURS[k], crypto=crypto) for k in ports]
-        self._id, self._version, self._lines = secrets.randbits(31), 0, list[str]()
+        self._id = secrets.randbits(31)
+        self._version = 0
+        self._lines = list[str]()
         self.streams: dict[str, Stream] = {}
         self._last_used: dict[str, tuple[int, _Section]] = {}  # with its position, by kind
 
@@ -109,7 +113,8 @@ class Negotiation:
         session, *parts = re.split(r"\n(?=m=)", "\n".join(map(str.strip, text.splitlines())))
         if len(text) > MAX_SIZE or len(parts) > MAX_SECTIONS:
             raise Unsupported("the description is too large")
-        sections, streams = list[_Section](), dict[str, Stream]()
+        sections = list[_Section]()
+        streams = dict[str, Stream]()
         for part in parts:
             if not (line := re.match(r"m=(\w+) +(\d{1,5})\S* +([\w/-]+) *([!-~]*)", part, re.A)):
                 raise Unsupported("a media line is malformed")
@@ -134,10 +139,12 @@ class Negotiation:
         self, refused: _Section, port: int, part: str, session: str
     ) -> tuple[_Section, Stream] | None:
         """Chooses the codec and the keys of one section. Returns None to refuse it."""
-        kind, both = refused.kind, f"{part}\n{session}"
+        kind = refused.kind
+        both = f"{part}\n{session}"
         if not re.fullmatch("RTP/S?AVPF?", refused.protocol) or "\na=content:slides" in part:
             return None
-        codecs, crypto = _usable_codecs(kind, part), _crypto(part)
+        codecs = _usable_codecs(kind, part)
+        crypto = _crypto(part)
         codec = next((codec for codec in codecs if codec.name != EVENTS), None)
         if not codec or (not crypto and (self._requires_srtp or "S" in refused.protocol)):
             return None
@@ -229,7 +236,8 @@ def _as_answered(codec: Codec) -> Codec:
     if codec.name != "h264":
         return replace(codec, fmtp="0-15" if codec.name == EVENTS else "", feedback=())
     # The level may exceed the offer's only if both sides allow that (RFC 6184, 8.2.2).
-    offered, level = codec.parameter("profile-level-id") or "42000a", _LEVEL
+    offered = codec.parameter("profile-level-id") or "42000a"
+    level = _LEVEL
     if codec.parameter("level-asymmetry-allowed") != "1":
         level = min(int(offered[4:], 16), _LEVEL)
     fmtp = _H264.format(offered[:4], level, codec.parameter("packetization-mode") or 0)

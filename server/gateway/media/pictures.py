@@ -59,7 +59,8 @@ class _Frames:
                 await self._added.wait()
         self._added.clear()
         self._due = max(self._due + 1 / FRAME_RATE, time.monotonic())
-        frames, self.waiting = self.waiting, []
+        frames = self.waiting
+        self.waiting = []
         return frames
 
 
@@ -67,19 +68,27 @@ class Camera:
     """Publishes the caller's picture in the room."""
 
     def __init__(self, caller: RtpSession, room: Room, ask_by_sip: Callable[[], None]) -> None:
-        self._caller, self._room, self._ask_by_sip = caller, room, ask_by_sip
-        self._reorder, self._assembler = ReorderBuffer(REORDER_WAIT_NS), h264.FrameAssembler()
+        self._caller = caller
+        self._room = room
+        self._ask_by_sip = ask_by_sip
+        self._reorder = ReorderBuffer(REORDER_WAIT_NS)
+        self._assembler = h264.FrameAssembler()
         self._decoder = VideoDecoder("h264")
         self._encoder = VideoEncoder("libvpx", CAMERA_SIZE, CAMERA_BITRATE)
-        self._frames, self._source = _Frames(), (0, caller.stream)
-        self._damaged, self._asked_at, self._requests = True, 0.0, 0
+        self._frames = _Frames()
+        self._source = (0, caller.stream)
+        self._damaged = True
+        self._asked_at = 0.0
+        self._requests = 0
 
     def poll(self, now: float) -> None:
-        now_ns, items = int(now * 1e9), list[rtp.Packet | Lost]()
+        now_ns = int(now * 1e9)
+        items = list[rtp.Packet | Lost]()
         packets = self._caller.receive()
         for codec, packet in packets:
             if (source := (packet.ssrc, self._caller.stream)) != self._source:
-                self._source, self._reorder = source, ReorderBuffer(REORDER_WAIT_NS)
+                self._source = source
+                self._reorder = ReorderBuffer(REORDER_WAIT_NS)
             packet.payload = packet.payload if codec == "h264" else b""
             items += self._reorder.push(packet, now_ns)
         items += self._reorder.expire(now_ns)
@@ -90,7 +99,8 @@ class Camera:
             kept = [self._frames.add(frame) for frame in self._assembler.feed(item)]
             self._damaged |= isinstance(item, Lost) or not all(kept)
         if packets and self._damaged and now - self._asked_at >= KEYFRAME_INTERVAL:
-            self._asked_at, self._requests = now, self._requests + 1
+            self._asked_at = now
+            self._requests = self._requests + 1
             # Some equipment negotiates requests by RTCP and then ignores them.
             if not self._caller.request_keyframe() or self._requests % 3 == 0:
                 self._ask_by_sip()
@@ -98,7 +108,8 @@ class Camera:
     async def run(self) -> None:
         seen_at = 0.0
         while True:
-            frames, now = await self._frames.take(), time.monotonic()
+            frames = await self._frames.take()
+            now = time.monotonic()
             if frames:
                 keyframe = self._room.camera_needs_keyframe
                 if data := await asyncio.to_thread(self._transcode, frames, keyframe):
@@ -112,7 +123,8 @@ class Camera:
             self._damaged = True
             return b""
         if any(picture.key_frame for picture in pictures):
-            self._damaged, self._requests = False, 0
+            self._damaged = False
+            self._requests = 0
         self._encoder.draw(pictures[-1])
         return self._encoder.encode(keyframe)
 
@@ -121,10 +133,14 @@ class Display:
     """Sends the caller the speaker's picture, or the application's card."""
 
     def __init__(self, caller: RtpSession, room: Room) -> None:
-        self._caller, self._room = caller, room
-        self.screen, self.keyframe_wanted = Screen(), True
-        self._frames, self._decoder = _Frames(), VideoDecoder("vp8")
-        self._reorder, self._assembler = ReorderBuffer(REPAIR_WAIT_NS), PictureAssembler()
+        self._caller = caller
+        self._room = room
+        self.screen = Screen()
+        self.keyframe_wanted = True
+        self._frames = _Frames()
+        self._decoder = VideoDecoder("vp8")
+        self._reorder = ReorderBuffer(REPAIR_WAIT_NS)
+        self._assembler = PictureAssembler()
         self._track = self._person = ""
         self._share = 1.0  # of the negotiated bitrate
         self._encoder: VideoEncoder | None = None
@@ -145,13 +161,18 @@ class Display:
                 self._share = min(1.0, self._share * 1.1)
 
     async def run(self) -> None:
-        keyframe_at, unasked, negotiated = 0.0, FIRST_KEYFRAMES, self._caller.stream
+        keyframe_at = 0.0
+        unasked = FIRST_KEYFRAMES
+        negotiated = self._caller.stream
         while True:
-            frames, now = await self._frames.take(), time.monotonic()
-            stream, person = self._caller.stream, self._person
+            frames = await self._frames.take()
+            now = time.monotonic()
+            stream = self._caller.stream
+            person = self._person
             self._follow_speaker(now, stream is not None and stream.listens)
             if stream is not negotiated:
-                negotiated, unasked = stream, FIRST_KEYFRAMES
+                negotiated = stream
+                unasked = FIRST_KEYFRAMES
             if not stream or not stream.listens:
                 continue
             size = h264.largest_size(stream.codec, FRAME_RATE)
@@ -162,7 +183,9 @@ class Display:
                 self._encoder = VideoEncoder("libx264", size, bitrate)
             self.keyframe_wanted |= unasked > 0
             if keyframe := self.keyframe_wanted and now - keyframe_at >= KEYFRAME_INTERVAL:
-                self.keyframe_wanted, keyframe_at, unasked = False, now, unasked - 1
+                self.keyframe_wanted = False
+                keyframe_at = now
+                unasked = unasked - 1
             data = await asyncio.to_thread(self._compose, self._encoder, frames, person, keyframe)
             units = h264.payloads(data)
             for number, unit in enumerate(units, 1):
@@ -176,7 +199,8 @@ class Display:
         track, self._person = chosen or ("", "")
         if track != self._track:
             self._track = track
-            self._reorder, self._assembler = ReorderBuffer(REPAIR_WAIT_NS), PictureAssembler()
+            self._reorder = ReorderBuffer(REPAIR_WAIT_NS)
+            self._assembler = PictureAssembler()
             self._room.watch(track)
         elif track and self._assembler.broken and now - self._asked_at >= KEYFRAME_INTERVAL:
             self._asked_at = now
@@ -184,7 +208,8 @@ class Display:
 
     def _receive(self, packet: rtp.Packet | None) -> None:
         if packet is None:
-            self._reorder, self._assembler = ReorderBuffer(REPAIR_WAIT_NS), PictureAssembler()
+            self._reorder = ReorderBuffer(REPAIR_WAIT_NS)
+            self._assembler = PictureAssembler()
         else:
             self._assemble(self._reorder.push(packet, time.monotonic_ns()))
 
@@ -197,12 +222,14 @@ class Display:
         self, encoder: VideoEncoder, frames: list[bytes], person: str, keyframe: bool
     ) -> bytes:
         for picture in filter(None, map(self._decoder.decode, frames)):
-            self._picture, self._pictured = picture, person
+            self._picture = picture
+            self._pictured = person
         if not self._track:
             self._picture = None
         screen = self.screen
         name = screen.names.get(self._pictured, "") if self._picture else None
-        changed, self._drawn = self._drawn != (encoder, screen, name), (encoder, screen, name)
+        changed = self._drawn != (encoder, screen, name)
+        self._drawn = (encoder, screen, name)
         if changed:
             image = drawing.card(screen) if name is None else drawing.banner(screen, name)
             drawn = av.VideoFrame.from_ndarray(np.asarray(image), "rgb24")

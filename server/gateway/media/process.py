@@ -29,9 +29,13 @@ from server.gateway.media.sound import Microphone, Mixer
 from signaling.shared.tasks import first_result
 
 # Seconds without RTP or RTCP. An exchange that suppresses silence sends RTCP every five.
-LOST_AFTER, HANG_UP_AFTER, HANG_UP_ON_HOLD_AFTER = 12, 30, 600
-BATCH, VIDEO_BATCH = 4, 2  # frames; pictures must be polled more often
-REPORT_INTERVAL, CHECK_INTERVAL = 2.0, 0.45  # seconds
+LOST_AFTER = 12
+HANG_UP_AFTER = 30
+HANG_UP_ON_HOLD_AFTER = 600
+BATCH = 4  # frames
+VIDEO_BATCH = 2  # pictures must be polled more often
+REPORT_INTERVAL = 2.0  # seconds
+CHECK_INTERVAL = 0.45  # seconds
 MAX_CATCH_UP = 25  # frames that are sent late after the process had to wait
 
 
@@ -46,8 +50,10 @@ class CallMedia:
             kind: RtpSession(socket.socket(fileno=media), socket.socket(fileno=control))
             for kind, (media, control) in setup.sockets.items()
         }
-        self._audio, video = self._sessions["audio"], self._sessions.get("video")
-        self._mixer, self._keys = Mixer(), KeyEvents()
+        self._audio = self._sessions["audio"]
+        video = self._sessions.get("video")
+        self._mixer = Mixer()
+        self._keys = KeyEvents()
         self._microphone: Microphone | None = None
         self._encoder = AudioEncoder("pcma", MIX_RATE)
         self._room = Room(setup.engine_url, self._mixer, camera=video is not None)
@@ -89,9 +95,12 @@ class CallMedia:
     async def _clock(self) -> None:
         """Carries the media until the call is silent, or has ended and played its prompts."""
         batch = VIDEO_BATCH if self._video else BATCH
-        frame, reported_at, checked_at = 0, 0.0, 0.0
+        frame = 0
+        reported_at = 0.0
+        checked_at = 0.0
         while True:
-            now, frame = time.monotonic(), frame + batch
+            now = time.monotonic()
+            frame = frame + batch
             if now * FRAMES_PER_SECOND - frame > MAX_CATCH_UP:
                 frame = int(now * FRAMES_PER_SECOND)
             at = frame / FRAMES_PER_SECOND
@@ -133,7 +142,8 @@ class CallMedia:
             _report(Said(id=self._saying))
             self._saying = None
         packets = self._encoder.encode([self._mixer.pull() for _ in range(count)])
-        now, loop = time.monotonic(), asyncio.get_running_loop()
+        now = time.monotonic()
+        loop = asyncio.get_running_loop()
         for frame, packet in enumerate(packets, first):
             self._unsent.append((packet, frame / FRAMES_PER_SECOND))
             if frame > first:

@@ -17,7 +17,9 @@ class Room(QuietHandler):
     """Joins while the application admits the call. Subscribes to all sound and one picture."""
 
     def __init__(self, url: str, mixer: Mixer, *, camera: bool) -> None:
-        self._mixer, self._token, self._watched = mixer, "", ""
+        self._mixer = mixer
+        self._token = ""
+        self._watched = ""
         self._client = client = HeadlessClient(url, lambda: self._token, self, auto_subscribe=False)
         self._microphone = client.publish_live("microphone")
         self._camera = client.publish_live("camera", CAMERA_SIZE, muted=True) if camera else None

@@ -33,7 +33,8 @@ class RtpSession:
         self._new_source()
 
     def _new_source(self) -> None:
-        self._ssrc, self._origin = secrets.randbits(31) | 1, secrets.randbits(31)
+        self._ssrc = secrets.randbits(31) | 1
+        self._origin = secrets.randbits(31)
         self._sequence = secrets.randbits(15)
         self._packets = self._octets = self._keyframe_requests = 0
         self._history: dict[int, bytes] = {}
@@ -41,7 +42,9 @@ class RtpSession:
     def configure(self, stream: Stream | None) -> None:
         if stream == self.stream:
             return
-        self.stream, self._srtp, self.heard_at = stream, None, time.monotonic()
+        self.stream = stream
+        self._srtp = None
+        self.heard_at = time.monotonic()
         self._sources.clear()
         if stream and (keys := stream.keys):
             # Some callers forget the rollover counter now, and others keep it. All of them
@@ -53,7 +56,8 @@ class RtpSession:
 
     def receive(self) -> list[tuple[str, rtp.Packet]]:
         """Returns the waiting packets, each with its codec's name, or "" if that is unknown."""
-        packets, now = [], now_ns()
+        packets = []
+        now = now_ns()
         for data in self._read(control=False):
             if self.stream and (packet := rtp.parse(data)) and not 64 <= packet.payload_type < 96:
                 if self._receiver is None or self._receiver.ssrc != packet.ssrc:
@@ -97,7 +101,8 @@ class RtpSession:
         """Sends the reports from which the caller learns of loss and synchronises the lips."""
         if not self.stream:
             return
-        now, stamp = now_ns(), self._stamp(time.monotonic())
+        now = now_ns()
+        stamp = self._stamp(time.monotonic())
         blocks = [self._receiver.report_block(now)] if self._receiver else []
         ntp = rtcp.ntp_from_ns(now)
         sent = rtcp.sender_report(self._ssrc, ntp, stamp, self._packets, self._octets)
@@ -135,7 +140,8 @@ class RtpSession:
             if len(data) < 8 or data[0] >> 6 != 2:
                 continue
             if packet := self._authenticate(data, source[:2], control):
-                self._sources[control], self.heard_at = source[:2], time.monotonic()
+                self._sources[control] = source[:2]
+                self.heard_at = time.monotonic()
                 packets.append(packet)
         return packets
 

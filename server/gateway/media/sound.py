@@ -13,7 +13,8 @@ from signaling.wire import rtp
 FRAME = MIX_RATE // FRAMES_PER_SECOND  # samples
 MAX_VOICES = 3  # the loudest are decoded and mixed
 LEVEL_DECAY = 0.4  # dB in each frame: a pause between words keeps a voice in the mix
-SPEECH, INAUDIBLE = 45, 60  # -dBov
+SPEECH = 45  # -dBov
+INAUDIBLE = 60  # -dBov
 _SILENCE: Samples = np.zeros(FRAME, np.int16)
 
 
@@ -39,9 +40,12 @@ class Microphone:
         return list(zip(self._encoder.encode(frames), map(_level, powers), strict=True))
 
     def _start(self, codec: str, ssrc: int) -> None:
-        self._codec, self._ssrc, decoder = codec, ssrc, AudioDecoder(codec)
+        self._codec = codec
+        self._ssrc = ssrc
+        decoder = AudioDecoder(codec)
         self._buffer = JitterBuffer(decoder.decode, decoder.rate)
-        self._tones, self._encoder = ToneFilter(decoder.rate), AudioEncoder("opus", decoder.rate)
+        self._tones = ToneFilter(decoder.rate)
+        self._encoder = AudioEncoder("opus", decoder.rate)
 
 
 def _level(power: float) -> int:

@@ -11,7 +11,9 @@ class SpeakerChoice:
     def __init__(self) -> None:
         self.participants: Sequence[Participant] = ()
         self._levels: dict[str, float] = {}
-        self._speaker, self._loudest, self._loudest_since = "", "", 0.0
+        self._speaker = ""
+        self._loudest = ""
+        self._loudest_since = 0.0
 
     def note_levels(self, levels: Sequence[tuple[str, float]]) -> None:
         self._levels = {sid: level for sid, level in (self._levels | dict(levels)).items() if level}
@@ -25,7 +27,8 @@ class SpeakerChoice:
         speaking = [each.sid for each in self.participants if each.sid in self._levels]
         loudest = max(speaking, key=self._levels.__getitem__, default="")
         if loudest != self._loudest:
-            self._loudest, self._loudest_since = loudest, now
+            self._loudest = loudest
+            self._loudest_since = now
         elif loudest and now - self._loudest_since >= DWELL:
             self._speaker = loudest
         has_floor = any(each.identity.partition(".")[0] == floor for each in self.participants)

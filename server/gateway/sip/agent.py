@@ -55,7 +55,10 @@ class Agent(UA):
         sips: bool,
     ) -> None:
         super().__init__(stack.context, lambda event, _: on_event(event), nh_address=link.remote)
-        self._stack, self._link, self.peer, self.on_request = stack, link, peer, on_request
+        self._stack = stack
+        self._link = link
+        self.peer = peer
+        self.on_request = on_request
         settings = stack.settings
         port = settings.tls_port if peer.transport == "tls" else settings.port
         place = f"chibo@{settings.public_ip}:{port}"
@@ -113,7 +116,8 @@ class Agent(UA):
                 # Some exchanges send from another port than the one at which they listen.
                 port = request.getHFBody("via", 1).port or DEFAULT_PORT
                 source = source._replace(port=str(port))
-            self._link, self.peer = transaction.userv, source  # the peer may have reconnected
+            self._link = transaction.userv  # the peer may have reconnected
+            self.peer = source
         elif transaction.userv is not self._link:
             return response(request, 403), None, None
         return super().recvRequest(request, transaction)

@@ -40,7 +40,8 @@ _REASON_OF_STATUS: dict[int, Reason] = {
 
 class Calls:
     def __init__(self, config: Config, prompts: Path) -> None:
-        self._config, self._prompts = config, prompts
+        self._config = config
+        self._prompts = prompts
         self.stack = Stack(config.gateway, self._on_request)
         self.systems: dict[str, RoomSystem] | None = None  # None while the application is away
         self.registrations = Registrations()
@@ -113,7 +114,8 @@ class Calls:
             close_link()
             raise
         self._tasks[dialog].add_done_callback(close_link)
-        url.scheme, url.transport = "sip", "tls"
+        url.scheme = "sip"
+        url.transport = "tls"
         with self._ringing(dialog, system.id):
             dialog.invite(link, Source("tls", *map(str, link.remote)), str(url), str(url))
             lost_or_late = asyncio.wait([connection], timeout=RING_FOR)
@@ -172,7 +174,8 @@ class Calls:
         return [caller for dialog, caller in self._dialogs.items() if not dialog.ended.is_set()]
 
     def _open(self, call_id: str, system_id: str | None, *, secure: bool) -> SipDialog:
-        settings, callers = self._config.gateway, self._callers()
+        settings = self._config.gateway
+        callers = self._callers()
         if system_id:
             full = len(set(callers) - {None, system_id}) >= settings.max_room_systems
         else:
@@ -189,7 +192,8 @@ class Calls:
             log.warning("no_rtp_ports", reason=error.strerror)
             no_prompts = error.errno == errno.ENOENT
             raise Refusal(503, cause="no_prompts" if no_prompts else "no_ports") from None
-        self._dialogs[dialog], self._tasks[dialog] = system_id, spawn(self._run(dialog))
+        self._dialogs[dialog] = system_id
+        self._tasks[dialog] = spawn(self._run(dialog))
         return dialog
 
     async def _run(self, dialog: SipDialog) -> None:

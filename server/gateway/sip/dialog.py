@@ -43,8 +43,10 @@ class SipDialog:
     _agent: Agent
 
     def __init__(self, stack: Stack, make_call: Callable[[Dialog], Call]) -> None:
-        self._stack, self._loop = stack, asyncio.get_running_loop()
-        self.established, self.ended = asyncio.Event(), asyncio.Event()
+        self._stack = stack
+        self._loop = asyncio.get_running_loop()
+        self.established = asyncio.Event()
+        self.ended = asyncio.Event()
         self.failure = 0  # the SIP status with which the call failed
         self._begun = self._awaits_answer = self._peer_allows_update = False
         self._timer: asyncio.TimerHandle | None = None
@@ -150,7 +152,8 @@ class SipDialog:
         timer = SessionTimer.parse(value(request, "session-expires", "x"), "uas", supports)
         if timer and timer.seconds < SHORTEST:
             raise Refusal(422, "Min-SE: 90")
-        offer, sdp = text_of(request), ""
+        offer = text_of(request)
+        sdp = ""
         if offer or request.getMethod() == "INVITE":
             if self._awaits_answer:
                 raise Refusal(491)

@@ -33,7 +33,8 @@ class Refusal(Exception):
 
     def __init__(self, status: int, *headers: str, cause: RefusalCause | None = None) -> None:
         super().__init__(status)
-        self.status, self.headers = status, headers
+        self.status = status
+        self.headers = headers
         self.cause = cause  # None for a normal step of SIP, such as a challenge
 
 

@@ -35,7 +35,9 @@ _REFUSAL_LINES: dict[RefusalCause, re.Pattern[bytes]] = {
 
 class Proxy:
     def __init__(self, config: Config, stack: Stack, on_exit: Callable[[], None]) -> None:
-        self._config, self._stack, self._on_exit = config, stack, on_exit
+        self._config = config
+        self._stack = stack
+        self._on_exit = on_exit
         self.ready = asyncio.Event()
 
     async def run(self) -> None:
@@ -53,7 +55,8 @@ class Proxy:
             await asyncio.sleep(pause)
 
     async def _run_once(self, output: socket.socket, stderr: socket.socket) -> int | None:
-        settings, folder = self._config.gateway, self._config.data_dir / PROXY_FOLDER
+        settings = self._config.gateway
+        folder = self._config.data_dir / PROXY_FOLDER
         folder.mkdir(parents=True, exist_ok=True)
         with (
             closing(Copies([f for f in (settings.tls_cert, settings.tls_key) if f])) as copies,
@@ -80,7 +83,8 @@ class Proxy:
     async def _count(self, output: socket.socket) -> None:
         """Counts refusals and discards the output, which quotes messages with numbers and keys."""
         output.setblocking(False)
-        rest, first = b"", True
+        rest = b""
+        first = True
         while data := await asyncio.get_running_loop().sock_recv(output, 65536):
             if first and data.startswith(REPORT.encode()):
                 log.warning("kamailio_unconfined")

@@ -16,7 +16,8 @@ def identify(
     request: Message, settings: GatewaySettings, systems: Iterable[RoomSystem]
 ) -> str | None:
     """Returns the sending room system's id, or None for the exchange. Raises Refusal."""
-    source, by_user = source_of(request), {system.user: system for system in systems}
+    source = source_of(request)
+    by_user = {system.user: system for system in systems}
     proof = next((p for p in request.getHFBodys("authorization") if p.realm == REALM), None)
     claims_system = proof is not None or request.getHFBody("from").getUrl().username in by_user
     if not claims_system and any(IPv4Address(source.ip) in net for net in settings.exchanges):
@@ -27,7 +28,8 @@ def identify(
         nonce = _NONCES.emit_challenge((DGST_MD5,))
         challenge = f'Digest realm="{REALM}", nonce="{nonce}", algorithm=MD5, qop="auth"'
         raise Refusal(401, f"WWW-Authenticate: {challenge}{', stale=true' if proof else ''}")
-    system, proof.algorithm = by_user.get(proof.username), "MD5"  # some write it in lower case
+    system = by_user.get(proof.username)
+    proof.algorithm = "MD5"  # some write it in lower case
     if system is None or not proof.verifyHA1(system.digest.encode(), request.getMethod(), None):
         raise Refusal(403, cause="password")
     return system.id

@@ -43,7 +43,9 @@ class Link(Network_server):
         self, name: str, local: Address, remote: Address, send: Callable[[bytes], None]
     ) -> None:
         super().__init__(Network_server_opts(local, None))
-        self.transport, self.remote, self._send = name, remote, send
+        self.transport = name
+        self.remote = remote
+        self._send = send
 
     def send_to(self, data: str, _address: object) -> None:
         self._send(data.encode())
@@ -58,7 +60,8 @@ class Stack(asyncio.DatagramProtocol):
     _socket: asyncio.DatagramTransport
 
     def __init__(self, settings: GatewaySettings, on_request: Callable[[Message, Any], Any]):
-        self.settings, self._on_request = settings, on_request
+        self.settings = settings
+        self._on_request = on_request
         self.refused = Counter[RefusalCause]()  # not yet reported to the application
         self._local = (LOOPBACK, settings.stack_port)
         proxy = (LOOPBACK, settings.proxy_port)
@@ -122,7 +125,8 @@ class Stack(asyncio.DatagramProtocol):
         settings = self.settings
         trust = await asyncio.to_thread(client_context, settings.trusted_ca)
         if fingerprint:
-            trust.check_hostname, trust.verify_mode = False, ssl.CERT_NONE
+            trust.check_hostname = False
+            trust.verify_mode = ssl.CERT_NONE
         async with asyncio.timeout(CONNECT_WITHIN):
             reader, writer = await asyncio.open_connection(
                 host, port, ssl=trust, local_addr=(settings.host, 0)

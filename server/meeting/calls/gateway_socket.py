@@ -37,8 +37,10 @@ class GatewaySocket:
         self, new_token: Callable[[], str] | None, muted: bool = False, camera_off: bool = False
     ) -> None:
         """Sends an `Admission` if it has changed or is due. None keeps the call out of the room."""
-        admission, now = (new_token is not None, muted, camera_off), time.monotonic()
+        admission = (new_token is not None, muted, camera_off)
+        now = time.monotonic()
         if admission != self._admission or now - self._admission_at >= TOKEN_INTERVAL:
-            self._admission, self._admission_at = admission, now
+            self._admission = admission
+            self._admission_at = now
             token = new_token() if new_token else ""
             await self.send(Admission(token=token, muted=muted, camera_off=camera_off))

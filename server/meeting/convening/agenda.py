@@ -45,7 +45,8 @@ def validate_place_and_start(text: str, starts_at: datetime) -> str:
 
 
 def validate_session(body: SessionBody) -> dict[str, Any]:
-    title, place = validate_title(body.title), validate_place_and_start(body.place, body.starts_at)
+    title = validate_title(body.title)
+    place = validate_place_and_start(body.place, body.starts_at)
     return {
         "title": title,
         "starts_at": body.starts_at,
@@ -73,7 +74,8 @@ def validate_items(
         title = without_number(one_line(body.title))
         motion = paragraphs(body.motion or "")
         if Content.STATE_SECRET in body.contents:  # whatever was sent, none of it is stored
-            title, motion = say("course.secret.title"), say("course.secret.words")
+            title = say("course.secret.title")
+            motion = say("course.secret.words")
             if body.kind == "vote" and body.decision not in ("ordinary", "resolution"):
                 raise Conflict("secret_about_people", number=number)
         if not 3 <= len(title) <= 300:

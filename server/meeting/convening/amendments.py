@@ -48,7 +48,8 @@ def preparation_of(conn: Connection, state: State, roster: Roster | None = None)
 
 
 def pending_amendment(prepared: Preparation, state: State) -> PendingAmendment:
-    event, convened = _amendment(prepared, state, "?"), state.convened
+    event = _amendment(prepared, state, "?")
+    convened = state.convened
     changes = amendment_changes(convened.roster, convened.chair, event)
     if not changes:
         return PendingAmendment([])
@@ -102,7 +103,8 @@ async def log_lost_withdrawals(
     sessions: Sessions, database: Database, actor: Actor, state: State
 ) -> None:
     """Logs, in the chair's name, the withdrawals of attachments whose entries a restore lost."""
-    logged, chair = [line.id for line in state.documents], state.members[state.chair].line.member_id
+    logged = [line.id for line in state.documents]
+    chair = state.members[state.chair].line.member_id
     for id_ in await database.read(store.withdrawn_documents, state.session, logged):
         decided = partial(
             withdraw_document, document_id=id_, reason=say("convening.lost_withdrawal")
@@ -119,7 +121,8 @@ def _decide(prepared: Preparation, state: State, author: str, reason: str) -> Ev
 
 def _amendment(prepared: Preparation, state: State, reason: str) -> events.SummonsAmended:
     """Builds the SummonsAmended event; its `chair` is empty if nobody can preside."""
-    people, noted = _pseudonyms(prepared, state), with_noted_standings(prepared, state)
+    people = _pseudonyms(prepared, state)
+    noted = with_noted_standings(prepared, state)
     summoned = {line.id: line for line in state.convened.roster}
     lines = []
     for row in prepared.members:

@@ -61,7 +61,8 @@ from voting.translatable import join
 
 async def list_sessions(call: Call) -> models.Sessions:
     """Lists the caller's sessions: upcoming ones soonest first, then ended ones newest first."""
-    viewer, database = call.principal, call.services.database
+    viewer = call.principal
+    database = call.services.database
     assert viewer.account_id is not None
     led = [cell for _, cell in viewer.roles if cell is not None and leads(viewer, cell)]
     rows = await database.read(store.sessions_for, viewer.account_id, led)
@@ -85,8 +86,10 @@ async def list_sessions(call: Call) -> models.Sessions:
 
 
 async def create_session(call: Call[models.SessionBody]) -> models.SessionDetail:
-    body, session_id = call.body, call.services.new_id()
-    values, day = validate_session(body), vietnamese_day(body.starts_at)
+    body = call.body
+    session_id = call.services.new_id()
+    values = validate_session(body)
+    day = vietnamese_day(body.starts_at)
     values |= {"id": session_id, "cell_id": call.path["cell_id"], "stage": "draft"}
 
     def create(conn: Connection) -> None:
@@ -103,13 +106,16 @@ async def create_session(call: Call[models.SessionBody]) -> models.SessionDetail
 
 
 async def change_session(call: Call[models.SessionBody]) -> models.SessionDetail:
-    body, session_id = call.body, call.path["session_id"]
-    values, day = validate_session(body), vietnamese_day(body.starts_at)
+    body = call.body
+    session_id = call.path["session_id"]
+    values = validate_session(body)
+    day = vietnamese_day(body.starts_at)
 
     def change(conn: Connection) -> None:
         attachments.require_draft(store.lock_session(conn, session_id))
         require_session_revision(conn, session_id, body.revision)
-        before, known = store.session_by_id(conn, session_id), store.agenda(conn, session_id)
+        before = store.session_by_id(conn, session_id)
+        known = store.agenda(conn, session_id)
         if before and before.round:
             raise Conflict("round_fixed")
         rules = rules_of_session(conn, session_id, day)
@@ -152,7 +158,8 @@ async def delete_draft(call: Call) -> Done:
 
 async def show_session(call: Call) -> models.SessionDetail:
     """Returns a session's details and marks the caller's summons as seen."""
-    session_id, member_id = call.path["session_id"], call.principal.member_id
+    session_id = call.path["session_id"]
+    member_id = call.principal.member_id
     if member_id is not None:
         await call.services.database.write(store.mark_summons_seen, session_id, member_id, call.now)
     return await _detail(call, session_id)
@@ -160,7 +167,8 @@ async def show_session(call: Call) -> models.SessionDetail:
 
 async def upload_document(call: Call) -> Document:
     assert isinstance(call.request, Request)
-    session_id, read = call.path["session_id"], call.services.database.read
+    session_id = call.path["session_id"]
+    read = call.services.database.read
     async with attachments.parse_upload(call.request) as upload:
         replaced = await read(store.document_by_id, session_id, upload.replaces or "")
         document_id = await attachments.store_attachment(call, upload)
@@ -187,7 +195,8 @@ async def download_document(call: Call) -> Response:
 
 
 async def mark_read(call: Call[models.ReadBody]) -> Done:
-    document, member_id = await attachments.find_attachment(call), call.principal.member_id
+    document = await attachments.find_attachment(call)
+    member_id = call.principal.member_id
     if not 1 <= call.body.page <= document.pages:
         raise BadInput("page_unknown", pages=document.pages)
     if member_id is None:
@@ -200,7 +209,8 @@ async def mark_read(call: Call[models.ReadBody]) -> Done:
 
 async def convene(call: Call) -> models.SessionDetail:
     """Summons the members, starts the log and notifies the upper committee. Safe to retry."""
-    session_id, read = call.path["session_id"], call.services.database.read
+    session_id = call.path["session_id"]
+    read = call.services.database.read
     if (await read(find_session, session_id)).is_round_draft:
         await round_drafts.divide_draft(call)
     of_round = await read(round_sessions, await read(find_session, session_id))
@@ -211,7 +221,8 @@ async def convene(call: Call) -> models.SessionDetail:
 
 async def choose_group_time(call: Call[models.GroupTimeBody]) -> models.SessionDetail:
     """Moves a party group's session in a round, or convenes it again if it was broken off."""
-    body, database = call.body, call.services.database
+    body = call.body
+    database = call.services.database
     session = await database.read(find_session, session_id := call.path["session_id"])
     place = validate_place_and_start(body.place, body.starts_at)
     if not session.round:
@@ -231,7 +242,8 @@ async def choose_group_time(call: Call[models.GroupTimeBody]) -> models.SessionD
 
 
 async def _convene(call: Call) -> None:
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
     prepared = await services.database.write(_begin_convening, call)
     if prepared is not None:
         first = convened_event(prepared, services.keys, services.web_bundle)
@@ -256,7 +268,8 @@ async def _convene(call: Call) -> None:
 
 async def reply(call: Call[models.ReplyBody]) -> Done:
     """Records whether the caller will attend; an absence needs a reason."""
-    session_id, member_id = call.path["session_id"], call.principal.member_id or ""
+    session_id = call.path["session_id"]
+    member_id = call.principal.member_id or ""
     await call.services.database.write(record_reply, session_id, member_id, call.body, call.now)
     return Done()
 

@@ -149,7 +149,8 @@ async def read_paper(call: Call, upload: Upload) -> previews.Paper:
 
 async def store_attachment(call: Call, upload: Upload) -> str:
     """Validates, renders and stores an attachment, then inserts its row. Returns its id."""
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
     database = services.database
     await database.read(_check_upload, session_id, upload, call)
     document_id = services.new_id()
@@ -221,7 +222,8 @@ async def _add_to_convened(
     call: Call, upload: Upload, line: DocumentLine, add: Callable[[Connection, str], None]
 ) -> None:
     """Adds or replaces an attachment of a convened session, together with its log entry."""
-    session_id, old = call.path["session_id"], None
+    session_id = call.path["session_id"]
+    old = None
     if upload.replaces:
         old = await call.services.database.read(store.document_by_id, session_id, upload.replaces)
         if old is None:
@@ -248,7 +250,8 @@ async def _add_to_convened(
 
 
 async def delete_attachment(call: Call) -> DocumentRow:
-    session_id, document_id = call.path["session_id"], call.path["document_id"]
+    session_id = call.path["session_id"]
+    document_id = call.path["document_id"]
 
     def drop(conn: Connection) -> DocumentRow:
         require_draft(store.lock_session(conn, session_id))
@@ -266,7 +269,8 @@ async def delete_attachment(call: Call) -> DocumentRow:
 
 
 async def page_response(call: Call) -> Response:
-    document, page = await find_paper(call), call.path["page"]
+    document = await find_paper(call)
+    page = call.path["page"]
     if not page.isdecimal() or not 1 <= int(page) <= document.pages:
         raise NotFound()
     data = await _blob(call.services, page_blob(document.id, int(page)))
@@ -279,7 +283,8 @@ async def file_response(call: Call) -> Response:
     """Returns an attachment's PDF as a download, so that it never opens in our origin."""
     assert isinstance(call.request, Request)
     document = await find_paper(call)
-    blob, headers = file_blob(document.id), download_headers(document.name)
+    blob = file_blob(document.id)
+    headers = download_headers(document.name)
     try:
         return await blob_response(
             call.request, call.services.blobs, blob, "application/pdf", headers
@@ -313,7 +318,8 @@ async def find_readable(call: Call) -> paper_access.ReadablePaper:
 
 
 async def find_attachment(call: Call) -> DocumentRow:
-    session_id, document_id = call.path["session_id"], call.path["document_id"]
+    session_id = call.path["session_id"]
+    document_id = call.path["document_id"]
     document = await call.services.database.read(store.document_by_id, session_id, document_id)
     if document is None:
         destroyed = await call.services.database.read(disposals.destroyed, session_id, "papers")
@@ -374,7 +380,8 @@ async def _blob(services: Services, name: str) -> bytes:
 
 async def copy_blobs(services: Services, old_id: str, new_id: str, pages: int) -> None:
     """Copies an attachment's blobs to a new id. Raises NotFound if its file or a page is gone."""
-    old, new = attachment_folder(old_id), attachment_folder(new_id)
+    old = attachment_folder(old_id)
+    new = attachment_folder(new_id)
     needed = {file_blob(old_id), *(page_blob(old_id, page) for page in range(1, pages + 1))}
     for name in sorted(needed.union(await services.blobs.list_folder(old))):
         try:

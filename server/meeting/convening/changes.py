@@ -161,8 +161,10 @@ def _called_otherwise(prepared: Preparation, state: State) -> list[str]:
 
 async def amend(call: Call[ReasonBody]) -> SessionDetail:
     """Updates the summons to match the cell's roster. Remaining members keep their replies."""
-    reason, services = validate_reason(call.body.reason), call.services
-    session_id, by = (await _state(call)).session, call.principal.member_id or ""
+    reason = validate_reason(call.body.reason)
+    services = call.services
+    session_id = (await _state(call)).session
+    by = call.principal.member_id or ""
     state = await amendments.amend(
         services.session, services.database, call.actor, session_id, by, reason
     )
@@ -223,7 +225,8 @@ async def _change(
     beside: Callable[[Connection, State], None],
 ) -> SessionDetail:
     await _state(call)
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
     member_id = call.principal.member_id
     state = await services.session.change_convened(session_id, member_id, call.now, decided, beside)
     return await session_detail(call, session_id, state)

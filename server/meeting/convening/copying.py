@@ -29,7 +29,9 @@ from voting.rules import RuleSet
 
 async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     """Copies a cancelled or adjourned session into a new draft, without its summonses."""
-    services, old_id, body = call.services, call.path["session_id"], call.body
+    services = call.services
+    old_id = call.path["session_id"]
+    body = call.body
     old, agenda, documents = await services.database.read(_load_called_off, old_id)
     state = await services.session.state(old_id)
     agenda = remaining_agenda(state, agenda)

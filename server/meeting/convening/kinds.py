@@ -52,7 +52,8 @@ def group_months(conn: Connection, session: CellSession) -> frozenset[int]:
     """Returns the other months of that year in which the cell meets in party groups."""
     if session.kind != "group":
         return frozenset()
-    own, others = month_number(session.month), store.other_sessions(conn, session, ["group"])
+    own = month_number(session.month)
+    others = store.other_sessions(conn, session, ["group"])
     months = {month_number(other.month) for other in others} - {own}
     return frozenset(month % 12 + 1 for month in months if month // 12 == own // 12)
 

@@ -56,11 +56,13 @@ class MemberEffects(Model):
 
 async def preview_effects(call: Call[MemberChange]) -> MemberEffects:
     """Previews the sessions, signatures and tasks that an edit of a member would affect."""
-    services, cell_id = call.services, call.path["cell_id"]
+    services = call.services
+    cell_id = call.path["cell_id"]
     upcoming = await services.database.read(store.upcoming_sessions, cell_id)
     states = [await services.session.state(row.id) for row in upcoming]
     effects = await services.database.read(effects_of, cell_id, call.body, states, call.now)
-    member_id, leaves = call.body.member_id, call.body.member and call.body.member.left_at
+    member_id = call.body.member_id
+    leaves = call.body.member and call.body.member.left_at
     # An administrator may edit members, but reads nothing of the cell's work.
     if member_id is None or not leaves or not leads(call.principal, cell_id):
         return effects
@@ -120,7 +122,8 @@ def _roles_after(
     roles: Sequence[RoleRow], member: MemberWithFactor, wanted: Sequence[Role], now: datetime
 ) -> Sequence[RoleRow]:
     """Returns the roles as they would be after the change; only leading roles matter here."""
-    account, cell = member.account_id, member.cell_id
+    account = member.account_id
+    cell = member.cell_id
     if account is None:
         return roles
     others = [row for row in roles if (row.account_id, row.cell_id) != (account, cell)]

@@ -35,7 +35,8 @@ class RejectedFile(Exception):
 def pictures_to_pdf(files: list[bytes]) -> bytes:
     """Converts images to one PDF, checking all headers before decoding. Raises RejectedFile."""
     pillow_heif.register_heif_opener()
-    pdf, size = pypdfium2.PdfDocument.new(), 0
+    pdf = pypdfium2.PdfDocument.new()
+    size = 0
     with _translate_errors():
         _check_limits(files)
         for frame in _frames(files):
@@ -64,7 +65,8 @@ def _translate_errors() -> Iterator[None]:
 
 
 def _check_limits(files: list[bytes]) -> None:
-    pages, pixels = 0, 0
+    pages = 0
+    pixels = 0
     for frame in _frames(files):
         width, height = _square_size(frame.size, _pixel_aspect(frame))
         if width * height > MAX_PIXELS:
@@ -100,7 +102,8 @@ def _frames_of_paged(file: Image.Image) -> Iterator[Image.Image]:
 
 def _pages(frame: Image.Image) -> Iterator[bytes]:
     """Converts a picture into single-page PDFs."""
-    aspect, profile = _pixel_aspect(frame), frame.info.get("icc_profile")
+    aspect = _pixel_aspect(frame)
+    profile = frame.info.get("icc_profile")
     turned = frame.getexif().get(_TAG.Orientation) in (5, 6, 7, 8)
     if turned and frame.format != "TIFF":
         aspect = 1 / aspect
@@ -111,7 +114,8 @@ def _pages(frame: Image.Image) -> Iterator[bytes]:
         image = image.resize(_square_size(image.size, aspect))
     upright = image.height > image.width
     for part in _parts(image):
-        page, out = _to_srgb(_reduced(part), profile), io.BytesIO()
+        page = _to_srgb(_reduced(part), profile)
+        out = io.BytesIO()
         quality = {} if page.mode == "1" else {"quality": 80}
         page.save(out, "PDF", resolution=72 * page.width / A4[0 if upright else 1], **quality)
         yield out.getvalue()
@@ -120,7 +124,8 @@ def _pages(frame: Image.Image) -> Iterator[bytes]:
 def _pixel_aspect(frame: Image.Image) -> float:
     """Returns a pixel's height-to-width ratio along the axes of `frame.size`; about 2 for a fax."""
     if tags := getattr(frame, "tag_v2", None):
-        across, down = tags.get(_TAG.XResolution), tags.get(_TAG.YResolution)
+        across = tags.get(_TAG.XResolution)
+        down = tags.get(_TAG.YResolution)
         if tags.get(_TAG.Orientation) in (5, 6, 7, 8):  # Pillow reports a TIFF's upright size
             across, down = down, across
     else:
@@ -149,7 +154,8 @@ def _to_8_bits(frame: Image.Image) -> Image.Image:
         low, high = frame.getextrema()
         assert not isinstance(low, tuple)
         assert not isinstance(high, tuple)
-        black, span = min(low, 0), max(high, 1) - min(low, 0)
+        black = min(low, 0)
+        span = max(high, 1) - min(low, 0)
         image = frame.convert("F").point(lambda value: (value - black) * (255 / span)).convert("L")
     white_is_zero = tags.get(_TAG.PhotometricInterpretation) == 0
     return ImageChops.invert(image) if white_is_zero else image

@@ -73,7 +73,8 @@ def role_fields(
     presenters = {item.id: item.presenter_id for item in agenda}
     if isinstance(source, Preparation):
         names = {row.id: row.name for row in source.summoned}
-        chair, taker = source.chair_id, source.minute_taker_id
+        chair = source.chair_id
+        taker = source.minute_taker_id
     elif source and not source.ended_at:
         members = with_distinct_names(source).members.values()
         names = {m.line.member_id: m.line.name for m in members if not m.is_excluded}

@@ -245,18 +245,17 @@ def group_preparations(conn: Connection, prepared: Preparation, at_once: int) ->
 
     A group for which the installation has no capacity is summoned for the next free day.
     """
-    draft, minutes = prepared.session, sum(item.minutes for item in prepared.items)
+    draft = prepared.session
+    minutes = sum(item.minutes for item in prepared.items)
     if not draft.is_round_draft:
         return []
     roster = current_roster(conn, draft.cell_id)
     groups = current_groups(conn, draft.cell_id, roster.members)
     texts = {item: shared_text(text, roster.members) for item, text in prepared.drafts.items()}
     near = store.sessions_near(conn, draft.starts_at, timedelta(days=31), draft.id)
-    booked, starts_at, result = (
-        [CapacitySlot.for_session(*row) for row in near],
-        draft.starts_at,
-        [],
-    )
+    booked = [CapacitySlot.for_session(*row) for row in near]
+    starts_at = draft.starts_at
+    result = []
     for group in groups:
         while at_once and not (
             prepared.one_room or has_capacity(booked, starts_at, minutes, at_once)
@@ -313,7 +312,8 @@ def capacity_obstacles(
     """Returns an error message with other start times if too many sessions overlap; else []."""
     if not at_once or prepared.one_room:
         return []
-    session, minutes = prepared.session, sum(item.minutes for item in prepared.items)
+    session = prepared.session
+    minutes = sum(item.minutes for item in prepared.items)
     starts_at = session.starts_at
     others = [
         CapacitySlot.for_session(*booking)
@@ -347,11 +347,9 @@ def reserve_capacity(
 
 def rule_violations(prepared: Preparation) -> list[str]:
     """Lists how the agenda, cell or permit to meet online break the rules on the session's day."""
-    rules, kind, mode = (
-        prepared.applicable_rules,
-        prepared.session.kind,
-        prepared.session.mode,
-    )
+    rules = prepared.applicable_rules
+    kind = prepared.session.kind
+    mode = prepared.session.mode
     violations = [
         say("convening.item", number=item.number, why=why)
         for item in prepared.items
@@ -393,7 +391,8 @@ def rule_violations(prepared: Preparation) -> list[str]:
 
 def convened_event(prepared: Preparation, keys: Keyring, web_bundle: str) -> events.Convened:
     """Builds Convened, the log's first event. The caller must have checked for obstacles."""
-    session, names = prepared.session, prepared.pseudonyms
+    session = prepared.session
+    names = prepared.pseudonyms
     chair, *others = [names[row.id] for row in prepared.presiding]
     return events.Convened(
         installation=keys.installation_id,

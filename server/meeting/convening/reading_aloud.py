@@ -40,7 +40,9 @@ async def list_passages(call: Call) -> SpokenPassages:
 
 async def passage_sound(call: Call) -> Response:
     """Returns a passage (counted from 0) as MP3, synthesised on the first request."""
-    document, number, voice = await find_paper(call), call.path["number"], _voice(call)
+    document = await find_paper(call)
+    number = call.path["number"]
+    voice = _voice(call)
     spoken = await _passages(call, document.id) if voice else []
     if voice is None or number not in map(str, range(len(spoken))):
         raise NotFound()

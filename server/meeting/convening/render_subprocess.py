@@ -121,7 +121,8 @@ STEPS = (
     *(partial(_few_colours, colours=colours) for colours in COLOURS),
     *(partial(_webp, quality=quality) for quality in QUALITIES),
 )
-TEXT, SCAN = 0, len(COLOURS)  # the first step for each kind of page
+TEXT = 0  # the first step for a page of text
+SCAN = len(COLOURS)  # the first step for a scanned page
 
 
 def main() -> None:

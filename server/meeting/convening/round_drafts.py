@@ -39,7 +39,8 @@ _COPIED = (
 
 async def divide_draft(call: Call) -> None:
     """Turns a round's draft into one draft for each group. The first group keeps its id."""
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
 
     def plan(conn: Connection) -> list[Preparation]:
         prepared = load_preparation(conn, find_session(conn, session_id))

@@ -246,12 +246,14 @@ def _summons(row: NamedSummons, news: Sequence[MessageRow], now: datetime) -> mo
 
 
 def _schedule_warnings(conn: Connection, prepared: Preparation, now: datetime) -> Iterator[str]:
-    session, days = prepared.session, prepared.rules.number("materials.lead_days")
+    session = prepared.session
+    days = prepared.rules.number("materials.lead_days")
     if now < session.starts_at < now + timedelta(days=days):
         yield say("convening.short_notice", hours=days * 24)
     others = store.other_sessions(conn, session, REGULAR) if session.kind in REGULAR else []
     if first := next((other for other in others if other.month == session.month), None):
-        month, day = month_vi(session.month), date_vi(first.meets_at)
+        month = month_vi(session.month)
+        day = date_vi(first.meets_at)
         yield say("convening.second_monthly", month=month, day=day)
 
 

@@ -51,7 +51,8 @@ async def list_calendars(call: Call) -> Calendars:
     def read(conn: Connection) -> list[CellDuties]:
         today = call.actor.today
         scope = assignments.access_scope(conn, call.principal.account_id or "", today)
-        book, by_cell = RuleBook(conn), defaultdict[Cell, list[CalendarSession]](list)
+        book = RuleBook(conn)
+        by_cell = defaultdict[Cell, list[CalendarSession]](list)
         for row in queries.followed_sessions(conn, scope, _since(call)):
             by_cell[row.peer_id, row.cell_id].append(_calendar_session(row))
         return [

@@ -75,7 +75,8 @@ def next_congress(
     if not days:
         return
     due = month_number(max(days)) + rules.number("election.term_months")
-    leeway, late = rules.number("election.term_leeway_months"), month_number(today) - due
+    leeway = rules.number("election.term_leeway_months")
+    late = month_number(today) - due
     months = {"earliest": due - leeway, "due": due, "latest": due + leeway}
     month_texts = {name: f"{month % 12 + 1:02}/{month // 12}" for name, month in months.items()}
     yield Duty(
@@ -103,9 +104,11 @@ def _monthly(
 
     Past months are included only if something was irregular.
     """
-    usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
+    usual = rules.number("session.regular_day")
+    last = rules.number("session.last_regular_day")
     for month in (months.stop, *reversed(months)):
-        due, over = date(month // 12, month % 12 + 1, usual), month < month_number(today)
+        due = date(month // 12, month % 12 + 1, usual)
+        over = month < month_number(today)
         off = day_off(due, rules)
         params = {"month": f"{due:%m/%Y}", "usual": usual, "last": last, "off": off}
         within = [row for row in held if row.month == month]
@@ -163,7 +166,8 @@ def _round_duty(sessions: Sequence[CalendarSession], late: bool, month: str) -> 
 
 
 def _themes(closed: Sequence[CalendarSession], months: range, rules: RuleSet) -> Iterator[Duty]:
-    least, this = rules.number("session.thematic_per_quarter"), months[-1] // 3
+    least = rules.number("session.thematic_per_quarter")
+    this = months[-1] // 3
     held = Counter(session.month // 3 for session in closed if session.kind in THEMATIC)
     whole = {month // 3 for month in months if month % 3 == 0}
     for quarter in sorted(whole | {this}, reverse=True):
@@ -186,7 +190,8 @@ def _years_to_review(closed: Sequence[CalendarSession], today: date) -> list[int
 def _absences(closed: Sequence[CalendarSession], rules: RuleSet, today: date) -> Iterator[Duty]:
     running: dict[str, int] = {}
     names: dict[str, str] = {}
-    missed, attended = defaultdict[str, set[int]](set), defaultdict[str, set[int]](set)
+    missed = defaultdict[str, set[int]](set)
+    attended = defaultdict[str, set[int]](set)
     for session in closed:
         if (roll := session.roll) is None or session.kind not in MONTHLY:
             continue

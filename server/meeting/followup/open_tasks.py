@@ -105,7 +105,8 @@ def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionLi
     answers = answers_to_petitions(conn, cell_id)
     petitions: dict[tuple[str, str], tuple[str, PetitionListed]] = {}
     for row in queries.log_entries(conn, cell_id, ("petition-made", "petition-withdrawn")):
-        session, event = row.session_id, event_of(row)
+        session = row.session_id
+        event = event_of(row)
         if isinstance(event, events.PetitionWithdrawn):
             petitions.pop((session, event.petition), None)
         elif isinstance(event, events.PetitionMade):
@@ -121,7 +122,8 @@ def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionLi
 
 def answers_for(conn: Connection, session: CellSession) -> tuple[events.AnswerLine, ...]:
     """Returns the upper committee's answers to petitions that this session has yet to read out."""
-    kind, cell_id = session.kind, session.cell_id
+    kind = session.kind
+    cell_id = session.cell_id
     if kind not in (*REGULAR, "committee"):
         return ()
     answers = [

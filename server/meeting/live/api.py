@@ -45,7 +45,8 @@ async def live(call: Call, socket: WebSocket) -> None:
 
 async def show_chain(call: Call) -> models.ChainView:
     """Returns the headers of all log entries and the signed head, for clients to verify."""
-    session, session_id = session_service(call.services), call.path["session_id"]
+    session = session_service(call.services)
+    session_id = call.path["session_id"]
     lines = await session.log.entries(session_id)
     state = await session.state(session_id)
     return models.ChainView(
@@ -77,7 +78,8 @@ def command_handler(command: str) -> Handler:
     """Builds the HTTP handler that executes the named session command."""
 
     async def give_command(call: Call[Command]) -> models.Ack:
-        session, session_id = session_service(call.services), call.path["session_id"]
+        session = session_service(call.services)
+        session_id = call.path["session_id"]
         return await session.execute_command(
             session_id, command, call.body, call.principal, call.now
         )
@@ -86,7 +88,8 @@ def command_handler(command: str) -> Handler:
 
 
 async def media_token(call: Call) -> models.MediaToken:
-    session, session_id = session_service(call.services), call.path["session_id"]
+    session = session_service(call.services)
+    session_id = call.path["session_id"]
     person = await session.person(session_id, call.principal)
     state = await session.state(session_id)
     if state.convened.one_room:
@@ -107,7 +110,8 @@ def _media(call: Call, session_id: str, identity: str) -> models.MediaToken:
 async def remind(call: Call[models.ReminderBody]) -> Done:
     """Reminds one connected member that they have not voted yet."""
     body = call.body
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
     me = await services.session.person(session_id, call.principal)
     state = await services.session.state(session_id)
     check_role(RequiredRole.CHAIR_OR_SECRETARY, CommandContext(state, None, me, call.now))
@@ -165,7 +169,8 @@ async def propose_kind(call: Call[MotionWords]) -> KindProposed:
 
 async def show_sheet(call: Call) -> Response:
     """Returns the photograph of a tally sheet, if the caller may see its count."""
-    session, session_id = session_service(call.services), call.path["session_id"]
+    session = session_service(call.services)
+    session_id = call.path["session_id"]
     me = await session.person(session_id, call.principal)
     for motion in (await session.state(session_id)).motions.values():
         if motion.counting.photo == call.path["file"] and may_see_count(motion, me):

@@ -33,12 +33,16 @@ _NOT_CONNECTED = PersonConnection(0, "none", False, False)
 def load_view_contexts(conn: Connection, states: list[State]) -> list[ViewContext]:
     """Loads each session's connections, attachments and recorder status, one query per table."""
     ids = [state.session for state in states]
-    people, documents = connected_people(conn, ids), _documents(conn, ids)
-    certified, reminded = store.certified_sign_ins(conn, ids), presence.last_reminders(conn, ids)
-    excuses, without_part = store.excuses(conn, ids), cell_boxes.without_part(conn, ids)
+    people = connected_people(conn, ids)
+    documents = _documents(conn, ids)
+    certified = store.certified_sign_ins(conn, ids)
+    reminded = presence.last_reminders(conn, ids)
+    excuses = store.excuses(conn, ids)
+    without_part = cell_boxes.without_part(conn, ids)
     contexts = []
     for state, last in zip(states, store.last_checkpoints(conn, ids), strict=True):
-        key, ended = state.session, state.stage in ENDED
+        key = state.session
+        ended = state.stage in ENDED
         contexts.append(
             ViewContext(
                 people=people[key],

@@ -114,9 +114,11 @@ async def list_invitations(call: Call) -> GuestInvitations:
 
 
 async def invite(call: Call[InviteGuestBody]) -> GuestLink:
-    body, state = call.body, await call.services.session.state(call.path["session_id"])
+    body = call.body
+    state = await call.services.session.state(call.path["session_id"])
     guest = guests.guest_id(state, digest([call.services.new_id()]))
-    names, items = (body.name.strip(), body.organisation.strip()), tuple(dict.fromkeys(body.items))
+    names = (body.name.strip(), body.organisation.strip())
+    items = tuple(dict.fromkeys(body.items))
     invitation = GuestInvited(guest, *names, body.kind, body.place, items)
     if body.place == "remote":
         await _require_linkable(call, state, invitation)
@@ -125,7 +127,8 @@ async def invite(call: Call[InviteGuestBody]) -> GuestLink:
 
 
 async def renew_link(call: Call) -> GuestLink:
-    state, key = await call.services.session.state(call.path["session_id"]), call.path["guest"]
+    state = await call.services.session.state(call.path["session_id"])
+    key = call.path["guest"]
     guest = state.guests.get(key)
     if not (guest and guest.invitation) or guest.withdrawn or guest.in_room or state.stage in ENDED:
         raise Unlawful("guest_not_invited")

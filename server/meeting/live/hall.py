@@ -38,12 +38,14 @@ def code_hash(keys: Keyring, code: str) -> str:
 
 async def create_pairing_code(call: Call) -> models.RoomPairing:
     """Creates a one-time code that pairs a device as the room's camera and microphone."""
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
     state, person = await require_chair_or_secretary(call)
     require_hall(state)
     device = services.new_id()
     code = f"{int(services.keys.mac('pairing', device.encode())[:12], 16) % 10**8:08d}"
-    expires, actor = call.now + PAIRING_CODE_TTL, call.actor
+    expires = call.now + PAIRING_CODE_TTL
+    actor = call.actor
     row = {
         "id": device,
         "session_id": session_id,
@@ -100,7 +102,8 @@ async def list_hall_devices(call: Call) -> models.PairedRooms:
 async def unpair_hall_device(call: Call) -> Done:
     """Unpairs a meeting room's shared device, which loses its key and the call within seconds."""
     state, _ = await require_chair_or_secretary(call)
-    session_id, device = call.path["session_id"], call.path["device_id"]
+    session_id = call.path["session_id"]
+    device = call.path["device_id"]
 
     def write(conn: Connection) -> None:
         if not store.end_pairing(conn, session_id, device, call.now):
@@ -159,10 +162,13 @@ async def _session_of(call: Call, row: RoomDeviceRow) -> State:
 
 
 async def _screen(call: Call, row: RoomDeviceRow) -> models.RoomDevice:
-    services, config = call.services, call.services.config
-    device, session_id = row.id, row.session_id
+    services = call.services
+    config = call.services.config
+    device = row.id
+    session_id = row.session_id
     state = await _session_of(call, row)
-    code, picture = None, ""
+    code = None
+    picture = ""
     if state.stage in COUNTED:
         code = room_code(services.keys, session_id, call.now)
         picture = qr_svg(check_in_link(config, session_id, code), sized=True)

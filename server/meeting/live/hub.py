@@ -110,7 +110,8 @@ class SessionHub:
 
     async def record_outages(self) -> None:
         """Logs the outage of each session that no process has served. Call it before `start`."""
-        unheard, now = await self._database.write(presence.resume), self._clock()
+        unheard = await self._database.write(presence.resume)
+        now = self._clock()
         if unheard:  # after another crash, the expired leases tell the next start of the outage
             self._reap_from = time.monotonic() + BRIEF.total_seconds()
         for session_id, length in unheard.items():
@@ -231,7 +232,8 @@ class SessionHub:
         await self._database.write(presence.drop_person, session_id, person)
 
     async def _run(self) -> None:
-        turn, logged_trouble = 0, ""
+        turn = 0
+        logged_trouble = ""
         while True:
             started = time.monotonic()
             turn += 1
@@ -401,7 +403,8 @@ class SessionHub:
         """
         if state.stage not in GATHERING:
             return ((), False), 0.0
-        last, now = self._seen.get(state.session), time.monotonic()
+        last = self._seen.get(state.session)
+        now = time.monotonic()
         if last is not None:
             known = last.context.changed, last.context.permit_revoked
             spread = 0 if any(known) else len(self._watches) / ROSTERS_PER_SECOND

@@ -9,7 +9,8 @@ from server.http.call import Call
 from server.meeting.live.service import session_service
 
 # The step is shorter than RECORDER_SILENCE, and the whole wait shorter than the clients' timeouts.
-STEPS, STEP_SECONDS = 4, 3.0
+STEPS = 4
+STEP_SECONDS = 3.0
 
 
 async def hold_while_idle(

@@ -204,7 +204,8 @@ class MediaReconciler:
         wait_while_idle: Callable[[float], Awaitable[None]],
     ) -> None:
         """Takes `changed`, a callback for changed tracks (session id) or engine health (None)."""
-        self._changed, self._wait_while_idle = changed, wait_while_idle
+        self._changed = changed
+        self._wait_while_idle = wait_while_idle
         self._config = config
         self._database = database
         self._log = log
@@ -354,7 +355,8 @@ class MediaReconciler:
         self._published[session_id] = (self._clock(), sending)
         identities = {p.identity for p in listed.participants}
         here = frozenset(g for g in known.guests if guests.media_identity(state, g) in identities)
-        were_here, self._guests[session_id] = self._guests.get(session_id), here
+        were_here = self._guests.get(session_id)
+        self._guests[session_id] = here
         if before is None or before[1] != sending or were_here != here:
             self._changed(session_id)
         await self._mute(engine, session_id, listed.participants)

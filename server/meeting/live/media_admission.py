@@ -45,7 +45,8 @@ async def check_admission(call: Call) -> Done:
 
 async def _admits_token(call: Call, token: str) -> bool:
     services = call.services
-    key, secret = services.config.livekit_api_key, services.config.livekit_api_secret.value
+    key = services.config.livekit_api_key
+    secret = services.config.livekit_api_secret.value
     try:
         claims = api.TokenVerifier(key, secret).verify(token)
     except (jwt.InvalidTokenError, ValueError):

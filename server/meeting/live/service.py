@@ -223,7 +223,8 @@ class SessionService:
         good = False
         if isinstance(body, requests.CheckInByCode):
             good = await self._room_code_good(known.session, body.code, caller, now)
-        facts, asks = ExternalFacts(), LAWS[command].asks
+        facts = ExternalFacts()
+        asks = LAWS[command].asks
         if asks:
             facts = await self._database.read(_external_facts, asks, known)
         return replace(

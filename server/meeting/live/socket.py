@@ -73,7 +73,8 @@ class LiveConnection:
 
     async def run(self) -> None:
         device = device_id_of(self.viewer.sign_in_id or "")
-        hub, person = self.service.hub, self.viewer.person
+        hub = self.service.hub
+        person = self.viewer.person
         parts = (
             self._send(),
             self._receive(person, device),
@@ -93,7 +94,8 @@ class LiveConnection:
         hub = self.service.hub
         if person is not None:
             await hub.record_heartbeat(self.session, person, device, self.heard)
-        written, bucket = time.monotonic(), None
+        written = time.monotonic()
+        bucket = None
         while True:
             bucket, wait = take_token(bucket, SOCKET_MESSAGE_RATE, time.monotonic())
             if wait:  # backpressure: stop reading from a device that sends too much
@@ -161,7 +163,8 @@ class LiveConnection:
                 message: str | None = self._snapshot(edition)
             else:
                 message = edition.update(self.shown, self.viewer, self.shown_as)
-        self.shown, self.shown_as = edition, self.viewer
+        self.shown = edition
+        self.shown_as = self.viewer
         if message is not None:
             await self._send_text(message, edition)
 

@@ -240,7 +240,8 @@ class SessionLog:
             return current
         lines = await self._database.read(_new_entries, hot.session, hot.state)
         if lines and lines[0].seq == 1:
-            hot.state, hot.entries = None, []
+            hot.state = None
+            hot.entries = []
         state = hot.state
         for entry in lines:
             logged = entry.logged()
@@ -280,9 +281,13 @@ def _append(
         "place": state.place,
         "corrections": len(state.corrections),
     }
-    stage, opened, ended = state.stage.value, state.opened_at, state.ended_at
+    stage = state.stage.value
+    opened = state.opened_at
+    ended = state.ended_at
     if state.convened.rehearsal:  # lists and jobs find sessions by these three
-        stage, opened, ended = REHEARSAL, None, None
+        stage = REHEARSAL
+        opened = None
+        ended = None
     store.append(conn, state.session, lines, stage, opened, ended, appointed)
     for line in lines:
         if line.type == BoxRequested.TYPE:  # the worker takes it from here

@@ -29,7 +29,8 @@ def current_groups(
     conn: Connection, cell_id: str, members: Sequence[MemberRow]
 ) -> tuple[GroupLine, ...]:
     """Returns the cell's groups by name, each member in one. A head who has left stays first."""
-    free, groups = {row.id for row in members}, []
+    free = {row.id for row in members}
+    groups = []
     for row in sorted(roster_queries.groups(conn, cell_id), key=lambda row: title_order(row.name)):
         own = free & {row.head_id, *row.member_ids}
         free -= own

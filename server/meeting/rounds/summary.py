@@ -64,7 +64,8 @@ class GroupSession:
         return SessionRecord(self.state)
 
     def shares_round(self, other: "GroupSession") -> bool:
-        own, theirs = self.part, other.part
+        own = self.part
+        theirs = other.part
         return bool(
             own and theirs and own.key == theirs.key and self.state.month == other.state.month
         )
@@ -161,7 +162,8 @@ def _votes(closed: Sequence[GroupSession], obstacle: str) -> Iterator[RoundVote]
         for motion in (vote.motion for vote in row.record.votes.values()):
             if not motion.result or motion.matter or (motion.draft and not motion.draft.whole):
                 continue
-            counted, key = vote_facts(row.state, motion), _question(row.state, motion)
+            counted = vote_facts(row.state, motion)
+            key = _question(row.state, motion)
             if counted.approve is not None and counted.base is not None:
                 motions.setdefault(key, motion)
                 vote = GroupVote(group=row.name, approve=counted.approve, base=counted.base)
@@ -173,7 +175,8 @@ def _votes(closed: Sequence[GroupSession], obstacle: str) -> Iterator[RoundVote]
         if why := obstacle or ("other_text" if len(groups) < len(closed) else ""):
             yield RoundVote(text=motion.text, groups=groups, sentence=say(f"round.not_added.{why}"))
             continue
-        approve, base = sum(vote.approve for vote in groups), sum(vote.base for vote in groups)
+        approve = sum(vote.approve for vote in groups)
+        base = sum(vote.base for vote in groups)
         needed = motion.rule.threshold.needed(base)
         sentence = say(
             "round.added.enough" if approve >= needed else "round.added.too_few",

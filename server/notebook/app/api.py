@@ -38,7 +38,9 @@ async def show_offer(call: Call) -> models.AppOffer:
 
 
 async def choose(call: Call[models.AppChoiceBody]) -> Done:
-    body, account_id, sign_in_id = call.body, account_of(call), call.principal.sign_in_id or ""
+    body = call.body
+    account_id = account_of(call)
+    sign_in_id = call.principal.sign_in_id or ""
     device_id = token_hash(body.key)
     if body.push:
         _require_usable(call.services.config, body.push)
@@ -72,7 +74,8 @@ async def check_device(call: Call[models.AppDeviceBody]) -> models.AppDeviceStat
 
     The device moves to its owner's new sign-in, and is forgotten if another account signs in.
     """
-    database, caller = call.services.database, call.principal
+    database = call.services.database
+    caller = call.principal
     device = await database.read(app_devices.by_id, token_hash(call.body.key), call.now)
     if device is None:
         return models.AppDeviceState(known=False)

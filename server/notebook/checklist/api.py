@@ -53,7 +53,9 @@ SOURCES: list[Source] = [
 
 
 async def show_month(call: Call) -> MonthView:
-    cell_id, now, read = call.path["cell_id"], call.now, call.services.database.read
+    cell_id = call.path["cell_id"]
+    now = call.now
+    read = call.services.database.read
     sessions = await read(cell_sessions, cell_id)
     held = [row for row in reversed(sessions) if schedule.was_held(row)][:SESSIONS_BACK]
     unsigned = [row for row in held if not await read(is_fully_signed, row)][:MAX_UNSIGNED]
@@ -140,7 +142,8 @@ def round_progress(sessions: Sequence[SessionRow], shown: SessionRow | None) -> 
     closed = (row.round for row in sessions if row.round and row.stage == "closed")
     met = {other["group"] for other in closed if other["id"] == line.id}
     names = ", ".join(group.name for group in line.groups if group.id not in met)
-    code, link = "groups_awaited" if names else "groups_met", f"/phien/{shown.id}/cac-to"
+    code = "groups_awaited" if names else "groups_met"
+    link = f"/phien/{shown.id}/cac-to"
     return [_note(code, link, n=len(met), groups=len(line.groups), names=names)]
 
 
@@ -163,7 +166,8 @@ def held_sessions(
     held: Sequence[SessionRow], owed: Mapping[str, Signatures], returned: Mapping[str, str]
 ) -> Iterator[Attention]:
     for session in held:
-        page, day = f"/phien/{session.id}", f"{session.meets_at.astimezone(VIETNAM):%d/%m}"
+        page = f"/phien/{session.id}"
+        day = f"{session.meets_at.astimezone(VIETNAM):%d/%m}"
         day = _with_group(day, session)
         if session.id in returned:
             yield _note("returned", page, urgent=True, day=day, note=returned[session.id])

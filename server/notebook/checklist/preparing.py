@@ -32,7 +32,9 @@ from server.store.tables.meeting import AgendaItemRow, SessionRow
 
 async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     """Creates the month's draft session from the last session, or returns the existing draft."""
-    services, cell_id, starts_at = call.services, call.path["cell_id"], call.body.starts_at
+    services = call.services
+    cell_id = call.path["cell_id"]
+    starts_at = call.body.starts_at
     if starts_at <= call.now or starts_at.year not in YEARS:
         raise BadInput("bad_start")
     sessions = await services.database.read(cell_sessions, cell_id)
@@ -41,7 +43,8 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
     model = unfinished or schedule.last_regular(sessions)
     if model is None:
         raise Conflict("month_no_model")
-    texts, state = await last_texts(call, model), await services.session.state(model.id)
+    texts = await last_texts(call, model)
+    state = await services.session.state(model.id)
     written_for = month_number(model.month)
 
     def create(conn: Connection) -> str:
@@ -73,7 +76,8 @@ async def prepare_month(call: Call[PrepareMonthBody]) -> SessionDetail:
             minute_taker_id=model.minute_taker_id,
             items=[_next_item(item, written_for, month) for item in kept],
         )
-        session_id, items = services.new_id(), validate_items(body, (), rules, services.new_id)
+        session_id = services.new_id()
+        items = validate_items(body, (), rules, services.new_id)
         values = validate_session(body) | {"id": session_id, "cell_id": cell_id, "stage": "draft"}
         store.create_session(conn, values | {"participants": [], "created_at": call.now})
         store.put_agenda(conn, session_id, items)

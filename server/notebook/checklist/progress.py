@@ -40,10 +40,12 @@ async def load_progress(call: Call, session: SessionRow, previous: SessionRow | 
     """
     read = call.services.database.read
     if session.stage == "draft":
-        progress, texts = await read(_of_draft, call, session), await read(drafts.texts, session.id)
+        progress = await read(_of_draft, call, session)
+        texts = await read(drafts.texts, session.id)
     else:
         state = await call.services.session.state(session.id)
-        progress, texts = await read(_of_convened, session, state), logged_texts(state)
+        progress = await read(_of_convened, session, state)
+        texts = logged_texts(state)
         chair = state.members[state.chair].line.member_id
         progress = replace(progress, chairs=chair == call.principal.member_id)
     resolution: Literal["none", "carried", "written"] = "written" if texts else "none"
@@ -111,7 +113,8 @@ def is_fully_signed(conn: Connection, session: SessionRow) -> bool:
 
 async def load_signatures(call: Call, session_id: str) -> Signatures:
     folder = await load_session_documents(call.services, session_id)
-    pending, state = pending_titles(folder), folder.course.state
+    pending = pending_titles(folder)
+    state = folder.course.state
     newest = {name: versions[-1].record for name, versions in folder.versions.items() if versions}
     unwritten = [n for n in folder.versions if n in REQUIRED_DOCUMENTS and n not in newest]
     unsigned = [name for name, record in newest.items() if record.next_signer]

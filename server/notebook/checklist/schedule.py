@@ -49,13 +49,15 @@ def session_at_hand(
     """
     if running := [s for s in sessions if s.stage in RUNNING]:
         return running[-1]
-    this, coming = month_number(now), ahead(sessions, now)
+    this = month_number(now)
+    coming = ahead(sessions, now)
     for session in coming:
         if session.stage != "draft" and abs(session.starts_at - now) <= IMMINENT:
             return session
     if signing := next((s for s in sessions if s.id == being_signed), None):
         return signing
-    own, following = monthly_session(sessions, this), monthly_session(sessions, this + 1)
+    own = monthly_session(sessions, this)
+    following = monthly_session(sessions, this + 1)
     last_month = this + 1 if following else this
     for session in coming:
         month = month_number(session.month)
@@ -95,7 +97,8 @@ def last_regular(sessions: Sequence[SessionRow]) -> SessionRow | None:
 
 def due_day(month: int, rules: RuleSet) -> date:
     """Returns the month's usual meeting day or, on a day off, the next allowed working day."""
-    usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
+    usual = rules.number("session.regular_day")
+    last = rules.number("session.last_regular_day")
     days = (day_of(month, day) for day in range(usual, last + 1))
     return next((day for day in days if not day_off(day, rules)), day_of(month, usual))
 

@@ -140,7 +140,8 @@ def _page(progress: Progress) -> str:
 
 
 def _prepare(upcoming: Upcoming, key: TaskKey) -> MonthTask:
-    when, old = hour_vi(upcoming.starts_at), upcoming.broken_off
+    when = hour_vi(upcoming.starts_at)
+    old = upcoming.broken_off
     update: dict[str, Any] = {"key": key, "act": "prepare"}
     if old is not None:
         case = "broken_off" if old.opened_at else "called_off"
@@ -173,7 +174,8 @@ def _agenda(progress: Progress) -> MonthTask:
 
 
 def _papers(progress: Progress) -> MonthTask:
-    page, stage = _page(progress), progress.session.stage
+    page = _page(progress)
+    stage = progress.session.stage
     changeable = stage == "draft" or stage in GATHERING
     if changeable and progress.resolution == "carried":
         state: TaskState = "open" if stage == "draft" else "optional"
@@ -192,7 +194,8 @@ def _abbreviate(names: Sequence[str]) -> str:
 
 
 def _summons(progress: Progress) -> MonthTask:
-    page, session = _page(progress), progress.session
+    page = _page(progress)
+    session = progress.session
     if session.stage == "draft" and progress.obstacles:
         return _task("summons", "open", "blocked", page, why=progress.obstacles[0])
     if session.stage == "draft":
@@ -233,7 +236,8 @@ def _dues(dues: DuesCount, now: datetime) -> MonthTask:
 
 def _meet(progress: Progress, now: datetime) -> MonthTask:
     session = progress.session
-    page, when = f"/phien/{session.id}", hour_vi(session.starts_at)
+    page = f"/phien/{session.id}"
+    when = hour_vi(session.starts_at)
     join_link = f"{page}/vao" + ("?tap-trung" if session.mode == ONE_ROOM else "")
     chair_link = {"button": say("month.meet.chair"), "link": f"{page}/chu-tri"}
     overrides = chair_link if progress.chairs else {}
@@ -261,7 +265,8 @@ def _meet(progress: Progress, now: datetime) -> MonthTask:
 def _sign(progress: Progress, now: datetime) -> MonthTask:
     if not was_held(progress.session):
         return _task("sign", "locked", "unheld")
-    page, owed = f"/phien/{progress.session.id}", progress.signatures
+    page = f"/phien/{progress.session.id}"
+    owed = progress.signatures
     titles = transform(join(owed.titles, ", "), str.capitalize)
     if progress.returned:
         return _task("sign", "open", "returned", page)

@@ -29,7 +29,8 @@ async def show_year(call: Call) -> DuesYear:
 
 async def record(call: Call[DuesBody]) -> DuesYear:
     """Saves dues changes atomically. Two leaders conflict only on the same member and month."""
-    cell_id, year = call.path["cell_id"], _path_year(call)
+    cell_id = call.path["cell_id"]
+    year = _path_year(call)
     return await call.services.database.write(_record, call.actor, cell_id, year, call.body)
 
 
@@ -85,7 +86,8 @@ def _record(conn: Connection, actor: Actor, cell_id: str, year: int, body: DuesB
     people.lock_cell(conn, cell_id)
     lines = {line.id: line for line in _year(conn, actor, cell_id, year).members}
     for change in body.changes:
-        line, month = lines.get(change.member_id), f"{year}-{change.month:02d}"
+        line = lines.get(change.member_id)
+        month = f"{year}-{change.month:02d}"
         if line is None:
             raise BadInput("dues_member")
         stored = line.months[change.month - 1]

@@ -64,7 +64,8 @@ def _sent(conn: Connection, cell_id: str) -> models.SentNotices:
 
 
 async def send(call: Call[models.NoticeBody]) -> models.SentNotices:
-    body, cell_id = call.body, call.path["cell_id"]
+    body = call.body
+    cell_id = call.path["cell_id"]
     if not body.title:
         raise BadInput("notice_untitled")
 

@@ -34,7 +34,8 @@ async def list_sent(call: Call) -> models.CommitteeNotices:
 
 def _sent(conn: Connection, call: Call) -> models.CommitteeNotices:
     """Lists notices sent to the officer's cells, or by the officer's Party body to lower cells."""
-    sender, notices = Sender(conn, call), []
+    sender = Sender(conn, call)
+    notices = []
     for copy in queries.latest_dispatched(conn, sender.scope, MAX_LISTED):
         dispatch = _dispatch(conn, copy)
         origin = {"id": copy.about, "author": dispatch.by, "sent_at": dispatch.at}
@@ -88,7 +89,8 @@ async def list_readers(call: Call) -> models.NoticeAtCells:
     def read(conn: Connection) -> models.NoticeAtCells:
         sender, copies = _copies(conn, call)
         reports = queries.reports(conn, call.path["notice_id"])
-        own, below = {}, defaultdict[str, list[queries.NoticeDispatch]](list)
+        own = {}
+        below = defaultdict[str, list[queries.NoticeDispatch]](list)
         for copy in copies:
             if sender.scope.assigned_to(cell := (copy.peer_id, copy.cell_id)):
                 own[cell] = copy
@@ -173,7 +175,8 @@ def _follow_up(
 
 async def receive_report(call: Call[NoticeReport]) -> Done:
     """Stores a cell's read receipts. Ignores a notice never sent there or lost in a restore."""
-    body, peer_id = call.body, call.principal.peer_id or ""
+    body = call.body
+    peer_id = call.principal.peer_id or ""
 
     def write(conn: Connection) -> None:
         if queries.dispatched(conn, id=body.dispatch_id, peer_id=peer_id):

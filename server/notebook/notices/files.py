@@ -19,7 +19,8 @@ MAX_UNSENT = 3 * models.MAX_FILES  # of one leader
 
 async def upload_file(call: Call) -> models.NoticeFile:
     assert isinstance(call.request, Request)
-    services, file_id = call.services, call.services.new_id()
+    services = call.services
+    file_id = call.services.new_id()
     async with attachments.parse_upload(call.request) as upload:
         if upload.contents:
             raise Conflict("notice_file_personal")
@@ -41,7 +42,8 @@ async def upload_file(call: Call) -> models.NoticeFile:
 
 def chosen_names(conn: Connection, call: Call[models.NoticeBody]) -> dict[str, str]:
     """Returns distinct names for a notice's files, by id. Raises BadInput for an unknown one."""
-    unsent, names = _unsent(conn, call), dict[str, str]()
+    unsent = _unsent(conn, call)
+    names = dict[str, str]()
     for file_id in dict.fromkeys(call.body.files):
         if file_id not in unsent:
             raise BadInput("notice_file_gone")

@@ -21,7 +21,8 @@ MARGIN = timedelta(hours=1)  # so that no upload is destroyed while a request se
 
 
 async def update_files(services: CoreServices) -> None:
-    database, expired = services.database, services.clock() - UNSENT_LIFETIME - MARGIN
+    database = services.database
+    expired = services.clock() - UNSENT_LIFETIME - MARGIN
     for file_id in await database.read(queries.unused_files, expired):
         await database.write(queries.unlist_file, file_id)
         await delete_blobs(services, file_id)

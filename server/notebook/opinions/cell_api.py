@@ -26,7 +26,8 @@ def _own(conn: Connection, call: Call) -> models.OwnOpinions:
 
 
 async def send(call: Call[models.OpinionBody]) -> models.OwnOpinions:
-    cell_id, member_id = call.path["cell_id"], call.principal.member_id or ""
+    cell_id = call.path["cell_id"]
+    member_id = call.principal.member_id or ""
 
     def write(conn: Connection) -> models.OwnOpinions:
         people.lock_cell(conn, cell_id)

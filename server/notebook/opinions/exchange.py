@@ -60,7 +60,8 @@ def unanswered_opinions(conn: Connection, cell_id: str, today: date) -> list[Att
         return []
     since = waiting[-1].sent_at
     urgent = (today - since.astimezone(VIETNAM).date()).days >= URGENT_AFTER_DAYS
-    title, detail = say("opinion.waiting", n=len(waiting)), say("opinion.since", day=date_vi(since))
+    title = say("opinion.waiting", n=len(waiting))
+    detail = say("opinion.since", day=date_vi(since))
     return [Attention(title, detail, "/y-kien", urgent)]
 
 

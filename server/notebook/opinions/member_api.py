@@ -57,7 +57,8 @@ def _visible(conn: Connection, writer: Writer) -> list[CommitteeOpinionRow]:
     id got its current holder, so a cell cannot read older ones by reassigning the id.
     A device that is held after a recovery reads nothing from before it.
     """
-    member, device_id = writer.member, writer.device_id
+    member = writer.member
+    device_id = writer.device_id
     trusted = not device_id or device_id in independent_devices(
         conn, member.peer_id, member.cell_id
     )
@@ -121,7 +122,8 @@ async def ask_for_link(call: Call[models.OpinionLinkBody]) -> Done:
     The response never reveals whether a link was sent.
     """
     typed = call.body.contact.strip()
-    email, phone = mail_address(pasted_mail_address(typed)) or "", normalise_phone(typed) or ""
+    email = mail_address(pasted_mail_address(typed)) or ""
+    phone = normalise_phone(typed) or ""
     if not email and not phone:
         raise BadInput("opinion_contact")
     if ("email" if email else "sms") not in direct.channels(call.services.config):

@@ -74,7 +74,8 @@ def _notice(
 ) -> models.PrivacyNotice:
     rules = rules_of_cell(conn, cell_id, call.actor.today)
     points = notice_points(rules, call.services.config, guest=guest)
-    version, last = version_of(points), queries.last_showing(conn, reader)
+    version = version_of(points)
+    last = queries.last_showing(conn, reader)
     shown_at = last.shown_at if last and last.version == version else None
     return models.PrivacyNotice(version=version, points=points, shown_at=shown_at)
 

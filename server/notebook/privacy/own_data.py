@@ -82,7 +82,8 @@ def _own_writing(conn: Connection, member: MemberRow, actor: Actor) -> Sections:
     """Returns what the member wrote in the cell. The routes give a former member none of it."""
     if member.left_at is not None:
         return {}
-    account_id, session_ids = actor.account_id or "", queries.summoned_to(conn, member.id)
+    account_id = actor.account_id or ""
+    session_ids = queries.summoned_to(conn, member.id)
     roles = permissions.roles_held(conn, account_id)
     relations = permissions.session_relations(conn, [(s, account_id, roles) for s in session_ids])
     readable = [s for s, to in zip(session_ids, relations, strict=True) if to and to.may_read]

@@ -56,7 +56,8 @@ async def correct_history(call: Call[EffectiveDayBody]) -> Done:
 
 
 async def request_correction(call: Call[models.RecordRequestBody]) -> Done:
-    member_id, text = call.body.member_id, _required(call.body.text)
+    member_id = call.body.member_id
+    text = _required(call.body.text)
 
     def write(conn: Connection) -> None:
         if member_id not in queries.memberships(conn, call.principal.account_id or ""):

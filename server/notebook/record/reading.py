@@ -90,7 +90,8 @@ def waiting_requests(conn: Connection, cell_id: str, today: date) -> list[Attent
         waiting = (row for row in _requests(conn, cell_id, member_id, today) if not row.answered_at)
         if first := min(waiting, key=lambda row: row.due_on, default=None):
             code = "record.overdue" if first.overdue else "record.due"
-            title, detail = say("record.asks", name=name), say(code, day=f"{first.due_on:%d/%m/%Y}")
+            title = say("record.asks", name=name)
+            detail = say(code, day=f"{first.due_on:%d/%m/%Y}")
             alerts.append(Attention(title, detail, f"/dang-vien/{member_id}", first.overdue))
     return alerts
 

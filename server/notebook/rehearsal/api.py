@@ -37,7 +37,8 @@ async def start_rehearsal(call: Call) -> LatestRehearsal:
 
 def _prepare(conn: Connection, call: Call) -> Preparation | None:
     """Writes the rows of a new rehearsal. None if the cell's rehearsal has begun already."""
-    cell_id, at_once = call.path["cell_id"], call.services.config.sessions_at_once
+    cell_id = call.path["cell_id"]
+    at_once = call.services.config.sessions_at_once
     convening.lock_schedule(conn)
     running = lifetime.running(store.listed(conn))
     own = next((rehearsal for rehearsal in running if rehearsal.cell_id == cell_id), None)

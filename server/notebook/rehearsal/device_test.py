@@ -14,14 +14,16 @@ from server.store.meeting import rehearsals
 
 async def open_room(call: Call) -> DeviceTestRoom:
     """Returns the tokens with which the caller's device tries the media engine."""
-    session, session_id = call.services.session, call.path["session_id"]
+    session = call.services.session
+    session_id = call.path["session_id"]
     await session.person(session_id, call.principal)
     state = await session.state(session_id)
     if state.convened.one_room:
         raise Unlawful("one_room")
     if state.stage in ENDED:
         raise Unlawful("media_not_open")
-    config, room = call.services.config, new_test_room(call.now)
+    config = call.services.config
+    room = new_test_room(call.now)
     return DeviceTestRoom(
         url=config.livekit_url,
         sender=member_token(config, room, "sender"),

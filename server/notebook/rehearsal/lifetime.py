@@ -56,9 +56,11 @@ async def end(log: SessionLog, session_id: str, code: str, now: datetime) -> tup
 
 async def end_and_remove_rehearsals(services: CoreServices) -> datetime | None:
     """Ends rehearsals that overrun or block a real session, and deletes old ended ones."""
-    database, now = services.database, services.clock()
+    database = services.database
+    now = services.clock()
     rehearsals = await database.read(store.listed)
-    log, continuing = SessionLog(database, lambda _session_id: None), 0
+    log = SessionLog(database, lambda _session_id: None)
+    continuing = 0
     for row in rehearsals:
         if row.ended or not row.head_seq:  # without a log its start was interrupted
             if now >= (from_text(row.ended) if row.ended else row.starts_at) + KEPT:

@@ -114,7 +114,8 @@ def _session(
     claim = score = None
     for event in map(event_of, log):
         if isinstance(event, log_events.ScoreClaimed):
-            claim, score = event, None
+            claim = event
+            score = None
         elif isinstance(event, log_events.ScoreAgreed):
             score = claim
     when = vietnam_day(row.meets_at), row.month % 12 + 1
@@ -123,7 +124,8 @@ def _session(
 
 
 def _resolutions(log: Sequence[EndedSessionEntry]) -> int:
-    resolutions, passed = set[str](), set[str]()
+    resolutions = set[str]()
+    passed = set[str]()
     for event in map(event_of, log):
         match event:
             case log_events.MotionProposed(decision="resolution"):

@@ -48,11 +48,10 @@ async def show_review(call: Call) -> models.YearReview:
 
 def _review(conn: Connection, call: Call) -> models.YearReview:
     cell_id, year = _cell_and_year(call)
-    review, session = (
-        queries.review(conn, cell_id, year),
-        queries.review_session(conn, cell_id, year),
-    )
-    rows, due_on = queries.assessments(conn, cell_id, year), review.due_on if review else None
+    review = queries.review(conn, cell_id, year)
+    session = queries.review_session(conn, cell_id, year)
+    rows = queries.assessments(conn, cell_id, year)
+    due_on = review.due_on if review else None
     listed = [
         models.Assessed(
             member_id=member.id,
@@ -76,13 +75,15 @@ def _review(conn: Connection, call: Call) -> models.YearReview:
 
 async def set_deadline(call: Call[models.ReviewDeadlineBody]) -> models.YearReview:
     """Opens the cell's yearly review with a deadline for self-assessments, or moves that date."""
-    (cell_id, year), today = _cell_and_year(call), call.actor.today
+    cell_id, year = _cell_and_year(call)
+    today = call.actor.today
     if not today <= call.body.due_on <= today + LATEST_DEADLINE:
         raise BadInput("review_deadline")
 
     def put(conn: Connection) -> None:
         people.lock_cell(conn, cell_id)
-        known, latest = queries.review(conn, cell_id, year), queries.latest_review(conn, cell_id)
+        known = queries.review(conn, cell_id, year)
+        latest = queries.latest_review(conn, cell_id)
         require_revision(call.body.revision, revision_of(known.due_on if known else None))
         if latest and latest.year > year:
             raise Conflict("review_later_year", year=latest.year)
@@ -97,7 +98,8 @@ async def set_deadline(call: Call[models.ReviewDeadlineBody]) -> models.YearRevi
 
 async def note_paper(call: Call[models.PaperReceivedBody]) -> models.YearReview:
     """Sets or clears the mark that a member handed in their self-assessment on paper."""
-    (cell_id, year), body = _cell_and_year(call), call.body
+    cell_id, year = _cell_and_year(call)
+    body = call.body
 
     def note(conn: Connection) -> None:
         people.lock_cell(conn, cell_id)
@@ -177,7 +179,8 @@ async def download_summary(call: Call) -> Response:
 
     The file carries no time of day, so that repeated downloads have the same hash.
     """
-    form, today = call.path["form"], datetime.combine(call.actor.today, time(), VIETNAM)
+    form = call.path["form"]
+    today = datetime.combine(call.actor.today, time(), VIETNAM)
     if form not in _RENDERERS:
         raise NotFound
     document = await call.services.database.read(_document, call, today)

@@ -20,7 +20,8 @@ def _own(conn: Connection, call: Call) -> OwnAssessment | None:
     member = people.member_by_id(conn, call.principal.member_id or "")
     if review is None or member is None or review.due_on < call.actor.today - assessments.RETENTION:
         return None
-    today, row = call.actor.today, queries.assessment(conn, member.id, review.year)
+    today = call.actor.today
+    row = queries.assessment(conn, member.id, review.year)
     barred = assessments.is_barred(conn, member.cell_id, today)
     expected = assessments.is_assessed(conn, member.cell_id, member.id, review.year, today)
     owed = expected and not assessments.is_handed_in(row)

@@ -30,7 +30,8 @@ def count_changes(histories: Iterable[MemberHistory], year: int) -> Counter[str]
 
 
 def _change(history: MemberHistory, day: date) -> str | None:
-    before, after = _own_kind(history, day - timedelta(days=1)), _own_kind(history, day)
+    before = _own_kind(history, day - timedelta(days=1))
+    after = _own_kind(history, day)
     if after and not before:
         admitted = history.member.admitted_on
         same_month = admitted and day.replace(day=1) <= admitted <= day

@@ -61,9 +61,11 @@ def _sessions(figures: YearFigures) -> Iterator[str]:
 def _attendance(figures: YearFigures) -> Iterator[str]:
     whole = [session for session in figures.sessions if session.kind not in PARTIAL]
     whole += [session for session in figures.monthly if session.part]
-    members, attended = sum(row.expected for row in whole), sum(row.attended for row in whole)
+    members = sum(row.expected for row in whole)
+    attended = sum(row.attended for row in whole)
     if members:
-        excused, share = sum(row.excused for row in whole), percent_vi(attended, members)
+        excused = sum(row.excused for row in whole)
+        share = percent_vi(attended, members)
         absent = {"excused": excused, "unexcused": members - attended - excused}
         yield text("attendance", attended=attended, members=members, share=share, **absent)
 
@@ -104,7 +106,8 @@ def _roster(figures: YearFigures) -> Iterator[str]:
 
 def _dues(figures: YearFigures) -> Iterator[str]:
     if counts := figures.dues.values():
-        paid, owing = sum(month.paid for month in counts), sum(month.owing for month in counts)
+        paid = sum(month.paid for month in counts)
+        owing = sum(month.owing for month in counts)
         yield text("dues", months=len(counts), paid=paid, owing=owing)
     if missing := [month for month in figures.months if month not in figures.dues]:
         yield text("dues_missing", months=_listed(missing))
@@ -141,5 +144,6 @@ def summary_document(
 
 
 def _row(row: HeldSession) -> tuple[str, ...]:
-    kind, score = text(f"kind.{row.kind}").capitalize(), str(row.score.total) if row.score else ""
+    kind = text(f"kind.{row.kind}").capitalize()
+    score = str(row.score.total) if row.score else ""
     return f"{row.day:%d/%m/%Y}", kind, f"{row.attended}/{row.expected}", score

@@ -67,7 +67,9 @@ def waiting_offices(
 
 async def confirm_change(call: Call[models.ConfirmChangeBody]) -> Done:
     """Applies a proposed roster change. A change of office awaits a second person's approval."""
-    actor, body, cell_id = call.actor, call.body, call.path["cell_id"]
+    actor = call.actor
+    body = call.body
+    cell_id = call.path["cell_id"]
     document = validate_document(body, actor.today)
 
     def write(conn: Connection) -> None:
@@ -168,7 +170,8 @@ def _record(
 
 
 async def show_handover(call: Call) -> models.SecretaryHandover:
-    cell_id, read = call.path["cell_id"], call.services.database.read
+    cell_id = call.path["cell_id"]
+    read = call.services.database.read
     secretary = await read(_secretary, cell_id)
     signatures = await open_signatures(call.services, secretary.id) if secretary else []
 
@@ -201,7 +204,9 @@ async def hand_over(call: Call[models.SuccessorBody]) -> Done:
 
     If a session has elected that member, the request refers to that vote.
     """
-    actor, cell_id, member_id = call.actor, call.path["cell_id"], call.body.member_id
+    actor = call.actor
+    cell_id = call.path["cell_id"]
+    member_id = call.body.member_id
     document = validate_document(call.body, actor.today)
 
     def write(conn: Connection) -> None:

@@ -18,7 +18,9 @@ async def list_groups(call: Call) -> PartyGroups:
 
 async def save_group(call: Call[PartyGroupBody]) -> PartyGroups:
     """Creates a party group (a subdivision of a cell), or overwrites the one in the URL."""
-    body, cell_id, group_id = call.body, call.path["cell_id"], call.path.get("group_id")
+    body = call.body
+    cell_id = call.path["cell_id"]
+    group_id = call.path.get("group_id")
 
     def write(conn: Connection) -> PartyGroups:
         locked_cell(conn, cell_id)

@@ -63,7 +63,8 @@ def _remind(conn: Connection, now: datetime) -> None:
 
 
 def _unreminded(conn: Connection, now: datetime) -> list[tuple[MemberRow, date]]:
-    sent, today = key_values.with_prefix(conn, REMINDED), now.astimezone(VIETNAM).date()
+    sent = key_values.with_prefix(conn, REMINDED)
+    today = now.astimezone(VIETNAM).date()
     return [
         (member, ends)
         for cell in people.cells(conn)

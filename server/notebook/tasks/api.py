@@ -14,7 +14,8 @@ from server.store.meeting import convening
 
 
 async def list_my_tasks(call: Call) -> MyTasks:
-    account_id, database = call.principal.account_id or "", call.services.database
+    account_id = call.principal.account_id or ""
+    database = call.services.database
     tasks = await database.read(own_open_tasks, account_id, call.actor.today)
     signatures = []
     for member_id in await database.read(permissions.former_signers, account_id):
@@ -23,7 +24,8 @@ async def list_my_tasks(call: Call) -> MyTasks:
 
 
 async def report_progress(call: Call[TaskReportBody]) -> Done:
-    body, member_id = call.body, call.principal.member_id or ""
+    body = call.body
+    member_id = call.principal.member_id or ""
     if not body.text and body.state != "done":
         raise BadInput("task_report_empty")
 
@@ -57,7 +59,8 @@ async def list_cell_tasks(call: Call) -> CellTasks:
 
 async def list_reviewed_tasks(call: Call) -> ReviewedTasks:
     """Lists the tasks that a session reviews, with the progress reports made before it ended."""
-    session_id, database = call.path["session_id"], call.services.database
+    session_id = call.path["session_id"]
+    database = call.services.database
     session = await database.read(convening.session_by_id, session_id)
     if session is None:
         raise NotFound

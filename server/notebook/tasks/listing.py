@@ -15,7 +15,8 @@ def cell_tasks(
     conn: Connection, cell_id: str, today: date, until: datetime | None = None
 ) -> list[TaskShown]:
     """Lists a cell's open and closed tasks by date, ignoring progress reported after `until`."""
-    reports, shown = queries.latest(conn, cell_id, until), []
+    reports = queries.latest(conn, cell_id, until)
+    shown = []
     for task in given_tasks(conn, cell_id):
         report = reports.get(task.line.id)
         unfinished = task.outcome == "open" and not (report and report.state == "done")

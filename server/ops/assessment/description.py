@@ -28,8 +28,10 @@ TIMEOUT = 60.0  # seconds
 
 def describe_installation(environ: Mapping[str, str], now: datetime) -> str:
     """Raises ConfigError if the database is unreadable: default rules might not be in force."""
-    plan, day = plan_from_environment(environ, at_work=False), vietnam_day(now)
-    config, media = plan.config, media_config(plan) if plan.media else None
+    plan = plan_from_environment(environ, at_work=False)
+    day = vietnam_day(now)
+    config = plan.config
+    media = media_config(plan) if plan.media else None
     if is_missing_file(config.database_url):
         raise ConfigError([say("description.no_database")])
     try:
@@ -57,7 +59,8 @@ def _read(url: str, day: date) -> tuple[Sequence[PeerRow], list[tuple[str, RuleS
     """Returns the peers, and each body's name and rules, the top body first."""
     with closing(Database(url)) as database, database.engine.connect() as conn:
         require_current(conn)
-        tree, book = tree_on(conn, day), RuleBook(conn)
+        tree = tree_on(conn, day)
+        book = RuleBook(conn)
         lower = sorted((tree.bodies[body_id].name, body_id) for body_id in tree.parents)
         bodies = [(tree.bodies[tree.root].name, tree.root), *lower]
         return peers(conn), [(name, book.of_body(body_id, day)) for name, body_id in bodies]

@@ -50,7 +50,8 @@ def flows(config: Config, media: MediaConfig | None, peers: Iterable[PeerRow]) -
     if config.tls and not config.tls_cert:
         yield say("description.flow.proxy")
     if config.installation_kind == "cell":
-        public, internal = _origin(config.livekit_url), _origin(config.livekit_internal_url)
+        public = _origin(config.livekit_url)
+        internal = _origin(config.livekit_internal_url)
         yield say("description.flow.media", to=public, internal=internal)
         if media is None:
             yield say("description.flow.other_media")
@@ -73,8 +74,12 @@ def flows(config: Config, media: MediaConfig | None, peers: Iterable[PeerRow]) -
 
 def _services(config: Config, media: MediaConfig | None) -> dict[str, Iterable[str]]:
     """Returns the addresses of each optional service; none if it is not configured."""
-    mail, sso, sip, words = config.mail, config.sso, config.gateway, config.words
-    upkeep, signing = config.upkeep, config.signing
+    mail = config.mail
+    sso = config.sso
+    sip = config.gateway
+    words = config.words
+    upkeep = config.upkeep
+    signing = config.signing
     endpoints = astuple(sso.endpoints) if sso and sso.endpoints else ()
     security = say(f"description.mail.{mail.security}") if mail else ""
     services: dict[str, Iterable[str]] = {

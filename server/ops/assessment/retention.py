@@ -28,7 +28,8 @@ def by_rules(bodies: Sequence[tuple[str, RuleSet]]) -> Iterator[str]:
 
 def _periods(rules: RuleSet) -> Iterator[str]:
     for kind in KINDS:
-        rule, words = rules.rule(f"archive.{kind}_permanent"), say("archive.permanent")
+        rule = rules.rule(f"archive.{kind}_permanent")
+        words = say("archive.permanent")
         if not rule.value:
             rule = rules.rule(f"archive.{kind}_years")
             words = say("description.kept.years", n=rule.value)

@@ -137,7 +137,8 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
     if not is_empty(config.data_dir):
         raise BackupFailed(_explain_not_empty(config))
     # Never into a folder that the operator maintains: a root removed there must not come back.
-    trust, work = (config.data_dir / TRUST).resolve(), config.data_dir / ".restoring"
+    trust = (config.data_dir / TRUST).resolve()
+    work = config.data_dir / ".restoring"
     try:
         with RestoreWriter(config.data_dir) as unpacking, open_archive(source) as archive:
             listed = archive.listed
@@ -380,7 +381,9 @@ def _add_bytes(archive: tarfile.TarFile, name: str, data: bytes) -> None:
 
 def _entry(name: str, size: int) -> tarfile.TarInfo:
     entry = tarfile.TarInfo(name)
-    entry.size, entry.mode, entry.mtime = size, 0o600, int(datetime.now(UTC).timestamp())
+    entry.size = size
+    entry.mode = 0o600
+    entry.mtime = int(datetime.now(UTC).timestamp())
     return entry
 
 

@@ -18,7 +18,8 @@ from server.secret_ballots.tables import box_secret
 from server.store.database import Database
 from server.store.schema import upgrade
 
-SQLITE, POSTGRES = "chibo.db", "chibo.dump"  # file names of the dumps
+SQLITE = "chibo.db"  # file name of the dump
+POSTGRES = "chibo.dump"  # file name of the dump
 _VERSION = re.compile(r"FROM stdin;\n(\w+)\n")
 
 
@@ -136,7 +137,8 @@ def _run(program: str, arguments: list[str], database: Database) -> None:
 
 def _call(program: str, arguments: list[str], env: dict[str, str]) -> str:
     """Runs a PostgreSQL client program and returns its standard output."""
-    command, env = [program, *arguments], os.environ | env
+    command = [program, *arguments]
+    env = os.environ | env
     try:
         return subprocess.run(command, env=env, check=True, capture_output=True, text=True).stdout
     except FileNotFoundError:

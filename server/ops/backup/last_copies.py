@@ -33,7 +33,9 @@ class LostFiles:
     def __init__(
         self, config: Config, database: Database, pool: BackupPool, newest: Mapping[str, str]
     ) -> None:
-        self._config, self._query, self._newest = config, database.write_blocking, newest
+        self._config = config
+        self._query = database.write_blocking
+        self._newest = newest
         self._pool = pool
         self._blobs = local_folder(config.blob_url)
         self._inventory = self._query(stored_files.hashes) if self._blobs else {}
@@ -48,7 +50,8 @@ class LostFiles:
     def _is_lost(self, name: str, digest: str) -> bool:
         if not (match := _RECORDING.fullmatch(name)):
             return self._inventory.get(name.removeprefix("blobs/")) == digest
-        session_id, file = match[1], Path(match[2])
+        session_id = match[1]
+        file = Path(match[2])
         if self._is_destroyed(session_id):
             return False
         if file.name == OWN_KEY_FILE:  # a rotation changes it

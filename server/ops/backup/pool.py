@@ -21,7 +21,8 @@ class BackupPool:
     """A folder of backed-up files named by SHA-256. `known` has the last backup's digests."""
 
     def __init__(self, folder: Path, known: Mapping[str, str] | None = None) -> None:
-        self.folder, self._known = folder, known or {}
+        self.folder = folder
+        self._known = known or {}
         self._reused: dict[str, int] = {}  # the size of each file that `store` did not write
         self._written: set[str] = set()
 
@@ -32,7 +33,8 @@ class BackupPool:
         """Returns the file's digest in the last backup if size and mtime still match, else ''."""
         if digest := self._known.get(name, ""):
             try:
-                pooled, now = self.path(digest).stat(), path.stat()
+                pooled = self.path(digest).stat()
+                now = path.stat()
             except FileNotFoundError:
                 return ""
             if (pooled.st_size, int(pooled.st_mtime)) == (now.st_size, int(now.st_mtime)):
@@ -73,7 +75,8 @@ class BackupPool:
 
         The cycle is a power of two, so a file has its turn within MAX_NIGHTS as the pool grows.
         """
-        nights, size = 1, sum(self._reused.values())
+        nights = 1
+        size = sum(self._reused.values())
         while nights < MAX_NIGHTS and size > nights * REREAD_BYTES:
             nights *= 2
         turn = day.toordinal() % nights

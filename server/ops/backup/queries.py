@@ -110,7 +110,8 @@ def _payload_matches(entry: Entry) -> bool:
 def check_logs(conn: Connection, *, with_payloads: bool = False) -> str:
     """Returns the place of the first break in a session's hash chain, or ""."""
     for head in conn.execute(select(session.c.id, session.c.head_seq, session.c.head_hash)).all():
-        seq, prev = 0, GENESIS
+        seq = 0
+        prev = GENESIS
         for entry in entries_after(conn, head.id, 0):
             seq += 1
             if (entry.seq, entry.prev) != (seq, prev) or statement_hash(

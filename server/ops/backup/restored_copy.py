@@ -122,7 +122,8 @@ def _skip_numbers(conn: Connection, count: int, now: datetime) -> str:
         return say("recovery.not_waiting")
     waiting = [cell for cell in register.cell_ids(conn) if restores.numbers_wait(conn, cell)]
     restores.release_numbers(conn)
-    book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
+    book = RuleBook(conn)
+    today = now.astimezone(VIETNAM).date()
     for cell_id, kind, _ in product(waiting, SYMBOLS, range(count)):
         years = register_years(book.of_cell(("", cell_id), today), now)
         register.take(conn, "", cell_id, years, kind)

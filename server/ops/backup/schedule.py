@@ -22,14 +22,16 @@ from server.store.database import Connection
 from server.store.meeting import sessions
 
 RETRY_AFTER = timedelta(hours=1)  # after a failed backup
-WEEKS, MONTHS = 5, 12
+WEEKS = 5
+MONTHS = 12
 BACKUP_TIMEOUT = timedelta(
     hours=12
 )  # a backup reads a lot of the disk that a running session writes to
 INTERIM_EVERY = timedelta(hours=1)
 INTERIM_GAP = timedelta(minutes=15)  # sessions that close within it share a backup
 AFTER_CLOSE = timedelta(minutes=2)  # for the recording to end and the report to be sealed
-CHANGED, INTERIM = "changed", "interim_backup"  # keys, of which only the time matters
+CHANGED = "changed"  # a key, of which only the time matters
+INTERIM = "interim_backup"  # likewise
 # An idle server writes these too, when it polls its peers or checks its archive.
 _HOUSEKEEPING = {
     *("outbox", "peer_backoff", "peer_health", "changed_subject"),
@@ -81,7 +83,8 @@ def backups_to_keep(backup_times: Iterable[datetime], days: int) -> set[datetime
 def backup_status(conn: Connection) -> BackupStatus:
     stored = key_values.get(conn, "backup")
     record = stored[0] if stored else {}
-    good, tried = record.get("good_at"), record.get("tried_at")
+    good = record.get("good_at")
+    tried = record.get("tried_at")
     return BackupStatus(
         datetime.fromisoformat(good) if good else None,
         record.get("problem", ""),
@@ -128,7 +131,8 @@ def due_backup(conn: Connection, now: datetime, at: time) -> Literal["scheduled"
     While a session runs, the nightly one waits until it is overdue, and the closing of another
     session triggers no interim one.
     """
-    status, running = backup_status(conn), sessions.running(conn)
+    status = backup_status(conn)
+    running = sessions.running(conn)
     waited = now - BACKUP_TIMEOUT
     # `due` would mistake an attempt after `waited` for a sign that the clock was ahead.
     tried_lately = status.tried_at is not None and waited < status.tried_at <= now
@@ -144,7 +148,8 @@ async def back_up_when_due(services: CoreServices) -> None:
     """Runs a due backup in a child process, which can be killed and frees its memory on exit."""
     if services.config.upkeep.backup_dir is None:
         return
-    now, at = services.clock(), services.config.upkeep.backup_at
+    now = services.clock()
+    at = services.config.upkeep.backup_at
     if not (kind := await services.database.read(due_backup, now, at)):
         return
     # A server that was started after a failed restore must not write the folder's newest backup.

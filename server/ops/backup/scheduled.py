@@ -98,7 +98,9 @@ class _Series:
     """The backups of one installation; another may keep its own in the same folder."""
 
     def __init__(self, config: Config, database: Database, folder: Path, installation: str) -> None:
-        self.config, self.database, self.folder = config, database, folder
+        self.config = config
+        self.database = database
+        self.folder = folder
         self.name = f"chibo-{installation[:SHORT_ID]}"
         self.interim_name = f"{self.name}-interim"
         self._written: dict[str, str] = {}  # the listing of the backup that was just made
@@ -128,7 +130,8 @@ class _Series:
 
         Only the nightly run prunes the files that the backups share.
         """
-        earlier, known = self.made(self.interim_name), self._newest_listing()
+        earlier = self.made(self.interim_name)
+        known = self._newest_listing()
         target, message = self._write(self.interim_name, now, self._pool(known))
         last_night = sorted(self.made().values())[-1:]
         lost = self._lost_folders([*last_night, *earlier.values()])
@@ -153,7 +156,8 @@ class _Series:
         return {}
 
     def _write(self, name: str, now: datetime, pool: BackupPool) -> tuple[Path, str]:
-        config, passphrase = self.config, self.config.upkeep.backup_passphrase_file
+        config = self.config
+        passphrase = self.config.upkeep.backup_passphrase_file
         for partial in self.folder.glob(f".{self.name}-*.part"):
             partial.unlink()
         self._require_room(pool)
@@ -164,7 +168,8 @@ class _Series:
         target = self.folder / f"{name}-{now.astimezone(VIETNAM):{STAMPS[ambiguous]}}.tar"
 
         def check(archive: Path) -> None:
-            nightly, skipped = name == self.name, pool.reused()
+            nightly = name == self.name
+            skipped = pool.reused()
             if nightly:
                 skipped -= pool.due_for_rereading(now.astimezone(VIETNAM).date())
             check_backup(archive, passphrase, config.data_dir, skipped, test_restore=nightly)
@@ -226,7 +231,8 @@ class _Series:
 
         Skips a file that cannot be opened: that stops the pruning, but not the backup.
         """
-        intact, unreadable = [], []
+        intact = []
+        unreadable = []
         for _, path in sorted(self.made().items()):
             try:
                 read_listing(path)
@@ -245,7 +251,8 @@ class _Series:
         the only copies.
         """
         stored = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.hashes)}
-        there, lost = self._written, {}
+        there = self._written
+        lost = {}
         for path in earlier:  # one at a time: years of segments make long lists
             try:
                 names = read_listing(path)
@@ -293,7 +300,8 @@ class _Series:
         """
         last_copies = self._last_copies(old)
         old = set(old) - self._needed_for_repair() - last_copies.keys()
-        used, unreadable = set[str](), []
+        used = set[str]()
+        unreadable = []
         for path in self._sharing_pool():
             try:
                 listing = read_listing(path)
@@ -321,7 +329,8 @@ class _Series:
         if not old:
             return {}
         lost = LostFiles(self.config, self.database, self._pool({}), self._written)
-        kept, covered = dict[Path, list[str]](), set[tuple[str, str]]()
+        kept = dict[Path, list[str]]()
+        covered = set[tuple[str, str]]()
         for path in sorted(old, reverse=True):
             try:
                 listing = read_listing(path)

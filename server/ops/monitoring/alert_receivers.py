@@ -113,7 +113,8 @@ class EmailReceiver:
 
     def __init__(self, config: Config, server: MailServer, address: str) -> None:
         self.name = address
-        self._config, self._server = config, server
+        self._config = config
+        self._server = server
 
     async def send(
         self, alerts: Sequence[AlertNotification], standing: Sequence[Alarm] = ()

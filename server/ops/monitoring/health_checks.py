@@ -161,9 +161,11 @@ class _StoredHealth:
 
 
 def _read_stored_health(conn: Connection, config: Config, now: datetime) -> _StoredHealth:
-    recorder, committee = key_values.get(conn, "recorder"), key_values.get(conn, "committee_away")
+    recorder = key_values.get(conn, "recorder")
+    committee = key_values.get(conn, "committee_away")
     waiting = [t for t in (outbox.waiting_since(conn), key_values.unsealed_since(conn)) if t]
-    upload, overloaded = key_values.get(conn, "upload_waits"), key_values.get(conn, "overloaded")
+    upload = key_values.get(conn, "upload_waits")
+    overloaded = key_values.get(conn, "overloaded")
     return _StoredHealth(
         worker=_worker(conn, now),
         gateway="ok" if config.gateway.enabled and is_gateway_up(conn, now) else "away",

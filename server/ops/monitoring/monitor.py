@@ -56,7 +56,8 @@ class Monitor:
         speaks: bool,
         others: Callable[[HealthStatus], Awaitable[HealthStatus]] | None = None,
     ) -> None:
-        self.services, self.probes = services, probes
+        self.services = services
+        self.probes = probes
         self.receivers = receivers(services.config)
         self._speaks = self._in_application = speaks
         self._others = others
@@ -128,7 +129,9 @@ class Monitor:
             if stored is None or stored[1] < overloaded:
                 key_values.put(conn, "overloaded", {}, overloaded)
         if now - self._contacts_kept >= CONTACTS_EVERY or now < self._contacts_kept:
-            contacts, self.probes.peers_seen, self._contacts_kept = self.probes.peers_seen, {}, now
+            contacts = self.probes.peers_seen
+            self.probes.peers_seen = {}
+            self._contacts_kept = now
             health.record_contacts(conn, dict(contacts))
         config = self.services.config
         return leases.acquire(conn, "watchman", self._holder, LEASE, config.seat)
@@ -153,7 +156,8 @@ class Monitor:
                 else:
                     del self._unconfirmed[receiver.name]
             if after != before or self._unsent.get(receiver.name) != missed:
-                states[receiver.name], self._unkept = after, True
+                states[receiver.name] = after
+                self._unkept = True
         if self._unkept:
             try:
                 await self.services.database.write(self._save_states, states, now)

@@ -40,7 +40,8 @@ from server.store.transfer import (
     target_transaction,
 )
 
-SETTING, FILE_SETTING = "CHIBO_DATABASE_URL", "CHIBO_DATABASE_URL_FILE"
+SETTING = "CHIBO_DATABASE_URL"
+FILE_SETTING = "CHIBO_DATABASE_URL_FILE"
 COMMITTED = "committed"  # the marker's second line; its first is the target
 
 
@@ -116,7 +117,8 @@ def _require_movable(source: Connection, config: Config, file: Path) -> None:
 
 
 def _move(source: Connection, file: Path, address: str, report: Report) -> str:
-    marker, place = moved_marker(file), without_password(parse_target(address))
+    marker = moved_marker(file)
+    place = without_password(parse_target(address))
     earlier = marker.read_text("utf-8").splitlines() if marker.exists() else []
     with target_transaction(address) as target:
         arrived = place in earlier and registered_id(target) == registered_id(source)

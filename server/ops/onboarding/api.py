@@ -107,12 +107,14 @@ async def download_template(_call: Call) -> Response:
 
 
 async def show_invitations(call: Call) -> models.InvitationProgress:
-    read, config = call.services.database.read, call.services.config
+    read = call.services.database.read
+    config = call.services.config
     return await read(inviting.progress, config, call.actor, call.path["body_id"])
 
 
 async def invite(call: Call[models.InvitationsBody]) -> models.InvitationsMade:
-    services, body_id = call.services, call.path["body_id"]
+    services = call.services
+    body_id = call.path["body_id"]
     return await services.database.write(
         inviting.invite, services.config, services.keys, call.actor, body_id, call.body
     )
@@ -120,7 +122,9 @@ async def invite(call: Call[models.InvitationsBody]) -> models.InvitationsMade:
 
 async def download_absent(call: Call) -> Response:
     """Returns a CSV of the people in and below a Party body who have not set up their account."""
-    read, actor, body_id = call.services.database.read, call.actor, call.path["body_id"]
+    read = call.services.database.read
+    actor = call.actor
+    body_id = call.path["body_id"]
     tree = await read(tree_on, actor.today)
     people = await read(invitations.not_in_yet, tree.subtree([body_id]), actor.today, call.now)
     data = await in_long_task_pool(sheets.absent_sheet, people, tree)

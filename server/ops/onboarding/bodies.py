@@ -19,7 +19,8 @@ from server.store.bodies.administration import StaffRoleHeld, managed_by, staff_
 from server.store.caller import Actor
 from server.store.database import Connection
 
-MAX_BODIES, MAX_OFFICERS = 2000, 2000  # each gets the same checks as a manual entry
+MAX_BODIES = 2000  # each gets the same checks as a manual entry
+MAX_OFFICERS = 2000  # likewise
 MAX_ALIKE = 10  # notes about names that differ only in diacritics
 
 
@@ -30,7 +31,10 @@ class BodyImport:
     """
 
     def __init__(self, conn: Connection, actor: Actor, listed: Organisation, outcome: Outcome):
-        self._conn, self._actor, self._listed, self._outcome = conn, actor, listed, outcome
+        self._conn = conn
+        self._actor = actor
+        self._listed = listed
+        self._outcome = outcome
         self.managed = managed_by(conn, actor.account_id, actor.today)
         self.ids: dict[Place, str] = {}
         self._new: set[str] = set()
@@ -55,7 +59,9 @@ class BodyImport:
 
     def _name_new_bodies(self, places: Mapping[Place, Source]) -> None:
         """Notes the new Party bodies by name, and warns of near-duplicates that may be typos."""
-        tree, names, alike = self.managed.tree, list[str](), list[str]()
+        tree = self.managed.tree
+        names = list[str]()
+        alike = list[str]()
         first: dict[tuple[str, str], str] = {}
         for body_id in self.managed.bodies & tree.parents.keys():
             name = tree.bodies[body_id].name
@@ -73,7 +79,9 @@ class BodyImport:
             self._outcome.notes[:0] = [*alike[:MAX_ALIKE], new]
 
     def _write_body(self, place: Place, source: Source, *, alone: bool) -> None:
-        tree, unit, code = self.managed.tree, place.base or place.commune, self._code(place)
+        tree = self.managed.tree
+        unit = place.base or place.commune
+        code = self._code(place)
         level: Level = "base" if place.base else "commune"
         parent = self.ids.get(Place(place.commune)) if place.base else tree.root
         if unit is None or parent is None:
@@ -149,7 +157,8 @@ class BodyImport:
         if moved or renamed or (code and known.code and code != known.code):
             self._outcome.add("skipped", source, "body_differs", name=known.name)
         elif known.id == tree.root and body_key(known.name) != unit.key:
-            name, code = committee_name(unit.name), code or known.code
+            name = committee_name(unit.name)
+            code = code or known.code
             editing.rename_body(self._conn, self._actor, known.id, known.level, name, code)
             self._outcome.notes.append(say("list.root_named", name=name))
         elif code and not known.code:
@@ -158,7 +167,8 @@ class BodyImport:
             self._outcome.counts["corrected"] += 1
 
     def write_officers(self) -> None:
-        officers, outcome = self._listed.people, self._outcome
+        officers = self._listed.people
+        outcome = self._outcome
         if len(officers) > MAX_OFFICERS:
             outcome.add("error", Source(), "too_many_officers", most=MAX_OFFICERS)
             return

@@ -27,9 +27,12 @@ FETCHED_WITHIN = timedelta(minutes=30)  # after this the cards can no longer be 
 
 async def latest_cards(services: CoreServices, actor: Actor) -> bytes:
     """Returns the PDF of the actor's latest invitation cards. Raises NotFound."""
-    read, today, now = services.database.read, actor.today, actor.now
+    read = services.database.read
+    today = actor.today
+    now = actor.now
     managed = await read(managed_by, actor.account_id, today)
-    giver, since = actor.account_id or "", now - FETCHED_WITHIN
+    giver = actor.account_id or ""
+    since = now - FETCHED_WITHIN
     people = await read(invitations.latest_cards, managed.bodies, today, now, giver, since)
     if not people:
         raise NotFound("invitation_cards_gone")

@@ -19,7 +19,8 @@ from server.store.tables.people import CellRow
 
 MAX_NAME = 120
 # A cell under another name keeps at least this many members, and more than this share of them.
-MIN_KEPT, KEPT_SHARE = 3, 3 / 4
+MIN_KEPT = 3
+KEPT_SHARE = 3 / 4
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,8 +55,11 @@ def plan_cells(
     }
     for place in places:
         assert place.cell is not None
-        source, code = listed.places[place], listed.codes.get(place, "")
-        body_id, cell, name = bodies.ids[_above(place)], known.get(place), _name(place.cell.name)
+        source = listed.places[place]
+        code = listed.codes.get(place, "")
+        body_id = bodies.ids[_above(place)]
+        cell = known.get(place)
+        name = _name(place.cell.name)
         if not bodies.manages(bodies.of_cell(cell.id) if cell else body_id):
             outcome.add("error", source, "outside", place=str(place))
         elif (other := by_name.setdefault((body_id, place.cell.key), place)) != place:
@@ -75,7 +79,8 @@ def plan_cells(
             first = spellings.setdefault((body_id, fold_for_matching(place.cell.key)), name)
             if first != name:
                 outcome.add("note", source, "cell_alike", name=name, other=first)
-            cell_id, committee = actor.new_id(), bodies.names[body_id]
+            cell_id = actor.new_id()
+            committee = bodies.names[body_id]
             planned[place] = CellRow(cell_id, name, committee, code, actor.now)
             values = {"name": name, "committee": committee, "code": code, "created_at": actor.now}
             writes.cells.append({"id": cell_id, **values})
@@ -93,7 +98,8 @@ def _recognise(
 
     Tries the code, then the name with the same Party body, committee or members, then members only.
     """
-    by_code, by_name = defaultdict[str, list[CellRow]](list), defaultdict[str, list[CellRow]](list)
+    by_code = defaultdict[str, list[CellRow]](list)
+    by_name = defaultdict[str, list[CellRow]](list)
     for cell in rosters.cells:
         by_code[normalise_code(cell.code) or ""].append(cell)
         by_name[key_of(cell.name)].append(cell)
@@ -119,7 +125,8 @@ def _recognise(
 
     def in_root(place: Place) -> list[CellRow]:
         """Finds cells directly under the top Party body, by name and their committee's name."""
-        above, root = place.base or place.commune, bodies.placements.root
+        above = place.base or place.commune
+        root = bodies.placements.root
         at_root = (cell for cell in namesakes(place) if bodies.of_cell(cell.id) == root)
         return [cell for cell in at_root if above and body_key(cell.committee) == above.key]
 

@@ -38,7 +38,8 @@ def import_command(config: Config, options: Namespace) -> int:
         if options.apply:
             outcome, written = import_list(services.database, actor, file)
         else:
-            outcome, written = check_list(services.database, actor, file), False
+            outcome = check_list(services.database, actor, file)
+            written = False
     _print_outcome(outcome)
     if options.findings:
         options.findings.write_bytes(sheets.findings_sheet(outcome.ordered()))
@@ -100,12 +101,17 @@ async def _invite(services: CoreServices, actor: Actor, options: Namespace) -> N
 async def _invite_all(
     services: CoreServices, actor: Actor, body_id: str, spec: InvitationsBody, folder: Path | None
 ) -> int:
-    write, invited, part, more = services.database.write, 0, 0, True
+    write = services.database.write
+    invited = 0
+    part = 0
+    more = True
     while more:
         now = services.clock()
         acting = replace(actor, now=now, stepped_up_at=now)
         batch = await write(inviting.invite, services.config, services.keys, acting, body_id, spec)
-        invited, part, more = invited + batch.invited, part + 1, batch.more
+        invited = invited + batch.invited
+        part = part + 1
+        more = batch.more
         if folder and spec.way == "card" and batch.invited:
             file = folder / f"the-moi-{spec.as_of:%Y%m%d-%H%M%S}-{part:03d}.pdf"
             file.write_bytes(await cards.latest_cards(services, acting))
@@ -142,7 +148,8 @@ def _body_named(managed: Managed, name: str | None) -> str:
     bodies = [managed.tree.bodies[body_id] for body_id in managed.bodies]
     matches = managed.tops
     if name is not None:
-        key, code = body_key(name), normalise_code(name)
+        key = body_key(name)
+        code = normalise_code(name)
         matches = [
             body.id
             for body in bodies

@@ -99,7 +99,9 @@ class _Import:
     def __init__(self, database: Database, actor: Actor, file: ListFile) -> None:
         installation = database.write_blocking(accounts.installation_row)
         self._at_committee = installation is not None and installation.kind == "committee"
-        self._actor, self._file, self._sqlite = actor, file, database.sqlite
+        self._actor = actor
+        self._file = file
+        self._sqlite = database.sqlite
         self._listed: Organisation = read_organisation(
             file.data,
             actor.today,
@@ -114,7 +116,8 @@ class _Import:
         )
         self.outcome.asks_cell = listed.asks_cell
         self.outcome.counts["passed"] = listed.passed
-        self._writes, self._to_decide = RosterWrites(), Counter[str]()
+        self._writes = RosterWrites()
+        self._to_decide = Counter[str]()
         self._audit: list[tuple[str, str | None]] = []
 
     def try_writing(self, conn: Connection) -> None:
@@ -131,7 +134,8 @@ class _Import:
     def _write_bodies(self, conn: Connection) -> None:
         """Stores an imported list's Party bodies and officers, validated as if typed by hand."""
         lock_tree(conn)
-        bodies, today = BodyImport(conn, self._actor, self._listed, self.outcome), self._actor.today
+        bodies = BodyImport(conn, self._actor, self._listed, self.outcome)
+        today = self._actor.today
         if not bodies.managed.bodies:
             self.outcome.refuse(Source(), Refused("forbidden").message)
         else:
@@ -146,7 +150,10 @@ class _Import:
     def plan_members(self, conn: Connection) -> None:
         if self._at_committee or self._file.cell_id or not self._listed.places:
             return
-        actor, outcome, writes, bodies = self._actor, self.outcome, self._writes, self._bodies
+        actor = self._actor
+        outcome = self.outcome
+        writes = self._writes
+        bodies = self._bodies
         known = rosters.read_rosters(conn)
         cells = plan_cells(self._listed, bodies, known, actor, outcome, writes)
         if len(cells) <= MAX_DESCRIBED:
@@ -162,7 +169,8 @@ class _Import:
         plan.plan(
             [Line(row, cells[row.place]) for row in self._listed.people if row.place in cells]
         )
-        self._audit, self._to_decide = plan.audit, proposals.to_decide
+        self._audit = plan.audit
+        self._to_decide = proposals.to_decide
         large = max(len(writes), len(self._listed.people) // 10) > MAX_DURING_SESSION
         if self._sqlite and large and rosters.is_session_running(conn):
             outcome.add("error", Source(), "during_session")

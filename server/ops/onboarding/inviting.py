@@ -47,7 +47,8 @@ def invite(
     if request.way not in usable_ways(config):
         raise Conflict(f"invitations_no_{request.way}")
     access_grants.require_recent_factor(conn, actor)
-    managed, now = managed_by(conn, actor.account_id, actor.today), actor.now
+    managed = managed_by(conn, actor.account_id, actor.today)
+    now = actor.now
     candidates = invitations.to_invite(
         conn,
         managed.tree.subtree([body_id]) & managed.bodies,
@@ -75,7 +76,8 @@ def invite(
     if not invited:
         return models.InvitationsMade(invited=0, more=False)
     issue_links(conn, keys, actor, request.way, invited)
-    body, way = managed.tree.bodies[body_id].name, say(f"invitations.way.{request.way}")
+    body = managed.tree.bodies[body_id].name
+    way = say(f"invitations.way.{request.way}")
     actor.audit(conn, "invite.list", say("invitations.audit", body=body, n=len(invited), way=way))
     return models.InvitationsMade(invited=len(invited), more=len(candidates) > AT_ONCE)
 
@@ -131,7 +133,8 @@ def _involve_second_persons(
 
     An invitation is sensitive if it is for staff, or for a cell that has session content.
     """
-    with_content, staff = approvals.cells_with_content(conn), invitations.staff_among(conn, cells)
+    with_content = approvals.cells_with_content(conn)
+    staff = invitations.staff_among(conn, cells)
     names_by_cell = defaultdict[str, list[str]](list)
     for link_id, invitee in invited.items():
         cell_ids = cells[invitee.account_id] & with_content
@@ -144,7 +147,8 @@ def _involve_second_persons(
     for cell_id, names in names_by_cell.items():
         leaders = set(accounts.leaders_of(conn, cell_id))
         if actor.account_id not in leaders:
-            cell, listed = accounts.cell_name(conn, cell_id) or "", shorten(", ".join(names), 1000)
+            cell = accounts.cell_name(conn, cell_id) or ""
+            listed = shorten(", ".join(names), 1000)
             words = {"by": by, "name": listed, "cell": cell}
             access_grants.notify_accounts(conn, "invited_by_outsider", leaders, words, actor.now)
 
@@ -152,10 +156,13 @@ def _involve_second_persons(
 def progress(
     conn: Connection, config: Config, actor: Actor, body_id: str
 ) -> models.InvitationProgress:
-    tree, now = tree_on(conn, actor.today), actor.now
+    tree = tree_on(conn, actor.today)
+    now = actor.now
     tallies = invitations.tallies(conn, tree.subtree([body_id]), actor.today, now)
-    stages, failures = Counter[Stage](), Counter[str]()
-    people, come_in = Counter[tuple[bool, str, str]](), Counter[tuple[bool, str, str]]()
+    stages = Counter[Stage]()
+    failures = Counter[str]()
+    people = Counter[tuple[bool, str, str]]()
+    come_in = Counter[tuple[bool, str, str]]()
     for tally in tallies:
         stages[tally.stage] += tally.n
         if tally.error and tally.stage in ("failed", "unknown", "queued"):
@@ -166,7 +173,8 @@ def progress(
         if part := part or ((True, tally.cell_id, tally.cell_name) if tally.cell_id else None):
             people[part] += tally.n
             come_in[part] += tally.n * (tally.stage == "in")
-    ways, since = usable_ways(config), now - second_person.WAITS
+    ways = usable_ways(config)
+    since = now - second_person.WAITS
     return models.InvitationProgress(
         people=stages.total(),
         stages=[models.StageCount(stage=stage, n=n) for stage, n in stages.most_common()],

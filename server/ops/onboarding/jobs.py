@@ -28,7 +28,9 @@ log = structlog.get_logger()
 
 async def handle_next_list(services: CoreServices) -> datetime | None:
     """Checks or imports the next uploaded list in a child process. Starts over after a crash."""
-    database, config, now = services.database, services.config, services.clock()
+    database = services.database
+    config = services.config
+    now = services.clock()
     if await database.read(list_imports.any_older, now - KEPT_FOR):
         await database.write(list_imports.remove_older, now - KEPT_FOR)
     if (due := await database.read(list_imports.next_due)) is None:

@@ -46,8 +46,12 @@ class MemberPlan:
         writes: RosterWrites,
         proposals: Proposals,
     ) -> None:
-        self._directory, self._manages_cell, self._actor = directory, manages_cell, actor
-        self._outcome, self._writes, self._proposals = outcome, writes, proposals
+        self._directory = directory
+        self._manages_cell = manages_cell
+        self._actor = actor
+        self._outcome = outcome
+        self._writes = writes
+        self._proposals = proposals
         self._taken = set(directory.by_phone)
         self._secretaries: dict[str, Line] = {}  # by cell
         self._with_offices: set[str] = set()  # cells for which the list names an office holder
@@ -83,7 +87,8 @@ class MemberPlan:
 
     def _name_cells_without_secretary(self, listed: list[Line]) -> None:
         """Reports each listed or changed cell that has no secretary after the planned writes."""
-        known, writes = self._directory, self._writes
+        known = self._directory
+        writes = self._writes
         led = {role["cell_id"] for role in writes.roles if role["role"] == "secretary"}
         cells: dict[str, tuple[CellRow, Source]] = {}
         for role in known.secretaries:
@@ -130,7 +135,8 @@ class MemberPlan:
         return bool(line.person.phone) and owner is not line.account
 
     def _note_office(self, line: Line) -> None:
-        person, details = line.person, line.person.details
+        person = line.person
+        details = line.person.details
         if not _office(line):
             return
         self._with_offices.add(line.cell.id)
@@ -162,7 +168,8 @@ class MemberPlan:
                 return number
 
     def _plan_new(self, line: Line) -> None:
-        person, phone = line.person, self._reserve_number(line)
+        person = line.person
+        phone = self._reserve_number(line)
         if line.cell.id in self._directory.with_content:
             self._propose_entry(line, "", person.name, phone)
             return
@@ -199,7 +206,8 @@ class MemberPlan:
             self._outcome.add("skipped", line.person.source, "account_waits")
             return
         member = self._directory.member_in(account.id, line.cell.id)
-        guarded, current = self._is_guarded(account), self._current(account.id)
+        guarded = self._is_guarded(account)
+        current = self._current(account.id)
         others = [row for row in current if row is not member and row.temporary != "here"]
         if not guarded:
             account = self._correct_account(line, account)
@@ -241,7 +249,8 @@ class MemberPlan:
 
     def _correct_account(self, line: Line, account: KnownAccount) -> KnownAccount:
         """Plans corrections of the account's phone number and name, and returns the result."""
-        person, before = line.person, account
+        person = line.person
+        before = account
         if self._changes_number(line):
             fallback = account.phone if is_generated_number(account.phone) else ""
             phone = self._reserve_number(line) or fallback or self._generate_number()
@@ -312,7 +321,9 @@ class MemberPlan:
         member: MemberRow | None = None,
     ) -> None:
         """Plans or proposes a member's change of office. `member` is None for a new member."""
-        cell, wanted, known = line.cell, _office(line), self._directory
+        cell = line.cell
+        wanted = _office(line)
+        known = self._directory
         held = known.office_of(member) if member else None
         if line.person.office == "unclear":
             return
@@ -325,7 +336,8 @@ class MemberPlan:
         role = say(f"role.{wanted or (held and held.role)}")
         words = {"name": line.person.name, "role": role}
         if outgoing:
-            code, words["outgoing"] = "office_instead", outgoing[0][0].name
+            code = "office_instead"
+            words["outgoing"] = outgoing[0][0].name
         if guarded or cell.id in known.with_content or cell.id in known.with_enrolled:
             if wanted or not (held and held.role == "secretary" and cell.id in self._secretaries):
                 change = ListedChange(what="office", member_id=member_id, office=wanted)
@@ -347,7 +359,8 @@ class MemberPlan:
         return MemberBody.model_validate({**_details(line), **contact})
 
     def _propose_entry(self, line: Line, account_id: str, name: str, phone: str) -> None:
-        person, office = self._body(line, name, phone), _office(line)
+        person = self._body(line, name, phone)
+        office = _office(line)
         change = ListedChange(what="entry", cell_id=line.cell.id, person=person, office=office)
         contact = ", ".join(filter(None, (phone, line.person.email))) or say("list.no_number")
         words = {"name": name, "contact": contact, "role": say(f"role.{office}") if office else ""}
@@ -359,7 +372,8 @@ class MemberPlan:
 
         The old cell decides alone, because the new one has no session content to protect.
         """
-        person, source = self._body(line, account.name, account.phone), line.person.source
+        person = self._body(line, account.name, account.phone)
+        source = line.person.source
         person = person.model_copy(update={"email": member.email})
         change = ListedChange(what="move", member_id=member.id, cell_id=line.cell.id, person=person)
         left = self._directory.cells[member.cell_id]
@@ -402,7 +416,8 @@ class MemberPlan:
         first: dict[str, Line] = {}
         for line in lines:
             first.setdefault(line.cell.id, line)
-        sizes, missing = dict[str, int](), defaultdict[str, list[MemberRow]](list)
+        sizes = dict[str, int]()
+        missing = defaultdict[str, list[MemberRow]](list)
         for cell_id in first:
             own = [row for row in self._directory.roster(cell_id) if row.temporary != "here"]
             sizes[cell_id] = len(own)

@@ -31,7 +31,10 @@ class Proposals:
     def __init__(
         self, asked: EarlierProposals, actor: Actor, outcome: Outcome, writes: RosterWrites
     ) -> None:
-        self._asked, self._actor, self._outcome, self._writes = asked, actor, outcome, writes
+        self._asked = asked
+        self._actor = actor
+        self._outcome = outcome
+        self._writes = writes
         self._waiting = {_key(row.cell_id, row.change): row for row in asked.waiting}
         self._refused = {_key(row.cell_id, row.change) for row in asked.refused}
         self._upheld: set[str] = set()
@@ -48,8 +51,11 @@ class Proposals:
         **words: str,
     ) -> None:
         """Asks the cell to approve a change, unless already asked. `code` selects the wording."""
-        stored, actor, outcome = change.stored(), self._actor, self._outcome
-        subject, key = say(f"list.proposal.{code}", cell=cell.name, **words), _key(cell.id, stored)
+        stored = change.stored()
+        actor = self._actor
+        outcome = self._outcome
+        subject = say(f"list.proposal.{code}", cell=cell.name, **words)
+        key = _key(cell.id, stored)
         if key in self._waiting:
             self._upheld.add(self._waiting[key].id)
             outcome.add("note", source, "still_waits", subject=subject)

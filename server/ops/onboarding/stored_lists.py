@@ -48,12 +48,14 @@ def handle_list(database: Database, keys: Keyring, list_id: str, now: datetime) 
 
     try:
         if due.state == "checking":
-            outcome, written = check_list(database, actor, file), False
+            outcome = check_list(database, actor, file)
+            written = False
         else:
             expected = ListSummary.model_validate(due.summary).counts
             outcome, written = import_list(database, actor, file, expected, record_imported)
     except Refused as refusal:
-        outcome, written = Outcome(), False
+        outcome = Outcome()
+        written = False
         outcome.refuse(Source(), refusal.message)
     if not written:
         database.write_blocking(_record, keys, due, "checked", outcome, now)

@@ -16,7 +16,8 @@ _RENEW = (
 
 def beat(conn: Connection, role: str, instance: str, now: datetime) -> None:
     """Renews this process's heartbeat. The first call also deletes long-expired ones."""
-    name, until = f"alive/{role}/{instance}", now + LASTS
+    name = f"alive/{role}/{instance}"
+    until = now + LASTS
     done = conn.execute(_RENEW, {"lease": name, "until": until})
     if done.rowcount == 0:
         conn.execute(insert(job_lease).values(name=name, holder=instance, expires_at=until))

@@ -46,7 +46,8 @@ log = structlog.get_logger()
 
 class Recovery:
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
-        self.services, self.client = services, client
+        self.services = services
+        self.client = client
         self._told_older: set[str] = set()
 
     def kind(self) -> Kind[list[Restore]]:
@@ -70,7 +71,8 @@ class Recovery:
             for certificate in held.destroyed:
                 _destroy_again(conn, services, certificate)
             back = sum(store.is_recovered(conn, row.session_id) for row in held.sessions)
-            answer, now = RestoreAnswer(True, back, failed, held.unreported), services.clock()
+            answer = RestoreAnswer(True, back, failed, held.unreported)
+            now = services.clock()
             store.record_answer(conn, to.id, answer, now)
             cells = routing.cells_of_committee(conn, to.id, vietnam_day(now))
             notices.tell_leaders(conn, now, _outcome([answer]), cells)
@@ -96,7 +98,8 @@ class Recovery:
 
     async def _compare_with_older(self, to: Peer) -> None:
         """Checks if a restore lost data, when the committee's release is too old to return it."""
-        database, now = self.services.database, self.services.clock()
+        database = self.services.database
+        now = self.services.clock()
         if to.id in self._told_older or not await database.read(store.numbers_wait):
             return
         try:

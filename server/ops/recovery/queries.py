@@ -230,7 +230,8 @@ REAPPLY: dict[RevocationKind, Callable[[Connection, RevocationRow, datetime], Ou
 
 def put_session(conn: Connection, state: State, now: datetime) -> None:
     """Rebuilds a session's row, agenda and summonses from its state, skipping unknown members."""
-    first, session_id = state.convened, state.session
+    first = state.convened
+    session_id = state.session
     if conn.execute(select(cell.c.id).filter_by(id=first.cell_id)).first() is None:
         cell_row = {"id": first.cell_id, "name": first.cell_name, "committee": first.committee}
         conn.execute(insert(cell).values(**cell_row, created_at=now))

@@ -88,12 +88,14 @@ async def _fetch(link: Link, session_id: str, _item: str) -> None:
 
 async def fetch_segments(link: Link, session_id: str, held: HeldRecording) -> list[str]:
     """Fetches the segments of our manifest that are not intact here. Returns the missing ones."""
-    services, folder = link.services, LocalBlobs(link.services.config.recording_dir)
+    services = link.services
+    folder = LocalBlobs(link.services.config.recording_dir)
     if len(late := held.supplement.encode()) > len(
         await read_supplement_list(services, session_id)
     ):
         await folder.put(f"{session_id}/{supplement.NAME}", late)
-    missing, available = [], set(held.files)
+    missing = []
+    available = set(held.files)
     with suppress(NotFound):  # a recording without any segment
         index = await in_thread_pool(load_manifest_index, recording_directory(services, session_id))
         for name, record in index.files.items():
@@ -113,7 +115,8 @@ def verify_held(held: HeldRecording, session_id: str, recorder: PublicKey | None
     """
     manifest = read_manifest(lines_of(held.manifest.encode()))
     heads = [] if isinstance(manifest, int) else list(manifest.heads)
-    checkpoints, end = [], None
+    checkpoints = []
+    end = None
     for statement in held.statements:
         if not (recorder and recorder.verify_bytes(statement.body.encode(), statement.signature)):
             continue
@@ -153,7 +156,8 @@ def _matches(data: bytes, record: Record) -> bool:
 def _finish(
     conn: Connection, link: Link, session_id: str, verified: _Verified, missing: list[str]
 ) -> None:
-    now, session = link.services.clock(), convening.session_by_id(conn, session_id)
+    now = link.services.clock()
+    session = convening.session_by_id(conn, session_id)
     queries.forget_checkpoints(conn, session_id)  # the restored recorder may have added others
     for statement in verified.checkpoints:
         body = json.loads(statement.body)

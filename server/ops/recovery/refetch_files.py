@@ -38,7 +38,8 @@ Wanted = tuple[str, Mapping[str, Any]]  # a session's id, and its value under TO
 
 def damaged_files_kind(link_to: Callable[[Peer], Link]) -> Kind[Wanted]:
     async def send(peer: Peer, wanted: Wanted) -> None:
-        link, (session_id, parts) = link_to(peer), wanted
+        link = link_to(peer)
+        session_id, parts = wanted
         await _fetch_blobs(link, session_id, parts["blobs"])
         if parts["recording"]:
             with _unless_gone():
@@ -78,7 +79,8 @@ async def _candidates(
     link: Link, session_id: str, digests: Mapping[str, str]
 ) -> AsyncIterator[bytes]:
     """Yields unverified contents that the lost blobs may have had."""
-    services, path = link.services, f"{PATH}/{session_id}"
+    services = link.services
+    path = f"{PATH}/{session_id}"
     if any(name.startswith("report/") for name in digests):
         for row in await services.database.read(holdings.acknowledged, link.peer.id, [session_id]):
             with _unless_gone(), suppress(PackageUnusable):
@@ -98,7 +100,8 @@ async def _candidates(
 
 
 async def _fetch_recording(link: Link, session_id: str) -> None:
-    services, read = link.services, link.services.database.read
+    services = link.services
+    read = link.services.database.read
     if await read(restores.is_recording_lost, session_id):  # LOST_RECORDINGS fetches all of it
         return
     if not await read(retention.destroyed, session_id):
@@ -108,7 +111,8 @@ async def _fetch_recording(link: Link, session_id: str) -> None:
     if (await exchange_formats(services, link.client, link.peer)).lacks(ACCESS_REVOCATIONS):
         raise RetryLater(say("recovery.recording_needs_upgrade"))
     held = await link.get(f"{recordings.PATH}/{session_id}", HeldRecording)
-    folder, manifest = LocalBlobs(services.config.recording_dir), f"{session_id}/{MANIFEST}"
+    folder = LocalBlobs(services.config.recording_dir)
+    manifest = f"{session_id}/{MANIFEST}"
     if held.manifest and not await in_thread_pool((folder.folder / manifest).exists):
         recorder = await in_thread_pool(enrolled_key, services.config.recorder_spki_file)
         await in_thread_pool(recordings.verify_held, held, session_id, recorder)

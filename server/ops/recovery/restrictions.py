@@ -72,7 +72,8 @@ def suspension(
     """Sets a member's suspension or detention, with the days of its earlier changes."""
     if (member := people.member_by_id(conn, lost.subject)) is None:
         return None
-    value, ended = lost.detail["value"], json.loads(lost.detail["ended"])
+    value = lost.detail["value"]
+    ended = json.loads(lost.detail["ended"])
     people.change_member(conn, member.id, {field: value == "yes"}, vietnam_day(now))
     periods = tuple(Period(was, date.fromisoformat(until)) for was, until in ended)
     member_periods.put_timeline(conn, member.id, field, Timeline(periods, value))
@@ -108,5 +109,6 @@ def manager(conn: Connection, lost: RevocationRow, now: datetime) -> Outcome | N
         people.change_member(conn, entry.id, {"control": "manages" if manages else "shares"})
     absent = all(entry.id != lost.detail["member"] for entry in entries)
     key_values.set_flag(conn, people.MANAGER_LOST + lost.subject, absent, now)
-    name, cell_ids = accounts.name_of(conn, lost.subject), [entry.cell_id for entry in entries]
+    name = accounts.name_of(conn, lost.subject)
+    cell_ids = [entry.cell_id for entry in entries]
     return Outcome("manager_lost" if absent else "manager", name, cell_ids)

@@ -56,7 +56,8 @@ async def show_restore_review(call: Call) -> RestoreReview:
 
 async def confirm_restore_review(call: Call[RestoreConfirmation]) -> RestoreReview:
     """Confirms the review of a restore, so that destruction and the pruning of backups resume."""
-    by, address = call.principal.account_id, call.actor.address
+    by = call.principal.account_id
+    address = call.actor.address
     await call.services.database.write(confirm, by, call.now, call.body.without_peers, address)
     return await show_restore_review(call)
 
@@ -79,7 +80,8 @@ def load(conn: Connection, kind: str, now: datetime) -> RestoreReview:
     pending = restore_waits.review_pending(conn)
     if not (known := restores.own(conn) or restores.own(conn, restores.TAKEOVERS)):
         return RestoreReview(backup_at=None, pending=pending, silent_peers=[], sections=[])
-    last, silent = known[-1], [peer.name for peer in outcomes.silent_peers(conn)]
+    last = known[-1]
+    silent = [peer.name for peer in outcomes.silent_peers(conn)]
     effects = {
         what: say(f"recovery.again.{what}", names=names)
         for what, names in outcomes.names_by_effect(conn, outcomes.kept(conn)).items()

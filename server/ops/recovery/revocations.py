@@ -45,7 +45,8 @@ from server.store.federation.subjects import Subjects
 from server.store.tables.federation import RevocationRow, StateKind
 
 PATH = "/api/peer/revocations"
-SHORT, LONG = 256, 960  # padded sizes in bytes, so that a record's length tells little
+SHORT = 256  # padded size in bytes, so that a record's length tells little
+LONG = 960  # likewise
 _JSON = TypeAdapter(RevocationRow)
 CHECKED = "access_checked/"  # key prefix of a peer id; the value names the preceding comparison
 MAX_GUESSES = 5000  # rosters: any 3 departures from 30 members, or 2 from 99
@@ -107,7 +108,9 @@ def _offer(
 
 async def exchange_revocations(call: Call[MonthsRevocations]) -> MonthsRevocations:
     """Stores a peer's revocations of one month and returns a batch that it lacks. Idempotent."""
-    database, keys, sent = call.services.database, call.services.keys, call.body
+    database = call.services.database
+    keys = call.services.keys
+    sent = call.body
     peer_id = call.principal.peer_id or ""
     if sent.records:
         await database.write(_take, keys, peer_id, sent, call.now)
@@ -119,7 +122,8 @@ async def compare_revocations(call: Call[RevocationDigests]) -> RevocationDigest
 
     If they match the caller's, a restored installation stops waiting for the caller's records.
     """
-    database, peer_id = call.services.database, call.principal.peer_id or ""
+    database = call.services.database
+    peer_id = call.principal.peer_id or ""
     digests = await database.read(store.all_digests, peer_id)
     if digests == call.body.months:
         await database.write(restore_waits.record_answer, peer_id, call.now)
@@ -128,7 +132,9 @@ async def compare_revocations(call: Call[RevocationDigests]) -> RevocationDigest
 
 
 async def _exchange_month(link: Link, month: str, _digest: str = "") -> None:
-    database, keys, remote_ids = link.services.database, link.services.keys, None
+    database = link.services.database
+    keys = link.services.keys
+    remote_ids = None
     for _ in range(MAX_MONTHLY // BATCH + 2):
         offer = await database.read(_offer, keys, link.peer.id, month, remote_ids)
         if offer.ids == remote_ids:
@@ -177,7 +183,8 @@ def _pending(conn: Connection, peer: Peer) -> Sequence[Message[str]]:
 
 
 async def _check(link: Link, restart: str) -> None:
-    services, peer_id = link.services, link.peer.id
+    services = link.services
+    peer_id = link.peer.id
     formats = await exchange_formats(services, link.client, link.peer)
     is_current = not formats.lacks(ACCESS_REVOCATIONS)
     if is_current and not (await exchange_all(link) or await exchange_all(link)):
@@ -201,7 +208,8 @@ async def _follow_register(link: Link, formats: Formats) -> None:
 
     Older releases recorded neither.
     """
-    database, now = link.services.database, link.services.clock()
+    database = link.services.database
+    now = link.services.clock()
     registered = await link.get(ROSTERS_PATH, RostersHeld)
     for cell_id in await database.read(routing.cells_of_committee, link.peer.id, vietnam_day(now)):
         roster = registered.cells.get(cell_id)
@@ -230,7 +238,8 @@ async def _departures(link: Link, formats: Formats, cell_id: str, digest: str) -
 
 def _members_in_backup(conn: Connection, cell_id: str) -> set[str]:
     """Returns the ids of the cell's current members, except those added since the restore."""
-    last, members = restores.own(conn)[-1:], people.current_members(conn, cell_id)
+    last = restores.own(conn)[-1:]
+    members = people.current_members(conn, cell_id)
     return {row.id for row in members if not last or row.created_at < last[0].restored_at}
 
 
@@ -239,7 +248,8 @@ def _missing_from(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
 
     A committee on release 0.3.0 reveals only that hash.
     """
-    roster, ids = build_roster(conn, cell_id), _members_in_backup(conn, cell_id)
+    roster = build_roster(conn, cell_id)
+    ids = _members_in_backup(conn, cell_id)
     guesses = (left for count in range(len(ids)) for left in combinations(sorted(ids), count))
     for left in islice(guesses, MAX_GUESSES):
         staying = [row for row in roster.members if row.id in ids and row.id not in left]
@@ -250,7 +260,8 @@ def _missing_from(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
 
 def _suspended_in(conn: Connection, cell_id: str, digest: str) -> Sequence[str]:
     """Finds unrecorded suspensions, by trying members until the roster's hash equals `digest`."""
-    roster, ids = build_roster(conn, cell_id), _members_in_backup(conn, cell_id)
+    roster = build_roster(conn, cell_id)
+    ids = _members_in_backup(conn, cell_id)
     members = [row for row in roster.members if row.id in ids]
     suspended = {
         row.id: row.model_copy(

@@ -74,7 +74,8 @@ async def recover_report(
     Raises NotOurs. The worker then continues as after any close: it logs the seal, sends the
     report, gets the same receipt and asks for the decision.
     """
-    session_id, read = held.session_id, services.database.read
+    session_id = held.session_id
+    read = services.database.read
     local = await read(events.entries_after, session_id, 0)
     sealed = {
         event.sha256 for event in _events(local) if isinstance(event, log_events.ReportSealed)
@@ -150,7 +151,8 @@ def _put_earlier_deliveries(
     entries: Sequence[Entry],
 ) -> None:
     """Rebuilds the outbox rows of earlier report versions from logged receipts and reviews."""
-    session_id, logged = entries[0].session, _events(entries)
+    session_id = entries[0].session
+    logged = _events(entries)
     receipts = {
         event.sha256: event for event in logged if isinstance(event, log_events.ReportReceived)
     }
@@ -159,7 +161,8 @@ def _put_earlier_deliveries(
     }
     queries.forget_reports(conn, session_id)
     for version, (sha256, logged_receipt) in enumerate(receipts.items(), 1):
-        message_id, review = services.new_id(), reviews.get(sha256)
+        message_id = services.new_id()
+        review = reviews.get(sha256)
         ids = {"session_id": session_id, "sha256": sha256}
         receipt = ReportReceipt.model_validate(log_events.to_data(logged_receipt) | ids)
         queued = min(from_text(logged_receipt.received_at), services.clock() - timedelta(seconds=1))
@@ -174,7 +177,8 @@ def _put_earlier_deliveries(
 
 async def recover_documents(services: CoreServices, held: HeldSession, fetch: Fetch) -> int:
     """Restores a session's missing signed documents and returns their count. Raises NotOurs."""
-    session_id, read = held.session_id, services.database.read
+    session_id = held.session_id
+    read = services.database.read
     known = {row.sha256 for row in await read(issuing.versions, issuing.OURS, session_id)}
     if not (missing := [sha256 for sha256 in held.documents if sha256 not in known]):
         return 0
@@ -198,7 +202,8 @@ async def recover_documents(services: CoreServices, held: HeldSession, fetch: Fe
 
 def _verify_document(services: CoreServices, session_id: str, sealed: bytes, pdf: bytes) -> Record:
     try:
-        signed, record = Sealed.model_validate_json(sealed), Record.from_signed_json(sealed)
+        signed = Sealed.model_validate_json(sealed)
+        record = Record.from_signed_json(sealed)
         own = any(key.verify(signed.record, signed.signature) for key in services.keys.public_keys)
     except (ValueError, VotingError):
         raise NotOurs from None
@@ -247,7 +252,8 @@ def _render(course: SessionHistory, record: Record) -> dict[str, bytes]:
 
 async def _state(services: CoreServices, record: Record, pdf: bytes) -> dict[str, object]:
     """Returns a recovered document's status columns, scheduling a time stamp renewal."""
-    now, settings = services.clock(), services.config.signing
+    now = services.clock()
+    settings = services.config.signing
     checks = await signing_queue(
         verify_signatures, record, pdf, now, settings.trust_dir, True, settings.revocation_cache
     )

@@ -32,7 +32,8 @@ from server.store.database import Connection
 from server.store.tables.accounts import AuditRow
 from signaling.shared.connection_limits import network
 
-PAGE, EXPORT_BATCH = 50, 2000
+PAGE = 50
+EXPORT_BATCH = 2000
 MAX_PEOPLE = 30  # whom a typed name may match
 # By the first word of an action.
 KINDS: dict[Kind, str] = {
@@ -64,7 +65,9 @@ async def search(call: Call[SecurityLogSearch]) -> SecurityLogPage:
 
 
 def _selection(conn: Connection, wanted: SecurityLogFilter) -> Selection:
-    first, last, matches = wanted.first_day, wanted.last_day, []
+    first = wanted.first_day
+    last = wanted.last_day
+    matches = []
     if first and last and first > last:
         raise BadInput("log_period")
     if person := wanted.person.strip():
@@ -169,10 +172,12 @@ async def show_status(call: Call) -> SecurityLogStatus:
 
 def status(conn: Connection, keys: Keyring, days: int) -> SecurityLogStatus:
     """Describes the stored results of the last check and the last comparison with a peer."""
-    state, fault = chain.load(conn, keys), queries.latest(conn, action=chain.FAULT)
+    state = chain.load(conn, keys)
+    fault = queries.latest(conn, action=chain.FAULT)
     sentences = [say("security_log.unchecked")]
     if state and state.checked > state.base:
-        at, since = hour_vi(from_text(state.checked_at)), date_vi(from_text(state.started))
+        at = hour_vi(from_text(state.checked_at))
+        since = date_vi(from_text(state.started))
         code = "security_log.checked" if fault else "security_log.intact"
         sentences = [say(code, at=at, since=since, first=state.base + 1, last=state.checked)]
     if not (seen := key_values.get(conn, heads.WITNESSED)):

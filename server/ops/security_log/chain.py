@@ -21,7 +21,9 @@ from server.store.database import Connection
 from server.store.tables.accounts import AuditRow
 
 STATE = "security_log/chain"
-FAULT, RESTORED, EXPIRED = "log.fault", "log.restored", "log.expire"  # actions
+FAULT = "log.fault"  # an action
+RESTORED = "log.restored"  # an action
+EXPIRED = "log.expire"  # an action
 BATCH = 1000  # rows in one transaction
 MAX_NEW_FAULTS = 20  # that one check logs
 ALARM_LASTS = timedelta(days=7)
@@ -66,7 +68,8 @@ def load(conn: Connection, keys: Keyring) -> Chain | None:
 def lock(conn: Connection, keys: Keyring, now: datetime) -> Chain:
     """Locks and returns the state. One that does not fit the rows is a fault, and is replaced."""
     stored = queries.lock_value(conn, STATE, now)
-    chain, ends = load(conn, keys), queries.ends(conn)
+    chain = load(conn, keys)
+    ends = queries.ends(conn)
     if chain and all(chain.expired < (row.seq or 0) <= chain.seq for row in ends):
         return chain
     if stored or ends:
@@ -78,7 +81,9 @@ def restart(conn: Connection, keys: Keyring, now: datetime) -> Chain:
     """Continues the chain after its last row. The rows up to there are no longer checked."""
     chain = Chain(to_text(now))
     if ends := queries.ends(conn):
-        first, seq, head = ends[0].seq or 0, ends[1].seq or 0, ends[1].hash or FIRST_PREV
+        first = ends[0].seq or 0
+        seq = ends[1].seq or 0
+        head = ends[1].hash or FIRST_PREV
         chain = Chain(chain.started, seq, head, expired=first - 1, base=seq, base_hash=head)
     save(conn, keys, chain, now)
     return chain
@@ -87,7 +92,8 @@ def restart(conn: Connection, keys: Keyring, now: datetime) -> Chain:
 def extend(conn: Connection, keys: Keyring, now: datetime) -> bool:
     """Chains one batch of rows. Returns whether there may be more."""
     chain = lock(conn, keys, now)
-    head, hashes = chain.head, []
+    head = chain.head
+    hashes = []
     for seq, row in enumerate(queries.lock_unchained(conn, now, BATCH), chain.seq + 1):
         head = row_hash(keys, row, seq, head)
         hashes.append({"row": row.n, "seq": seq, "hash": head})
@@ -102,7 +108,8 @@ def broken(keys: Keyring, rows: Iterable[AuditRow], seq: int, prev: str) -> Iter
     for row in rows:
         if (row.seq, row.hash) != (seq + 1, row_hash(keys, row, seq + 1, prev)):
             yield seq + 1, row.seq or 0
-        seq, prev = row.seq or 0, row.hash or ""
+        seq = row.seq or 0
+        prev = row.hash or ""
 
 
 def check_batch(
@@ -154,7 +161,9 @@ def expire(conn: Connection, keys: Keyring, now: datetime, days: int) -> bool:
     cutoff = (now - timedelta(days=days)).replace(hour=0, minute=0, second=0, microsecond=0)
     if from_text(chain.started) >= cutoff or gate.reasons(conn):
         return False
-    last, reached, prev = None, chain.expired, chain.base_hash
+    last = None
+    reached = chain.expired
+    prev = chain.base_hash
     while last is None and (rows := queries.chained(conn, reached, chain.checked, BATCH)):
         for row in rows:
             reached = row.seq or 0

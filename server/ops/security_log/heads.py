@@ -51,7 +51,8 @@ async def _exchange(services: CoreServices, client: PeerClient, to: Peer) -> Non
 
 
 async def exchange_heads(call: Call[SecurityLogHeads]) -> SecurityLogHeads:
-    services, peer_id = call.services, call.principal.peer_id or ""
+    services = call.services
+    peer_id = call.principal.peer_id or ""
     return await services.database.write(answer, services.keys, peer_id, call.body, call.now)
 
 
@@ -80,7 +81,8 @@ def _compare(conn: Connection, state: chain.Chain, shown: AccessHead, now: datet
 
     It may once that entry is chained: removing the entry then contradicts the newer head.
     """
-    row, signed_at = queries.latest(conn, seq=shown.seq), from_text(shown.at)
+    row = queries.latest(conn, seq=shown.seq)
+    signed_at = from_text(shown.at)
     if shown.head == (row.hash if row else state.base_hash):
         key_values.put(conn, WITNESSED, {"seq": shown.seq}, now)
         return True

@@ -52,12 +52,16 @@ async def _print_entries(services: CoreServices) -> bool:
 
 
 async def check_and_expire(services: CoreServices) -> None:
-    database, keys, now = services.database, services.keys, services.clock()
+    database = services.database
+    keys = services.keys
+    now = services.clock()
     state = await database.write(chain.lock, keys, now)
     interval = timedelta(hours=24 if state.seq - state.base > LARGE else 1)
     if state.checked and abs(now - from_text(state.checked_at)) < interval:
         return
-    faults, seq, prev = list[chain.Range](), state.base, state.base_hash
+    faults = list[chain.Range]()
+    seq = state.base
+    prev = state.base_hash
     while seq < state.seq:
         found, seq, prev = await database.read(chain.check_batch, keys, state, seq, prev)
         faults += found

@@ -143,7 +143,8 @@ def _certificate(served: ServedCertificate, user: str, now: datetime) -> Iterato
 
 
 def _check_expiry(own: x509.Certificate, now: datetime) -> CheckResult:
-    left, until = certificates.days_left(own, now), certificates.last_day(own)
+    left = certificates.days_left(own, now)
+    until = certificates.last_day(own)
     if left < CERTIFICATE_SOON.days:
         return note("ends_soon", days=left, until=until)
     return good("certificate", days=left, until=until)
@@ -151,8 +152,10 @@ def _check_expiry(own: x509.Certificate, now: datetime) -> CheckResult:
 
 def _disks(config: Config) -> Iterator[CheckResult]:
     """Checks free disk space, and estimates the recording time left on the recordings' disk."""
-    data, recordings = config.data_dir, config.recording_dir
-    records, inside = config.installation_kind == "cell", recordings.is_relative_to(data)
+    data = config.data_dir
+    recordings = config.recording_dir
+    records = config.installation_kind == "cell"
+    inside = recordings.is_relative_to(data)
     yield _disk(data, recorded_on=records and inside)
     if not inside:
         yield _disk(recordings, recorded_on=records)
@@ -240,7 +243,8 @@ def _check_served_certificate(config: Config) -> Iterator[CheckResult]:
         pem = ssl.get_server_certificate(place, timeout=5)
     except OSError:
         return  # the test client says why
-    now, own = datetime.now(UTC), x509.load_pem_x509_certificate(pem.encode())
+    now = datetime.now(UTC)
+    own = x509.load_pem_x509_certificate(pem.encode())
     files = served_certificates(config)
     if not files:
         params = {"file": config.public_url} | certificates.message_params(own, config.hostname)
@@ -269,7 +273,8 @@ def check_media_room(config: Config, readiness: dict[str, Any]) -> Iterator[Chec
 
 
 def check_backups(config: Config) -> Iterator[CheckResult]:
-    user, upkeep = machine.service_user(config.data_dir), config.upkeep
+    user = machine.service_user(config.data_dir)
+    upkeep = config.upkeep
     for check_path, path in (
         (_folder, upkeep.backup_dir),
         (_passphrase, upkeep.backup_passphrase_file),

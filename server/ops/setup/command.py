@@ -170,7 +170,8 @@ def print_findings(findings: Iterable[CheckResult]) -> bool:
 
 def firewall_ports(plan: Plan) -> str:
     """Returns the TCP and UDP ports to open in the firewall, as text."""
-    config, env = plan.config, plan.env
+    config = plan.config
+    env = plan.env
     proxied = config.tls and not config.tls_cert
     tcp = [] if proxied else [str(config.port)]
     if not plan.media:

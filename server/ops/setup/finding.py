@@ -4,7 +4,9 @@ from dataclasses import dataclass
 
 from server.base.texts import say
 
-GOOD, NOTE, FAULT = "✓", "!", "✗"
+GOOD = "✓"
+NOTE = "!"
+FAULT = "✗"
 
 
 @dataclass(frozen=True, slots=True)

@@ -33,7 +33,8 @@ from voting.translatable import join
 
 TIMEOUT_SECONDS = 20.0  # a first start on a busy machine is slow
 RETRY_SECONDS = 3.0
-CLOCK, FRAME = 48_000, 960  # Opus: 20 ms
+CLOCK = 48_000
+FRAME = 960  # samples of Opus in 20 ms
 FRAMES = 50
 OPUS_FRAME = 0xF8  # RFC 6716 §3.1: one frame of 20 ms; what follows decodes to noise
 AUDIBLE = 30  # -dBov: an engine may not forward silence

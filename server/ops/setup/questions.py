@@ -22,7 +22,8 @@ from server.ops.tls import certificates
 Settings = Mapping[str, str]
 Ask = Callable[[str, str], str]  # takes a question and its default; returns the input
 DATA = "/var/lib/chibo"
-NONE, YES = ("-", "không", "khong", "no", "n"), ("có", "co", "yes", "y")
+NONE = ("-", "không", "khong", "no", "n")
+YES = ("có", "co", "yes", "y")
 BESIDE = "127.0.0.1"  # a proxy on the same machine
 LOOPBACK = "127.0.0.1"
 LETSENCRYPT = Path("/etc/letsencrypt/live")
@@ -103,7 +104,8 @@ def _with_answer(settings: Settings, name: str, value: str) -> dict[str, str]:
     if name == "CHIBO_PUBLIC_URL" and not _uses_https(new):
         new.setdefault("CHIBO_HOST", LOOPBACK)
         new.setdefault("CHIBO_MEDIA_HOST", LOOPBACK)
-    was_closed, is_closed = is_loopback_only(settings), is_loopback_only(new)
+    was_closed = is_loopback_only(settings)
+    is_closed = is_loopback_only(new)
     if name == "CHIBO_HOST" and is_closed and not was_closed:
         new["CHIBO_MEDIA_HOST"] = value
     elif was_closed and not is_closed and is_here(new.get("CHIBO_MEDIA_HOST", "")):

@@ -101,7 +101,8 @@ def install(
 
 
 def _download(hub: Hub, revision: str, files: list[HubFile], folder: Path) -> None:
-    progress, done = _Progress(sum(file.size for file in files)), 0
+    progress = _Progress(sum(file.size for file in files))
+    done = 0
     try:
         for file in files:
             hub.download(revision, file, folder, partial(progress.show, done))
@@ -129,7 +130,9 @@ class _Progress:
     """Prints download progress: in place on a terminal, otherwise one line per 10 %."""
 
     def __init__(self, total: int) -> None:
-        self._total, self._terminal, self._last = max(1, total), sys.stdout.isatty(), -1
+        self._total = max(1, total)
+        self._terminal = sys.stdout.isatty()
+        self._last = -1
 
     def show(self, earlier_files: int, this_file: int) -> None:
         done = earlier_files + this_file

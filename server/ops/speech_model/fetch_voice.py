@@ -22,7 +22,8 @@ _NAME = re.compile(r"(([a-z]+)_[A-Z]+)-(\w+)-(\w+)", re.ASCII)
 
 def fetch_voice_command(name: str | None, environ: Mapping[str, str]) -> None:
     """Downloads, tests and activates a Piper voice. Raises FetchFailed or ConfigError."""
-    config, name = Config.load(environ, at_work=False), name or DEFAULT_VOICE
+    config = Config.load(environ, at_work=False)
+    name = name or DEFAULT_VOICE
     parts = _NAME.fullmatch(name)
     if parts is None:
         raise FetchFailed(say("voice.bad_name", name=name, example=DEFAULT_VOICE))

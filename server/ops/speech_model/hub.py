@@ -68,7 +68,8 @@ class Hub:
         self, name: str, environ: Mapping[str, str], setting: str = "CHIBO_SCRIBE_DIR"
     ) -> None:
         """Creates the client. Error messages suggest `setting` for using a local folder."""
-        self.name, self._setting = name, setting
+        self.name = name
+        self._setting = setting
         self._endpoint = (environ.get("HF_ENDPOINT") or ENDPOINT).rstrip("/")
         self._headers = {"accept-encoding": "identity"}
         if token := environ.get("HF_TOKEN"):

@@ -64,7 +64,8 @@ class CertificateReport:
         if self.unusable:
             yield UNUSABLE, self.unusable
             return
-        own, host = self.chain[0], self.served.host
+        own = self.chain[0]
+        host = self.served.host
         codes = list(faults(own, host, now))
         if host and not self.issuer_known:
             codes.append("unknown_issuer")
@@ -95,12 +96,15 @@ def inspect_certificate(served: ServedCertificate) -> CertificateReport:
 
 def _issuer_known(cert: Path, key: Path) -> bool:
     """Whether this machine trusts the issuer, tested by a TLS handshake in memory."""
-    host, peer = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), client_context()
+    host = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    peer = client_context()
     host.load_cert_chain(cert, key)
     peer.check_hostname = False
     peer.verify_flags |= ANY_TIME
-    up, down = ssl.MemoryBIO(), ssl.MemoryBIO()
-    server, client = host.wrap_bio(up, down, server_side=True), peer.wrap_bio(down, up)
+    up = ssl.MemoryBIO()
+    down = ssl.MemoryBIO()
+    server = host.wrap_bio(up, down, server_side=True)
+    client = peer.wrap_bio(down, up)
     for side in (client, server, client):
         try:
             side.do_handshake()

@@ -21,7 +21,8 @@ class Unreachable(Exception):
         secure = parts.scheme in ("https", "wss")
         known = {"host": parts.hostname, "port": parts.port or (443 if secure else 80)}
         super().__init__(say(f"reach.{code}", url=url, **known | params))
-        self.code, self.only_here = code, only_here
+        self.code = code
+        self.only_here = only_here
 
 
 def explain(error: BaseException, url: str) -> Unreachable:

@@ -28,7 +28,8 @@ def record_answer(
     A repeat, and a dispute beyond the limit, are dropped without a refusal, which would tell the
     holder of a link that there are disputes.
     """
-    body, stated = call.body, shown.model_dump(mode="json")
+    body = call.body
+    stated = shown.model_dump(mode="json")
     disputes = body.answer == "disputed"
     about, words = (body.about or "other", paragraphs(body.words)) if disputes else ("", "")
     device_id = (proof or {}).get("device", "")

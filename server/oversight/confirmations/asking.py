@@ -40,9 +40,11 @@ from voting.kinds import PARTIAL
 
 ANSWER_PERIOD = timedelta(days=60)  # for an enrolled device; a link expires sooner
 # Messages that the reports of one cell may cause in 24 hours.
-DAILY_PER_ADDRESS, DAILY_PER_CELL = 12, 1000
+DAILY_PER_ADDRESS = 12
+DAILY_PER_CELL = 1000
 # Column limits, checked so that one malformed log cannot stop the job for all other cells.
-LOG_ID, CELL_ID = re.compile(r"[!-~]{1,12}"), re.compile(r"[!-~]{1,40}")
+LOG_ID = re.compile(r"[!-~]{1,12}")
+CELL_ID = re.compile(r"[!-~]{1,40}")
 YEARS = range(2000, 3000)
 log = structlog.get_logger()
 
@@ -102,7 +104,8 @@ def _ask(
     statements: Statements,
     members: Sequence[RegisteredMember],
 ) -> None:
-    now, session_id = services.clock(), report.session_id
+    now = services.clock()
+    session_id = report.session_id
     before = queries.round_of(conn, session_id, lock=True)
     known = {row.person_id: row for row in queries.of_session(conn, session_id)}
     member_ids = {member.person_id: member.id for member in members}
@@ -112,7 +115,8 @@ def _ask(
         old = known.get(person_id)
         if old is None and not person and known and before and before.with_register:
             continue  # joined the cell between the report and its correction
-        stated, member_id = statement.model_dump(mode="json"), member_ids.get(person_id)
+        stated = statement.model_dump(mode="json")
+        member_id = member_ids.get(person_id)
         if old and statement.only_adds_to(MemberStatement.model_validate(old.statement)):
             stated = old.statement  # an earlier release asked, and its answers still count
         if old and (old.statement, old.member_id) == (stated, member_id):
@@ -159,7 +163,8 @@ def _within_limits(queued: Counter[str], addresses: Sequence[str]) -> bool:
 
 
 def _draw(conn: Connection, services: CoreServices, report: ReportToConfirm) -> None:
-    channels, session_id = direct.channels(services.config), report.session_id
+    channels = direct.channels(services.config)
+    session_id = report.session_id
     independent = independent_devices(conn, report.peer_id, report.cell_id)
 
     def is_reached(confirmation: ConfirmationRow) -> bool:

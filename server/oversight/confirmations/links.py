@@ -49,7 +49,8 @@ def send_link(
     conn: Connection, services: CoreServices, request: ConfirmationRow, now: datetime
 ) -> None:
     """Queues a member's link to confirm a session by e-mail and SMS, replacing unsent ones."""
-    contact, expires_at = contact_of(conn, request), now + LINK_LIFETIME
+    contact = contact_of(conn, request)
+    expires_at = now + LINK_LIFETIME
     queries.drop_waiting_messages(conn, request.id)
     if expires_at > request.expires_at:
         queries.put(conn, replace(request, expires_at=expires_at))

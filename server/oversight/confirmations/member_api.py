@@ -149,7 +149,8 @@ def _own_answer(
 
 
 async def answer_on_device(call: Call[models.DeviceAnswerBody]) -> Done:
-    body, database = call.body, call.services.database
+    body = call.body
+    database = call.services.database
     stored = await database.read(queries.get, body.id)
     if stored is None or stored.member_id is None:
         raise Forbidden("device_unknown")

@@ -67,7 +67,8 @@ def _follows_cell(conn: Connection, call: Call) -> bool:
 
 def _witnesses(conn: Connection, call: Call) -> models.Witnesses:
     hearing = load_hearing(conn, call.path["session_id"])
-    refusal, follows = _reminder_refusal(hearing, call.now), _follows_cell(conn, call)
+    refusal = _reminder_refusal(hearing, call.now)
+    follows = _follows_cell(conn, call)
     members = [_witness(conn, call, member, hearing) for member in hearing.members]
     if not follows:  # the numbers are today's, from a register that this reader may not open
         hidden = {"phone": "", "phone_verified": False, "demo_link": ""}
@@ -88,7 +89,8 @@ def _witnesses(conn: Connection, call: Call) -> models.Witnesses:
 
 
 def _witness(conn: Connection, call: Call, member: AskedMember, hearing: Hearing) -> models.Witness:
-    contact, counted = member.contact, member.counted
+    contact = member.contact
+    counted = member.counted
     doubted = any(hold_of(reply, hearing.holds) for reply in member.answers)
     demo = call.services.config.demo and member.links
     return models.Witness(

@@ -194,7 +194,8 @@ def statement_of(state: State, person: str, record: SessionRecord | None = None)
     Absent members learn nothing of the votes, and removed members nothing of later ones.
     Pass the state's `record` to share it between members.
     """
-    member, record = state.members[person], record or SessionRecord(state)
+    member = state.members[person]
+    record = record or SessionRecord(state)
     frame = statement_of_outsider(state, member.line.name)
     recovered_at = tuple(entry.at for entry in state.recoveries if entry.person == person)
     own_facts = {"record": _record(record, person), "recovered_at": recovered_at or None}
@@ -241,7 +242,8 @@ def _is_secret(state: State, item: str | None) -> bool:
 
 
 def _record(record: SessionRecord, person: str) -> StatedRecord:
-    state, own = record.logged, record.people[person]
+    state = record.logged
+    own = record.people[person]
     circumstance = own.member.line.circumstance
     claimed = circumstance != "none" and not state.convened.one_room
     return StatedRecord(
@@ -271,15 +273,19 @@ def _words(state: State, person: str) -> Iterator[StatedWords]:
 
 def _vote(record: SessionRecord, motion: Motion, person: str) -> StatedVote:
     assert motion.opened_at is not None
-    state, result = record.logged, motion.result
-    secret, announced = _is_secret(state, motion.item), motion.stage is MotionStage.ANNOUNCED
-    cast, on_paper = motion.cast_of(person), motion.on_paper
+    state = record.logged
+    result = motion.result
+    secret = _is_secret(state, motion.item)
+    announced = motion.stage is MotionStage.ANNOUNCED
+    cast = motion.cast_of(person)
+    on_paper = motion.on_paper
     own = "paper" if on_paper and person in motion.counting.voters else "none"
     if motion.box and motion.has_voted(person):
         own = "secret"
     elif cast is not None:
         own = "voted" if secret or on_paper else cast.choice.value
-    in_favour, outcome = None, "void" if motion.stage is MotionStage.VOID else "unfinished"
+    in_favour = None
+    outcome = "void" if motion.stage is MotionStage.VOID else "unfinished"
     if result is not None and announced:
         outcome = "passed" if result.passed else "rejected"
         if isinstance(result, Tally):

@@ -19,7 +19,8 @@ from server.verify.answers import DeviceHold, Statement, Vouching
 Holds = Mapping[str, Hold]  # of the devices that are no direct witnesses, by id
 Outdated = Literal["statement_changed", "contact_changed"]
 STRONGEST_FIRST: tuple[Way, ...] = ("device", "call", "verified_contact", "cell_contact")
-SAMPLE_SHARE, SAMPLE_LEAST = 0.2, 3  # of the members with only a cell-supplied contact
+SAMPLE_SHARE = 0.2  # of the members with only a cell-supplied contact
+SAMPLE_LEAST = 3  # members
 
 
 def hold_of(answer: ConfirmationAnswerRow, holds: Holds) -> DeviceHold | None:

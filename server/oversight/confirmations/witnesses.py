@@ -171,7 +171,8 @@ def obstacles(hearing: Hearing, config: Config) -> Iterator[Ground]:
         yield ground("confirmations.never_asked")
         return
     silent = [member for member in hearing.members if member.counted is None]
-    channels, unlinked = direct.channels(config), [row for row in silent if not row.links]
+    channels = direct.channels(config)
+    unlinked = [row for row in silent if not row.links]
     held_back = sum(bool(member.contact.addresses(channels)) for member in unlinked)
     unsent = len(unlinked) - held_back
     failed = sum(bool(row.links) and all(x.state == "failed" for x in row.links) for row in silent)

@@ -94,7 +94,8 @@ def _load_unusual_access(
     for row in access_log.entries_since(conn, call.now - REVIEW_PERIOD):
         record = json.loads(row.body)
         if row.at and not row.session_id.startswith(READER_CHAIN_PREFIX):
-            who, glance = (record["account"], record["name"]), record["act"] == "searched"
+            who = (record["account"], record["name"])
+            glance = record["act"] == "searched"
             accesses.append(AccessEntry(row.at, *who, row.session_id, glance))
     return find_unusual_access(accesses, limits), limits
 

@@ -64,11 +64,9 @@ def _share(part: int, whole: int) -> str:
 def _attendance(
     stats: StoredFigures, recent: Sequence[StoredFigures], limits: AnomalyThresholds
 ) -> Iterator[Ground]:
-    came, expected, at = (
-        stats.figures.attended,
-        stats.figures.expected,
-        stats.roll_at or stats.opened_at,
-    )
+    came = stats.figures.attended
+    expected = stats.figures.expected
+    at = stats.roll_at or stats.opened_at
     if came * 100 < limits.attendance * expected:
         yield ground(
             "figures.attendance", at, share=_share(came, expected), limit=limits.attendance
@@ -111,10 +109,12 @@ def _course(stats: StoredFigures, limits: AnomalyThresholds) -> Iterator[Ground]
 
 
 def _outcome(stats: StoredFigures) -> Iterator[Ground]:
-    claimed, reckoned = stats.figures.score_claimed, stats.figures.score_reckoned
+    claimed = stats.figures.score_claimed
+    reckoned = stats.figures.score_reckoned
     if claimed is not None and reckoned is not None and claimed > reckoned:
         over = claimed - reckoned
         yield ground("figures.score", stats.ended_at, claimed=claimed, reckoned=reckoned, over=over)
-    done, due = stats.figures.tasks_done or 0, stats.figures.tasks_due or 0
+    done = stats.figures.tasks_done or 0
+    due = stats.figures.tasks_due or 0
     if done < due:
         yield ground("figures.tasks", stats.roll_at, share=_share(done, due), left=due - done)

@@ -52,10 +52,8 @@ async def show_period(call: Call) -> History:
 
 async def show_session(call: Call) -> History:
     """Returns one session's statistics; empty until the worker has processed its log."""
-    session_id, read = (
-        (await dossiers.access_dossier(call)).session_id,
-        call.services.database.read,
-    )
+    session_id = (await dossiers.access_dossier(call)).session_id
+    read = call.services.database.read
     await check_index(call.services, session_id)
     cell = await read(assignments.cell_of, session_id)
     assert cell is not None
@@ -110,7 +108,9 @@ def _cell_history(conn: Connection, call: Call, cell: Cell) -> History:
 def _period_history(conn: Connection, call: Call) -> History:
     if not (match := _PERIOD.fullmatch(call.path["period"])):
         raise BadInput("period_unknown")
-    year, first, last = int(match[1]), int(match[2] or 1), int(match[2] or 12)
+    year = int(match[1])
+    first = int(match[2] or 1)
+    last = int(match[2] or 12)
     begin = datetime(year, first, 1, tzinfo=VIETNAM)
     end = datetime(year + last // 12, last % 12 + 1, 1, tzinfo=VIETNAM)
     scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
@@ -163,26 +163,33 @@ def _chosen_bodies(conn: Connection, call: Call, scope: AccessScope) -> frozense
 def _summarise(
     conn: Connection, call: Call, scope: AccessScope, rows: Sequence[SummaryRow]
 ) -> list[SessionSummary]:
-    book, bodies = RuleBook(conn), tree_on(conn, call.actor.today).bodies
-    earlier, shown = defaultdict[Cell, list[StoredFigures]](list), []
+    book = RuleBook(conn)
+    bodies = tree_on(conn, call.actor.today).bodies
+    earlier = defaultdict[Cell, list[StoredFigures]](list)
+    shown = []
     unreadable = [Anomaly(kind="unreadable", sentence=phrase("figures.unreadable"), at=None)]
     grouped = {row.cell_id for row in rows if _is_of_group(row)}
     awaited, counted = (
         queries.group_reports(conn, grouped) if grouped else (set[str](), dict[str, int]())
     )
     for row in rows:
-        cell, figures, anomalies = (row.peer_id, row.cell_id), None, unreadable
-        opened_at, month = None, month_of(row.starts_at)
+        cell = (row.peer_id, row.cell_id)
+        figures = None
+        anomalies = unreadable
+        opened_at = None
+        month = month_of(row.starts_at)
         if row.figures is not None:
             stored = StoredFigures.model_validate(row.figures)
-            opened_at, month = stored.opened_at, stored.month or month_of(stored.opened_at)
+            opened_at = stored.opened_at
+            month = stored.month or month_of(stored.opened_at)
             if row.peer_id:
                 day = row.starts_at.astimezone(VIETNAM).date()
                 stored = stored.measured_by(book.of_cell(cell, day))
             before = earlier[cell]
             rules = book.of_records(cell, row.starts_at, call.actor.today)
             limits = AnomalyThresholds.from_rules(rules)
-            figures, anomalies = stored.figures, find_anomalies(stored, before, limits)
+            figures = stored.figures
+            anomalies = find_anomalies(stored, before, limits)
             before.append(stored)
         readable = scope.covers_session(cell, row.session_id, row.starts_at)
         body_id = scope.body_at(cell, row.starts_at)

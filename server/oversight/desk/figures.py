@@ -53,7 +53,8 @@ class StoredFigures(Model):
 def compute_figures(state: State) -> StoredFigures:
     """Computes the statistics of a session that was opened and has ended."""
     record = SessionRecord(state)
-    opened, ended = record.opened_at, record.ended_at
+    opened = record.opened_at
+    ended = record.ended_at
     last_upload = max(papers_sent_at(state), default=None)
     figures = SessionFigures(
         expected=len(record.expected),
@@ -112,7 +113,8 @@ def _outcome(state: State, ended: datetime) -> dict[str, int]:
 
     Points awarded by human judgement stay as claimed.
     """
-    claim, figures = state.work.score, dict[str, int]()
+    claim = state.work.score
+    figures = dict[str, int]()
     lines = (
         score_sheet(state, ended, claim.points if claim else {})
         if claim or state.convened.tasks
@@ -139,7 +141,8 @@ def _undiscussed(state: State) -> list[tuple[datetime, int | str, int]]:
     first = min((at for _, at in _contributions(state)), default=None)
     votes = []
     for motion in state.motions.values():
-        item, at = state.items.get(motion.item), motion.opened_at
+        item = state.items.get(motion.item)
+        at = motion.opened_at
         if item and at and motion.result and (first is None or at < first):
             votes.append((at, item.label, _seconds(item.started_at or at, at)))
     return votes

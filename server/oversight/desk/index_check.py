@@ -72,10 +72,8 @@ async def check_index(services: CoreServices, session_id: str) -> list[own_recor
 
     def repair(conn: Connection) -> list[own_records.Part]:
         peers.inbox_row(conn, row.peer_id, session_id, lock=True)
-        parts, stored = (
-            _differences(conn, row, sources, expected),
-            own_records.summary_of(conn, session_id),
-        )
+        parts = _differences(conn, row, sources, expected)
+        stored = own_records.summary_of(conn, session_id)
         if entry is None or stored is None or not parts:
             return []
         kwargs = {name: getattr(stored, name) for name in UnsummarisedSession.__dataclass_fields__}
@@ -111,10 +109,8 @@ def _expect(entry: IndexEntry, sources: _Sources) -> _Expected:
     records = [Record.from_signed_json(sealed) for sealed in sources[1:]]
     # A document that came while the report was unreadable was indexed without the log.
     issued = (*document_passages(records, entry.course), *document_passages(records, None))
-    logged, issued_rows = (
-        map(search_index.row_of, entry.passages),
-        map(search_index.row_of, issued),
-    )
+    logged = map(search_index.row_of, entry.passages)
+    issued_rows = map(search_index.row_of, issued)
     return _Expected(entry.figures, _digests(logged), _digests(issued_rows))
 
 
@@ -133,10 +129,8 @@ def _differences(
 
     Empty if the session is not yet indexed, or the records changed meanwhile.
     """
-    stored, passages = (
-        own_records.summary_of(conn, row.session_id),
-        own_records.passages_of(conn, row.session_id),
-    )
+    stored = own_records.summary_of(conn, row.session_id)
+    passages = own_records.passages_of(conn, row.session_id)
     if stored is None or sources != _sources(conn, row) or sources[0] != row.sha256:
         return []
     logged = _digests(asdict(passage) for passage in passages if passage.kind != "document")

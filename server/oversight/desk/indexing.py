@@ -58,7 +58,8 @@ class IndexEntry:
 class Indexer:
     def __init__(self, services: CoreServices) -> None:
         self.services = services
-        self._after, self._since = 0, services.clock()  # receipts up to that one were processed
+        self._after = 0  # receipts up to that one were processed
+        self._since = services.clock()
         self._summonses_indexed = False
 
     async def run(self) -> datetime | None:
@@ -82,7 +83,8 @@ class Indexer:
             entry = await in_thread_pool(_build_index_entry, row.session_id, entries)
             await database.write(store_index_entry, row, entry)
         if self.services.clock() - self._since > RETRY_DELAY:
-            self._after, self._since = 0, self.services.clock()
+            self._after = 0
+            self._since = self.services.clock()
         last = await database.read(peers.next_number) - 1
         rows = await database.read(
             queries.reports_without_summary, INDEX_VERSION, self._after, BATCH_SIZE
@@ -130,9 +132,11 @@ def _build_index_entry(session_id: str, entries: Iterable[Entry]) -> IndexEntry:
         entries = tuple(entries)
         lines = [entry.logged() for entry in entries]
         history = fold_ended_entries(session_id, entries)
-        state, course = history.whole, SessionHistory(history.whole, history.ended, history.read)
+        state = history.whole
+        course = SessionHistory(history.whole, history.ended, history.read)
         texts = {one_line(row.id)[:40]: one_line(row.text) for row in state.work.petitions.values()}
-        figures, owed = compute_figures(state).model_dump(mode="json"), required_documents(course)
+        figures = compute_figures(state).model_dump(mode="json")
+        owed = required_documents(course)
         return IndexEntry(figures, passages_of(state, lines), texts, owed, course)
     except Exception as error:  # another server wrote it; oversight shows it as unreadable
         log.warning("log_not_indexed", session=session_id, reason=type(error).__name__)

@@ -91,7 +91,8 @@ def as_xlsx(rows: Rows, widths: Sequence[int] = WIDTHS) -> bytes:
 def as_workbook(sheets: Sequence[Sheet]) -> bytes:
     import xlsxwriter  # few requests need it
 
-    out, options = io.BytesIO(), {"in_memory": True, "default_date_format": "dd/mm/yyyy"}
+    out = io.BytesIO()
+    options = {"in_memory": True, "default_date_format": "dd/mm/yyyy"}
     with xlsxwriter.Workbook(out, options) as book:
         head = book.add_format({"bold": True, "text_wrap": True, "valign": "top"})
         for name, rows, widths in sheets:

@@ -18,7 +18,8 @@ REASON_MIN = 3  # characters
 
 def issue(conn: Connection, sender: Sender, to: Addressed, fields: Mapping[str, Any]) -> None:
     """Issues a permit to meet online. Raises Conflict if a revocation bars it for any cell."""
-    number, today = fields["number"], sender.call.actor.today
+    number = fields["number"]
+    today = sender.call.actor.today
     for cell, earlier in permits_by_cell(conn, to).items():
         if any(permit.revoked and same_number(permit.issued.number, number) for permit in earlier):
             raise Conflict("permit_number_revoked", number=number)

@@ -57,7 +57,8 @@ def open_petitions(
     session = peers.followed_row(conn, report.peer_id, report.session_id)
     if session is None or not texts.keys() - answered:
         return []
-    tree, passed = tree_on(conn, today), queries.of_session(conn, report.session_id)
+    tree = tree_on(conn, today)
+    passed = queries.of_session(conn, report.session_id)
     body_id = tree.heir(body_of_cell(conn, (report.peer_id, session.cell_id), today))
     above = name_above(conn, tree, body_id)
     return [

@@ -24,7 +24,8 @@ class Sender:
     """Sends an officer's signed messages to cells in one transaction. `only` limits it to one."""
 
     def __init__(self, conn: Connection, call: Call, only: Cell | None = None) -> None:
-        self._conn, self.call = conn, call
+        self._conn = conn
+        self.call = call
         today = call.actor.today
         self.scope = assignments.access_scope(conn, call.principal.account_id or "", today, only)
         self.tree = tree_on(conn, today)

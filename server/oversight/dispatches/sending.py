@@ -241,7 +241,8 @@ def signature(
     conn: Connection, call: Call, fields: Mapping[str, Any], credential: dict[str, Any]
 ) -> PersonalSignature:
     """Verifies an officer's passkey signature over these fields, made today. Raises Forbidden."""
-    origin, challenge = page_origin(call), _challenge(conn, call, fields)
+    origin = page_origin(call)
+    challenge = _challenge(conn, call, fields)
     for row in _passkeys(conn, call):
         if row.credential_id != credential.get("id"):
             continue

@@ -103,7 +103,8 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
 
 async def find_visit(call: Call, key: str) -> tuple[State, events.GuestAsked] | KeyFault:
     """Returns the key's session and its holder's request, or else the stage that says why not."""
-    read, state_of = call.services.database.read, call.services.session.state
+    read = call.services.database.read
+    state_of = call.services.session.state
     link = await read(guest_links.by_hash, dispatch_envelopes.digest([key]))
     if visits := await read(store.find, kind="visit", about=_guest(key)):
         visit = dispatch_envelopes.parse_dispatch(visits[0])
@@ -161,7 +162,9 @@ async def attend(call: Call[GuestBody]) -> GuestScreen:
 
 
 async def _act(call: Call[GuestBody], state: State, request: events.GuestAsked) -> State:
-    guest, wish, session_id = request.guest, call.body.wish, state.session
+    guest = request.guest
+    wish = call.body.wish
+    session_id = state.session
     has_asked = guest in state.guests and state.guests[guest].asked
     if wish == "ask" or (wish == "look" and not has_asked):
         return await _ask(call, session_id, request)

@@ -167,7 +167,8 @@ async def verify_proof(
     call: Call, member_id: str, purpose: str, statement: Any, proof: DeviceProof
 ) -> IssuedDevice:
     """Returns the member's device that signed the statement. Raises Forbidden if none did."""
-    database, signed = call.services.database, signed_statement(member_id, purpose, statement)
+    database = call.services.database
+    signed = signed_statement(member_id, purpose, statement)
     await database.read(restore_waits.require_sign_in_allowed, call.now)
     for device in await database.read(devices_of, member_id):
         if proof.credential is None:

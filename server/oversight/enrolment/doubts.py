@@ -38,7 +38,8 @@ def doubts(of_cell: Sequence[IssuedDevice], same_keys: Sequence[IssuedDevice]) -
     `same_keys` are these browsers' enrolments in any cell. Revoked devices count too: revoking two
     of three must not clear the third. A check covers only earlier enrolments.
     """
-    by_key, by_network = defaultdict(list), defaultdict(list)
+    by_key = defaultdict(list)
+    by_network = defaultdict(list)
     for row in same_keys:
         by_key[row.spki].append(row)
     for row in of_cell:

@@ -110,7 +110,8 @@ def _proven_key(spki: str, signature: str, signed: dict[str, Any]) -> PublicKey:
 async def _invitation(
     call: Call[MemberCode],
 ) -> tuple[EnrolmentInvitationRow, register.RegisteredMember]:
-    database, keys = call.services.database, call.services.keys
+    database = call.services.database
+    keys = call.services.keys
     tries = [throttling.key(keys, throttling.SOURCE, client_address(call.request))]
     await database.write(throttling.count_attempt, tries, call.now)
     invitation = await database.read(invitations.by_code, code_hash(keys, call.body.code))
@@ -142,7 +143,8 @@ def _new_device(
     member: register.RegisteredMember,
 ) -> MemberDeviceRow:
     """Builds a device row. Raises BadInput unless the caller proves its key and any passkey."""
-    body, passkey = call.body, None
+    body = call.body
+    passkey = None
     key = _proven_key(body.spki, body.signature, signed_statement(member.id, "enrol", body.code))
     if body.credential is not None:
         challenge = _challenge(call, invitation)

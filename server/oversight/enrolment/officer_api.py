@@ -116,7 +116,8 @@ async def revoke_invitation(call: Call) -> models.CellEnrolments:
 def store_contact(conn: Connection, call: Call[models.VerifiedContactBody]) -> bool:
     """Sets or clears a verified contact and revokes codes sent to the old one. True if changed."""
     typed = call.body.contact.strip()
-    email, phone = mail_address(pasted_mail_address(typed)) or "", normalise_phone(typed) or ""
+    email = mail_address(pasted_mail_address(typed)) or ""
+    phone = normalise_phone(typed) or ""
     if typed and not email and not phone:
         raise BadInput("enrolment_contact")
     member = _member(conn, call)
@@ -167,7 +168,8 @@ async def _send(config: Config, to: VerifiedContactRow, link: str) -> None:
         return
     if config.mail is None:
         raise NotSent("email_unset")
-    subject, text = say("enrolment.subject", **words), say("enrolment.letter", **words)
+    subject = say("enrolment.subject", **words)
+    text = say("enrolment.letter", **words)
     if missed := await asyncio.to_thread(mail.send, config.mail, [to.email], subject, text):
         raise missed[to.email]
 

@@ -30,7 +30,8 @@ from server.store.federation.dispatch_envelopes import (
 from server.store.federation.dispatch_models import Envelope, ReferralStep
 from server.store.tables.federation import ReferralRow
 
-ANSWERS_SHOWN, DISPATCHES_SHOWN = timedelta(days=90), timedelta(days=365)
+ANSWERS_SHOWN = timedelta(days=90)
+DISPATCHES_SHOWN = timedelta(days=365)
 TASK_LASTS = timedelta(days=14)  # not every paper is meant for the cells
 
 
@@ -87,23 +88,23 @@ def _received(conn: Connection, call: Call) -> list[models.ReceivedDispatch]:
 async def refer_petition(call: Call[models.ReferralBody]) -> Done:
     """Refers a session's petition to the Party body above the cell's own committee."""
     report = await dossiers.access_dossier(call)
-    session_id, petition_id = report.session_id, call.body.id
+    session_id = report.session_id
+    petition_id = call.body.id
 
     def write(conn: Connection) -> None:
         session = peers.followed_row(conn, report.peer_id, session_id)
         text = dispatches.petitions(conn, session_id).get(petition_id)
         if session is None or text is None:
             raise NotFound
-        cell, today = (report.peer_id, session.cell_id), call.actor.today
+        cell = (report.peer_id, session.cell_id)
+        today = call.actor.today
         scope = scopes.access_scope(conn, call.principal.account_id or "", today, only=cell)
         if not scope.assigned_to(cell):
             raise Forbidden("referral_of_others")
         if dispatches.find(conn, session_id=session_id, kind="petition_answer", about=petition_id):
             raise Conflict("referral_gone")
-        name, body_id = (
-            referrals.referral_id(session_id, petition_id),
-            scope.placements.body_of(cell),
-        )
+        name = referrals.referral_id(session_id, petition_id)
+        body_id = scope.placements.body_of(cell)
         origin = *cell, session_id, petition_id
         row = ReferralRow(name, *origin, session.cell_name, text, [], body_id, call.now)
         if not dispatches_queries.create(conn, row):
@@ -136,7 +137,8 @@ async def answer_referral(call: Call[models.ReferralAnswerBody]) -> Done:
     def write(conn: Connection) -> None:
         tree = tree_on(conn, call.actor.today)
         row = _pending_referral(conn, tree, call.path["body_id"], call.body.id)
-        by, body = _author(conn, call), tree.bodies[tree.heir(row.body_id)].name
+        by = _author(conn, call)
+        body = tree.bodies[tree.heir(row.body_id)].name
         answered = replace(row, answer=call.body.text, answered_by=by, answered_in=body)
         referrals.send_answer(conn, call.services.keys, answered, call.now)
 
@@ -146,7 +148,8 @@ async def answer_referral(call: Call[models.ReferralAnswerBody]) -> Done:
 
 def _pending_referral(conn: Connection, tree: Tree, body_id: str, referral_id: str) -> ReferralRow:
     """Locks and returns a referral pending at this Party body. Raises NotFound or Conflict."""
-    row, body_id = dispatches_queries.lock(conn, referral_id), tree.heir(body_id)
+    row = dispatches_queries.lock(conn, referral_id)
+    body_id = tree.heir(body_id)
     if row is None:
         raise NotFound
     holds = tree.heir(row.body_id) == body_id
@@ -164,7 +167,8 @@ def _author(conn: Connection, call: Call) -> str:
 def _step(
     conn: Connection, call: Call[models.ReferralBody], tree: Tree, body_id: str
 ) -> ReferralStep:
-    name, by = tree.bodies[body_id].name, _author(conn, call)
+    name = tree.bodies[body_id].name
+    by = _author(conn, call)
     return ReferralStep(body_id=body_id, body=name, by=by, note=call.body.note, at=call.now)
 
 

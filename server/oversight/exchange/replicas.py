@@ -15,7 +15,9 @@ from server.store.federation.dispatch_models import Envelope
 
 
 def _accept(conn: Connection, services: CoreServices, envelope: Envelope) -> None:
-    dispatch, keys, now = parse_dispatch(envelope), services.keys, services.clock()
+    dispatch = parse_dispatch(envelope)
+    keys = services.keys
+    now = services.clock()
     allowed = (*PASSED_DOWN, "petition_answer")
     if dispatch.cell_id or dispatch.session_id or dispatch.kind not in allowed:
         raise InvalidDispatch("kind")

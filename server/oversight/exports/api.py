@@ -15,10 +15,12 @@ from server.store.blobs import BlobMissing
 
 async def read_report(call: Call) -> Response:
     """Returns a session's sealed minutes or report in the requested file format."""
-    kind, form = call.path["kind"], call.path["form"]
+    kind = call.path["kind"]
+    form = call.path["form"]
     if kind not in KINDS or form not in FORMS:
         raise NotFound
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
     row = await services.database.read(reports.file_row, session_id, kind, form)
     if row is None:
         raise NotFound("report_not_ready")

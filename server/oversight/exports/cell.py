@@ -116,7 +116,8 @@ def require_room(services: Services) -> None:
 def _keys(conn: Connection, services: Services, session_id: str) -> dict[str, Any]:
     """Returns an export's public keys. Trust comes from comparing fingerprints separately."""
     recorder = enrolled_key(services.config.recorder_spki_file)
-    seal, today = services.keys.seal, vietnam_day(services.clock())
+    seal = services.keys.seal
+    today = vietnam_day(services.clock())
     return {
         "installation": {
             "id": services.keys.installation_id,

@@ -74,14 +74,16 @@ async def show_draft(call: Call) -> SummaryDraft:
 
 
 async def write_draft(call: Call[SummaryEdit]) -> SummaryDraft:
-    draft, body = await _draft(call), call.body
+    draft = await _draft(call)
+    body = call.body
     await call.services.database.write(drafting.save_text, draft, body.text, body.revision)
     return await show_draft(call)
 
 
 async def read_draft(call: Call) -> Response:
     """Renders the draft monthly summary. Raises Conflict if its hash is not the one requested."""
-    content, form = (await _draft(call, call.path["sha256"])).content, call.path["form"]
+    content = (await _draft(call, call.path["sha256"])).content
+    form = call.path["form"]
     data = await in_thread_pool(files.render, content, form)
     await _log_reading(call, content.body_name, content.month)
     return files.file_response(
@@ -91,7 +93,8 @@ async def read_draft(call: Call) -> Response:
 
 async def sign_here(call: Call[SummarySignature]) -> Done:
     """Signs a monthly summary with the officer's server-held key or a token on the server."""
-    draft, body = await _draft(call, call.body.sha256), call.body
+    draft = await _draft(call, call.body.sha256)
+    body = call.body
     await call.services.database.read(drafting.require_signable, draft)
     ways = await _ways(call)
     async with signing_key(call, ways, body.way, body.secret, draft.content.signer) as key:
@@ -111,7 +114,8 @@ async def take_signed(call: Call) -> Done:
 
 
 async def read_summary(call: Call) -> Response:
-    read, form = call.services.database.read, call.path["form"]
+    read = call.services.database.read
+    form = call.path["form"]
     row = await read(queries.get, call.path["summary_id"])
     if row is None or row.body_id != call.path["body_id"]:
         raise NotFound
@@ -149,7 +153,8 @@ def _month(call: Call) -> str:
 
 async def _draft(call: Call, shown: str | None = None) -> Draft:
     """Loads the draft monthly summary. Raises Conflict if its hash is no longer `shown`."""
-    read, month = call.services.database.read, _month(call)
+    read = call.services.database.read
+    month = _month(call)
     signer = await read(name_of, call.principal.account_id or "")
     draft = await read(drafting.load_draft, call.path["body_id"], month, call.actor.today, signer)
     if shown is not None and shown != draft.content.sha256:

@@ -49,7 +49,8 @@ class PlacementHistory:
     """Which Party body each cell belonged to on any day. `unplaced` gives the default."""
 
     def __init__(self, periods: Iterable[CellPeriod], unplaced: Placements) -> None:
-        self._periods, self._unplaced = defaultdict[Cell, list[CellPeriod]](list), unplaced
+        self._periods = defaultdict[Cell, list[CellPeriod]](list)
+        self._unplaced = unplaced
         for period in periods:
             self._periods[period.peer_id, period.cell_id].append(period)
 
@@ -75,7 +76,8 @@ def session_rows(
     disputes: Iterable[Dispute],
 ) -> dict[Cell, list[CountedSession]]:
     """Builds each cell's session rows, omitting sessions cancelled before they opened."""
-    raised, disputed = defaultdict(list), defaultdict(list)
+    raised = defaultdict(list)
+    disputed = defaultdict(list)
     for petition in petitions:
         raised[petition.session_id].append(petition)
     for dispute in disputes:
@@ -167,7 +169,8 @@ def cell_rows(
     A session counts for the body that its cell was in on its day, or for that body's heir if it
     ended within the month. A cell counts once: where it first met, or else where it is at the end.
     """
-    grouped, span = defaultdict[str, list[MonthCell]](list), month_span(month)
+    grouped = defaultdict[str, list[MonthCell]](list)
+    span = month_span(month)
     for cell, info in known.items():
         held = sessions.get(cell, ())
         if not held and not info.is_expected_in(*span):
@@ -199,7 +202,8 @@ def trend_counts(
     meetings: Iterable[MeasuredMeeting],
 ) -> dict[str, MonthCounts]:
     """Returns each Party body's sums for a month's trend, without building the cell rows."""
-    sums, met_in = defaultdict[str, Counter[str]](Counter), dict[Cell, str]()
+    sums = defaultdict[str, Counter[str]](Counter)
+    met_in = dict[Cell, str]()
     by_cell = defaultdict[Cell, list[MeasuredMeeting]](list)
     for meeting in meetings:
         by_cell[meeting.peer_id, meeting.cell_id].append(meeting)

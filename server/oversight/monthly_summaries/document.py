@@ -77,7 +77,8 @@ def signature_lines(content: SummaryContent) -> tuple[str, ...]:
 
 
 def summary_document(content: SummaryContent) -> Document:
-    upper, text = content.upper_name, content.text
+    upper = content.upper_name
+    text = content.text
     blocks = (
         *_opening(content),
         Heading(_text("part.results")),

@@ -65,8 +65,10 @@ def load_draft(conn: Connection, body_id: str, month: str, today: date, signer: 
         raise Conflict("summary_no_body")
     if body_id in loaded[0].remote:
         raise Conflict("summary_elsewhere")
-    body, last = loaded[0].tree.bodies[body_id], loaded[0].newest_summary(body_id)
-    figures, written = load_figures(conn, loaded, body_id), queries.written(conn, body_id, month)
+    body = loaded[0].tree.bodies[body_id]
+    last = loaded[0].newest_summary(body_id)
+    figures = load_figures(conn, loaded, body_id)
+    written = queries.written(conn, body_id, month)
     proposed = _proposed(conn, body, last, figures.counts)
     tree = tree_on(conn, today)
     content = SummaryContent(
@@ -105,7 +107,8 @@ def _proposed(
 
 def save_text(conn: Connection, draft: Draft, text: SummaryText, revision: str | None) -> None:
     """Saves the summary's edited fields. Unedited ones stay generated from the statistics."""
-    body_id, month = draft.content.body_id, draft.content.month
+    body_id = draft.content.body_id
+    month = draft.content.month
     queries.lock(conn, body_id)
     require_revision(revision, revision_of(queries.written(conn, body_id, month)))
     changed = {name: value for name, value in text if value != getattr(draft.proposed, name)}
@@ -136,7 +139,8 @@ async def sign_draft(
     services: CoreServices, actor: Actor, draft: Draft, by: SoftwareKey | Pkcs11Token | bytes
 ) -> None:
     """Signs and stores a monthly summary, or accepts a PDF signed elsewhere. Raises Refused."""
-    content, authority = draft.content, CertificateAuthority(services.keys)
+    content = draft.content
+    authority = CertificateAuthority(services.keys)
     pdf = await in_thread_pool(files.render, content, "pdf")
     expected = files.expectations(services, content, len(pdf), authority.certificate, actor.now)
     stamping = authority.timestamp_source(services.config.signing.stamp_url, actor.now)

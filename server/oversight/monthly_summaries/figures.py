@@ -18,7 +18,9 @@ from server.oversight.desk.queries import MAX_FIGURE
 from server.oversight.monthly_summaries.topics import TOPICS, Topic
 from voting.kinds import PARTIAL, REGULAR
 
-MAX_NAME, MAX_CELLS, MAX_BODIES = 300, 20_000, 2000
+MAX_NAME = 300
+MAX_CELLS = 20_000
+MAX_BODIES = 2000
 # The kind of a group's session once its round is complete. Earlier releases take any kind that
 # they do not know for a meeting of the whole cell, and so arrive at the same sums.
 ROUND = "round"
@@ -152,7 +154,8 @@ def progress_of(sessions: Sequence[CountedSession]) -> CellProgress:
 
 
 def count(cells: Iterable[MonthCell], bodies_missing: int = 0) -> MonthCounts:
-    sums, topics = Counter(bodies_missing=bodies_missing), Counter[Topic]()
+    sums = Counter(bodies_missing=bodies_missing)
+    topics = Counter[Topic]()
     for cell in cells:
         sums["cells"] += cell.progress != "moved"
         sums["met"] += cell.progress == "met"
@@ -182,7 +185,8 @@ def _count_session(sums: Counter[str], session: CountedSession) -> None:
 
 
 def total(parts: Iterable[MonthCounts]) -> MonthCounts:
-    sums, topics = Counter[str](), Counter[Topic]()
+    sums = Counter[str]()
+    topics = Counter[Topic]()
     for part in parts:
         sums.update(part.model_dump(exclude={"petitions"}))
         topics.update(part.petitions)

@@ -70,7 +70,8 @@ def expectations(
     services: CoreServices, content: SummaryContent, size: int, authority: bytes, now: datetime
 ) -> SignatureExpectations:
     """Returns the criteria for validating a summary's signature. `size` is the unsigned length."""
-    settings, signers = services.config.signing, (signer_of(content),)
+    settings = services.config.signing
+    signers = (signer_of(content),)
     return SignatureExpectations(
         size, signers, now, settings.trust_dir, (authority,), settings.revocation_cache
     )
@@ -133,7 +134,9 @@ def file_response(
 
 
 def summary_sheets(content: SummaryContent) -> list[Sheet]:
-    figures, text, month = content.figures, content.text, content.month
+    figures = content.figures
+    text = content.text
+    month = content.month
     bodies = [
         [content.body_name, text.number, *_counts(figures.counts)],
         *(

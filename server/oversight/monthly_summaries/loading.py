@@ -90,7 +90,8 @@ class LoadedMonth:
         """Checks if a signed summary is outdated: new session count, or a missing summary came."""
         if (signed := self.newest_summary(body_id)) is None:
             return False
-        then, now = MonthCounts(**signed.counts), self.counts(body_id)
+        then = MonthCounts(**signed.counts)
+        now = self.counts(body_id)
         return now.sessions != then.sessions or now.bodies_missing < then.bodies_missing
 
     def children(self, body_id: str) -> list[str]:
@@ -139,10 +140,8 @@ def load_months(
 
     def load(period: str) -> LoadedMonth:
         span = queries.Span(*month_span(period), {cell[1] for cell in known})
-        frame, local = (
-            (period, ends[period], trees[period], history, known),
-            dict[str, list[MonthCell]](),
-        )
+        frame = (period, ends[period], trees[period], history, known)
+        local = dict[str, list[MonthCell]]()
         if period == month:
             facts = queries.petitions(conn, span), queries.disputes(conn, span)
             local = cell_rows(*frame, session_rows(queries.sessions(conn, span), *facts))
@@ -168,7 +167,8 @@ def trends(loaded: Sequence[LoadedMonth], body_id: str) -> list[MonthTrend]:
 
 def load_figures(conn: Connection, loaded: Sequence[LoadedMonth], body_id: str) -> MonthFigures:
     """Collects all the statistics for the monthly summary of the first loaded month."""
-    month, lower = loaded[0], list[MonthCell]()
+    month = loaded[0]
+    lower = list[MonthCell]()
     for lower_id in month.below(body_id):
         lower += [*month.own_cells(lower_id), *carried_cells(conn, month, lower_id)]
     return MonthFigures(
@@ -210,7 +210,8 @@ def _known_cells(conn: Connection, paired: Sequence[PeerRow]) -> dict[Cell, Know
 
     That runs from its first session or registration until its installation drops it or is removed.
     """
-    by_id, registered = {peer.id: peer for peer in paired}, queries.registration_times(conn)
+    by_id = {peer.id: peer for peer in paired}
+    registered = queries.registration_times(conn)
     known: dict[Cell, KnownCell] = {}
     for row in queries.meeting_cells(conn):
         cell = row.peer_id, row.cell_id

@@ -221,7 +221,8 @@ def _same(table: Table) -> ColumnElement[bool]:
 
 def sessions(conn: Connection, span: Span) -> list[AnnouncedSession]:
     """Returns the sessions in the span with their figures and verdicts, oldest first."""
-    reported, newest = inbox.c.number.is_not(None), verdict_summary.c.version == inbox.c.number
+    reported = inbox.c.number.is_not(None)
+    newest = verdict_summary.c.version == inbox.c.number
     query = (
         select(
             *followed.c["peer_id", "cell_id", "session_id", "stage"],
@@ -283,7 +284,8 @@ def choose_topic(conn: Connection, session_id: str, petition_id: str, topic: str
 
 
 def disputes(conn: Connection, span: Span) -> list[Dispute]:
-    answer, during = confirmation_answer, select(followed.c.session_id).where(span.condition())
+    answer = confirmation_answer
+    during = select(followed.c.session_id).where(span.condition())
     query = (
         select(confirmation.c.session_id, answer.c.confirmation_id, answer.c.outcome)
         .join_from(answer, confirmation)
@@ -294,7 +296,8 @@ def disputes(conn: Connection, span: Span) -> list[Dispute]:
 
 def meeting_cells(conn: Connection) -> list[MeetingCell]:
     """Returns each cell under every name it has held sessions with, the latest name last."""
-    named, last = followed.c["peer_id", "cell_id", "cell_name"], func.max(followed.c.starts_at)
+    named = followed.c["peer_id", "cell_id", "cell_name"]
+    last = func.max(followed.c.starts_at)
     query = select(
         *followed.c["peer_id", "cell_id"],
         followed.c.cell_name.label("name"),

@@ -33,7 +33,8 @@ from server.verify.findings import Finding, finding
 from voting.errors import VotingError
 from voting.signing import from_base64url
 
-MAX_SUMMARY_BYTES, MAX_SESSIONS = 32 << 20, 40_000
+MAX_SUMMARY_BYTES = 32 << 20
+MAX_SESSIONS = 40_000
 CLOCKS_DIFFER = timedelta(days=1)
 
 
@@ -48,12 +49,15 @@ async def receive_summary(call: Call) -> SummaryReceipt:
 
     The upload is one line with the signed record, followed by the PDF.
     """
-    services, sender = call.services, call.principal.peer_id or ""
+    services = call.services
+    sender = call.principal.peer_id or ""
     read = services.database.read
     sealed, _, pdf = (await read_upload(call)).partition(b"\n")
-    keys, peer = await read(peer_keys.keys_of, sender), await read(peers.peer_by_id, sender)
+    keys = await read(peer_keys.keys_of, sender)
+    peer = await read(peers.peer_by_id, sender)
     envelope, record = await in_thread_pool(_verified, sealed, pdf, keys, call.now)
-    content, summary_id = record.content, id_of(envelope)
+    content = record.content
+    summary_id = id_of(envelope)
     if peer is None or not peer.body_id or content.body_id != sender:
         raise Forbidden("summary_of_another")
     earlier = await read(lambda conn: queries.find(conn, peer_id=sender, month=content.month))
@@ -84,7 +88,8 @@ def _verified(
         from_base64url(record.authority)
     except (ValueError, VotingError):
         raise BadInput("summary_unusable") from None
-    month, figures = record.content.month, record.content.figures
+    month = record.content.month
+    figures = record.content.figures
     days = [session.day for cell in figures.cells for session in cell.sessions]
     sound = (
         record.pdf_sha256 == sha256_of(pdf)
@@ -104,7 +109,8 @@ async def _findings(call: Call, record: SummaryRecord, pdf: bytes, body_id: str)
 
     Raises BadInput for a false signature. Inconclusive checks are returned as findings.
     """
-    services, size = call.services, record.unsigned_size
+    services = call.services
+    size = record.unsigned_size
     authority = from_base64url(record.authority)
     expected = files.expectations(services, record.content, size, authority, call.now)
     rules = await services.database.read(rules_on, vietnam_day(call.now), body_id)

@@ -16,7 +16,9 @@ from server.store.federation.dispatch_models import Envelope
 from voting.errors import VotingError
 from voting.signing import PrivateKey, PublicKey, to_base64url
 
-MAX_TEXT, MAX_NUMBER, MAX_VERSIONS = 20_000, 30, 50
+MAX_TEXT = 20_000
+MAX_NUMBER = 30
+MAX_VERSIONS = 50
 Sha256 = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
 Position = Literal["officer", "secretary", "deputy"]  # the signer's office
 

@@ -20,18 +20,21 @@ from server.store.bodies.tree import own_body
 from server.store.database import Connection
 from server.store.federation import peer_keys, peers
 
-PATH, OUTBOX_KIND = "/api/peer/summaries", "summary"
+PATH = "/api/peer/summaries"
+OUTBOX_KIND = "summary"
 
 
 async def _send(link: Link, summary_id: str, _item: str) -> None:
-    services, peer = link.services, link.peer
+    services = link.services
+    peer = link.peer
     formats = await exchange_formats(services, link.client, peer)
     spans_months = await services.database.read(_spans_months, summary_id)
     if formats.lacks(MONTHLY_SUMMARY) or (spans_months and formats.lacks(SESSION_MONTH)):
         raise RetryLater(say("outbox.error.old"))
     files = [await services.blobs.get(blob_name(summary_id, form)) for form in ("json", "pdf")]
     receipt = await link.upload(PATH, b"\n".join(files), SummaryReceipt)
-    keys, at = await services.database.read(peer_keys.keys_of, peer.id), receipt.received_at
+    keys = await services.database.read(peer_keys.keys_of, peer.id)
+    at = receipt.received_at
     if not is_signed_by(keys, receipt_statement(summary_id, at), receipt.signature):
         raise RetryLater(say("monthly.receipt_invalid"))
     signed = receipt.model_dump_json()
@@ -40,7 +43,8 @@ async def _send(link: Link, summary_id: str, _item: str) -> None:
 
 def _spans_months(conn: Connection, summary_id: str) -> bool:
     """Whether a session met outside the summary's month, which earlier releases refuse."""
-    summary, cells = queries.get(conn, summary_id), queries.cells_of(conn, summary_id)
+    summary = queries.get(conn, summary_id)
+    cells = queries.cells_of(conn, summary_id)
     days = (row["day"] for cell in cells for row in cell["sessions"])
     return summary is not None and not all(day.startswith(summary.month) for day in days)
 

@@ -38,7 +38,8 @@ from server.store.federation import outbox
 def body_month(
     conn: Connection, account_id: str, body_id: str, month: str, today: date
 ) -> BodyMonth:
-    scope, tree = access_scope(conn, account_id, today), tree_on(conn, today)
+    scope = access_scope(conn, account_id, today)
+    tree = tree_on(conn, today)
     loaded = load_months(conn, body_id, month, today, earlier=1)
     now = loaded[0]
     ended = loaded[1] if month == month_of(today) else now
@@ -134,7 +135,8 @@ def _problems_first(cell: ShownCell) -> tuple[bool, ...]:
 
 
 def _signed(conn: Connection, tree: Tree, row: StoredSummary) -> SignedSummary:
-    delivery, error = "arrived", ""
+    delivery = "arrived"
+    error = ""
     if row.body_id == tree.root and not row.received_by:
         delivery = "waiting" if upper_name(conn, tree, tree.root) else "kept"
         error = outbox.errors(conn, OUTBOX_KIND).get(row.id, "")
@@ -157,7 +159,9 @@ def due_summaries(conn: Connection, account_id: str, today: date) -> list[DueSum
 
     A Party body with nobody above it owes one only if it has signed one before.
     """
-    tree, month, due = tree_on(conn, today), shifted(month_of(today), -1), []
+    tree = tree_on(conn, today)
+    month = shifted(month_of(today), -1)
+    due = []
     for body in own_bodies(conn, account_id, today):
         if not upper_name(conn, tree, body.id) and not queries.find(conn, body_id=body.id):
             continue

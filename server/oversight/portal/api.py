@@ -76,7 +76,8 @@ async def read_version(call: Call) -> Response:
 
 async def review(call: Call[ReviewBody]) -> Dossier:
     """Accepts a report, or returns it to the cell with a note. Acceptance is final."""
-    row, note = await dossiers.access_dossier(call), paragraphs(call.body.note)
+    row = await dossiers.access_dossier(call)
+    note = paragraphs(call.body.note)
     if call.body.sha256 != row.sha256:
         raise Conflict("dossier_changed")
     if row.state == "accepted":
@@ -153,7 +154,8 @@ async def list_requested_recordings(call: Call) -> RecordingsWanted:
 
 
 async def receive_recording_offer(call: Call) -> WantedFiles:
-    peer_id, session_id = call.principal.peer_id or "", call.path["session_id"]
+    peer_id = call.principal.peer_id or ""
+    session_id = call.path["session_id"]
     return await handover.next_files_to_transfer(call.services, peer_id, session_id, call.now)
 
 

@@ -52,7 +52,8 @@ async def list_stored_attachments(call: Call) -> PapersHeld:
 
 async def receive_attachment(call: Call) -> Done:
     """Stores an attachment whose hash is in the reported log. It is never parsed here."""
-    services, key = call.services, (call.principal.peer_id or "", call.path["session_id"])
+    services = call.services
+    key = (call.principal.peer_id or "", call.path["session_id"])
     report = await services.database.read(peers.inbox_row, *key)
     if report is None:
         raise Conflict("issued_before_report")
@@ -71,7 +72,8 @@ async def receive_attachment(call: Call) -> Done:
 
 
 async def list_reported_attachments(call: Call) -> ReportedPapers:
-    report, read = await dossiers.access_dossier(call), call.services.database.read
+    report = await dossiers.access_dossier(call)
+    read = call.services.database.read
     here = await read(attachments.received, report.peer_id, report.session_id)
     state_update = {"state": "destroyed" if await _are_destroyed(call) else "here"}
     logged = await _logged_attachments(call.services, report)
@@ -93,7 +95,8 @@ async def show_reported_text(call: Call) -> PaperText:
 
 
 async def show_reported_page(call: Call) -> Response:
-    (attachment, data), page = await _open_attachment(call), call.path["page"]
+    attachment, data = await _open_attachment(call)
+    page = call.path["page"]
     known = page.isdecimal() and len(page) < 5 and 1 <= int(page) <= attachment.pages
     if not known or not (picture := await page_for_screen(data, int(page))):
         raise NotFound
@@ -103,7 +106,9 @@ async def show_reported_page(call: Call) -> Response:
 
 async def _open_attachment(call: Call) -> tuple[ReportedPaper, bytes]:
     """Returns an attachment after checking its hash against the log, and logs the access."""
-    report, services, sha256 = await dossiers.access_dossier(call), call.services, call.path["name"]
+    report = await dossiers.access_dossier(call)
+    services = call.services
+    sha256 = call.path["name"]
     here = await services.database.read(attachments.received, report.peer_id, report.session_id)
     logged = await _logged_attachments(services, report)
     attachment = next((row for row in logged.papers if row.sha256 == sha256), None)

@@ -95,7 +95,8 @@ class _Times(TypedDict):
 
 
 def attendance_chart(record: SessionRecord) -> AttendanceChart:
-    state, lowest = record.state, record.lowest_count
+    state = record.state
+    lowest = record.lowest_count
     media_logged = state.convened.under_law(4)
     items = ((s.start, s.end, section_title(item)) for s, item in sections(state) if item)
     gaps = ((gap.start, gap.end, gap_reason(gap.reason)) for gap in state.recorder.gaps)

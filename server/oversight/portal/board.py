@@ -149,10 +149,8 @@ def with_rounds(
 
     `groups` has the month's indexed reports of party groups. Only these can complete a round.
     """
-    month, reported = (
-        month_of(board.updated_at),
-        defaultdict[tuple[str, str], list[BoardSession]](list),
-    )
+    month = month_of(board.updated_at)
+    reported = defaultdict[tuple[str, str], list[BoardSession]](list)
     for row in sessions:
         if row.review is not None and row.month == month:
             reported[row.peer_id, row.cell_id].append(row)
@@ -250,7 +248,8 @@ def _dossier(row: BoardSession) -> DossierListed:
 def _tile(
     row: BoardSession, deadline_days: int, now: datetime, stored: StoredMarks | None = None
 ) -> CellTile:
-    status, stage = row.status, Stage(row.stage)
+    status = row.status
+    stage = Stage(row.stage)
     deadline = row.starts_at + timedelta(days=deadline_days)
     late = max(0, int((now - deadline).total_seconds() // 3600)) if now > deadline else 0
     state = _state(row, stage, deadline, now)

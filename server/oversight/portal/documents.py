@@ -51,7 +51,8 @@ from server.verify.malformed import DATA_ERRORS
 from server.verify.source import LOG, Unreadable, lines_of
 from voting.signing import PublicKey
 
-MAX_RECORD_BYTES, MAX_FILES = 512 << 10, 300  # bytes; of one session, renewed ones included
+MAX_RECORD_BYTES = 512 << 10
+MAX_FILES = 300  # of one session, renewed ones included
 
 
 async def take_issued(call: Call) -> Done:
@@ -59,7 +60,8 @@ async def take_issued(call: Call) -> Done:
 
     The upload is one line with the signed record, then the PDF. A stored PDF may only be extended.
     """
-    services, peer_id = call.services, call.principal.peer_id or ""
+    services = call.services
+    peer_id = call.principal.peer_id or ""
     read = services.database.read
     signed_json, _, pdf = (await read_upload(call)).partition(b"\n")
     record = await in_thread_pool(
@@ -102,10 +104,8 @@ async def take_issued(call: Call) -> Done:
 
 def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime) -> Record:
     try:
-        signed_record, record = (
-            Sealed.model_validate_json(sealed[:MAX_RECORD_BYTES]),
-            Record.from_signed_json(sealed),
-        )
+        signed_record = Sealed.model_validate_json(sealed[:MAX_RECORD_BYTES])
+        record = Record.from_signed_json(sealed)
         signed = any(
             PublicKey.from_text(key).verify(signed_record.record, signed_record.signature)
             for key in keys
@@ -124,7 +124,8 @@ def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime
 
 async def _require_report(call: Call, record: Record) -> InboxRow:
     """Returns the report that a document is verified against. Raises Conflict until it arrives."""
-    services, sender = call.services, call.principal.peer_id or ""
+    services = call.services
+    sender = call.principal.peer_id or ""
     report = await services.database.read(peers.inbox_row, sender, record.session)
     if report is None:
         raise Conflict("issued_before_report")
@@ -230,7 +231,8 @@ async def list_resolutions(call: Call) -> ReceivedResolutions:
 def _resolutions(state: State) -> ReceivedResolutions:
     resolutions = []
     for shown in drafts_view(state):
-        draft, later = state.drafts[shown.id], range(2, shown.version + 1)
+        draft = state.drafts[shown.id]
+        later = range(2, shown.version + 1)
         changes = [_changed_rows(version_view(state, draft, number)) for number in later]
         resolutions.append(ReceivedResolution(draft=shown, changes=changes))
     return ReceivedResolutions(resolutions=resolutions)

@@ -60,7 +60,8 @@ async def show_answers(call: Call) -> LeadersAnswers:
 
 
 async def _ask_committee(call: Call) -> FirstAnswers | None:
-    services, path = call.services, f"/api/peer/sessions/{call.path['session_id']}/answers"
+    services = call.services
+    path = f"/api/peer/sessions/{call.path['session_id']}/answers"
     args = call.path["session_id"], call.actor.today
     if committee := await services.database.read(routing.committee_of_session, *args):
         with suppress(PeerUnavailable, PeerRefused, TimeoutError):

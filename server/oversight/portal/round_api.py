@@ -25,7 +25,8 @@ from voting.signing import PublicKey
 
 async def show_own_round(call: Call) -> RoundSummary:
     """Returns the summary of the session's round of party groups."""
-    read, sessions = call.services.database.read, []
+    read = call.services.database.read
+    sessions = []
     for _, row in await read(round_sessions, await read(find_session, call.path["session_id"])):
         if row.stage != "draft":
             await _permitted_call(call, row.id)

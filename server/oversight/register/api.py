@@ -74,11 +74,15 @@ def _cell_register(conn: Connection, call: Call) -> models.CellRegister:
     cell = call.path["peer_id"], call.path["cell_id"]
     if (name := assignments.cell_name(conn, cell)) is None:
         raise NotFound
-    registered, entries = register.cell(conn, *cell), register.entries(conn, *cell)
-    steps, rows = history.read_steps(entries), register.members_of(conn, *cell)
+    registered = register.cell(conn, *cell)
+    entries = register.entries(conn, *cell)
+    steps = history.read_steps(entries)
+    rows = register.members_of(conn, *cell)
     members = {row.person_id: RosterMember.from_row(row, id=row.person_id) for row in rows}
-    issued, sender = permits.permits_of(conn, *cell), Sender(conn, call, cell)
-    own, today = sender.body_for(cell), call.actor.today
+    issued = permits.permits_of(conn, *cell)
+    sender = Sender(conn, call, cell)
+    own = sender.body_for(cell)
+    today = call.actor.today
     return models.CellRegister(
         cell=_cell(conn, cell, name, registered, has_namesake(conn, cell, name, today)),
         intact=history.is_intact(entries, call.services.keys.public_keys)
@@ -147,7 +151,8 @@ def _line(step: Step, first: bool) -> models.RegisterLine:
 
 
 def _permit(permit: permits.Permit, today: date, from_above: bool) -> models.RegisterPermit:
-    issued, revoked = permit.issued, permit.revoked
+    issued = permit.issued
+    revoked = permit.revoked
     return models.RegisterPermit.from_row(
         issued,
         issued_at=issued.at,

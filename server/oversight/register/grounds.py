@@ -58,7 +58,8 @@ async def register_grounds(
     `earlier` holds the cell's previous logs, newest first.
     """
     try:
-        session, names = await in_thread_pool(read_claims, log), earlier_names(earlier)
+        session = await in_thread_pool(read_claims, log)
+        names = earlier_names(earlier)
     except DATA_ERRORS:
         return Outside(
             grounds=[ground("committee_register.register_unreadable")] if log[0].data else []
@@ -78,12 +79,14 @@ def _compare(
     cell = row.peer_id, followed.cell_id
     rules = rules_of_cell(conn, cell, session.day)
     recent = timedelta(days=rules_of_cell(conn, cell, row.received_at.date()).number(RECENT_DAYS))
-    entries, until = register.entries(conn, *cell), row.received_at + REPORT_MARGIN
+    entries = register.entries(conn, *cell)
+    until = row.received_at + REPORT_MARGIN
     if history.is_intact(entries, keys):
         steps = [step for step in history.read_steps(entries) if step.entry.at <= until]
         grounds = list(roster_grounds(session, steps, recent))
     else:
-        steps, grounds = [], [ground("committee_register.register_damaged")]
+        steps = []
+        grounds = [ground("committee_register.register_damaged")]
     grounds += name_grounds(session, steps, names, recent)
     grounds += _cell_grounds(conn, row, cell, session.cell_name)
     grounds += ruling_grounds(session.rules, rules)

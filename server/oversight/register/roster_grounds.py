@@ -147,7 +147,8 @@ def contact_grounds(
 
 def _lost_contact(change: Change) -> bool:
     """Checks if a change replaced all of a member's earlier phone and e-mail contacts."""
-    old, new = change.before, change.member
+    old = change.before
+    new = change.member
     had = {old.email, old.phone} - {""} if old and change.kind == "contact" else set()
     return bool(had) and had.isdisjoint({new.email, new.phone})
 
@@ -211,8 +212,10 @@ def _mailbox(address: str) -> str:
 
 def describe_change(change: Change) -> str:
     """Describes a roster change in a phrase that never includes a phone number or address."""
-    member, before = change.member, change.before or change.member
-    old, new = before.standing.model_dump(), member.standing.model_dump()
+    member = change.member
+    before = change.before or change.member
+    old = before.standing.model_dump()
+    new = member.standing.model_dump()
     how = join((STANDING_CHANGES[name, new[name]] for name in new if old[name] != new[name]), ", ")
     return phrase(
         f"committee_register.change_{change.kind}", name=member.name, before=before.name, how=how

@@ -88,7 +88,8 @@ def classify_arrivals(
     end = next((entry for entry in log if entry.type in ENDS), log[-1])
     # By our clock. Nothing is sent before the opening.
     due = {e.seq: max(e.time, opened.time) + offsets.at(max(e.seq, opened.seq)) for e in log}
-    ended, end_known = due[end.seq], times[end.seq]
+    ended = due[end.seq]
+    end_known = times[end.seq]
     unsure = LIVE_DELAY + (NONE if offsets.measured else SKEW)
     # A database restored from a backup has forgotten these, and that we were running then.
     forgotten = [
@@ -106,7 +107,8 @@ def classify_arrivals(
     kinds: dict[str, list[VerifiedEntry]] = {kind: [] for kind in KINDS}
     longest: dict[datetime, timedelta] = {}  # the delay of each delivery's first entry
     for entry in log[: end.seq]:
-        at, written = times[entry.seq], due[entry.seq]
+        at = times[entry.seq]
+        written = due[entry.seq]
         delay = at - written
         longest.setdefault(at, delay)
         # What came together with the end did not come during the session, whatever the clocks say.

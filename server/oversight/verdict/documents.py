@@ -81,7 +81,8 @@ def _faults(
     if diff := _first_difference(package.manifest, manifest):
         yield _difference("committee_minutes.other_facts", MANIFEST, *diff)
     for name in _differing(package, files):
-        reported_bytes, rendered = package.files.get(name, b""), files.get(name, b"")
+        reported_bytes = package.files.get(name, b"")
+        rendered = files.get(name, b"")
         if name.endswith(".json"):
             if diff := _first_difference(
                 json.loads(reported_bytes or b"{}"), json.loads(rendered or b"{}")

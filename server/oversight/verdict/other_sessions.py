@@ -25,7 +25,8 @@ from voting.translatable import join
 
 MAX_LISTED = 5  # of each kind of change
 BROKEN_OFF = ("adjourned", "abandoned")
-MAX_LISTED_TASKS, MAX_QUOTED = 5, 80  # tasks of each kind; characters of each
+MAX_LISTED_TASKS = 5  # of each kind
+MAX_QUOTED = 80  # characters of each task
 Log = Sequence[VerifiedEntry]
 
 
@@ -107,7 +108,8 @@ def _numbered_before(log: Log, beside: RelatedSessions) -> Log | None:
 
 def _people(log: Sequence[VerifiedEntry], whole: Sequence[VerifiedEntry]) -> Iterator[Finding]:
     """Compares the session's roster with that of the last session of the whole cell."""
-    before, now = _roster(whole), _roster(log)
+    before = _roster(whole)
+    now = _roster(log)
     if session_kind(log) in PARTIAL:
         claimed_size = (last_summons(log).data or {}).get("cell_members", 0)
         had = sum(member.temporary != "here" for member in before)
@@ -187,7 +189,8 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
     The cell lists them without proof, and they weigh most in the score. No finding is "broken",
     because a session whose report has not come may have given or ended a task.
     """
-    first, kind = log[0].data or {}, session_kind(log)
+    first = log[0].data or {}
+    kind = session_kind(log)
     if kind not in (*REGULAR, "committee", "group"):
         return
     convened = log[0].time.timestamp()
@@ -207,7 +210,8 @@ def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
     ]
     # Only a monthly session lists all tasks that were open before it.
     all_known = kind != "committee" and any(session_kind(old) in REGULAR for old in ended)
-    changed, unfounded = [], []
+    changed = []
+    unfounded = []
     for name, row in brought.items():
         task = known.get(name)
         if name in settled or (task is None and all_known):
@@ -228,9 +232,11 @@ def _tasks(logs: Sequence[Log]) -> tuple[dict[str, Task], set[str]]:
     known: dict[str, Task] = {}
     settled: set[str] = set()
     for log in logs:
-        first, of_committee = log[0].data or {}, session_kind(log) == "committee"
+        first = log[0].data or {}
+        of_committee = session_kind(log) == "committee"
         members = {row["id"]: row["member_id"] for row in roster_of(log)}
-        rows, reviews = list(first.get("tasks", ())), {}
+        rows = list(first.get("tasks", ()))
+        reviews = {}
         for entry in log:
             data = entry.data
             if data and entry.type == "task-given":

@@ -83,7 +83,9 @@ def _figure_points(
 ) -> list[Ground]:
     followed = peers.followed_row(conn, row.peer_id, row.session_id)
     assert followed is not None
-    book, cell, begins = RuleBook(conn), (row.peer_id, followed.cell_id), followed.starts_at
+    book = RuleBook(conn)
+    cell = (row.peer_id, followed.cell_id)
+    begins = followed.starts_at
     grounds = figure_grounds(
         figures.measured_by(book.of_cell(cell, vietnam_day(begins))),
         (),  # a reader may have been granted this session alone
@@ -94,7 +96,8 @@ def _figure_points(
 
 def note_reconnections(log: Sequence[VerifiedEntry]) -> Outside:
     """Adds a neutral, anonymous count of reconnections, which explain gaps in the recording."""
-    away, count = set[str](), 0
+    away = set[str]()
+    count = 0
     for entry in log:
         person = str((entry.data or {}).get("person"))
         if entry.type == "disconnected":

@@ -27,7 +27,8 @@ async def check_own_records(services: CoreServices, row: InboxRow) -> bool:
 
 async def own_record_grounds(services: CoreServices, row: InboxRow) -> Outside:
     await check_own_records(services, row)
-    read, blame = services.database.read, phrase("committee_database.not_the_cell")
+    read = services.database.read
+    blame = phrase("committee_database.not_the_cell")
     grounds = [
         ground(f"committee_database.own_{part}", at=stamp_vi(at), blame=blame)
         for part, at in (await read(own_records.faults, row.session_id)).items()

@@ -20,7 +20,8 @@ MAX_NAMED = 4  # members in one point, and points on absences that cost no ballo
 
 
 def record_grounds(record: SessionRecord) -> Iterator[Ground]:
-    state, end = record.state, record.ended_at
+    state = record.state
+    end = record.ended_at
     yield from _absences(record)
     gaps = [Period(gap.start, gap.end or end) for gap in state.recorder.gaps]
     for key, periods in (

@@ -40,7 +40,8 @@ async def collect_recording(
 
     Returns the evidence from before the hashing, and whether the job has more to hash.
     """
-    evidence, now = await load_recording_evidence(services, row, "unasked"), services.clock()
+    evidence = await load_recording_evidence(services, row, "unasked")
+    now = services.clock()
     if trigger != "full" and not _has_recording(log, evidence):
         return evidence, False  # the job `manifests` finds a recording that the log denies
     stored = await services.database.read(verdicts.get, row)
@@ -55,7 +56,8 @@ async def collect_recording(
     ask = trigger == "full" or (not quiet and (outdated or MANIFEST not in evidence.held))
     unreachable = services.database.read(verdicts.was_unreachable, row.peer_id, now - AWAY_INTERVAL)
     if await unreachable and ask and trigger == "job":
-        ask, response = False, "gone" if response == "gone" else "away"
+        ask = False
+        response = "gone" if response == "gone" else "away"
     async with PeerClient(services.keys, services.clock) as client:
         if ask:
             response = await refresh_manifest(services, client, row)

@@ -16,7 +16,8 @@ from server.store.tables.oversight import InboxRow
 from server.verify.answers import Outside, ground
 
 SHOWN_AFTER = timedelta(days=45)  # so that the next monthly session's dossier names the restore
-COUNTED_WITHIN, OFTEN = timedelta(days=365), 3
+COUNTED_WITHIN = timedelta(days=365)
+OFTEN = 3
 
 
 async def countersigned_hashes(services: CoreServices, row: InboxRow) -> dict[int, str]:
@@ -25,7 +26,9 @@ async def countersigned_hashes(services: CoreServices, row: InboxRow) -> dict[in
     A restored cell continues a log from the end of its sealed report, and so corrects it. The
     entries that we had countersigned beyond that end were lost with the restore.
     """
-    read, key, last = services.database.read, (row.peer_id, row.session_id), 2**31 - 1
+    read = services.database.read
+    key = (row.peer_id, row.session_id)
+    last = 2**31 - 1
     if returned := await read(peers.returned_reports, *key):
         restores = await read(declared_restores, row.peer_id)
         if any(restore.covers(returned[0].received_at) for restore in restores):

@@ -39,8 +39,10 @@ def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) 
         entries = {
             row.type: row for row in log if row.data and row.data.get("motion") == box.motion
         }
-        counted, voided = entries.get("box-counted"), entries.get("vote-voided")
-        own, logged = BoxCount.model_validate_json(box.answer), (counted and counted.data) or {}
+        counted = entries.get("box-counted")
+        voided = entries.get("vote-voided")
+        own = BoxCount.model_validate_json(box.answer)
+        logged = (counted and counted.data) or {}
         if counted and (logged.get("tally"), logged.get("result")) != (own.tally, own.result):
             code = "changed"
         elif not counted:
@@ -56,7 +58,8 @@ def compare_counts(log: Sequence[VerifiedEntry], boxes: Sequence[CommitteeBox]) 
 
 
 def _figures(log: Sequence[VerifiedEntry], box: CommitteeBox, result: str) -> str:
-    slip, names = box.read_slip(), {}
+    slip = box.read_slip()
+    names = {}
     with suppress(*DATA_ERRORS):  # other checks report malformed data
         names = listed_names(log)
     columns = [transform(say(f"ballots.column.{column}"), str.lower) for column in slip.columns]

@@ -53,7 +53,8 @@ async def current_verdict(services: CoreServices, row: ReceivedReport, pages: st
 
     An old verdict is then renewed in the background.
     """
-    database, now = services.database, services.clock()
+    database = services.database
+    now = services.clock()
     try:
         await check_own_records(services, row)
         data = await _package(services, row)
@@ -176,8 +177,10 @@ class VerdictChecker:
         self._pages: str | None = None
 
     async def run(self) -> datetime | None:
-        services, now = self.services, self.services.clock()
-        read, write = services.database.read, services.database.write
+        services = self.services
+        now = self.services.clock()
+        read = services.database.read
+        write = services.database.write
         due = await read(store.next_to_check, now)
         if due is None:
             return await read(store.next_due)

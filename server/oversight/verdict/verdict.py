@@ -126,7 +126,8 @@ async def verify_received_report(
     """
     if data is None:
         return verdict_of(finding("committee_report.package_missing"), now)
-    read, session = services.database.read, (row.peer_id, row.session_id)
+    read = services.database.read
+    session = (row.peer_id, row.session_id)
     with attempting("recording", steps):
         recording = await examine_recording(services, row, log, recording)
     keys = await read(directory.keys_of, *session)
@@ -319,7 +320,8 @@ def valid_entries_of_package(data: bytes) -> list[VerifiedEntry]:
 
 @lru_cache(maxsize=3)  # a verdict reads its log twice, and usually two earlier logs in between
 def _read_chain(data: bytes) -> tuple[Sequence[VerifiedEntry], Sequence[Finding]]:
-    findings, lines = Findings(), data.split(b"\n")
+    findings = Findings()
+    lines = data.split(b"\n")
     return read_log(lines if lines[-1] else lines[:-1], findings), findings.found
 
 

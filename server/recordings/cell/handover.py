@@ -58,7 +58,8 @@ class RecordingSender:
     """Offers recordings to the committee and uploads the files that it requests."""
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
-        self.services, self.client = services, client
+        self.services = services
+        self.client = client
 
     def kinds(self) -> list[Kind[Any]]:
         kinds: list[Kind[Any]] = [
@@ -77,7 +78,8 @@ class RecordingSender:
 
     async def _send_batch(self, to: Peer, session_id: str) -> None:
         """Asks the committee which recording files it wants next, and uploads them."""
-        database, path = self.services.database, f"{PATH}/{session_id}"
+        database = self.services.database
+        path = f"{PATH}/{session_id}"
         late = await read_supplement_list(self.services, session_id)
         late_refusal = await self._offer_supplement(to, session_id, late)
         with _unless_unsupported():

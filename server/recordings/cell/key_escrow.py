@@ -48,7 +48,8 @@ async def fetch_audit_key(services: CoreServices, client: PeerClient, committee:
 
     Raises PeerUnavailable or PeerRefused.
     """
-    nonce, to = secrets.token_hex(16), address(committee)
+    nonce = secrets.token_hex(16)
+    to = address(committee)
     audit_key = await client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
     _require_signed(committee, audit_statement(audit_key.recipient, nonce), audit_key.signature)
     encryptor(audit_key.recipient)  # an invalid key must not block the creation of session keys

@@ -244,7 +244,8 @@ def _lost_in_restore(
     manifest = copy.parsed if copy else 0
     segments = manifest.segments if isinstance(manifest, Manifest) else ()
     ends = [*map(restore_losses.written_at, segments), *(entry.time for entry, _ in points)]
-    cause, lost = None, list[Record]()
+    cause = None
+    lost = list[Record]()
     if received.answer == "gone" and ends:
         delivered = [version.at for version in received.copies]
         if not (cause := restore_losses.explaining(received.restores, max(ends), delivered)):
@@ -354,9 +355,11 @@ def manifest_differences(
     stored: Manifest, other: Manifest, people: "TrackNames"
 ) -> Iterator[Finding]:
     """Yields a finding for each track that differs between two copies of a recording manifest."""
-    then, now = _by_track(stored.segments), _by_track(other.segments)
+    then = _by_track(stored.segments)
+    now = _by_track(other.segments)
     for track, records in then.items():
-        first, label = records[0], people.track(records[0])
+        first = records[0]
+        label = people.track(records[0])
         if track not in now:
             yield _at_segment("committee_recording.cut_out", first, track=label)
         elif now[track][0]["participant"] != first["participant"]:
@@ -379,7 +382,9 @@ def _files(
         kind: defaultdict[str, list[Record]](list)
         for kind in ("file_altered", "file_gone", "file_missing")
     }
-    good, left, skipped = [], 0, 0
+    good = []
+    left = 0
+    skipped = 0
     for record in others:
         arrivals = arrivals_by_digest(received, record)
         if _damaged_here(received, record) and arrivals.keys() <= {record["sha256"]}:

@@ -24,7 +24,8 @@ from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, finding
 from server.verify.recording.manifest import decrypted_name
 
-AUDIO_SAMPLE, VIDEO_SAMPLE = 32, 8  # files that are decrypted for one verdict
+AUDIO_SAMPLE = 32  # files that are decrypted for one verdict
+VIDEO_SAMPLE = 8  # files that are decrypted for one verdict
 
 
 async def check_decryption(

@@ -50,7 +50,8 @@ async def refresh_manifest(
 
     `row` has `peer_id`, `url` and `session_id`.
     """
-    to, session_id = PeerAddress(row.peer_id, row.url), row.session_id
+    to = PeerAddress(row.peer_id, row.url)
+    session_id = row.session_id
     try:
         data = await client.fetch(to, evidence_path(session_id, MANIFEST))
     except PeerUnavailable:
@@ -105,7 +106,8 @@ class ManifestCollector:
     """
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
-        self.services, self.client = services, client
+        self.services = services
+        self.client = client
         self.done: set[str] = set()
 
     async def poll(self) -> None:
@@ -153,7 +155,8 @@ async def load_recording_evidence(
     copies: Sequence[ManifestCopy] = (),
 ) -> RecordingEvidence:
     """Loads the committee's manifests, file hashes and certificates for a recording."""
-    peer_id, session_id = row.peer_id, row.session_id
+    peer_id = row.peer_id
+    session_id = row.session_id
     # The queue is read first: a file that arrives meanwhile is then at worst hashed twice.
     queued = await services.database.read(file_checks.queued, peer_id, session_id)
     rows = await services.database.read(queries.files, peer_id, session_id)

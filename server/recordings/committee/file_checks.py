@@ -153,7 +153,8 @@ async def hash_files(
         nonlocal reachable
         while left:
             record = left.popleft()
-            name, digest = segment_basename(record), record["sha256"]
+            name = segment_basename(record)
+            digest = record["sha256"]
             if not await committee_copies.read_replica(services, row, name, digest):
                 digest = await _hash_at_cell(client, row, record) if reachable else None
                 reachable = reachable and digest is not None
@@ -179,7 +180,8 @@ async def _hash_at_cell(client: PeerClient, row: ReceivedReport, record: Record)
 
     A file longer than the manifest states is not read to its end.
     """
-    digest, size = hashlib.sha256(), 0
+    digest = hashlib.sha256()
+    size = 0
     try:
         path = evidence_path(row.session_id, segment_basename(record))
         async with client.stream(PeerAddress(row.peer_id, row.url), path, {}) as response:

@@ -61,7 +61,8 @@ async def next_files_to_transfer(
     services: Services, peer_id: str, session_id: str, now: datetime
 ) -> WantedFiles:
     """Returns the next recording files that the cell should upload. Raises Conflict."""
-    row, key = await require_reported(services, peer_id, session_id), (peer_id, session_id)
+    row = await require_reported(services, peer_id, session_id)
+    key = (peer_id, session_id)
     if await services.database.read(retention.certificates, session_id):
         return WantedFiles(files=[], files_left=0, bytes_left=0)
     end, _ = await last_head(services, row)
@@ -95,7 +96,8 @@ async def accept_recording_file(
 
     Raises Conflict if the file differs from the recorded one; the verdict then reports it.
     """
-    row, key = await require_reported(services, peer_id, session_id), (peer_id, session_id, name)
+    row = await require_reported(services, peer_id, session_id)
+    key = (peer_id, session_id, name)
     known = await services.database.read(received_files.get_file, *key)
     if known is None:
         await _hash_and_discard(services, row, name, data)
@@ -123,7 +125,8 @@ async def _hash_and_discard(
     services: Services, row: ReceivedReport, name: str, data: bytes
 ) -> None:
     """Checks a file that stays at the cell."""
-    read, key = services.database.read, (row.peer_id, row.session_id)
+    read = services.database.read
+    key = (row.peer_id, row.session_id)
     check = await read(file_checks.get, *key, name)
     if check is None:
         if await read(received.files, *key, f"segments/{name}"):
@@ -215,7 +218,8 @@ async def request_all_files(services: Services, row: ReceivedReport) -> None:
     """Requests all of a recording's files from the cell, which sends them after its next poll."""
     if await services.database.read(retention.certificates, row.session_id):
         raise Conflict("recording_destroyed")
-    key, index = (row.peer_id, row.session_id), await load_recording_index(services, row)
+    key = (row.peer_id, row.session_id)
+    index = await load_recording_index(services, row)
     if index is None:  # of a recording that was finished before cells handed them over
         async with PeerClient(services.keys, services.clock) as client:
             await refresh_manifest(services, client, row)
@@ -226,7 +230,8 @@ async def request_all_files(services: Services, row: ReceivedReport) -> None:
 
 async def replica_status(services: Services, row: ReceivedReport, now: datetime) -> RecordingCopy:
     """Returns how many of a recording's files and bytes the committee has received."""
-    key, index = (row.peer_id, row.session_id), await load_recording_index(services, row)
+    key = (row.peer_id, row.session_id)
+    index = await load_recording_index(services, row)
     files = files_to_transfer(index, everything=True) if index else []
     rows = await services.database.read(received_files.list_files, *key)
     here = {file.name: file.kept_at for file in rows if file.kept_at}
@@ -251,7 +256,8 @@ class HeldRecording(Model):
 
 
 async def list_recording(call: Call) -> HeldRecording:
-    services, report = call.services, await _returnable(call)
+    services = call.services
+    report = await _returnable(call)
     session = report.peer_id, report.session_id
     rows = await services.database.read(received.files, *session, MANIFEST)
     copies = await load_manifest_copies(services, report.session_id, list(rows))
@@ -268,7 +274,9 @@ async def list_recording(call: Call) -> HeldRecording:
 
 async def return_recording_file(call: Call) -> Response:
     """Sends one recording segment, still encrypted, back to a restored cell."""
-    services, report, name = call.services, await _returnable(call), call.path["file"]
+    services = call.services
+    report = await _returnable(call)
+    name = call.path["file"]
     session = report.peer_id, report.session_id
     file = await services.database.read(received_files.get_file, *session, name)
     if file is None or name == MANIFEST:
@@ -283,7 +291,8 @@ async def _returnable(call: Call) -> ReceivedReport:
 
     Raises if the cell has declared no restore from backup, or the recording was destroyed.
     """
-    read, session_id = call.services.database.read, call.path["session_id"]
+    read = call.services.database.read
+    session_id = call.path["session_id"]
     report = await read(peers.received, session_id)
     if report is None or report.peer_id != call.principal.peer_id:
         raise NotFound

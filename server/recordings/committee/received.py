@@ -137,7 +137,8 @@ def _build_index(
         return None
     late = late_segments(read_supplement(late_lines).pieces, manifest.records)
     records = {segment_name(row["track"], row["index"]): row for row in late + manifest.segments}
-    timeline, end = playback.timeline_of(manifest.records, late), received.last_head
+    timeline = playback.timeline_of(manifest.records, late)
+    end = received.last_head
     whole = end in manifest.heads if end else timeline.ended
     return RecordingIndex(state, timeline, records, speaker_intervals(log), whole)
 

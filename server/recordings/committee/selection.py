@@ -32,7 +32,8 @@ class SpeakerInterval(NamedTuple):
 
 def speaker_intervals(log: Sequence[VerifiedEntry]) -> list[SpeakerInterval]:
     """Returns who presided or had the floor when. The last intervals have no end."""
-    ended, since = list[SpeakerInterval](), dict[str, int]()
+    ended = list[SpeakerInterval]()
+    since = dict[str, int]()
     for at, people in _on_stage(log):
         for person in since.keys() - people:
             ended.append(SpeakerInterval(person, since.pop(person), at))
@@ -41,7 +42,9 @@ def speaker_intervals(log: Sequence[VerifiedEntry]) -> list[SpeakerInterval]:
 
 
 def _on_stage(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
-    chair, floor, in_room = "", "", set[str]()
+    chair = ""
+    floor = ""
+    in_room = set[str]()
     for entry in log:
         data = entry.data or {}
         person = str(data.get("person", ""))
@@ -83,7 +86,8 @@ def select_segments(
 
 def in_view(segment: Record, spans: Sequence[SpeakerInterval]) -> bool:
     begin = segment["start_utc_ms"]
-    end, person = begin + segment["duration_ms"], person_of(segment)
+    end = begin + segment["duration_ms"]
+    person = person_of(segment)
     return any(span.person == person and span.begin < end and begin < span.end for span in spans)
 
 
@@ -111,7 +115,8 @@ def _roll_calls_and_votes(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, i
     """Yields the beginning and end of each, in epoch ms. An unfinished one lasts to the end."""
     since: dict[str, int] = {}
     for entry in log:
-        at, motion = round(entry.time.timestamp() * 1000), str((entry.data or {}).get("motion"))
+        at = round(entry.time.timestamp() * 1000)
+        motion = str((entry.data or {}).get("motion"))
         if entry.type in _KEY_BEGINNINGS:
             since.setdefault(motion, at)
         elif entry.type in _KEY_ENDINGS:

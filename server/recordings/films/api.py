@@ -50,7 +50,9 @@ async def list_films(call: Call) -> Films:
 
 async def request_film(call: Call) -> Films:
     """Queues a recording's MP4 export for rendering, or resumes it where it stopped."""
-    session_id, kind, database = call.path["session_id"], call.path["kind"], call.services.database
+    session_id = call.path["session_id"]
+    kind = call.path["kind"]
+    database = call.services.database
     await _rows(call)
     if kind not in FILE_EXTENSIONS:
         raise NotFound
@@ -72,7 +74,8 @@ async def read_film(call: Call) -> Response:
     """Serves a recording's MP4 export with range support, and logs the access with its hash."""
     assert isinstance(call.request, Request)
     row = await _done(call)
-    session_id, kind = row.session_id, row.kind
+    session_id = row.session_id
+    kind = row.kind
     await audit_log.log_access_once(call, "film", about=_film(row).sha256, **await _purpose(call))
     headers = {"Content-Disposition": f'inline; filename="{await _download_name(call, row)}"'}
     pieces = partial(derived.read, call.services, session_id, film_file_name(kind))

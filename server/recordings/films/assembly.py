@@ -33,8 +33,10 @@ class FilmRenderJob:
     folder: Path  # holds the only plaintext copy of an encrypted recording, during `run`
 
     def __init__(self, services: CoreServices, row: FilmRow) -> None:
-        self.services, self.row = services, row
-        self.session, self.kind = row.session_id, row.kind
+        self.services = services
+        self.row = row
+        self.session = row.session_id
+        self.kind = row.kind
         self.left_out = set[str]()
 
     async def run(self) -> None:
@@ -53,12 +55,14 @@ class FilmRenderJob:
             await self._update_row(failed)
 
     async def _make(self) -> None:
-        footage, done = await load_footage(self.services, self.session), 0
+        footage = await load_footage(self.services, self.session)
+        done = 0
         parts = footage.script.parts
         # Parts that were stored from another manifest, or by another decoder, are made again.
         source = f"{footage.manifest_line['hash']} {films.AUDIO_DECODER}"
         if source == self.row.source:
-            done, self.left_out = self.row.parts_done, set(self.row.left_out)
+            done = self.row.parts_done
+            self.left_out = set(self.row.left_out)
         for number in range(done, parts):
             await self._part(footage, number)
             state = {"parts": parts, "parts_done": number + 1, "left_out": sorted(self.left_out)}

@@ -25,7 +25,8 @@ from server.documents.render.glyphs import FONTS
 from server.recordings.films.script import FRAME_MS, PART_MS, Clip, EditList, Part, Shot
 from server.recordings.queries.films import AUDIO_DECODER
 
-FPS, RATE = 1000 // FRAME_MS, 24_000
+FPS = 1000 // FRAME_MS
+RATE = 24_000
 FFMPEG_TIMEOUT = 3600  # seconds for one run, which gets little time on a busy machine
 STALL_TIMEOUT = 300.0  # seconds in which a run must write something more
 _PROGRESS = (b"frame=", b"total_size=", b"out_time_us=")  # lines of `-progress`
@@ -38,7 +39,9 @@ _READ_AS = {
 }
 _H264 = {"vcodec": "libx264", "preset": "veryfast", "crf": 27, "bf": 0, "g": 5 * FPS, "r": FPS}
 log = structlog.get_logger()
-WIDTH, HEIGHT, BAND = 640, 360, 56  # of a camera's picture, and the words above it
+WIDTH = 640  # of a camera's picture
+HEIGHT = 360  # of a camera's picture
+BAND = 56  # the height of the words above it
 
 
 async def render_part(
@@ -94,7 +97,8 @@ def _graph(planned: Part, files: Mapping[str, bytes], scale: int, folder: Path) 
     if not planned.shots:
         return ffmpeg.output(sound, "part.mkv", **codec)
     unheard = ", ".join(dict.fromkeys(clip.who for clip in planned.voices if clip not in audible))
-    warning, shots = unheard and say("film.unheard", names=unheard), []
+    warning = unheard and say("film.unheard", names=unheard)
+    shots = []
     for n, shot in enumerate(planned.shots):
         if shot.picture and shot.picture.file not in files:
             shot = replace(shot, picture=None, instead=say("film.unseen"))
@@ -198,7 +202,8 @@ class _Progress:
         for line in bytes(reports[:end]).splitlines():
             name, _, value = line.partition(b"=")
             if line.startswith(_PROGRESS) and self._figures.get(name) != value:
-                self._figures[name], self._changed = value, time.monotonic()
+                self._figures[name] = value
+                self._changed = time.monotonic()
         del reports[:end]
         if time.monotonic() - self._changed > STALL_TIMEOUT:
             raise MachineFault("ffmpeg stalled")
@@ -216,7 +221,8 @@ def draw_title_card(shot: Shot, warning: str, scale: int, target: Path) -> None:
 
     def write(text: str, x: int, y: int, room: int, anchor: str, bold: bool = False) -> None:
         file, size = ("Tinos-Bold.ttf", 21) if bold else ("Tinos-Regular.ttf", 18)
-        font, line = ImageFont.truetype(FONTS / file, size * scale), " ".join(text.split())[:200]
+        font = ImageFont.truetype(FONTS / file, size * scale)
+        line = " ".join(text.split())[:200]
         while font.getlength(line) > room * scale:
             line = line[:-2] + "…"
         pen.text((x * scale, y * scale), line, "white", font, anchor)

@@ -64,7 +64,8 @@ class EditList:
         pictures = [track for track in recording.tracks if track.kind == "video"]
         self.screens = [track for track in pictures if track.source != "camera"]
         self._cameras = [track for track in pictures if track.source == "camera"]
-        self._floors, self._items = self._marks("floor"), self._marks("item")
+        self._floors = self._marks("floor")
+        self._items = self._marks("item")
         self._speeches = [
             m for m in self._marks("speech") if self._end(m) - m.at_ms >= MIN_SPEECH_MS
         ]
@@ -131,7 +132,8 @@ class EditList:
         yield start + -(round(self.recording.started_at.timestamp() * 1000) + start) % 60_000
 
     def _shot(self, at: int, end: int) -> Shot:
-        speaker, picture = self._speaker(at), _first(self.screens, at)
+        speaker = self._speaker(at)
+        picture = _first(self.screens, at)
         names = [speaker.label] if speaker else []
         if picture:
             names.append(say("film.screen", name=picture.who))

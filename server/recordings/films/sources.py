@@ -64,7 +64,8 @@ class Footage:
 
 async def load_footage(services: CoreServices, session_id: str) -> Footage:
     """Loads a finished recording and its edit list. Raises NotFound, Conflict or Unavailable."""
-    reader, read = await open_recording(services, session_id), services.database.read
+    reader = await open_recording(services, session_id)
+    read = services.database.read
     row = await read(peers.received, session_id)
     state: State | None
     if row and (index := await load_recording_index(services, row)):
@@ -76,10 +77,8 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
         elsewhere = {played for name, played in index.files.items() if name not in handed_over}
     else:
         entries = await read(events.entries_after, session_id, 0)
-        state, elsewhere = (
-            await in_thread_pool(fold, session_id, (entry.logged() for entry in entries)),
-            set(),
-        )
+        state = await in_thread_pool(fold, session_id, (entry.logged() for entry in entries))
+        elsewhere = set()
     live = _without_late_speech(reader.timeline)
     if state is None or state.ended_at is None or not live.tracks:
         raise Conflict("film_too_early")

@@ -80,9 +80,11 @@ def encode_identity(secret: bytes) -> str:
     """Encodes a 32-byte secret as an age private key, in Bech32 (BIP 173)."""
     padded = int.from_bytes(secret) << 4
     groups = [padded >> shift & 31 for shift in range(255, -1, -5)]
-    prefix, check = PREFIX.lower().encode(), 1
+    prefix = PREFIX.lower().encode()
+    check = 1
     for group in (*(c >> 5 for c in prefix), 0, *(c & 31 for c in prefix), *groups, *[0] * 6):
-        top, check = check >> 25, (check & 0x1FFFFFF) << 5 ^ group
+        top = check >> 25
+        check = (check & 0x1FFFFFF) << 5 ^ group
         for bit, term in enumerate(_GENERATOR):
             check ^= term * (top >> bit & 1)
     groups += [(check ^ 1) >> shift & 31 for shift in range(25, -1, -5)]

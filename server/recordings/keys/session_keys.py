@@ -27,7 +27,8 @@ from server.store.core import Blobs, CoreServices
 from server.store.federation import routing
 from voting.translatable import join
 
-OWN_KEY_FILE, ESCROWED_KEY_FILE = "key.age", "handed.age"
+OWN_KEY_FILE = "key.age"
+ESCROWED_KEY_FILE = "handed.age"
 AUDIT = "audit_key/"  # key-value prefix of a committee's id; the value is its signed public key
 log = structlog.get_logger()
 
@@ -176,7 +177,8 @@ def is_cell(services: CoreServices) -> bool:
 
 async def _key_recipients(services: CoreServices, session_id: str) -> list[str]:
     """Returns the public keys that wrap a session's key: ours and its committee's audit key."""
-    read, today = services.database.read, vietnam_day(services.clock())
+    read = services.database.read
+    today = vietnam_day(services.clock())
     committee = await read(routing.committee_of_session, session_id, today)
     audit = await read(key_values.get, AUDIT + committee.id) if committee else None
     return [age_key.recipient(services), *([audit[0]["recipient"]] if audit else [])]
@@ -218,10 +220,12 @@ async def rotate(services: CoreServices) -> str:
 
     No segment is touched and the server may keep running. An interruption loses nothing.
     """
-    database, folder = services.database, services.config.keys_dir
+    database = services.database
+    folder = services.config.keys_dir
     await asyncio.to_thread(age_key.rotate_archive_key, folder)
     await database.write(write_audit, services.clock(), None, "recording.rotate", "", command=True)
-    done, failed = 0, list[str]()
+    done = 0
+    failed = list[str]()
     for session_id in await database.read(retention.all_sessions):
         for which in (OWN_KEY_FILE, ESCROWED_KEY_FILE):
             data = await read_key_file(services, session_id, which)

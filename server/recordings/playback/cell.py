@@ -94,7 +94,8 @@ class RangeResponse(Response):
     """Serves media from memory, so no plaintext reaches a disk, with ranges (RFC 9110 §14)."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        data, size = bytes(self.body), len(self.body)
+        data = bytes(self.body)
+        size = len(self.body)
         self.headers["Accept-Ranges"] = "bytes"
         byte_range = parse_range(Headers(scope=scope).get("range", ""))
         if byte_range is not None:
@@ -103,10 +104,12 @@ class RangeResponse(Response):
                 first, last = max(0, size - (last or 0)), size - 1
             last = size - 1 if last is None else min(last, size - 1)
             if first > last:
-                self.status_code, self.body = 416, b""
+                self.status_code = 416
+                self.body = b""
                 self.headers["Content-Range"] = f"bytes */{size}"
             else:
-                self.status_code, self.body = 206, data[first : last + 1]
+                self.status_code = 206
+                self.body = data[first : last + 1]
                 self.headers["Content-Range"] = f"bytes {first}-{last}/{size}"
             self.headers["Content-Length"] = str(len(self.body))
         await super().__call__(scope, receive, send)

@@ -46,9 +46,11 @@ async def describe_recording(call: Call, row: ReceivedReport) -> HandedRecording
     is unreachable only local files are listed. If the cell gives no manifest, its own
     description is used, and the verdict says so.
     """
-    services, cell_unreachable = call.services, False
+    services = call.services
+    cell_unreachable = False
     await session_keys.require_not_destroyed(services, row.session_id)
-    index, here = await load_recording_index(services, row), await _stored_file_names(services, row)
+    index = await load_recording_index(services, row)
+    here = await _stored_file_names(services, row)
     gone = await services.database.read(retention.certificates, row.session_id)  # at the cell
     if index is None or not index.whole:
         async with PeerClient(services.keys, services.clock) as client:
@@ -83,7 +85,8 @@ async def _stored_file_names(services: Services, row: ReceivedReport) -> set[str
 
 async def _probe_cell(services: Services, row: ReceivedReport) -> bool:
     """Probes whether the cell is reachable, without reading the response body."""
-    to, path = PeerAddress(row.peer_id, row.url), evidence_path(row.session_id, MANIFEST)
+    to = PeerAddress(row.peer_id, row.url)
+    path = evidence_path(row.session_id, MANIFEST)
     try:
         async with (
             PeerClient(services.keys, services.clock) as client,
@@ -112,7 +115,8 @@ def _only_local_files(
 ) -> HandedRecording:
     """Drops segments stored only at the cell, and lists the participants who are affected."""
     playable = {index.files[name] for name in index.files.keys() & here}
-    tracks, elsewhere = [], list[str]()
+    tracks = []
+    elsewhere = list[str]()
     for track in recording.tracks:
         left = [seg for seg in track.segments if seg.url.rpartition("/")[2] in playable]
         if len(left) < len(track.segments):
@@ -211,9 +215,7 @@ async def _decrypt_locally(services: Services, row: ReceivedReport, record: Reco
 
 async def _thumbnail(services: Services, row: ReceivedReport) -> Response:
     """Renders a thumbnail from the committee's copy of a recording. Raises NotFound."""
-    reader, here = (
-        await open_recording(services, row.session_id),
-        await _stored_file_names(services, row),
-    )
+    reader = await open_recording(services, row.session_id)
+    here = await _stored_file_names(services, row)
     stored = {place for place, record in reader.records.items() if segment_basename(record) in here}
     return await thumbnail_of(reader, stored)

@@ -21,7 +21,8 @@ def main() -> None:
 
 
 def measure_folder(folder: Path) -> dict[str, Any]:
-    contents, repeats = dict[int, Content](), list[tuple[int, int, float]]()
+    contents = dict[int, Content]()
+    repeats = list[tuple[int, int, float]]()
     for kind, like in (("audio", measures.SOUND), ("video", measures.PICTURE)):
         traces = dict[int, Trace]()
         for path in sorted(folder.glob(f"*.{kind}")):

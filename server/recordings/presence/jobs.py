@@ -164,7 +164,8 @@ def choose_sample(
         ranked += enumerate(
             [*segments[:likeliest], *sorted(segments[likeliest:], key=draw)][:share]
         )
-    chosen, size = list[Record](), 0
+    chosen = list[Record]()
+    size = 0
     for _, record in sorted(ranked, key=lambda pair: pair[0])[: PEOPLE * sum(PER_PERSON.values())]:
         if (size := size + record["bytes"]) <= TOTAL_BYTES:
             chosen.append(record)
@@ -172,9 +173,11 @@ def choose_sample(
 
 
 def sum_up(sample: Sequence[Record], measured: Measured) -> Results:
-    repeated, shared = set[int](), set[int]()
+    repeated = set[int]()
+    shared = set[int]()
     for first, second, lag in measured.repeats:
-        segment, other = sample[first], sample[second]
+        segment = sample[first]
+        other = sample[second]
         apart = (segment["start_utc_ms"] - other["start_utc_ms"]) / 1000 + lag
         if first == second or abs(apart) > SAME_MOMENT:
             repeated |= {first, second}

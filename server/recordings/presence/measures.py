@@ -20,13 +20,17 @@ Content = Literal["voice", "silence", "tone", "noise", "moving", "blank", "dark"
 Trace = NDArray[np.float32]
 SECONDS = 12  # analysed per segment
 
-WINDOW, HOP = 1024, audio.RATE // 50  # samples
+WINDOW = 1024  # samples
+HOP = audio.RATE // 50  # samples
 BAND_EDGES = np.geomspace(10, 256, 17).astype(int)  # bins: 156 to 4,000 Hz
 SOUND_STRIDE = 3  # hops between the two spectra that are compared
-TONE_BINS, TONE_SHARE = 20, 0.9  # a hum has nearly all its power in a few frequencies
+TONE_BINS = 20  # a hum has nearly all its power in a few frequencies
+TONE_SHARE = 0.9
 
-BLANK, DARK = 1.5, 24  # grey levels: the spread of a picture without detail; a dark one's brightest
-MOVED, MOVED_PIXELS = 6, 4  # grey levels by which so many pixels must change
+BLANK = 1.5  # grey levels: the spread of a picture without detail
+DARK = 24  # the brightest grey level of a dark picture
+MOVED = 6  # grey levels by which a pixel must change
+MOVED_PIXELS = 4  # pixels that must change
 PICTURE_STRIDE = 4  # pictures between the two that are compared
 
 

@@ -31,7 +31,8 @@ def next_due(conn: Connection, now: datetime, settled: datetime) -> HeldRecordin
     The first sample is taken as soon as no file is awaited; any other once none has come since
     `settled`.
     """
-    file, candidates = handed_file.c, _candidates(now)
+    file = handed_file.c
+    candidates = _candidates(now)
     its_segments = and_(
         file.peer_id == candidates.c.peer_id,
         file.session_id == candidates.c.session_id,

@@ -27,9 +27,11 @@ SKIPPED = "…"
 STOPPED_NS = 600_000_000  # without a packet
 ABOVE_NOISE = 2.5
 NOISE_RISES = 1.005  # the noise floor's growth per frame; it falls at once
-PAUSE, BREATH = 30, 6  # blank frames of 40 ms that end a line, and a long one
+PAUSE = 30  # blank frames of 40 ms that end a line
+BREATH = 6  # blank frames that end a long line
 OVERTAKEN = 2.0  # seconds for which a line may grow above a later speaker's
-LONG, LONGEST = 15.0, 60.0  # seconds
+LONG = 15.0  # seconds
+LONGEST = 60.0  # seconds
 LEAD = int(0.4 * RATE)  # samples before a line's first loud audio, and the most of a pause
 RECENT = RATE  # samples that are searched for a voice
 VOICELESS = int(1.5 * RATE)  # samples without a voice that end a line
@@ -45,20 +47,24 @@ class _OpenCaption:
 
 class _Microphone:
     def __init__(self, participant: str) -> None:
-        self.participant, self.heard_ns = participant, 0
+        self.participant = participant
+        self.heard_ns = 0
         self.line: _OpenCaption | None = None
         self.skipped = False  # audio was skipped before the next caption
-        self._decoder, self._ticks = Decoder(), 0
+        self._decoder = Decoder()
+        self._ticks = 0
         self.voiceless = 0  # samples since a voice was heard
         self._before: Samples = np.zeros(LEAD, np.float32)
         self._recent: Samples = np.zeros(RECENT, np.float32)
-        self._noise, self._speech = SILENT, 0.0
+        self._noise = SILENT
+        self._speech = 0.0
 
     def sound(self, units: Sequence[Unit]) -> Samples:
         """Decodes audio packets to samples, inserting silence where the browser sent none."""
         data = bytearray()
         for unit in units:
-            pause, self._ticks = (unit.ticks - self._ticks) * RATE // 48_000, unit.ticks
+            pause = (unit.ticks - self._ticks) * RATE // 48_000
+            self._ticks = unit.ticks
             data += bytes(2 * min(pause - FRAME, LEAD)) if pause > 3 * FRAME else b""
             data += self._decoder.decode(unit.data)
         return samples_of(bytes(data))
@@ -77,7 +83,8 @@ class _Microphone:
             now = rms_level(sound[at : at + FRAME])
             self._noise = max(SILENT, min(now, self._noise * NOISE_RISES))
             if now > ABOVE_NOISE * self._noise:
-                self._speech, loud = max(now / 2, self._speech * 0.995), True
+                self._speech = max(now / 2, self._speech * 0.995)
+                loud = True
         return loud
 
     def remember(self, sound: Samples) -> None:
@@ -90,7 +97,8 @@ class _Microphone:
         if self.line is None:
             self.line = _OpenCaption(open_stream(), secrets.token_hex(4), SKIPPED * self.skipped)
             self.skipped = False
-            sound, self._before = np.concatenate([self._before, sound]), np.zeros(LEAD, np.float32)
+            sound = np.concatenate([self._before, sound])
+            self._before = np.zeros(LEAD, np.float32)
         return self.line, self.line.stream.feed_audio(normalise_gain(sound, self._speech))
 
 
@@ -137,7 +145,8 @@ class LiveCaptioner:
             return
         caption, syllables = microphone.hear(sound, self._open_stream)
         self._add(microphone, caption, syllables)
-        seconds, blanks = caption.stream.seconds, caption.stream.blanks
+        seconds = caption.stream.seconds
+        blanks = caption.stream.blanks
         paused = not loud and blanks >= (BREATH if seconds > LONG else PAUSE)
         noise = microphone.voiceless > VOICELESS or blanks >= 3 * PAUSE
         if paused or noise or seconds > LONGEST:
@@ -145,12 +154,15 @@ class LiveCaptioner:
 
     def _skip(self, microphone: _Microphone) -> None:
         """Marks skipped audio with an ellipsis, so that two fragments do not read as one."""
-        caption, microphone.line, microphone.skipped = microphone.line, None, True
+        caption = microphone.line
+        microphone.line = None
+        microphone.skipped = True
         if caption is not None and caption.id in self.lines:
             self._add(microphone, caption, [SKIPPED])
 
     def _end(self, microphone: _Microphone) -> None:
-        caption, microphone.line = microphone.line, None
+        caption = microphone.line
+        microphone.line = None
         if caption is not None:
             self._add(microphone, caption, caption.stream.flush())
 
@@ -159,7 +171,9 @@ class LiveCaptioner:
             overtaken = line.text.strip(SKIPPED) and line.id != next(reversed(self.lines))
             if overtaken and line.stream.seconds - line.begun > OVERTAKEN:
                 # Screens show the last lines only: up there nobody would see it grow.
-                line.id, line.text, line.begun = secrets.token_hex(4), "", line.stream.seconds
+                line.id = secrets.token_hex(4)
+                line.text = ""
+                line.begun = line.stream.seconds
             line.text = " ".join([line.text, *syllables]).strip()[:MAX_UTTERANCE_CHARS]
             caption_line = HeardLine(id=line.id, participant=microphone.participant, text=line.text)
             self.lines = dict(list((self.lines | {line.id: caption_line}).items())[-LINES:])

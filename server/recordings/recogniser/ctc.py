@@ -46,7 +46,8 @@ def beam_search(scores: Scores, pieces: Sequence[str], phrases: Iterable[str]) -
         if piece == path.last:
             confidence = (*path.sure[:-1], max(path.sure[-1], score))
             return replace(path, score=path.score + score, sure=confidence)
-        grown, text = ((*path.pieces, piece), (*path.sure, score), piece), pieces[piece]
+        grown = ((*path.pieces, piece), (*path.sure, score), piece)
+        text = pieces[piece]
         if text.startswith(SYLLABLE_PREFIXES):
             return _Path(worth(path) + score, *grown, normalise_syllable(path.growing), text[1:])
         return _Path(path.score + score, *grown, path.before, path.growing + text)

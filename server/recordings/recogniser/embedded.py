@@ -28,7 +28,8 @@ from server.recordings.recogniser.interface import (
 
 SHA256 = "b34e699e5557f87741c6fca80246267268922c9d57045602da6fdf77039f0057"
 VOCABULARY_SIZE = 4968  # that the model scores; its vocabulary lists four more
-WINDOW, STEP = 43, 40  # the model's input length and stride, in frames of 10 ms
+WINDOW = 43  # the model's input length, in frames of 10 ms
+STEP = 40  # the model's stride, in frames
 FIRST_POSITION = 40  # in frames of 40 ms, as all below; the model's table ends at 5040
 SYLLABLE_ENDS = 5  # blank frames after which no further piece of it comes
 EDGE = int(0.4 * RATE)
@@ -80,12 +81,15 @@ class RecognitionStream:
         import kaldi_native_fbank as kaldi
 
         options = kaldi.FbankOptions()
-        options.frame_opts.dither, options.mel_opts.num_bins = 0, 80
-        self._embedded, self._filters = embedded, kaldi.OnlineFbank(options)
+        options.frame_opts.dither = 0
+        options.mel_opts.num_bins = 80
+        self._embedded = embedded
+        self._filters = kaldi.OnlineFbank(options)
         self._frame = 0
         self._attention = np.zeros((1, 12, 4, 40, 224), np.float32)
         self._convolution = np.zeros((1, 12, 448, 30), np.float32)
-        self._last, self._growing = BLANK, ""
+        self._last = BLANK
+        self._growing = ""
         self.blanks = 0  # frames since the last piece
 
     @property
@@ -115,7 +119,8 @@ class RecognitionStream:
         complete = []
         for piece in self.scores(sound).argmax(1).tolist():
             text = "" if piece in (BLANK, self._last) else self._embedded.pieces[piece]
-            self._last, self.blanks = piece, self.blanks + 1 if piece == BLANK else 0
+            self._last = piece
+            self.blanks = self.blanks + 1 if piece == BLANK else 0
             if text.startswith(SYLLABLE_PREFIXES) or self.blanks == SYLLABLE_ENDS:
                 complete.append(self._growing)
                 self._growing = ""

@@ -13,7 +13,8 @@ class ModelLoader:
     """Loads and caches the recognisers. Loading raises ModelUnavailable."""
 
     def __init__(self, settings: TranscriptionSettings) -> None:
-        self._settings, self._loading = settings, threading.Lock()
+        self._settings = settings
+        self._loading = threading.Lock()
         self._local: LocalRecogniser | None = None
 
     def local_recogniser(self) -> "LocalRecogniser":

@@ -19,7 +19,10 @@ REQUEST_TIMEOUT = 120.0  # seconds
 MAX_PROMPT_TOKENS = 223  # Whisper drops the beginning of a longer prompt
 MAX_PHRASE_SYLLABLES = 8
 # Whisper's own thresholds, except the first: it is often confident of what it invents.
-SURELY_SILENT, PROBABLY_SILENT, LOW_LOG_PROBABILITY, REPETITIVE = 0.8, 0.6, -1.0, 2.4
+SURELY_SILENT = 0.8
+PROBABLY_SILENT = 0.6
+LOW_LOG_PROBABILITY = -1.0
+REPETITIVE = 2.4
 MAX_SYLLABLES_PER_SECOND = 10  # fast speech has seven
 
 
@@ -27,7 +30,8 @@ class RemoteRecogniser:
     """Client for a `/v1/audio/transcriptions` server. It gives no confidence scores."""
 
     def __init__(self, server: ModelServer) -> None:
-        self._server, self.name = server, server.model
+        self._server = server
+        self.name = server.model
 
     def recognise(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
         file = wav(normalise_gain(sound, rms_level(sound)).astype(np.int16).tobytes())
@@ -46,7 +50,9 @@ class RemoteRecogniser:
 
 def build_prompt(phrases: Sequence[str]) -> str:
     """Builds a Whisper prompt from as many phrases as fit, given the most important first."""
-    comrade, chosen, room = say("words.comrade"), list[str](), MAX_PROMPT_TOKENS
+    comrade = say("words.comrade")
+    chosen = list[str]()
+    room = MAX_PROMPT_TOKENS
     for phrase in phrases:
         short = " ".join(phrase.split()[:MAX_PHRASE_SYLLABLES])
         if any(earlier.startswith(comrade) for earlier in chosen):

@@ -26,7 +26,9 @@ if TYPE_CHECKING:
     from server.recordings.recogniser.captioning import LiveCaptioner
     from server.recordings.recogniser.transcribing import RecordingTranscriber
 
-IDLE, POLL, LISTEN = 4.0, 1.0, 0.05  # seconds between polls: without a session, with, for captions
+IDLE = 4.0  # seconds between polls without a session
+POLL = 1.0  # with a session
+LISTEN = 0.05  # for captions
 RETRY = 5.0
 STARVED = 5.0  # seconds for one turn of captions
 FAILURES_TO_REPORT = 3  # consecutive failures before the problem is reported
@@ -66,8 +68,10 @@ class TranscriptionService:
         loader: ModelLoader,
         busy: Callable[[], bool],
     ) -> None:
-        self._recordings, self._application = recordings, application
-        self._loader, self._busy = loader, busy
+        self._recordings = recordings
+        self._application = application
+        self._loader = loader
+        self._busy = busy
         self.jobs: list[ScribeJob] = []
         self._following: dict[str, RecordingTranscriber] = {}
         self._captioning: dict[str, LiveCaptioner] = {}
@@ -138,7 +142,8 @@ class TranscriptionService:
     def _caption(self, job: ScribeJob) -> None:
         from server.recordings.recogniser.captioning import LiveCaptioner
 
-        key, model = job.session_id, self._loader.local_recogniser
+        key = job.session_id
+        model = self._loader.local_recogniser
         if key not in self._captioning:
             model()  # preload, so that the first caption is not delayed
             self._captioning[key] = LiveCaptioner(self._recordings / key, model, job.phrases)
@@ -178,14 +183,17 @@ class CpuLoad:
     """Detects when other processes need the CPU, so that transcription can pause."""
 
     def __init__(self) -> None:
-        self._since, self._spare, self._busy = time.monotonic(), _spare_seconds(), False
+        self._since = time.monotonic()
+        self._spare = _spare_seconds()
+        self._busy = False
 
     def busy(self) -> bool:
         now = time.monotonic()
         if now - self._since >= SAMPLE_SECONDS:
             spare = _spare_seconds()
             self._busy = spare - self._spare < MIN_IDLE_CORES * (now - self._since)
-            self._since, self._spare = now, spare
+            self._since = now
+            self._spare = spare
         return self._busy
 
 

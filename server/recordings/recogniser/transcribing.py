@@ -75,7 +75,8 @@ def transcribe_batch(
         edge = max(begins, audio.length - OPEN_END_MS)
         cutoff = min([edge, *(first for first, last in speech if last > edge)])
         if newest or cutoff > begins:
-            speech, batch.until = [span for span in speech if span[1] <= edge], audio.place(cutoff)
+            speech = [span for span in speech if span[1] <= edge]
+            batch.until = audio.place(cutoff)
     batch.unread = sum(index < batch.until[0] for index in audio.unread)
     for first, last in speech:
         shift = audio.time(first) - first
@@ -101,7 +102,9 @@ class _Sound:
     """The decoded audio of consecutive segments, addressed in ms from the first one's start."""
 
     def __init__(self, run: Sequence[Record], load: Callable[[Record], bytes]) -> None:
-        self._run, self.unread, parts = run, list[int](), []
+        self._run = run
+        self.unread = list[int]()
+        parts = []
         files = {}
         for segment in run:
             with suppress(BadSegment):
@@ -127,7 +130,8 @@ class _Sound:
 
 def _may_contain_speech(segment: Record, spans: Sequence[Span]) -> bool:
     """Checks if a segment lies in `spans` and has more packets than silence (one per 400 ms)."""
-    start, length = segment["start_utc_ms"], segment["duration_ms"]
+    start = segment["start_utc_ms"]
+    length = segment["duration_ms"]
     sounds = is_late(segment) or segment["packets"] > length // 400 + 5
     return sounds and bool(_within((start, start + length), spans))
 
@@ -154,7 +158,8 @@ class RecordingTranscriber:
         self, directory: Path, application: TranscriberClient, loader: ModelLoader
     ) -> None:
         self._manifest = directory / manifest.NAME
-        self._application, self._loader = application, loader
+        self._application = application
+        self._loader = loader
         self._read = 0  # bytes
         self._late_read = 0  # pieces
         self._left: dict[str, list[Record]] = {}  # by track

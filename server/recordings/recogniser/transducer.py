@@ -32,7 +32,8 @@ from server.recordings.recogniser.interface import (
 MAX_ERROR_CHARS = 120
 SHORTEST = RATE // 2  # samples; an encoder fails on less audio than its convolutions span
 # In seconds of audio.
-MIN_STEP, MAX_STEP = 0.6, 3.0  # between two decodings
+MIN_STEP = 0.6  # between two decodings
+MAX_STEP = 3.0  # between two decodings
 CONTEXT = 1.5  # kept before the last syllable shown
 MAX_UNDECIDED = 4.0  # an older syllable is shown even if the decodings disagree
 DRIFT = 0.2  # by which a syllable's time may differ between decodings
@@ -58,7 +59,8 @@ class RepeatedDecoding:
         decode: Callable[[Samples], list[TimedSyllable]],
         cpu_seconds: Callable[[], float] = time.thread_time,
     ) -> None:
-        self._decode, self._cpu_seconds = decode, cpu_seconds
+        self._decode = decode
+        self._cpu_seconds = cpu_seconds
         self._sound: Samples = np.zeros(0, np.float32)
         self._dropped = 0  # samples before `_sound`
         self._due = MIN_STEP
@@ -81,7 +83,8 @@ class RepeatedDecoding:
         self._due = self.seconds + min(MAX_STEP, max(MIN_STEP, step))
         overdue = self.seconds - MAX_UNDECIDED
         count = max(_agreed(decoded, self._pending), sum(unit.start < overdue for unit in decoded))
-        stable, self._pending = decoded[:count], decoded[count:]
+        stable = decoded[:count]
+        self._pending = decoded[count:]
         if stable:
             self._shown = stable[-1]
         last = decoded[-1] if decoded else self._shown
@@ -89,7 +92,8 @@ class RepeatedDecoding:
         if self._shown.start < overdue:  # the cut below must not turn half a word into a new one
             self._shown = TimedSyllable("", overdue - SHORTEST_SYLLABLE)
         keep_from = max(self._dropped, int((self._shown.start - CONTEXT) * RATE))
-        self._sound, self._dropped = self._sound[keep_from - self._dropped :], keep_from
+        self._sound = self._sound[keep_from - self._dropped :]
+        self._dropped = keep_from
         return [syllable.text for syllable in stable]
 
     def flush(self) -> list[str]:
@@ -97,7 +101,8 @@ class RepeatedDecoding:
         return [unit.text for unit in self._unshown(np.pad(self._sound, (0, int(TAIL * RATE))))]
 
     def _unshown(self, sound: Samples) -> list[TimedSyllable]:
-        offset, shown = self._dropped / RATE, self._shown
+        offset = self._dropped / RATE
+        shown = self._shown
         decoded = [TimedSyllable(unit.text, unit.start + offset) for unit in self._decode(sound)]
         same = [
             (abs(unit.start - shown.start), n)
@@ -116,7 +121,8 @@ class SherpaRecogniser:
         os.environ["ORT_DISABLE_TELEMETRY"] = "1"  # it brings an ONNX Runtime of its own
         import sherpa_onnx
 
-        files, record = find_transducer_files(folder), read_model_record(folder)
+        files = find_transducer_files(folder)
+        record = read_model_record(folder)
         self.name = f"{record.name}@{record.revision}" if record else f"sherpa-onnx {folder.name}"
         tokens = Path(files["tokens"]).read_text("utf-8")
         self._capitals = sum(map(str.isupper, tokens)) > sum(map(str.islower, tokens))

@@ -13,16 +13,25 @@ from recording.audio import RATE
 from server.recordings.recogniser.interface import Samples
 
 FRAME = RATE // 50  # samples per 20 ms frame, the unit of the lengths below
-SMOOTHED, SHORTEST, MARGIN, PAUSE, LONGEST = 7, 8, 18, 36, 900
+SMOOTHED = 7
+SHORTEST = 8
+MARGIN = 18
+PAUSE = 36
+LONGEST = 900
 SILENT = 30.0  # -61 dBFS
 ABOVE_NOISE = 1.35
 BELOW_SPEECH = 0.02  # share of the peak level; below it are breathing and rustling
 
-PITCH_WINDOW, PITCH_STEP, FFT_SIZE = RATE // 25, RATE // 100, 1024  # samples
-SHORTEST_PERIOD, LONGEST_PERIOD = RATE // 500, RATE // 70  # samples
+PITCH_WINDOW = RATE // 25  # samples
+PITCH_STEP = RATE // 100  # samples
+FFT_SIZE = 1024  # samples
+SHORTEST_PERIOD = RATE // 500  # samples
+LONGEST_PERIOD = RATE // 70  # samples
 VOWEL = 4  # steps of 10 ms for which a pitch must last
-CLEAR, CLEAR_IN_ALL = 0.15, 1.5  # autocorrelation: in each step, and summed over a vowel
-MAX_PITCH_STEP, MIN_PITCH_RANGE = 0.08, 0.01  # relative: in one step, and over a vowel
+CLEAR = 0.15  # autocorrelation in each step
+CLEAR_IN_ALL = 1.5  # summed over a vowel
+MAX_PITCH_STEP = 0.08  # relative, in one step
+MIN_PITCH_RANGE = 0.01  # relative, over a vowel
 FADES = 0.75  # of the level one step earlier
 
 

@@ -40,7 +40,8 @@ async def countersign_destruction(
     services: CoreServices, row: ReceivedReport, request: Certificate, now: datetime
 ) -> Certificate:
     """Countersigns a cell's certificate for destroying a recording. Raises Refused."""
-    session_id, today = row.session_id, now.astimezone(VIETNAM).date()
+    session_id = row.session_id
+    today = now.astimezone(VIETNAM).date()
     await services.database.read(gate.require_open)
     received = await load_recording_evidence(services, row, "unasked")
     _require_cell_certificate(request, row, received.last_head, now)

@@ -42,10 +42,8 @@ from server.verify.recording.manifest import Manifest, read_manifest
 from server.verify.source import lines_of
 from voting.signing import to_base64url
 
-FIRST_RETRY_DELAY, MAX_RETRY_DELAY = (
-    10.0,
-    3600.0,
-)  # seconds before the first and the later tries; each reads all files
+FIRST_RETRY_DELAY = 10.0  # seconds before the first try
+MAX_RETRY_DELAY = 3600.0  # seconds before later tries; each reads all files
 _COMMITTEE_REFUSALS = (
     "recording_held",
     "recording_not_due",
@@ -80,7 +78,8 @@ class RecordingDestroyer:
     """Deletes recordings approved for destruction, signing a certificate first. One per worker."""
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
-        self.services, self.client = services, client
+        self.services = services
+        self.client = client
         self._tried: dict[tuple[str, str], tuple[float, float]] = {}  # when, and the pause after
 
     async def step(self) -> bool:
@@ -117,7 +116,8 @@ class RecordingDestroyer:
         return bool(approved)
 
     async def _certify(self, session_id: str) -> None:
-        services, cell = self.services, session_keys.is_cell(self.services)
+        services = self.services
+        cell = session_keys.is_cell(self.services)
         counted = await (_cell_inventory if cell else _committee_inventory)(services, session_id)
         decided = await services.database.read(self._decided, session_id)
         statement = {
@@ -168,10 +168,8 @@ class RecordingDestroyer:
             raise PeerUnavailable("no committee")
         # Its copy must not be left without a key.
         await deposit(self.services, self.client, committee, session_id)
-        to, path = (
-            PeerAddress(committee.id, committee.url),
-            f"{PATH}/{session_id}/destruction",
-        )
+        to = PeerAddress(committee.id, committee.url)
+        path = f"{PATH}/{session_id}/destruction"
         request = DestructionCertificate(**certificate)
         try:
             answer = await self.client.post_model(to, path, request, DestructionCertificate)
@@ -198,7 +196,8 @@ async def _cell_inventory(services: CoreServices, session_id: str) -> dict[str, 
 
 async def _committee_inventory(services: CoreServices, session_id: str) -> dict[str, Any]:
     """Counts the committee's intact and lost segments for its destruction certificate."""
-    manifest, read = await _manifest(services, session_id), services.database.read
+    manifest = await _manifest(services, session_id)
+    read = services.database.read
     row = await read(peers.received, session_id)
     if row is None:
         raise NotFound("no_recording")

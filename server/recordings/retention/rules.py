@@ -13,7 +13,8 @@ from server.recordings.retention_models import Act
 from server.verify.recording.destruction import months_after
 from voting.ruleset import RuleSet
 
-MONTHS, FOR_TERM = "recording.kept_months", "recording.kept_for_term"
+MONTHS = "recording.kept_months"
+FOR_TERM = "recording.kept_for_term"
 REASON_MIN = 5  # characters
 ActionRecord = Mapping[str, str]  # account, name, time, reason
 # `keeper` is a leader of the cell, or an officer who follows it. An administrator can be the second

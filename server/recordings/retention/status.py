@@ -41,10 +41,8 @@ def load_retention_state(
     reviews = [
         review["state"] for review in retention.logged_payloads(conn, session_id, "report-reviewed")
     ]
-    term, accepted = (
-        RetentionPeriod.from_rules(rules_of_session(conn, session_id, today, row.peer_id)),
-        "accepted" in (row.review, *reviews),
-    )
+    term = RetentionPeriod.from_rules(rules_of_session(conn, session_id, today, row.peer_id))
+    accepted = "accepted" in (row.review, *reviews)
     done = row.hold, row.asked, row.approved
     return RetentionState(term, row.since, accepted, *done, bool(row.certificate)), row
 
@@ -56,7 +54,8 @@ def apply_retention_action(
     load_retention_state(conn, session_id, actor.today)  # raises for an unknown session
     retention.lock_row(conn, session_id)
     now, row = load_retention_state(conn, session_id, actor.today)
-    action, role = build_action_record(conn, actor, body), retention_role(conn, row, actor, admin)
+    action = build_action_record(conn, actor, body)
+    role = retention_role(conn, row, actor, admin)
     changes = changes_for_action(now, body.act, role, action, actor.today)
     retention.change(conn, session_id, changes)
     holds.record(conn, row, "recording", now.asked, changes, actor.now)
@@ -68,7 +67,8 @@ def apply_retention_action(
 
 def cancel_request(conn: Connection, session_id: str, what: holds.Holdable, now: datetime) -> None:
     """Cancels a cell's request for destruction and its approval, because of a committee's hold."""
-    recording, changes = retention.lock_row(conn, session_id), {"asked": None, "approved": None}
+    recording = retention.lock_row(conn, session_id)
+    changes = {"asked": None, "approved": None}
     files = None if what == "recording" else disposals.get_disposal(conn, session_id, what)
     if files.destroyed if files else recording.certificate:  # the peer has just returned that
         return
@@ -84,7 +84,8 @@ def cancel_request(conn: Connection, session_id: str, what: holds.Holdable, now:
 
 def build_action_record(conn: Connection, actor: Actor, body: KeepingBody) -> ActionRecord:
     account = actor.account_id or ""
-    name, reason = access_log.name_of(conn, account), one_line(body.reason)
+    name = access_log.name_of(conn, account)
+    reason = one_line(body.reason)
     return {"account": account, "name": name, "time": to_text(actor.now), "reason": reason}
 
 

@@ -32,7 +32,8 @@ class BucketFolder:
     """One recording's folder of segments. It remembers each pack's directory."""
 
     def __init__(self, store: S3Blobs, folder: str) -> None:
-        self.store, self.folder = store, folder
+        self.store = store
+        self.folder = folder
         self._packs: dict[tuple[str, str], dict[str, Member]] = {}  # by name and ETag
         self._members: dict[str, Member] = {}
         self._listed_at = float("-inf")
@@ -58,7 +59,8 @@ class BucketFolder:
         if new := {name: data for name, data in files.items() if not await self._has(name, data)}:
             name = packs.next_name(Path(pack).name for pack, _ in self._packs)
             name = f"{self.folder}/{packs.FOLDER}/{name}"
-            data, stored = await asyncio.to_thread(packs.to_bytes, new), b""
+            data = await asyncio.to_thread(packs.to_bytes, new)
+            stored = b""
             await self.store.put(name, data)
             with suppress(BlobMissing):
                 stored = await self.store.get(name)
@@ -126,12 +128,14 @@ async def read_segment(store: Blobs, name: str) -> bytes:
 
 def batches(sizes: Mapping[str, int]) -> Iterator[list[str]]:
     """Groups segments' names into packs."""
-    batch, total = [], 0
+    batch = []
+    total = 0
     for name, size in sizes.items():
         batch.append(name)
         total += size
         if total >= PACK_BYTES or len(batch) == MAX_MEMBERS:
             yield batch
-            batch, total = [], 0
+            batch = []
+            total = 0
     if batch:
         yield batch

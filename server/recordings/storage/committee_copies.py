@@ -29,7 +29,8 @@ async def store_replica(services: CoreServices, row: InboxRow, file: File, data:
     """Stores the committee's copy of a verified recording file. Raises Unavailable if full."""
     await require_disk_space(services, data)
     await services.blobs.put(_blob(row.session_id, file.sha256), data)
-    key, now = (row.peer_id, row.session_id), services.clock()
+    key = (row.peer_id, row.session_id)
+    now = services.clock()
     await services.database.write(received_files.mark_stored, *key, file, now)
     if await services.database.read(retention.destroyed, row.session_id):  # while it was on its way
         await services.blobs.delete(_blob(row.session_id, file.sha256))
@@ -53,7 +54,8 @@ async def read_replica(
         data = b""
     if await asyncio.to_thread(digest_of, data) == sha256:
         if known.damaged_at:  # it was put back from a backup
-            file, now = File(name, sha256, len(data)), services.clock()
+            file = File(name, sha256, len(data))
+            now = services.clock()
             await services.database.write(received_files.mark_stored, *key[:2], file, now)
         return data
     if known.kept_at:

@@ -52,7 +52,8 @@ async def read(
     await require_not_destroyed(services, session_id)
     base = f"{folder(session_id)}/{name}"
     listed = json.loads(await services.blobs.get(f"{base}/list"))
-    key, step = await session_key(services, session_id), listed["part"]
+    key = await session_key(services, session_id)
+    step = listed["part"]
     start, end = clamp_range(listed["bytes"], first, last)
 
     async def chunks() -> AsyncIterator[bytes]:
@@ -73,8 +74,12 @@ def folder(session_id: str) -> str:
 
 
 async def _put(services: CoreServices, session_id: str, name: str, file: BinaryIO) -> None:
-    key, blobs = await session_key(services, session_id), services.blobs
-    base, edition, size, before = f"{folder(session_id)}/{name}", secrets.token_hex(8), 0, ""
+    key = await session_key(services, session_id)
+    blobs = services.blobs
+    base = f"{folder(session_id)}/{name}"
+    edition = secrets.token_hex(8)
+    size = 0
+    before = ""
     while part := await asyncio.to_thread(file.read, CHUNK_BYTES):
         await blobs.put(f"{base}/{edition}/{size}.age", await asyncio.to_thread(key.encrypt, part))
         size += len(part)

@@ -66,7 +66,8 @@ class SegmentPacker:
         self._bucket_done = quiet
 
     async def _pack_copies(self, peer_id: str, session_id: str) -> None:
-        read, folder = self.services.database.read, committee_copies.folder(session_id)
+        read = self.services.database.read
+        folder = committee_copies.folder(session_id)
         bucket = bucket_packs.bucket_folder(self.services.blobs, folder)
         if bucket is None or len(singles := await bucket.single_names()) < MIN_FILES:
             return
@@ -91,7 +92,8 @@ class SegmentPacker:
     async def _folders(self) -> list[Path]:
         config = self.services.config
         if not is_cell(self.services):
-            root, pattern = local_folder(config.blob_url), committee_copies.folder("*")
+            root = local_folder(config.blob_url)
+            pattern = committee_copies.folder("*")
             return await asyncio.to_thread(sorted, root.glob(pattern)) if root else []
         if config.recording_url:
             return []
@@ -99,7 +101,8 @@ class SegmentPacker:
         return [config.recording_dir / session_id / "segments" for session_id in finished]
 
     def _due(self, folders: list[Path]) -> list[tuple[Path, float]]:
-        now, due = self.services.clock().timestamp(), []
+        now = self.services.clock().timestamp()
+        due = []
         for folder in filter(Path.is_dir, folders):
             with suppress(FileNotFoundError):
                 changed = folder.stat().st_mtime
@@ -141,12 +144,14 @@ class SegmentPacker:
 
 
 def _batches(folder: Path, digests: Mapping[str, str]) -> Iterator[dict[str, str]]:
-    batch, size = {}, 0
+    batch = {}
+    size = 0
     for name, digest in digests.items():
         batch[name] = digest
         size += (folder / name).stat().st_size
         if size >= PACK_BYTES:
             yield batch
-            batch, size = {}, 0
+            batch = {}
+            size = 0
     if batch:
         yield batch

@@ -70,7 +70,8 @@ async def read_raw_by_path(services: CoreServices, session_id: str, file: str) -
 async def _read_local_or_remote(services: CoreServices, session_id: str, path: Path) -> bytes:
     with suppress(OSError):
         return await asyncio.to_thread(packs.read_file, path)
-    store, there = recording_store(services), f"{session_id}/segments/{path.name}"
+    store = recording_store(services)
+    there = f"{session_id}/segments/{path.name}"
     if store is not None and NAME.fullmatch(there):
         with suppress(BlobMissing):
             return await read_segment(store, there)

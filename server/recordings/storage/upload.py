@@ -52,7 +52,8 @@ class SegmentUploader:
 
     async def step(self) -> bool:
         """Uploads for one time slice. Returns whether any recording was not yet in the store."""
-        database, until = self.services.database, time.monotonic() + TIME_SLICE
+        database = self.services.database
+        until = time.monotonic() + TIME_SLICE
         pending = False
         try:
             if store := segments.recording_store(self.services):
@@ -74,11 +75,10 @@ class SegmentUploader:
             key_values.put(conn, "upload_waits", {}, self.services.clock())
 
     async def _turn(self, store: Blobs, row: UnmovedRecording) -> None:
-        session_id, write = row.session_id, self.services.database.write
-        folder, ended = (
-            recording_directory(self.services, session_id),
-            row.finished_at is not None,
-        )
+        session_id = row.session_id
+        write = self.services.database.write
+        folder = recording_directory(self.services, session_id)
+        ended = row.finished_at is not None
         late = await segments.read_supplement_list(self.services, session_id)
         moved = self._moved.setdefault(session_id, set())
         try:
@@ -145,7 +145,8 @@ async def _upload_packs(
     until: float,
 ) -> bool:
     """Moves the intact segments into packs and adds them to `moved`. False if time ran out."""
-    folder, records = left[0][0].parent, {path.name: record for path, record in left}
+    folder = left[0][0].parent
+    records = {path.name: record for path, record in left}
 
     def read_intact(names: list[str]) -> dict[str, bytes]:
         files = {}

@@ -47,8 +47,10 @@ MAX_SUPPLEMENT_BYTES = MAX_PIECES * 1024
 async def receive_supplement(call: Call) -> Done:
     """Stores a cell's append-only list of audio uploaded after dropouts. Idempotent."""
     assert isinstance(call.request, Request)
-    services, key = call.services, (call.principal.peer_id or "", call.path["session_id"])
-    row, data = await require_reported(services, *key), await call.request.body()
+    services = call.services
+    key = (call.principal.peer_id or "", call.path["session_id"])
+    row = await require_reported(services, *key)
+    data = await call.request.body()
     if await services.database.read(retention.certificates, row.session_id):
         return Done()
     known = await evidence.load_supplement_copy(services, row)
@@ -66,7 +68,8 @@ async def receive_supplement(call: Call) -> Done:
 
 def _continues(data: bytes, digests: Sequence[str]) -> bool:
     """Checks that every earlier version is a prefix of `data`. By hash, as ours may be damaged."""
-    unmatched, prefix = set(digests), hashlib.sha256()
+    unmatched = set(digests)
+    prefix = hashlib.sha256()
     for line in data.split(b"\n", MAX_PIECES)[:-1]:
         prefix.update(line + b"\n")
         unmatched.discard(prefix.hexdigest())
@@ -90,7 +93,8 @@ async def check_supplement(
     """Verifies audio uploaded after dropouts against its signed statements and the session log."""
     if NAME not in received.files:
         return []
-    data, findings = await evidence.load_supplement_copy(services, row), Findings()
+    data = await evidence.load_supplement_copy(services, row)
+    findings = Findings()
     pieces = (await in_thread_pool(read_supplement, data)).pieces
     if not pieces:
         return [finding("committee_recording.late_list_damaged")]

@@ -48,7 +48,8 @@ from voting.signing import from_base64url
 
 ENTRY_TYPES = (*supplement.ENTRY_TYPES, "connected", "disconnected")
 LOCK_FILE = "supplement.lock"
-LOCK_ATTEMPTS, LOCK_PAUSE = 40, 0.05  # seconds
+LOCK_ATTEMPTS = 40
+LOCK_PAUSE = 0.05  # seconds
 WRITE_DELAY_MS = 4000  # the recorder waits for lost packets, and writes once a second
 RECORDER_DEAD_MS = 30_000  # without a checkpoint for so long, it holds nothing unwritten
 SHORTEST_HOLE_MS = 300  # less than a word
@@ -130,7 +131,8 @@ class Coverage:
 
 async def load_coverage(services: CoreServices, state: State, now: datetime) -> Coverage:
     """Loads which speech is recorded or may still be uploaded; none if nothing is recorded."""
-    read, now_ms = services.database.read, epoch_ms(now)
+    read = services.database.read
+    now_ms = epoch_ms(now)
     checkpoint = await read(sessions.last_checkpoint, state.session)
     confirmed = epoch_ms(checkpoint.received_at) - WRITE_DELAY_MS if checkpoint else 0
     written = now_ms if state.recording_finished else max(confirmed, now_ms - RECORDER_DEAD_MS)
@@ -141,7 +143,8 @@ async def load_coverage(services: CoreServices, state: State, now: datetime) -> 
 
 
 def _coverage(directory: Path, entries: Sequence[Entry], written_ms: int, now_ms: int) -> Coverage:
-    records, by_person = microphone_records(directory), defaultdict[str, list[Record]](list)
+    records = microphone_records(directory)
+    by_person = defaultdict[str, list[Record]](list)
     for record in records or ():
         by_person[person_of(record)].append(record)
     log = [_parsed(entry) for entry in entries]
@@ -155,7 +158,8 @@ def _coverage(directory: Path, entries: Sequence[Entry], written_ms: int, now_ms
 
 
 def _disconnections(log: Sequence[VerifiedEntry], now_ms: int) -> dict[str, list[Span]]:
-    spans, since = defaultdict[str, list[Span]](list), dict[str, int]()
+    spans = defaultdict[str, list[Span]](list)
+    since = dict[str, int]()
     for entry in log:
         person = str((entry.data or {}).get("person"))
         if entry.type == "disconnected":

@@ -48,7 +48,8 @@ from server.store.rows import Values
 T = TypeVar("T")
 B = TypeVar("B")
 Handler = Callable[[Call[B]], Awaitable[T]]
-MAX_SEARCHED, MAX_SHOWN = 30, 5  # sessions, at most, for one answer
+MAX_SEARCHED = 30  # sessions, at most, for one answer
+MAX_SHOWN = 5  # sessions, at most, for one answer
 MAX_HITS_PER_SESSION = 5  # hits; the rest is found in that session's own transcript
 
 
@@ -177,7 +178,8 @@ async def search_speech(call: Call[SpeechSearch]) -> SpeechHits:
     if not phrases:
         raise BadInput("search_empty")
     rows = await call.services.database.read(_within_reach, call)
-    sessions, passed = list[SpeechOfSession](), body.skip
+    sessions = list[SpeechOfSession]()
+    passed = body.skip
     for row in rows[passed : passed + MAX_SEARCHED]:
         text = await transcription_storage.try_load_transcript(call.services, row.session_id)
         passed += 1

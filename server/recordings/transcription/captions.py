@@ -47,8 +47,11 @@ STALE = timedelta(seconds=30)
 
 class CaptionFeed:
     def __init__(self, services: Services, key: SessionKey) -> None:
-        self._services, self._key = services, key
-        self._turn, self._looked, self._checked = asyncio.Lock(), 0.0, 0.0
+        self._services = services
+        self._key = key
+        self._turn = asyncio.Lock()
+        self._looked = 0.0
+        self._checked = 0.0
         self.stopped = False
         self._sealed: bytes | None = None
         self._lines: list[CaptionLine] = []
@@ -71,7 +74,8 @@ class CaptionFeed:
         return self._lines
 
     async def _check(self) -> None:
-        services, now = self._services, self._services.clock()
+        services = self._services
+        now = self._services.clock()
         state = await services.session.state(self._key.session_id)
         if not await consent.transcription_allowed(services, state, now):
             raise Conflict("no_words")
@@ -79,11 +83,9 @@ class CaptionFeed:
         self.stopped = heartbeat.is_overdue(now) or heartbeat.starved or bool(heartbeat.captions)
 
     async def _poll(self) -> None:
-        database, now, session = (
-            self._services.database,
-            self._services.clock(),
-            self._key.session_id,
-        )
+        database = self._services.database
+        now = self._services.clock()
+        session = self._key.session_id
         row = await database.read(transcripts.captions_of, session)
         if row is None:
             return
@@ -135,7 +137,9 @@ async def _listen(socket: WebSocket) -> int:
 
 
 async def _send(call: Call, socket: WebSocket) -> int:
-    services, sent, sent_at = call.services, list[CaptionLine](), -HEARTBEAT_INTERVAL
+    services = call.services
+    sent = list[CaptionLine]()
+    sent_at = -HEARTBEAT_INTERVAL
     try:
         state = await services.session.state(call.path["session_id"])
         _require_in_room(call, state)
@@ -151,7 +155,8 @@ async def _send(call: Call, socket: WebSocket) -> int:
                 if new_captions or time.monotonic() - sent_at > HEARTBEAT_INTERVAL:
                     update = CaptionLines(lines=new_captions, stopped=feed.stopped)
                     await socket.send_text(update.model_dump_json(exclude_defaults=True))
-                    sent, sent_at = newest, time.monotonic()
+                    sent = newest
+                    sent_at = time.monotonic()
     except Refused as refusal:
         return 4000 + refusal.status
 

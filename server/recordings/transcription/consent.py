@@ -28,7 +28,9 @@ def transcribable_spans(state: State, now: datetime) -> list[Span]:
     """Returns the time spans to transcribe: from the opening to the end, without recesses."""
     if state.opened_at is None:
         return []
-    spans, start, end = [], state.opened_at, state.ended_at or now
+    spans = []
+    start = state.opened_at
+    end = state.ended_at or now
     for recess in state.recesses:
         spans.append((start, recess.start))
         start = recess.end or end

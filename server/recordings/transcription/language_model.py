@@ -38,7 +38,8 @@ LLM_TIMEOUT = timedelta(minutes=10)  # for all parts of one question
 MAX_PROMPT_CHARS = (
     2500  # characters asked about at once: what overflows a context loses its instructions
 )
-MAX_TOKENS, MAX_ANSWERS = 1200, 60  # of one part
+MAX_TOKENS = 1200  # of one part
+MAX_ANSWERS = 60  # of one part
 MAX_CONCURRENT_REQUESTS = 2  # per process
 MONTHS = 12  # sessions that are compared
 # Ollama reads the first option, llama.cpp and vLLM the second. Strict servers reject either.
@@ -161,7 +162,8 @@ async def _questions(services: CoreServices, session_id: str, body: AdviceBody) 
 
 
 async def _months(services: CoreServices, last: TranscriptRow) -> list[model_output.SessionCounts]:
-    rows, counts = await services.database.read(transcripts.with_text, last.cell_id), []
+    rows = await services.database.read(transcripts.with_text, last.cell_id)
+    counts = []
     for row in reversed([old for old in rows if old.held_at <= last.held_at][:MONTHS]):
         if text := await transcription_storage.try_load_transcript(services, row.session_id):
             day = f"{row.held_at.astimezone(VIETNAM):%d/%m/%Y}"

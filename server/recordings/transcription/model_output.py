@@ -48,7 +48,8 @@ def validate_comparison(answer: object, months: Sequence[SessionCounts]) -> Sugg
                 return None
         case _:
             return None
-    before, after = months[first][1][measure], months[last][1][measure]
+    before = months[first][1][measure]
+    after = months[last][1][measure]
     if trend != ("same" if before == after else "up" if before < after else "down"):
         return None
     figures = {"before": before, "after": after, "first": months[first][0], "last": months[last][0]}
@@ -58,7 +59,8 @@ def validate_comparison(answer: object, months: Sequence[SessionCounts]) -> Sugg
 
 def _matched_positions(wanted: Sequence[str], spoken: Sequence[str]) -> set[int]:
     """Returns the positions of `wanted` in `spoken`, as ordered runs; empty if one is missing."""
-    matched, start = set[int](), 0
+    matched = set[int]()
+    start = 0
     while wanted:
         lengths = [_common(wanted, spoken[at:]) for at in range(start, len(spoken))]
         length = max(lengths, default=0)
@@ -66,7 +68,8 @@ def _matched_positions(wanted: Sequence[str], spoken: Sequence[str]) -> set[int]
             return set()
         at = start + lengths.index(length)
         matched.update(range(at, at + length))
-        wanted, start = wanted[length:], at + length
+        wanted = wanted[length:]
+        start = at + length
     return matched
 
 

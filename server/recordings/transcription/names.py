@@ -55,7 +55,8 @@ def apply_correction(text: Transcript, mended: Utterance) -> Transcript:
 
     Corrections learnt earlier from the same syllables are dropped, which undoes a wrong one.
     """
-    recognised_syllables, corrected_syllables = syllables(mended.text), syllables(mended.said)
+    recognised_syllables = syllables(mended.text)
+    corrected_syllables = syllables(mended.said)
     still_valid = {
         wrong: right
         for wrong, right in text.names.items()
@@ -86,7 +87,8 @@ def learn_name_corrections(heard: str, written: str) -> dict[str, str]:
 
     A one-syllable name includes the two syllables before it, since "xen" alone is also a word.
     """
-    old, parts = syllables(heard), [word for word in written.split() if normalise_syllable(word)]
+    old = syllables(heard)
+    parts = [word for word in written.split() if normalise_syllable(word)]
     new = [normalise_syllable(word) for word in parts]
     where: dict[int, int] = {}  # the borders between syllables that both texts have
     for _, a, b, c, d in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
@@ -94,7 +96,8 @@ def learn_name_corrections(heard: str, written: str) -> dict[str, str]:
     names = {}
     for capital, run in groupby(range(len(parts)), lambda n: parts[n][0].isupper()):
         numbers = list(run)
-        first, end = numbers[0], numbers[-1] + 1
+        first = numbers[0]
+        end = numbers[-1] + 1
         if not capital or any(word.endswith(_ENDS) for word in parts[first : end - 1]):
             continue
         name = parts[first:end]

@@ -57,7 +57,8 @@ async def _post(server: ModelServer, url: httpx.URL, content: dict[str, Any]) ->
     headers = {"host": url.netloc.decode(), "accept-encoding": "identity"}
     if server.key:
         headers["authorization"] = f"Bearer {server.key}"
-    data, trusted = bytearray(), client_context() if url.scheme == "https" else False
+    data = bytearray()
+    trusted = client_context() if url.scheme == "https" else False
     async with (
         httpx.AsyncClient(headers=headers, trust_env=False, verify=trusted, timeout=None) as http,
         http.stream("POST", to, extensions={"sni_hostname": url.host}, **content) as answer,

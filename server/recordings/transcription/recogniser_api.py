@@ -61,7 +61,8 @@ async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
 
     With `?wait=1`, an empty list is held for some seconds while the installation is idle.
     """
-    services, jobs = call.services, []
+    services = call.services
+    jobs = []
     await transcription_health.record_heartbeat(services.database, call.body, call.now)
     rows = await services.database.read(transcripts.unfinished)
     if not rows:
@@ -91,7 +92,8 @@ async def _expects_late(services: Services, state: State, now: datetime) -> bool
 
 
 def _job(row: TranscriptProgress, state: State, captions: bool, now: datetime) -> ScribeJob:
-    names, comrade = [member.line.name for member in state.members.values()], say("words.comrade")
+    names = [member.line.name for member in state.members.values()]
+    comrade = say("words.comrade")
     called = dict.fromkeys(f"{comrade} {name.rpartition(' ')[2]}" for name in names)
     titles = [item.line.title for item in state.items.values()]
     return ScribeJob(
@@ -107,11 +109,13 @@ def _job(row: TranscriptProgress, state: State, captions: bool, now: datetime) -
 
 async def read_audio_segment(call: Call[SegmentAsked]) -> Response:
     """Returns a segment's plaintext, only while its session is being transcribed."""
-    services, session_id = call.services, (await _require_open_job(call)).session_id
+    services = call.services
+    session_id = (await _require_open_job(call)).session_id
     request = call.body
     data = await segments.read_raw_by_path(services, session_id, request.file)
     identities = await session_keys.decryption_identities(services, session_id)
-    record, name = dict(request), request.file.rpartition("/")[2]
+    record = dict(request)
+    name = request.file.rpartition("/")[2]
     if name.startswith(TRACK_PREFIX):  # its conversion depends on what was recorded live
         directory = recording_directory(services, session_id)
         record = (await asyncio.to_thread(load_manifest_index, directory)).files.get(name, record)
@@ -121,7 +125,8 @@ async def read_audio_segment(call: Call[SegmentAsked]) -> Response:
 
 async def receive_track_text(call: Call[TrackText]) -> Done:
     """Appends a track's new utterances to the transcript. Idempotent."""
-    services, known = call.services, await _require_open_job(call)
+    services = call.services
+    known = await _require_open_job(call)
     body = call.body
     state = await services.session.state(known.session_id)
     names = {} if known.places else await _names_so_far(services, known.cell_id)

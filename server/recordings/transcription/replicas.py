@@ -59,7 +59,8 @@ async def receive_transcript(call: Call[HandedTranscript]) -> Done:
 
     `?revised=` is the time of the last correction.
     """
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
     try:
         revised = call.request.query_params.get("revised")
         revised_at = from_text(revised) if revised else None

@@ -40,7 +40,8 @@ _BEFORE_CLOSE = (BoxStage.KEYING, BoxStage.READY, BoxStage.OPEN)
 
 async def _find(call: Call) -> tuple[CurrentBox, str]:
     """Returns the ballot box named in the URL, and the caller's pseudonym."""
-    session, session_id = call.services.session, call.path["session_id"]
+    session = call.services.session
+    session_id = call.path["session_id"]
     me = await session.person(session_id, call.principal)
     current = CurrentBox.find(await session.state(session_id), call.path["box"])
     if current is None:
@@ -91,7 +92,9 @@ def _owing_shares(box: Box) -> list[str]:
 async def send_key_round(call: Call[models.KeyRoundBody]) -> models.BoxStatus:
     """Stores a vote counter's key-generation message for a ballot box. Idempotent."""
     current, me = await _find(call)
-    services, body, box = call.services, call.body, current.box
+    services = call.services
+    body = call.body
+    box = current.box
     if box.stage is not BoxStage.KEYING:
         return await show_box(call)
     if not current.is_live:
@@ -115,8 +118,11 @@ async def report_part(call: Call[models.KeyPartBody]) -> Done:
 async def cast_ballot(call: Call[models.BoxBallotBody]) -> Ack:
     """Verifies an encrypted ballot and stores it in one transaction with its log entry."""
     current, me = await _find(call)
-    services, body, box = call.services, call.body, current.box
-    session_id, statement = current.state.session, body.statement.model_dump()
+    services = call.services
+    body = call.body
+    box = current.box
+    session_id = current.state.session
+    statement = body.statement.model_dump()
     digest = belenios.digest(body.ballot)
     if (body.statement.motion, body.statement.choice) != (current.motion.id, digest):
         raise BadInput("box_ballot_wrong")
@@ -160,7 +166,9 @@ async def list_ballots(call: Call) -> models.BoxBallots:
 async def send_share(call: Call[models.BoxShareBody]) -> Ack:
     """Verifies and logs a vote counter's decryption share; an unneeded one is not logged."""
     current, me = await _find(call)
-    services, body, box = call.services, call.body, current.box
+    services = call.services
+    body = call.body
+    box = current.box
     signed = body.device, body.tally, body.share, body.signature
     share = BoxShare(current.motion.id, box.id, me, *signed)
 

@@ -35,7 +35,8 @@ class BoxRefused(Exception):
 
     def __init__(self, code: str, sentence: str) -> None:
         super().__init__(code)
-        self.code, self.sentence = code, sentence
+        self.code = code
+        self.sentence = sentence
 
 
 class CommitteeTrustee:
@@ -48,7 +49,10 @@ class CommitteeTrustee:
     def __init__(
         self, services: CoreServices, client: PeerClient, session_id: str, box: str
     ) -> None:
-        self.services, self.client, self.session, self.box = services, client, session_id, box
+        self.services = services
+        self.client = client
+        self.session = session_id
+        self.box = box
 
     async def key(self) -> str:
         """Requests the committee's public key for this ballot box."""
@@ -172,7 +176,8 @@ class CommitteeTrustee:
             raise _own_refusal("restored")
         state = await in_thread_pool(lambda: fold(self.session, (e.logged() for e in log)))
         assert state is not None
-        headers, keys = [header_of(entry) for entry in log], event_payloads(log)
+        headers = [header_of(entry) for entry in log]
+        keys = event_payloads(log)
         to = address(await self._committee())
         while after < len(headers):
             status = build_live_status(state, headers, keys, after)

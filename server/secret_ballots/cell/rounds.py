@@ -15,8 +15,11 @@ from voting.errors import BoxInvalid
 
 ROUNDS: tuple[KeyRound, ...] = get_args(KeyRound)
 # Names of the values that are stored alongside the counting board's messages.
-PART, CELL_KEY, COMMITTEE_KEY = "part", "key/cell", "key/committee"
-ELECTION, TRUSTEES = "election", "trustees"
+PART = "part"
+CELL_KEY = "key/cell"
+COMMITTEE_KEY = "key/committee"
+ELECTION = "election"
+TRUSTEES = "trustees"
 
 
 def message_name(key_round: KeyRound, person: str) -> str:
@@ -76,7 +79,8 @@ class KeyRounds:
 
     def assemble(self) -> dict[str, str]:
         """Builds Belenios's election and trustees JSON; BoxInvalid if it lacks the cell's key."""
-        current, servers = self.current, (self.stored[CELL_KEY], self.stored[COMMITTEE_KEY])
+        current = self.current
+        servers = (self.stored[CELL_KEY], self.stored[COMMITTEE_KEY])
         trustees = belenios.make_trustees(*servers, *map(self.messages, ROUNDS[:-1]))
         box = current.box
         election = belenios.make_election(box.id, current.description, box.slip, trustees)

@@ -75,7 +75,9 @@ class CellTrustee:
 
     async def _rounds(self, new: dict[str, str] | None = None) -> KeyRounds:
         """Stores any `new` key-generation messages and returns all that are stored."""
-        services, session, box = self.services, self.current.state.session, self.current.box.id
+        services = self.services
+        session = self.current.state.session
+        box = self.current.box.id
 
         def store(conn: Connection, texts: dict[str, str]) -> None:
             for name, text in texts.items():
@@ -106,10 +108,12 @@ class CellTrustee:
             await self._log_key(rounds)
 
     async def _log_key(self, rounds: KeyRounds) -> None:
-        at, seal = self.current.address, self.services.keys.seal
+        at = self.current.address
+        seal = self.services.keys.seal
         texts = rounds.stored[ELECTION], rounds.stored[TRUSTEES]
         signature = seal.sign(at.key_statement(*texts, CELL_TRUSTEE, seal.key_id))
-        by_cell, board = KeySignature(CELL_TRUSTEE, seal.key_id, signature), rounds.board_signatures
+        by_cell = KeySignature(CELL_TRUSTEE, seal.key_id, signature)
+        board = rounds.board_signatures
         sent = [TrusteeSignature.from_row(signed) for signed in (by_cell, *board)]
         answer = await self.committee.sign(*texts, sent)
         statement = at.key_statement(*texts, COMMITTEE_TRUSTEE, answer.device)
@@ -123,7 +127,9 @@ class CellTrustee:
 
     async def _give_share(self, part: str) -> None:
         """Logs the cell's decryption share and erases its key. A retry decrypts the same sum."""
-        at, seal, tally = self.current.address, self.services.keys.seal, await self._add_up()
+        at = self.current.address
+        seal = self.services.keys.seal
+        tally = await self._add_up()
         share = await in_thread_pool(
             lambda: belenios.make_share(self.current.read(), tally, part, os.urandom)
         )
@@ -136,12 +142,15 @@ class CellTrustee:
 
     async def _count(self) -> None:
         """Fetches the committee's decryption share, computes the result locally and logs both."""
-        current, at = self.current, self.current.address
-        tally, answer = await self._add_up(), await self.committee.count()
+        current = self.current
+        at = self.current.address
+        tally = await self._add_up()
+        answer = await self.committee.count()
         counted = [digest for _, digest in current.box.counted]
         form = current.box.slip.form
         await self.services.database.write(ballots.keep_counted, at.box, counted, form)
-        digest, trustee = belenios.digest(tally), COMMITTEE_TRUSTEE
+        digest = belenios.digest(tally)
+        trustee = COMMITTEE_TRUSTEE
         statement = at.share_statement(digest, answer.share, trustee, answer.device)
         await self._verify_committee(statement, answer.device, answer.signature)
         result = await in_thread_pool(self._result, tally, answer)
@@ -153,7 +162,8 @@ class CellTrustee:
         await self.app.append_event(at.session, result)
 
     def _result(self, tally: str, answer: BoxCount) -> BoxCounted:
-        current, box = self.current, self.current.box
+        current = self.current
+        box = self.current.box
         shares = {current.owner(trustee): logged.share for trustee, logged in box.shares.items()}
         shares.setdefault(belenios.COMMITTEE, answer.share)
         result = belenios.result(current.read(), tally, shares, len(box.ballots))

@@ -44,7 +44,8 @@ MAX_AGE = timedelta(hours=24)
 
 async def make_key(call: Call[protocol.BoxEntries]) -> protocol.BoxKey:
     """Creates the committee's part of a ballot box's key, if its rules allow the logged vote."""
-    database, log = call.services.database, await _verified_log(call, protocol.KEY_ENTRIES)
+    database = call.services.database
+    log = await _verified_log(call, protocol.KEY_ENTRIES)
     request = await _judged(checks.read_request, log, *_subject(call))
     rules = await database.read(_rules, call, call.now)
     await _judged(checks.require_allowed, log, request, rules)
@@ -88,7 +89,9 @@ def _store_key(
 
 async def sign_election(call: Call[protocol.BoxElection]) -> protocol.TrusteeSignature:
     """Signs a box's election parameters after the other trustees, and never a second version."""
-    database, keys, body = call.services.database, call.services.keys, call.body
+    database = call.services.database
+    keys = call.services.keys
+    body = call.body
     secret = await database.read(lambda conn: _part(conn, keys, _own_box(conn, call)))
     log = await _verified_log(call, protocol.KEY_ENTRIES)
     request = await _judged(checks.read_request, log, *_subject(call))
@@ -153,7 +156,8 @@ def _signed_box(row: CommitteeBox) -> belenios.Box:
 
 async def count(call: Call[protocol.BoxEntries]) -> protocol.BoxCount:
     """Decrypts a box's tally as the countersigned log defines it. Repeats get the same answer."""
-    database, keys = call.services.database, call.services.keys
+    database = call.services.database
+    keys = call.services.keys
     row = await database.read(_own_box, call)
     log = await _verified_log(call, protocol.COUNT_ENTRIES)
     if row.stage == "counted":
@@ -182,13 +186,16 @@ async def _count(
     call: Call[protocol.BoxEntries], row: CommitteeBox, log: CountersignedLog
 ) -> tuple[protocol.BoxCount, list[str]]:
     """Computes our decryption share and the result. Also returns the counted ballots' hashes."""
-    database, seal = call.services.database, call.services.keys.seal
+    database = call.services.database
+    seal = call.services.keys.seal
     secret = await database.read(_signed_part, call.services.keys, row)
     texts = await database.read(ballots.of_box, row.id)
-    rules, cell_keys = await database.read(_rules, call, row.created_at), await _cell_keys(call)
+    rules = await database.read(_rules, call, row.created_at)
+    cell_keys = await _cell_keys(call)
 
     def work() -> tuple[protocol.BoxCount, list[str]]:
-        request, box = checks.read_request(log, *_subject(call)), _signed_box(row)
+        request = checks.read_request(log, *_subject(call))
+        box = _signed_box(row)
         counted = checks.counted_ballots(log, request, box, texts, rules)
         tally = belenios.add_up(box, (texts[digest] for digest in counted))
         shares = checks.other_shares(log, request, box, tally, cell_keys)

@@ -234,7 +234,8 @@ def _check_base(
 def _signed_ballot(
     log: CountersignedLog, request: Request, seq: int, cast: log_events.BoxBallot
 ) -> Ballot:
-    ballot, at = Ballot.from_statement(cast.ballot), request.address
+    ballot = Ballot.from_statement(cast.ballot)
+    at = request.address
     key = log.device_key(ballot.member, ballot.device, seq)
     about = ballot.installation, ballot.session, ballot.motion, ballot.motion_hash
     _require(
@@ -257,7 +258,8 @@ def other_shares(
     cell_keys: Sequence[PublicKey],
 ) -> dict[int, str]:
     """Verifies and returns the cell's and vote counters' decryption shares, by trustee number."""
-    board, digest = request.event.board, belenios.digest(tally)
+    board = request.event.board
+    digest = belenios.digest(tally)
     owners = {CELL_TRUSTEE: belenios.CELL} | {p: belenios.BOARD + i for i, p in enumerate(board)}
     shares = {}
     for seq, event in log.each(log_events.BoxShare):
@@ -287,7 +289,8 @@ def read_countersigned(
     """
     if not headers or any(payload.seq > len(headers) for payload in payloads):
         raise Conflict("headers_missing", seq=len(headers))
-    by_seq, logged = {payload.seq: payload for payload in payloads}, []
+    by_seq = {payload.seq: payload for payload in payloads}
+    logged = []
     for header in headers:
         if header["type"] not in types:
             continue

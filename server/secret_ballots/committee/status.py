@@ -39,12 +39,14 @@ class _ClosedBox:
 
 async def show_status(call: Call) -> protocol.TrusteeStatus:
     """Returns which secret votes are allowed and, unless `?ballots=0`, stored ballot counts."""
-    peer_id, counts = call.principal.peer_id or "", call.request.query_params.get("ballots") != "0"
+    peer_id = call.principal.peer_id or ""
+    counts = call.request.query_params.get("ballots") != "0"
     return await call.services.database.read(_status, peer_id, call.now, counts)
 
 
 def _status(conn: Connection, peer_id: str, now: datetime, counts: bool) -> protocol.TrusteeStatus:
-    book, today = RuleBook(conn), now.astimezone(VIETNAM).date()
+    book = RuleBook(conn)
+    today = now.astimezone(VIETNAM).date()
     periods = cell_periods(conn, peer_id).items()
     placed = {cell[1]: at.body_id for cell, spans in periods if (at := period_on(spans, today))}
     paired = body_of_cell(conn, (peer_id, ""), today)
@@ -66,7 +68,8 @@ async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
     """Stores counted ballots that a cell resends for its report, unless they were destroyed here
     or have expired. Retention runs from the vote.
     """
-    peer_id, session_id = call.principal.peer_id or "", call.body.session_id
+    peer_id = call.principal.peer_id or ""
+    session_id = call.body.session_id
     row = await call.services.database.read(peers.inbox_row, peer_id, session_id)
     if row is None:
         raise NotFound

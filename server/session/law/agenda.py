@@ -123,7 +123,8 @@ def postpone_item(case: CommandContext) -> Events:
 def _is_adopted(state: State, item: Item) -> bool:
     """Whether an item was finished with a motion passed, and nothing was proposed since."""
     name = item.line.id
-    motions, steps = state.motions_on(name), state.history.steps
+    motions = state.motions_on(name)
+    steps = state.history.steps
     finished = any(isinstance(s.event, events.ItemFinished) and s.event.item == name for s in steps)
     return finished and bool(motions and motions[-1].result and motions[-1].result.passed)
 

@@ -54,7 +54,8 @@ def in_queue(case: CommandContext) -> bool:
 
 
 def hand_to_lower(case: CommandContext) -> bool:
-    state, any_hand = case.state, case.state.convened.under_law(3)
+    state = case.state
+    any_hand = case.state.convened.under_law(3)
     return any(any_hand or not state.members[person].present for person in state.queue)
 
 

@@ -72,7 +72,8 @@ def require_key_signature(
 
 
 def _require_signed(state: State, box: Box, statement: Mapping[str, str], signature: str) -> None:
-    trustee, device = statement["trustee"], statement["device"]
+    trustee = statement["trustee"]
+    device = statement["device"]
     if trustee in box.board:
         certificate = state.members[trustee].certificate(device)
         if certificate is None:

@@ -181,7 +181,8 @@ def require_quorum(state: State) -> None:
 
 
 def check_role(role: RequiredRole, case: CommandContext) -> None:
-    state, actor = case.state, case.actor
+    state = case.state
+    actor = case.actor
     member = state.member(actor)
     if member is None or member.attendance is Attendance.REMOVED:
         raise Unlawful("not_participant")

@@ -63,7 +63,8 @@ def question_allowed_at(state: State) -> datetime | None:
 
 
 def ready_to_ask_chair(case: CommandContext) -> None:
-    state, name = case.state, case.state.name(case.state.chair)
+    state = case.state
+    name = case.state.name(case.state.chair)
     if case.actor == state.chair:
         raise Unlawful("already_chair")
     require_here(state, case.actor)
@@ -84,7 +85,8 @@ def answer_chair_question(case: CommandContext) -> Events:
 
 
 def ready_to_take_chair(case: CommandContext) -> None:
-    state, name = case.state, case.state.name(case.state.chair)
+    state = case.state
+    name = case.state.name(case.state.chair)
     if case.actor == state.chair:
         raise Unlawful("already_chair")
     free = takeover_allowed_at(state)

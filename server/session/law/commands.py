@@ -71,7 +71,9 @@ def _only(*stages: Stage) -> frozenset[Stage]:
     return frozenset(stages)
 
 
-_CHAIR, _BOTH, _ANY = RequiredRole.CHAIR, RequiredRole.CHAIR_OR_SECRETARY, RequiredRole.PARTICIPANT
+_CHAIR = RequiredRole.CHAIR
+_BOTH = RequiredRole.CHAIR_OR_SECRETARY
+_ANY = RequiredRole.PARTICIPANT
 _RECORDING = frozenset({Lookup.RECORDING})
 _OPENING = frozenset({Lookup.RECORDING, Lookup.ROSTER, Lookup.COMMENTS})
 _VOTING = frozenset({Lookup.RECORDING, Lookup.KEY_PARTS})

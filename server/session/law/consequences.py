@@ -57,7 +57,8 @@ def _telephones_held(before: State, after: State) -> Iterator[str]:
 
 def _callers_overlooked(before: State, after: State) -> Iterator[str]:
     for person in before.calls:
-        was, now = before.members[person], after.members[person]
+        was = before.members[person]
+        now = after.members[person]
         if now.attendance is was.attendance:
             continue
         if now.attendance in (Attendance.ABSENT, Attendance.ABSENT_REASON):
@@ -67,7 +68,8 @@ def _callers_overlooked(before: State, after: State) -> Iterator[str]:
 
 
 def _quorum_lost(before: State, after: State) -> Iterator[str]:
-    was, now = quorum_now(before), quorum_now(after)
+    was = quorum_now(before)
+    now = quorum_now(after)
     limits = ((was.needed_half, now.needed_half), (needed_now(before), needed_now(after)))
     missed = [new for old, new in limits if was.present >= old and now.present < new]
     if missed and before.stage in CALLED:

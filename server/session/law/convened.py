@@ -34,7 +34,8 @@ def require_convenable(convened: events.Convened, now: datetime) -> None:
     require_fit_kind(convened, rules)
     if not convened.eligibility.eligible and not convened.one_room:
         raise Unlawful("not_eligible", sentence=convened.eligibility.sentence)
-    starts_at, permit = from_text(convened.starts_at), convened.authorisation
+    starts_at = from_text(convened.starts_at)
+    permit = convened.authorisation
     require_fit_month(convened.month, starts_at)
     if rules.flag("online.authorisation_required"):
         if date.fromisoformat(permit.valid_until) < now.astimezone(VIETNAM).date():
@@ -150,7 +151,8 @@ def amend_summons(state: State, actor: str, event: events.SummonsAmended) -> Eve
         raise Unlawful("roster_invalid")
     require_enough_members(after)
     require_fit_kind(after.convened, after.rules)
-    actual, logged = current_eligibility(after), event.eligibility
+    actual = current_eligibility(after)
+    logged = event.eligibility
     if not actual.eligible and not convened.one_room:
         raise Unlawful("not_eligible", sentence=actual.sentence_vi)
     counted = (actual.denominator, actual.cannot_meet, actual.arithmetic.needed, actual.eligible)

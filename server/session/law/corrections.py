@@ -80,7 +80,8 @@ def reopen_item(case: CommandContext) -> Events:
 
 def add_item(case: CommandContext) -> Events:
     body: AddItem = case.body
-    items, title = case.state.items, body.title.strip()
+    items = case.state.items
+    title = body.title.strip()
     if not title:
         raise Unlawful("text_missing")
     if case.state.convened.under_law(4) and len(bare := without_number(title)) >= SHORTEST_TITLE:

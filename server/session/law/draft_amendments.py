@@ -39,7 +39,8 @@ MAX_IN_SESSION = 200  # the minutes quote each
 
 def propose_amendment(case: CommandContext) -> Events:
     body: ProposeAmendment = case.body
-    state, person = case.state, body.person or case.actor
+    state = case.state
+    person = body.person or case.actor
     if person != case.actor:
         check_role(RequiredRole.CHAIR_OR_SECRETARY, case)
     present_member(state, person if body.comment is None else case.actor)
@@ -89,7 +90,8 @@ def _require_part_as_seen(draft: Draft, body: ProposeAmendment) -> None:
         raise Unlawful("draft_part_changed")
     if body.action == "add" and body.part is None:
         return
-    text, seen = draft.current.text, draft.text_of(body.version)
+    text = draft.current.text
+    seen = draft.text_of(body.version)
     if (part := text.part(body.part)) is None:
         raise Unlawful("draft_part_changed")
     compared = {"add": 0, "change": 1, "delete": None}[body.action]
@@ -104,7 +106,8 @@ def _require_part_as_seen(draft: Draft, body: ProposeAmendment) -> None:
 def _placed_by_mark(text: ResolutionText, event: AmendmentProposed) -> AmendmentProposed:
     """Puts words that begin with a mark, "c) …", into the nearest list that has such marks."""
     mark, words = split_label(event.text)
-    label, line = parse_label(mark), lineages(text.parts).get(event.part or "", ())
+    label = parse_label(mark)
+    line = lineages(text.parts).get(event.part or "", ())
     if label is None or split_label(words)[0]:
         return event
     children = [part for part in text.parts if part.parent == event.part][::-1]
@@ -116,7 +119,8 @@ def _placed_by_mark(text: ResolutionText, event: AmendmentProposed) -> Amendment
 
 
 def _content(amendment: DraftAmendment) -> tuple[object, ...]:
-    old, new = amendment.old, amendment.new
+    old = amendment.old
+    new = amendment.new
     replaced = [(part.id, part.wording) for part in (old, *amendment.removes) if part]
     return replaced, amendment.after, new and (new.text, new.parent)
 

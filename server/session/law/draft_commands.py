@@ -30,7 +30,9 @@ from server.verify.catalogue import phrase
 
 _ITEMS = frozenset({Stage.ITEMS})
 _EDITING = _ITEMS | {Stage.OPEN, Stage.ROLL_CALL, Stage.AGENDA, Stage.RECESS}
-_CHAIR, _BOTH, _ANY = RequiredRole.CHAIR, RequiredRole.CHAIR_OR_SECRETARY, RequiredRole.PARTICIPANT
+_CHAIR = RequiredRole.CHAIR
+_BOTH = RequiredRole.CHAIR_OR_SECRETARY
+_ANY = RequiredRole.PARTICIPANT
 
 
 def _put(carries: type[draft_requests.Put], decide: Callable[[CommandContext], Events]) -> Law:
@@ -174,7 +176,8 @@ def _put_command(
 
 def unlawful_circulation(state: State, line: log_events.LoggedEvent) -> str:
     """Returns why a draft's logged publication or withdrawal breaks the rules, or ""."""
-    event, by_command = line.event, line.command is not None and line.actor in state.members
+    event = line.event
+    by_command = line.command is not None and line.actor in state.members
     if by_command or not isinstance(event, log_events.DraftRevised | log_events.DraftWithdrawn):
         return ""
     if line.actor not in (*state.members, log_events.CONVENER):

@@ -46,7 +46,8 @@ def question_warnings(draft: Draft, question: DraftQuestion) -> list[str]:
 
 def _caused(draft: Draft, text: ResolutionText, read: ResolutionText) -> list[str]:
     targets, standing = _history(draft)
-    stale, known = stale_references(with_targets(targets, text, read), text), set(standing)
+    stale = stale_references(with_targets(targets, text, read), text)
+    known = set(standing)
     new = [own for own in stale if own not in known]
     return separated_by(draft, text) + _sentences("then", new, draft.current.text, text)
 
@@ -63,7 +64,8 @@ def _as_read(draft: Draft, amendment: DraftAmendment) -> ResolutionText:
 def _history(draft: Draft) -> tuple[Targets, list[StaleReference]]:
     after: list[Targets] = [{}]  # by version
     for version in draft.versions:
-        known, amendment = after[-1], draft.amendment(version.amendment)
+        known = after[-1]
+        amendment = draft.amendment(version.amendment)
         if amendment is None and version.cause in ("restored", "voted"):
             known = {**known, **_as_written(draft, version, after)}
         read = _as_read(draft, amendment) if amendment and version.cause != "edited" else None
@@ -87,8 +89,10 @@ def _sentences(
     """Names each citing row as it stands in `shown`, and its target as it stands in `text`."""
     if not stale:
         return []
-    targets, tasks = positions(text.parts), [task.id for task in text.tasks]
-    rows, sentences = targets | positions(shown.parts), []
+    targets = positions(text.parts)
+    tasks = [task.id for task in text.tasks]
+    rows = targets | positions(shown.parts)
+    sentences = []
     for own in stale:
         if own.row in rows:
             place = place_at(rows[own.row])

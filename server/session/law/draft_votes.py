@@ -57,7 +57,8 @@ def put_point(case: CommandContext) -> Events:
         raise Unlawful("draft_part_changed")
     if not without_branch(text, part.id).parts:
         raise Unlawful("draft_only_part")
-    place, words = place_of(text, part.id, whole=True), quotation(branch(text, part.id))
+    place = place_of(text, part.id, whole=True)
+    words = quotation(branch(text, part.id))
     question = say("drafts.motion.point", place=place, text=words)
     return _put(case, _proposal(case.state, draft, question, part=part.id))
 
@@ -77,7 +78,8 @@ def _amendment_proposal(state: State, draft: Draft, amendment: DraftAmendment) -
         require_fit_text(before)
     else:
         require_applicable(draft, amendment)
-        before, after = draft.current.text, draft.amended(amendment)
+        before = draft.current.text
+        after = draft.amended(amendment)
     place = place_of(after if amendment.new else before, amendment.part, whole=not amendment.new)
     question = say(f"drafts.motion.{amendment.action}", place=place, text=amendment.words)
     if len(cells := amendment.changed_cells) == 1:
@@ -136,7 +138,8 @@ def require_no_draft_warning(case: CommandContext, events: Events) -> None:
 
 def _unread_passages(draft: Draft) -> list[str]:
     """Returns a warning if the text still has an import's placeholder for unread content."""
-    text, mark = draft.current.text, say("paper_text.unread", what="").removesuffix("]")
+    text = draft.current.text
+    mark = say("paper_text.unread", what="").removesuffix("]")
     places = [place_of(text, part.id) for part in text.parts if mark in part.text]
     return [say("drafts.warning.unread", places=join(places, "; "))] if places else []
 

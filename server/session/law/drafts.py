@@ -113,7 +113,8 @@ def changeable_draft(state: State, item: str) -> Draft:
 
 
 def any_changeable(case: CommandContext) -> bool:
-    state, pending = case.state, case.state.pending
+    state = case.state
+    pending = case.state.pending
     voted = pending.item if pending and pending.draft else None
     return any(
         not (draft.withdrawn or draft.adopted_by or item == voted)
@@ -234,7 +235,8 @@ def result_events(state: State, motion: Motion, passed: bool) -> Events:
         numbered = enumerate(tasks, state.work.tasks_given + 1)
         return [events.TaskGiven(f"t{number}", *task, motion.id) for number, task in numbered]
     draft = state.drafts[motion.item]
-    text, amendment = draft.current.text, draft.amendment(question.amendment)
+    text = draft.current.text
+    amendment = draft.amendment(question.amendment)
     if amendment is None:
         text = text if passed else without_branch(text, question.part or "")
     elif passed and not draft.contains(amendment):

@@ -141,7 +141,8 @@ def any_guest_there(case: CommandContext) -> bool:
 
 def answer_guest(case: CommandContext) -> Events:
     body: AnswerGuest = case.body
-    state, guest = case.state, case.state.guests.get(body.guest)
+    state = case.state
+    guest = case.state.guests.get(body.guest)
     if guest is None or not is_there(guest):
         raise Unlawful("guest_gone")
     if guest.stage == ("in" if body.admitted else "out"):

@@ -68,7 +68,8 @@ class ProposeMatter(ItemCommand):
 
 def propose_matter(case: CommandContext) -> Events:
     body: ProposeMatter = case.body
-    state, purpose = case.state, body.purpose
+    state = case.state
+    purpose = body.purpose
     if state.current != body.item:
         raise Unlawful("item_not_current", number=item_of(state, body.item).label)
     require_no_pending_vote(state)

@@ -33,7 +33,8 @@ def lacks_its_draft(state: State, motion: Motion) -> bool:
 
 def require_no_missing_draft(case: CommandContext) -> None:
     """Refuses the chair's own words if they adopt a draft that is not there."""
-    body, state = case.body, case.state
+    body = case.body
+    state = case.state
     if not isinstance(body, ProposeMotion) or has_draft(state, body.item):
         return
     if adopts_a_draft(body.text, body.decision):

@@ -173,7 +173,8 @@ def require_factor(case: CommandContext, member: Member) -> None:
     if len(set(member.vouched_by)) >= 2:
         return
     minutes = case.state.rules.number("factor.fresh_minutes")
-    factor_at, sso = case.facts.factor_at, case.facts.sso
+    factor_at = case.facts.factor_at
+    sso = case.facts.sso
     if sso and sso.factor == "provider" and logged_sso(case) is None:
         factor_at = None  # the entry would read as a factor checked here
     if factor_at is None or case.now - factor_at > timedelta(minutes=minutes):
@@ -290,7 +291,8 @@ def _struck_from_roll(state: State) -> set[str]:
 
 def _require_idle_since(state: State, member: Member) -> None:
     """Raises Unlawful if the member has spoken, or voted in a valid vote, since checking in."""
-    person, entered = member.line.id, member.arrivals[-1]
+    person = member.line.id
+    entered = member.arrivals[-1]
     standing = [m for m in state.motions.values() if m.stage is not MotionStage.VOID]
     casts = (motion.cast_of(person) for motion in standing)
     given_paper = any(person in motion.counting.voters for motion in standing)

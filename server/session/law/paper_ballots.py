@@ -155,7 +155,8 @@ def _picture(text: str) -> bytes:
 
 def confirm_count(case: CommandContext) -> Events:
     body: ConfirmCount = case.body
-    state, statement = case.state, body.statement
+    state = case.state
+    statement = body.statement
     motion, slip = _counted(case)
     counting = motion.counting
     _require_entered(motion)
@@ -189,7 +190,8 @@ def _require_entered(motion: Motion) -> None:
 
 
 def require_confirmed(state: State, motion: Motion) -> None:
-    board, able = motion.counting.board, {*in_room(state), *motion.counting.confirmed}
+    board = motion.counting.board
+    able = {*in_room(state), *motion.counting.confirmed}
     gone = [state.name(person) for person in board if person not in able]
     if len(board) - len(gone) < CONFIRMATIONS:
         raise Unlawful("board_gone", needed=CONFIRMATIONS, names=", ".join(gone))

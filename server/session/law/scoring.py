@@ -67,7 +67,8 @@ def _participation(state: State) -> dict[str, Measure]:
     if state.opened_at is None:
         return dict.fromkeys(("present", "speakers"), Measure(0, 0))
     record = SessionRecord(state)
-    expected, came = record.expected, record.attendees
+    expected = record.expected
+    came = record.attendees
     if not state.convened.under_law(4):
         expected = [p for p in record.people.values() if not not_expected(p.member.standing)]
         came = [p for p in record.people.values() if p.attended]

@@ -99,7 +99,8 @@ def require_allowed(state: State, motion: Motion) -> None:
         raise Unlawful("box_not_secret")
     if not devices_allowed(state, motion.kind, motion.item):
         raise Unlawful("box_not_allowed")
-    voters, most = _base(state, motion).size, most_voters(motion.slip, state.rules)
+    voters = _base(state, motion).size
+    most = most_voters(motion.slip, state.rules)
     if voters > most:
         rows = motion.slip.rows
         fitting = max(1, rows * most // voters)
@@ -150,7 +151,8 @@ def trustees_without_part(box: Box, facts: ExternalFacts) -> list[str]:
 
 def require_parts(case: CommandContext, motion: Motion) -> None:
     """Raises Unlawful if lost key parts leave too few trustees to make the key or decrypt."""
-    state, box = case.state, motion.box
+    state = case.state
+    box = motion.box
     if box is None or box.stage in (BoxStage.COUNTING, BoxStage.COUNTED):
         return
     lost = trustees_without_part(box, case.facts)

@@ -64,9 +64,11 @@ class CorrectNote(Command, Edit):
 
 def give_task(case: CommandContext) -> Events:
     body: GiveTask = case.body
-    state, work = case.state, case.state.work
+    state = case.state
+    work = case.state.work
     require_may_attend(member_of(state, body.person))
-    text, due = _words(body.text, work.tasks_given), _deadline(case, body.due)
+    text = _words(body.text, work.tasks_given)
+    due = _deadline(case, body.due)
     if body.motion is not None:
         motion = motion_of(state, body.motion)
         if motion.result is None or not motion.result.passed:
@@ -175,7 +177,8 @@ def note_revision(note: Note) -> str:
 
 def correct_note(case: CommandContext) -> Events:
     body: CorrectNote = case.body
-    state, text = case.state, body.text.strip()
+    state = case.state
+    text = body.text.strip()
     note = next((note for note in state.notes if note.id == body.note), None)
     if note is None:
         raise Unlawful("entry_unknown")

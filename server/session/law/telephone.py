@@ -20,7 +20,8 @@ IDENTIFY_WITHIN = timedelta(minutes=3)
 
 
 def allowed(state: State) -> bool:
-    convened, rules = state.convened, state.rules
+    convened = state.convened
+    rules = state.rules
     if convened.one_room or not convened.under_law(3) or not rules.flag("telephone.allowed"):
         return False
     return convened.kind not in rules.names("telephone.barred_contents")  # a congress

@@ -54,7 +54,8 @@ def vouch(case: CommandContext) -> Events:
     body: Vouch = case.body
     if body.call is None:
         return opening.vouch(case)
-    state, person = case.state, body.person
+    state = case.state
+    person = body.person
     call = telephone.require_call(state, person, body.call)
     if call.identified:
         return []
@@ -79,7 +80,8 @@ def end_call(case: CommandContext) -> Events:
 
 def hold_telephones(case: CommandContext) -> Events:
     body: HoldTelephones = case.body
-    state, motion = case.state, case.state.pending
+    state = case.state
+    motion = case.state.pending
     if not telephone.allowed(state):
         raise Unlawful("telephone_not_allowed")
     if body.held == state.telephones_held:

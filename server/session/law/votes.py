@@ -151,14 +151,16 @@ def require_puttable(state: State, motion: Motion, now: datetime, on_devices: bo
 def _require_enough_voters(state: State, motion: Motion, count: Quorum) -> None:
     if motion.slip is not None and not state.convened.has_room:
         raise Unlawful("paper_needs_room")
-    voters, needed = len(voters_now(state, motion)), motion.rule.threshold.needed(count.base)
+    voters = len(voters_now(state, motion))
+    needed = motion.rule.threshold.needed(count.base)
     if voters < needed:
         raise Unlawful("room_too_few", present=voters, base=count.base, needed=needed)
 
 
 def voters_to_confirm_in_room(state: State, motion: Motion) -> list[str]:
     """Returns the names of in-room voters without a device, if the quorum depends on them."""
-    base, gone = base_now(state, motion.rule.base), in_room_without_device(state)
+    base = base_now(state, motion.rule.base)
+    gone = in_room_without_device(state)
     without = quorum(base, set(present(state)) - gone, state.rules)
     if without.can_pass(motion.rule.threshold):
         return []
@@ -174,7 +176,8 @@ def _too_few(motion: Motion, count: Quorum) -> Unlawful:
         else ("vote_lacks_half", count.needed_half)
     )
     if count.present >= needed:
-        code, needed = "vote_lacks_floor", count.floor_needed or 0
+        code = "vote_lacks_floor"
+        needed = count.floor_needed or 0
     missing = needed - count.present
     return Unlawful(code, missing=missing, present=count.present, base=count.base, needed=needed)
 

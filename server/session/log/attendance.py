@@ -56,7 +56,8 @@ def needed_for_roll(state: State, base: int) -> int:
 
 def headcount(state: State, now: datetime) -> Headcount:
     """Counts the voters present against the session's quorum and any set minimum."""
-    base, here = base_now(state), present(state)
+    base = base_now(state)
+    here = present(state)
     floor = quorum(base, here, state.rules).floor_needed or 0
     needed = max(needed_for_roll(state, base.size), floor)
     return Headcount(now, frozenset(base.members).intersection(here), base.size, needed)
@@ -64,7 +65,8 @@ def headcount(state: State, now: datetime) -> Headcount:
 
 def needed_now(state: State) -> int:
     """Returns how many must be present to decide the current item, at least the roll's quorum."""
-    count, rule = quorum_now(state), _rule_at_hand(state)
+    count = quorum_now(state)
+    rule = _rule_at_hand(state)
     needed = rule.threshold.needed(base_now(state, rule.base).size) if rule else 0
     return max(needed_for_roll(state, count.base), count.floor_needed or 0, needed)
 
@@ -73,7 +75,8 @@ def _rule_at_hand(state: State) -> DecisionRule | None:
     """Returns the decision rule of the current or next motion; None if there is no vote."""
     if state.current is None:
         return None
-    line, motions = state.items[state.current].line, state.motions_on(state.current)
+    line = state.items[state.current].line
+    motions = state.motions_on(state.current)
     undecided = [m for m in motions if m.stage is not MotionStage.ANNOUNCED and not m.repeated_by]
     if undecided:
         return undecided[-1].rule

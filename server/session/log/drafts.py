@@ -109,7 +109,8 @@ class Draft:
         """Whether all that the amendment replaces is unchanged, and a new part's parent stands."""
         text = self.current.text
         if amendment.new is None:
-            now, then = branch(text, amendment.part), amendment.removes
+            now = branch(text, amendment.part)
+            then = amendment.removes
             return [part.wording for part in now] == [part.wording for part in then]
         if amendment.old is None:
             return text.part(amendment.part) is None and self.has_parent(amendment.new)
@@ -135,7 +136,8 @@ class Draft:
 
     def restorable(self, part_id: str, version: int) -> bool:
         """Whether `restored` would neither misplace the part nor take other parts with it."""
-        earlier, text = self.text_of(version), self.current.text
+        earlier = self.text_of(version)
+        text = self.current.text
         if (part := earlier.part(part_id)) is None:
             added = self.text_of(version + 1)
             below = subtree(text.parts, part_id)[1:]
@@ -159,7 +161,8 @@ class Draft:
         for before, version in pairwise(self.versions[self.circulated - 1 :]):
             if part_id not in version.touched:
                 continue
-            old, new = before.text.wording(part_id), version.text.wording(part_id)
+            old = before.text.wording(part_id)
+            new = version.text.wording(part_id)
             if changes and new == changes[-1][1]:
                 changes.pop()
             else:

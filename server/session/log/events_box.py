@@ -8,7 +8,8 @@ from typing import Any, ClassVar
 
 from voting.paper import Sheet, Slip
 
-CELL_TRUSTEE, COMMITTEE_TRUSTEE = "cell", "committee"  # the other trustees are the board's people
+CELL_TRUSTEE = "cell"
+COMMITTEE_TRUSTEE = "committee"  # the other trustees are the board's people
 
 
 @dataclass(frozen=True, slots=True)

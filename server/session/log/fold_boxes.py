@@ -23,7 +23,8 @@ def apply_box_event(state: State, logged: LoggedEvent) -> State | None:
             return _change_box(state, motion, stage=BoxStage.READY, **key)
         case events.SlipShown(motion, person):
             box = _box(state, motion)
-            marking, paused = box.marking | {person}, box.paused | {person}
+            marking = box.marking | {person}
+            paused = box.paused | {person}
             return _change_box(state, motion, marking=marking, paused=paused)
         case events.SlipHidden(motion, person):
             return _change_box(state, motion, marking=_box(state, motion).marking - {person})
@@ -46,8 +47,10 @@ def apply_box_event(state: State, logged: LoggedEvent) -> State | None:
 
 
 def _cast_encrypted(state: State, event: events.BoxBallot, logged: LoggedEvent) -> State:
-    ballot, box = Ballot.from_statement(event.ballot), _box(state, event.motion)
-    person, ballots = ballot.member, dict(box.ballots)
+    ballot = Ballot.from_statement(event.ballot)
+    box = _box(state, event.motion)
+    person = ballot.member
+    ballots = dict(box.ballots)
     before = ballots.pop(person, None)
     number = before.number + 1 if before else 1
     ballots[person] = CastInBox(ballot.choice, ballot.ballot_hash, logged.seq, logged.time, number)

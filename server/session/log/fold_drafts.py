@@ -48,7 +48,8 @@ def with_vote_result(state: State, motion_id: str) -> State:
     motion = state.motions[motion_id]
     if (question := motion.draft) is None or motion.result is None:
         return state
-    draft, passed = state.drafts[motion.item], motion.result.passed
+    draft = state.drafts[motion.item]
+    passed = motion.result.passed
     if amendment := draft.amendment(question.amendment):
         draft = _amendment(draft, amendment.id, fate="adopted" if passed else "rejected")
         decided = {amendment.part, *(part.id for part in amendment.removes)}
@@ -132,7 +133,8 @@ def proposed_amendment(
         position = positions(text.parts)[name]
         return DraftAmendment(*who, name, event.part, None, text.part(name), position, text)
     old = {part.id: part for part in text.parts}[event.part or ""]
-    target, position = (old.id, None, old), positions(text.parts)[old.id]
+    target = (old.id, None, old)
+    position = positions(text.parts)[old.id]
     if event.action == "delete":
         rest = without_branch(text, old.id)
         return DraftAmendment(*who, *target, None, position, rest, branch(text, old.id))

@@ -49,16 +49,20 @@ def _new_status(member: Member, now: datetime) -> Status | None:
 
 
 def history_after(before: State, after: State, logged: LoggedEvent) -> History:
-    history, event, now = before.history, logged.event, logged.time
+    history = before.history
+    event = logged.event
+    now = logged.time
     if before.stage in ENDED:
         return history
     media = event.media if isinstance(event, events.Checkpointed) else None
     if media is not None and media != history.media_now:
         history = replace(history, media=(*history.media, (now, media)))
     if isinstance(event, events.ServerRestarted):
-        since, earlier = from_text(event.since), history.outages
+        since = from_text(event.since)
+        earlier = history.outages
         if earlier and since <= earlier[-1][1]:  # nobody was heard between two starts
-            since, earlier = earlier[-1][0], earlier[:-1]
+            since = earlier[-1][0]
+            earlier = earlier[:-1]
         history = replace(history, outages=(*earlier, (since, now)))
     moved = after.members is not before.members or not history.counts
     if after.stage in CALLED and (moved or media is not None):
@@ -78,7 +82,8 @@ def history_after(before: State, after: State, logged: LoggedEvent) -> History:
 def _recount(state: State, logged: LoggedEvent) -> Headcount:
     """Counts again. The commonest change, an ordinary voter's connection, cannot move the base."""
     if isinstance(logged.event, events.Connected | events.Disconnected) and state.history.counts:
-        person, last = logged.event.person, state.history.counts[-1]
+        person = logged.event.person
+        last = state.history.counts[-1]
         member = state.members[person]
         if member.standing == MemberStanding(person, Category.OFFICIAL):
             voters = last.voters | {person} if member.present else last.voters - {person}

@@ -49,8 +49,10 @@ def _item(state: State, item: str, **change: Any) -> State:
 
 
 def enter_item(state: State, item: str, now: datetime) -> State:
-    before, current = state.items[item], replace(state, current=item)
-    started, spans = before.started_at or now, (*before.spans, Interval(now, None))
+    before = state.items[item]
+    current = replace(state, current=item)
+    started = before.started_at or now
+    spans = (*before.spans, Interval(now, None))
     return _item(
         current, item, stage=ItemStage.CURRENT, started_at=started, ended_at=None, spans=spans
     )

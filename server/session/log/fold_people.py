@@ -160,7 +160,8 @@ def _disconnected(member: Member, now: datetime) -> Member:
 
 
 def _checked_in(state: State, event: events.CheckedIn, logged: LoggedEvent) -> State:
-    member, now = state.members[event.person], logged.time
+    member = state.members[event.person]
+    now = logged.time
     arrival = Arrival(Place(event.place), event.how, now, logged.seq)
     moved = member.place not in (None, arrival.place)
     counters = member.counters

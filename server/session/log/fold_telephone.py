@@ -49,7 +49,8 @@ def update_calls(state: State, logged: LoggedEvent) -> State:
     """Ends, holds or resumes the calls as the state after any event requires."""
     if not state.call_ids:
         return state
-    held, now = bool(hold_of(state)), logged.time
+    held = bool(hold_of(state))
+    now = logged.time
     for person, call in state.calls.items():
         if state.stage in ENDED or state.members[person].is_excluded or _leaves(logged, person):
             state = _ended(state, person, now)

@@ -82,7 +82,8 @@ def _on_paper(state: State, logged: LoggedEvent) -> State | None:
 
 def _confirmed(state: State, motion: str, person: str, device: str) -> State:
     counting = state.motions[motion].counting
-    confirmed, shown = {**counting.confirmed, person: device}, counting.shown
+    confirmed = {**counting.confirmed, person: device}
+    shown = counting.shown
     if len(confirmed) >= CONFIRMATIONS and counting.sheet and counting.sheet not in shown:
         shown = (*shown, counting.sheet)
     return _counting(state, motion, confirmed=confirmed, shown=shown)

@@ -168,7 +168,8 @@ def lineages(parts: Iterable[Part]) -> dict[str, tuple[Part, ...]]:
 
 
 def positions(parts: Sequence[Part]) -> dict[str, Position]:
-    by_id, counted = _flat_positions(parts), Counter[object]()
+    by_id = _flat_positions(parts)
+    counted = Counter[object]()
     for part in parts:
         if part.label is not None:
             outer = by_id[part.parent].path if part.parent in by_id else ()
@@ -201,11 +202,15 @@ def _name(part: Part, outer: str) -> tuple[str, str]:
 
 def _flat_positions(parts: Iterable[Part]) -> dict[str, Position]:
     """Counts sections, and points and paragraphs anew in each section."""
-    by_id, counted, section = {}, Counter[PartKind](), ""
+    by_id = {}
+    counted = Counter[PartKind]()
+    section = ""
     for part in parts:
         counted[part.kind] += 1
         if part.kind == "section":
-            section, counted["point"], counted["paragraph"] = roman(counted["section"]), 0, 0
+            section = roman(counted["section"])
+            counted["point"] = 0
+            counted["paragraph"] = 0
             by_id[part.id] = Position(part.kind, section, "")
         else:
             by_id[part.id] = Position(part.kind, str(counted[part.kind]), section)

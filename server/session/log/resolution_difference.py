@@ -59,7 +59,8 @@ def difference(old: ResolutionText, new: ResolutionText) -> Difference:
 
 
 def _rows(old: Sequence[Row], new: Sequence[Row]) -> Iterator[RowChange[Row]]:
-    places, ids = {row.id: place for place, row in enumerate(old)}, {row.id for row in new}
+    places = {row.id: place for place, row in enumerate(old)}
+    ids = {row.id for row in new}
     unmoved = _longest_ascending([places[row.id] for row in new if row.id in places])
 
     def deleted_after(place: int) -> Iterator[RowChange[Row]]:
@@ -73,9 +74,11 @@ def _rows(old: Sequence[Row], new: Sequence[Row]) -> Iterator[RowChange[Row]]:
             yield RowChange(row, None, "inserted", False, word_runs("", row.text))
             continue
         was = old[place]
-        same, moved = was == row, place not in unmoved
+        same = was == row
+        moved = place not in unmoved
         if isinstance(row, Part):
-            same, moved = was.wording == row.wording, moved or was.parent != row.parent
+            same = was.wording == row.wording
+            moved = moved or was.parent != row.parent
         yield RowChange(
             row, was, "kept" if same else "changed", moved, word_runs(was.text, row.text)
         )
@@ -105,7 +108,8 @@ def _word_runs(old: str, new: str) -> tuple[WordRun, ...]:
     for was, word in _common_words(old, new):
         pieces += _replacement(old[old_at : was.start()], new[new_at : word.start()])
         pieces.append(("kept", word[0]))
-        old_at, new_at = was.end(), word.end()
+        old_at = was.end()
+        new_at = word.end()
     pieces += _replacement(old[old_at:], new[new_at:])
     runs = groupby((piece for piece in pieces if piece[1]), lambda piece: piece[0])
     return tuple(WordRun(kind, "".join(text for _, text in run)) for kind, run in runs)
@@ -116,7 +120,8 @@ def _common_words(old: str, new: str) -> Iterator[tuple[re.Match[str], re.Match[
 
     Vietnamese writes each syllable apart, and unrelated words share syllables.
     """
-    before, after = list(_WORD.finditer(old)), list(_WORD.finditer(new))
+    before = list(_WORD.finditer(old))
+    after = list(_WORD.finditer(new))
     matcher = SequenceMatcher(None, [word[0] for word in before], [word[0] for word in after])
     for old_at, new_at, size in matcher.get_matching_blocks():
         at_an_end = (old_at, new_at) in ((0, 0), (len(before) - 1, len(after) - 1))
@@ -127,7 +132,9 @@ def _common_words(old: str, new: str) -> Iterator[tuple[re.Match[str], re.Match[
 def _replacement(old: str, new: str) -> list[tuple[RunKind, str]]:
     """Returns the diff runs that replace `old` by `new`, keeping shared outer whitespace."""
     lead = old[:1] if old[:1].isspace() and old[:1] == new[:1] else ""
-    old, new = old.removeprefix(lead), new.removeprefix(lead)
+    old = old.removeprefix(lead)
+    new = new.removeprefix(lead)
     trail = old[-1:] if old[-1:].isspace() and old[-1:] == new[-1:] else ""
-    old, new = old.removesuffix(trail), new.removesuffix(trail)
+    old = old.removesuffix(trail)
+    new = new.removesuffix(trail)
     return [("kept", lead), ("deleted", old), ("inserted", new), ("kept", trail)]

@@ -28,7 +28,8 @@ def nested(text: ResolutionText, before: ResolutionText = EMPTY) -> ResolutionTe
         return text
     flat = not text.is_tree
     text = _with_bare_labels(text, before) if flat else text
-    counted, usual = counted_labels(text.parts), counted_labels(before.parts)
+    counted = counted_labels(text.parts)
+    usual = counted_labels(before.parts)
     known = {(part.id, part.kind): part for part in before.parts if part.label is not None}
     parts = [
         _labelled(part, counted[part.id], known.get((part.id, part.kind)), usual.get(part.id))
@@ -64,7 +65,8 @@ _nested_once = lru_cache(maxsize=128)(nested)
 
 def _with_bare_labels(text: ResolutionText, before: ResolutionText) -> ResolutionText:
     """Puts back parents such as a lone "Điều 1.", which a flat editor sends as empty rows."""
-    lines, present = lineages(before.parts), {part.id for part in text.parts}
+    lines = lineages(before.parts)
+    present = {part.id for part in text.parts}
     parts: list[Part] = []
     for part in text.parts:
         for above in lines.get(part.id, ())[::-1]:

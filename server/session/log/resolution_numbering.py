@@ -73,7 +73,8 @@ def insert_numbered(
     result = (*parts[:at], part, *parts[at:])
     if part.id not in origin:
         return result
-    label, lists = origin[part.id], numbered_lists(parts)
+    label = origin[part.id]
+    lists = numbered_lists(parts)
     beside = [row for row in parts if row.parent == part.parent and _levels(row) & _levels(part)]
     adjacent = [row.id for row in beside if label.number > 1 or row in parts[at : at + 1]]
     items = next((lists[name] for name in (*origin, *adjacent) if name in lists), {})
@@ -93,7 +94,8 @@ def insert_numbered(
 
 def renumbered(parts: Sequence[Part], before: Sequence[Part]) -> tuple[Part, ...]:
     """Numbers the author's lists again after an edit by an editor that knows no labels."""
-    old, counted = {part.id: part for part in before}, counted_labels(before)
+    old = {part.id: part for part in before}
+    counted = counted_labels(before)
     changed: dict[str, Label] = {}
     for items in {id(items): items for items in numbered_lists(before).values()}.values():
         if all(old[name].label == counted[name] for name in items):
@@ -126,7 +128,8 @@ def follow_parents(parts: Sequence[Part], *earlier: Sequence[Part]) -> tuple[Par
     for text in earlier:
         old = {part.id: parse_label(part.label or "") for part in text}
         for part in text:
-            own, above = old[part.id], old.get(part.parent or "")
+            own = old[part.id]
+            above = old.get(part.parent or "")
             if own and above and own.outer == f"{above.numeral}.":
                 tied.add(part.id)
     new: dict[str, Label] = {}

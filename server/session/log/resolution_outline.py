@@ -94,9 +94,11 @@ def nest(nodes: Sequence[Node]) -> None:
         if node.label:
             depth = _place_item(stack, node, later)
         elif node.appendix:
-            depth, node.rank = 0, Rank.APPENDIX
+            depth = 0
+            node.rank = Rank.APPENDIX
         elif _is_heading(stack, node, later):
-            depth, node.rank = _place_heading(stack, node), Rank.SECTION
+            depth = _place_heading(stack, node)
+            node.rank = Rank.SECTION
         else:
             opens = any(item.label and _read(item.label).number <= 1 for item in later[:1])
             node.above_list = opens and node.unfinished and node.text[0].isupper()
@@ -175,11 +177,13 @@ def _place_item(stack: list[Node], node: Node, later: Sequence[Node]) -> int:
     at = _sibling(stack, node)
     node.style = _read(node.label, "" if at is None else stack[at].label).style
     if at is not None:
-        node.rank, node.has_paragraphs = stack[at].rank, stack[at].has_paragraphs
+        node.rank = stack[at].rank
+        node.has_paragraphs = stack[at].has_paragraphs
         rivals = [other for other in _continued(stack[:at], node) if _alike(stack[other], node)]
         node.ambiguous = bool(rivals) and _alike(stack[at], node) and not _recurs(node, later)
         return at
-    node.rank, depth = _rank(node.style), len(stack)
+    node.rank = _rank(node.style)
+    depth = len(stack)
     while depth and not _contains(stack[depth - 1], node):
         depth -= 1
     return depth
@@ -241,7 +245,8 @@ def _sibling(stack: list[Node], node: Node) -> int | None:
     if not places:
         return None
     at = max(places, key=lambda place: (_likeness(stack[place], node), place))
-    old, label = stack[at], _read(node.label)
+    old = stack[at]
+    label = _read(node.label)
     if continued or label.number > 1 or label.outer or old.rank <= Rank.SECTION:
         return at
     if label.number:

@@ -86,7 +86,8 @@ def _phrase_references(phrase: str) -> Iterator[Reference]:
     if " và " not in phrase and all(left[0] > right[0] for left, right in pairwise(steps)):
         steps.reverse()
     for at, (rank, noun, numerals) in enumerate(steps):
-        outer, reached = [], rank
+        outer = []
+        reached = rank
         for other, name, numbers in steps[at + 1 :]:
             if other > reached:
                 outer.append((name, numbers[0]))
@@ -104,7 +105,8 @@ class _Index:
 
     def __init__(self, text: ResolutionText) -> None:
         parts = implied_tree(text).parts
-        self.lines, self.labels = lineages(parts), labels(parts)
+        self.lines = lineages(parts)
+        self.labels = labels(parts)
         self._found: dict[tuple[Step, ...], list[str]] = {}
 
     def resolve(self, reference: Reference, row: str) -> list[str]:
@@ -141,7 +143,8 @@ class _Index:
 def _names(label: str, noun: str, numeral: str) -> bool:
     if label.startswith("[") or numeral.startswith("["):
         return label == numeral
-    found, cited = readings(label), readings(numeral)
+    found = readings(label)
+    cited = readings(numeral)
     if not found or not cited:
         return False
     if own := found[0].style.noun:  # "Chương II" is also cited as "Chương 2"
@@ -158,12 +161,15 @@ def _rows(text: ResolutionText) -> dict[str, str]:
 
 def with_targets(known: Targets, text: ResolutionText, read: ResolutionText) -> Targets:
     """Adds the references that are new in `text`. `read` is the text that their author saw."""
-    targets, index = dict(known), None
+    targets = dict(known)
+    index = None
     for row, words in _rows(text).items():
-        old, cited = known.get(row, ()), references(words)
+        old = known.get(row, ())
+        cited = references(words)
         if cited == tuple(reference for reference, _ in old):
             continue
-        index, bound = index or _Index(read), []
+        index = index or _Index(read)
+        bound = []
         for at, reference in enumerate(cited):
             # When "điểm 3 và 4" is corrected to "điểm 2 và 3", the 3 is a new reference.
             same = dict(old[at : at + 1] if len(old) == len(cited) else old)

@@ -64,7 +64,8 @@ def with_branch(text: ResolutionText, source: ResolutionText, part: Part) -> Res
     own = subtree(source.parts, part.id)
     notes = (row for note in _cited(source, own) for row in subtree(source.parts, note.id))
     below = {row.id for row in own[1:]}
-    parts, lists = text.parts, numbered_lists(source.parts)
+    parts = text.parts
+    lists = numbered_lists(source.parts)
     for row in (*own, *(note for note in notes if not text.part(note.id))):
         at = _index_for(parts, row, ids_up_to(source, row.id))
         origin = lists.get(row.id, {})  # a list that comes back whole keeps its numbers
@@ -118,7 +119,8 @@ def _place_of_addition(
     """Returns the new part's parent and index."""
     parts = text.parts
     if anchor and anchor.footnote:
-        anchor, inside = next((row for row in parts[::-1] if row.kind == "point"), None), False
+        anchor = next((row for row in parts[::-1] if row.kind == "point"), None)
+        inside = False
     if anchor is None:
         return None, 0
     above = text.part(anchor.parent)

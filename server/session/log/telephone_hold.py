@@ -11,7 +11,8 @@ Hold = Literal["", "chair", "matter"]
 
 def item_is_barred(state: State, item: str) -> bool:
     """Whether the item, an attachment of it or any motion on it is barred from the telephone."""
-    line, motions = state.items[item].line, state.motions_on(item)
+    line = state.items[item].line
+    motions = state.motions_on(item)
     attached = (name for doc in state.documents if doc.item_id == item for name in doc.contents)
     decisions = {line.decision, *(motion.kind for motion in motions)}
     secret = any(motion.slip for motion in motions)

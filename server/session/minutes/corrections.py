@@ -10,7 +10,8 @@ from server.session.minutes.phrases import quoted
 
 def correction_title(state: State, step: CorrectedStep) -> str:
     """Says what the chair did, without any typed text."""
-    event, code = step.event, f"reports.corrected.{step.event.TYPE}"
+    event = step.event
+    code = f"reports.corrected.{step.event.TYPE}"
     if isinstance(event, events.Readmitted | events.HandLowered):
         return say(code, name=state.name(event.person))
     return say(code, number=state.items[event.item].label)

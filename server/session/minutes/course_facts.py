@@ -77,7 +77,8 @@ class CourseFacts:
 
 
 def course_facts(state: State) -> CourseFacts:
-    convened, work = state.convened, state.work
+    convened = state.convened
+    work = state.work
     return CourseFacts(
         kind=convened.kind,
         quorum=str(state.rules.share("quorum.of_summoned") or ""),

@@ -134,7 +134,8 @@ def date_vi(time: datetime) -> str:
 
 def place_date(committee: str, time: datetime) -> str:
     """Formats a document's place and date line; only the date if no commune is known."""
-    date, commune = date_vi(time), _COMMUNE.fullmatch(committee)
+    date = date_vi(time)
+    commune = _COMMUNE.fullmatch(committee)
     if commune is None or wording_before(1):
         return date[:1].upper() + date[1:]
     full, place = commune.groups()

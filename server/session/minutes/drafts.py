@@ -132,9 +132,11 @@ def draft_facts(state: State) -> tuple[DraftFacts, ...]:
 
 
 def _draft(state: State, draft: Draft) -> DraftFacts:
-    version, text = draft.current, draft.current.text
+    version = draft.current
+    text = draft.current.text
     parts, tasks = (text.parts, text.tasks) if draft.adopted_by else ((), ())
-    numbers, first = labels(parts), draft.versions[draft.circulated - 1]
+    numbers = labels(parts)
+    first = draft.versions[draft.circulated - 1]
     typed = partial(TypedText, origin=Origin.VOTED if draft.adopted_by else Origin.PROPOSED)
     return DraftFacts(
         item=state.items[draft.item].line.number,

@@ -244,13 +244,15 @@ def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
         raise NotEnded("an empty log")
     state = initial_state(session, log[0])
     read: State | None = None
-    ended, course = None, log
+    ended = None
+    course = log
     for index, logged in enumerate(log[1:], 2):
         if isinstance(logged.event, events.MinutesRead) and ended is None:
             read = state if logged.event.verbatim else None
         state = apply(state, logged)
         if isinstance(logged.event, ENDS) and ended is None:
-            ended, course = state, log[:index]
+            ended = state
+            course = log[:index]
     if ended is None or ended.opened_at is None:
         raise NotEnded("the session has not ended, or was never opened")
     at = course[-1].time
@@ -283,9 +285,11 @@ def session_facts(
     The time of approval and the recording's figures are taken from `log`, if given.
     """
     assert state.opened_at is not None
-    sums, convened = count_attendance(state), state.convened
+    sums = count_attendance(state)
+    convened = state.convened
     chair = state.members[state.chair].line
-    record, earlier = SessionRecord(state), wording_before(4)
+    record = SessionRecord(state)
+    earlier = wording_before(4)
     named = state if earlier else record.state
     everybody = () if earlier else record.people.values()
     agreed = state.stage is Stage.CLOSED if earlier else state.minutes_agreed
@@ -416,7 +420,8 @@ def _attender(
 
 
 def _item(state: State, item: Item) -> ItemFacts:
-    line, postponed = item.line, item.stage is ItemStage.POSTPONED
+    line = item.line
+    postponed = item.stage is ItemStage.POSTPONED
     summoned = any(line.id == planned.id for planned in state.convened.items)
     return ItemFacts(
         number=line.number,

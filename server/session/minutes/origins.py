@@ -78,7 +78,8 @@ def cite(code: str, /, **params: object) -> str:
     for name, typed in params.items():
         if not isinstance(typed, TypedText):
             continue
-        field, params[name] = f"{{{name}}}", typed.raw
+        field = f"{{{name}}}"
+        params[name] = typed.raw
         if not _needs_quotes(typed):
             continue
         if f"“{field}”" in wording:

@@ -73,7 +73,9 @@ def effect_of(motion: Motion) -> str:
 
 
 def paper_facts(state: State, motion: Motion, result: PaperResult) -> PaperFacts:
-    slip, sheet, counting = result.slip, result.sheet, motion.counting
+    slip = result.slip
+    sheet = result.sheet
+    counting = motion.counting
     rows = zip(slip.names or ("",), sheet.marks, result.verdicts, strict=True)
     return PaperFacts(
         form=slip.form,
@@ -128,7 +130,8 @@ def repeated_question_sentences(state: State, motion: Motion) -> Iterator[str]:
 
 def discarded_count_sentences(state: State, motion: Motion) -> Iterator[str]:
     """Yields sentences on secret vote counts that were confirmed, then voided or corrected."""
-    slip, counting = motion.slip, motion.counting
+    slip = motion.slip
+    counting = motion.counting
     if slip is None:
         return
     heads = [say(f"ballots.column.{column}") for column in slip.columns]
@@ -187,7 +190,8 @@ def paper_outcome(paper: PaperFacts, box: BoxFacts | None) -> Iterator[Paragraph
     if box:
         yield paragraph(" ".join(opening_sentences(box)))
         return
-    names, photo = ", ".join(paper.confirmed_by), paper.photo[:12].upper()
+    names = ", ".join(paper.confirmed_by)
+    photo = paper.photo[:12].upper()
     yield paragraph(_text("confirmed", names=names, line=paper.photo_seq, photo=photo))
 
 

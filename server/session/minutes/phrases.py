@@ -80,7 +80,8 @@ def place_of(text: ResolutionText, part_id: str, whole: bool = False) -> str:
 
 def listed_name(state: State, person: str) -> str:
     """Returns a member's name, with their roster number if another has the same name."""
-    name, roster = state.name(person), list(state.members)
+    name = state.name(person)
+    roster = list(state.members)
     if wording_before(2) or person not in roster or list(map(state.name, roster)).count(name) < 2:
         return name
     return say("ballots.minutes.namesake", name=name, n=roster.index(person) + 1)
@@ -118,5 +119,6 @@ def on_behalf(kind: str) -> str:
 
 def footer(state: State) -> str:
     """Returns the footer of a document that covers the log up to this state."""
-    cell, head = state.convened.cell_name, group_hex_digits(state.head[:12])
+    cell = state.convened.cell_name
+    head = group_hex_digits(state.head[:12])
     return say("reports.footer", cell=cell, session=state.session, seq=state.seq, head=head)

@@ -9,7 +9,9 @@ MAX_HEAD = 300  # characters; a longer first row is not repeated on each page
 def document_table(rows: Rows) -> Table:
     cells = list(placed_cells(rows))
     width = max(x + cell.columns for _, x, cell in cells)
-    grid, weights, merged = [[""] * width for _ in rows], [5] * width, []
+    grid = [[""] * width for _ in rows]
+    weights = [5] * width
+    merged = []
     for y, x, cell in cells:
         grid[y][x] = cell.text
         if (span := (min(cell.rows, len(rows) - y), cell.columns)) != (1, 1):

@@ -167,7 +167,8 @@ def _discarded(motion: Motion) -> DiscardedCount | None:
 
 def _on_paper(state: State, motion: Motion, result: PaperResult, vote: VoteFacts) -> VoteFacts:
     if result.slip.form == "question":
-        (yes, no, neither), rest = result.sheet.marks[0], result.base - result.sheet.valid
+        yes, no, neither = result.sheet.marks[0]
+        rest = result.base - result.sheet.valid
         vote = replace(vote, approve=yes, disapprove=no, abstain=neither, not_voted=rest)
     vote = replace(vote, base=result.base, needed=result.needed, passed=result.passed)
     return replace(vote, sentence=result.sentence_vi, paper=paper_facts(state, motion, result))

@@ -40,7 +40,8 @@ def without(periods: Iterable[Period], holes: Sequence[Period]) -> list[Period]:
 
 def while_true(changes: Iterable[tuple[datetime, bool]], end: datetime) -> list[Period]:
     """Returns the periods before `end` in which a condition held, given each time it was set."""
-    periods, since = [], None
+    periods = []
+    since = None
     for at, holds in (*(change for change in changes if change[0] < end), (end, False)):
         if since and not holds:
             periods.append(Period(since, at))

@@ -52,7 +52,8 @@ class SessionRecord:
 
     def __init__(self, state: State) -> None:
         assert state.opened_at is not None
-        self.state, self.opened_at = with_distinct_names(state), state.opened_at
+        self.state = with_distinct_names(state)
+        self.opened_at = state.opened_at
         self.logged = state  # with the names as the roster has them
         self._steps: dict[tuple[type, ...], list[Step]] = {}
         self.running = state.ended_at is None
@@ -134,7 +135,8 @@ class SessionRecord:
 
     def is_reconnection(self, absence: Absence) -> bool:
         """Whether a restart disconnected a member, who was soon back."""
-        away, outages = absence.period, self.state.history.outages
+        away = absence.period
+        outages = self.state.history.outages
         soon = any(since <= away.start and away.end <= back + BRIEF for since, back in outages)
         return soon and absence.cause == "disconnected" and not absence.lasting
 
@@ -209,7 +211,8 @@ class SessionRecord:
 
         If the record states an outage, the time for reconnecting is left out too.
         """
-        counts, end = self.state.history.counts, self.business_ended_at
+        counts = self.state.history.counts
+        end = self.business_ended_at
         spans = pairwise((*(min(count.at, end) for count in counts), end))
         periods = zip(counts, (Period(*span) for span in spans), strict=True)
         counted = without(self.working, self._reconnections) if self.outages else self.working
@@ -229,7 +232,8 @@ class SessionRecord:
         at_close = self.count_at((*later, opening)[0])
         first, last = self.count_at(opening).voters, at_close.voters
         absent = left_out(motion, Exclusion.ABSENT)  # they get no ballot when they return
-        base, last = (*(motion.base.members if motion.base else ()), *absent), last - set(absent)
+        base = (*(motion.base.members if motion.base else ()), *absent)
+        last = last - set(absent)
         cast = motion.counting.voters if motion.on_paper else set(filter(motion.has_voted, base))
         not_cast = tuple(person for person in base if person not in cast)
         away = tuple(person for person in not_cast if person not in last)
@@ -311,7 +315,8 @@ class SessionRecord:
         if lost.cause != "disconnected" or lost.explained:
             return True
         # A new reading need not repeat what the one before it said.
-        period, read = lost.period, [] if self.running else self.steps(events.MinutesRead)[-1:]
+        period = lost.period
+        read = [] if self.running else self.steps(events.MinutesRead)[-1:]
         moments = [*read, self.approval] if self.approval else read
         if lost.missed or any(period.start <= step.at <= period.end for step in moments):
             return True

@@ -59,8 +59,10 @@ def _draft(
 
 
 def _text(draft: Draft, version: int, since: int, names: Names) -> dict[str, Any]:
-    old, new = draft.text_of(since), draft.text_of(version)
-    diff, numbers = difference(old, new), labels(new.parts)
+    old = draft.text_of(since)
+    new = draft.text_of(version)
+    diff = difference(old, new)
+    numbers = labels(new.parts)
     return {
         "version": version,
         "hash": draft.versions[version - 1].hash,
@@ -79,7 +81,8 @@ def _change(diff: RowChange[Any]) -> dict[str, Any]:
 
 
 def _part(diff: RowChange[Part], label: str) -> draft_models.PartShown:
-    part, old = diff.row, diff.old or diff.row
+    part = diff.row
+    old = diff.old or diff.row
     return draft_models.PartShown.from_row(
         part,
         label=label,
@@ -98,7 +101,8 @@ def _with_origin(draft: Draft, part: draft_models.PartShown) -> draft_models.Par
 
 
 def _task(diff: RowChange[DraftTask], names: Names) -> draft_models.DraftTaskShown:
-    task, old = diff.row, diff.old or diff.row
+    task = diff.row
+    old = diff.old or diff.row
     return draft_models.DraftTaskShown(
         id=task.id,
         person=task.person,
@@ -112,7 +116,8 @@ def _task(diff: RowChange[DraftTask], names: Names) -> draft_models.DraftTaskSho
 
 
 def _version(version: DraftVersion, names: Names) -> draft_models.DraftVersionShown:
-    by, asked_by = names.get(version.by, ""), names.get(version.asked_by, "")
+    by = names.get(version.by, "")
+    asked_by = names.get(version.asked_by, "")
     return draft_models.DraftVersionShown.from_row(version, by=by, asked_by=asked_by)
 
 

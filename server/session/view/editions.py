@@ -56,7 +56,8 @@ class ViewVersion:
     def view(self, viewer: Viewer) -> dict[str, Any]:
         """Returns the viewer's whole view as JSON values; cached, so callers must not modify it."""
         if viewer not in self._views:
-            fields, language = self._fields, viewer.language
+            fields = self._fields
+            language = viewer.language
             shown = translate_model(view_of(self._parts, viewer), language)
             if language not in self._alike:
                 self._alike[language] = shown.model_dump(mode="json", by_alias=True, include=fields)

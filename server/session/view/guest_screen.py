@@ -65,7 +65,8 @@ def guest_screen(state: State, key: str, name: str) -> GuestScreen:
     )
     if guest is None or screen.stage != "in":
         return screen
-    item, paper = state.items.get(state.current or ""), readable_paper(state, guest)
+    item = state.items.get(state.current or "")
+    paper = readable_paper(state, guest)
     named = [state.chair, *([state.floor.person] if state.floor else [])]
     if not guest.is_speaker:
         named += [*state.members, *filter(state.can_speak, state.guests)]

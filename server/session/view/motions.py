@@ -61,7 +61,8 @@ def motion_view(
     counted = tally_of(motion) if motion.base and motion.slip is None else None
     knows = counted is not None and sight is not MotionVisibility.TEXT
     base = counted.base if counted else (motion.base or base_now(state, motion.rule.base)).size
-    threshold, slip = motion.rule.threshold, motion.slip
+    threshold = motion.rule.threshold
+    slip = motion.slip
     in_box = len(motion.box.ballots) if motion.box else 0
     return models.Motion(
         id=motion.id,

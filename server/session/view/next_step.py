@@ -180,7 +180,8 @@ def _start(item: Item) -> Act:
 
 
 def _current_step(case: CommandContext, item: Item) -> NextStep:
-    state, line = case.state, item.line
+    state = case.state
+    line = item.line
     due = line.kind == "vote" and not item_decided(state, line.id)
     postpone = make_act("postpone_item", "postpone-item", {"item": line.id}, number=item.label)
     others = [*_floor_acts(state), postpone]
@@ -241,7 +242,8 @@ def _draft_step(case: CommandContext, offers: list[Offer], others: list[Act]) ->
     for offer in offers:
         if offer.motion:
             offer.act.params.update(opening_questions(case.state, offer.motion))
-    shown, motion = offers[0].act, offers[0].motion
+    shown = offers[0].act
+    motion = offers[0].motion
     others = [*(offer.act for offer in offers[1:]), *others]
     if motion is None:
         return NextStep(act=shown, blocked=None, others=others)

@@ -29,7 +29,8 @@ def may_see_count(motion: Motion, me: str | None) -> bool:
 
 
 def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | None:
-    slip, counting = motion.slip, motion.counting
+    slip = motion.slip
+    counting = motion.counting
     if slip is None:
         return None
     base = motion.base or base_now(state, motion.rule.base)
@@ -90,7 +91,9 @@ def _method(state: State, rule: DecisionRule) -> str:
 
 
 def _offer(state: State, matter: Matter) -> MatterOffer:
-    purpose, refused, rule = matter.purpose, "", ""
+    purpose = matter.purpose
+    refused = ""
+    rule = ""
     try:
         matters.require_in_order(state, matter)
     except Unlawful as why:

@@ -9,8 +9,10 @@ from typing import Any
 
 Patch = Any  # JSON
 UNCHANGED = object()  # `diff` of equal values
-WHOLE, GONE = "=", "-"  # patch keys for a replacement value and for removed fields
-BY_PLACE, BY_ITSELF = "#", ""  # how a list without named elements is addressed
+WHOLE = "="  # the patch key for a replacement value
+GONE = "-"  # the patch key for removed fields
+BY_PLACE = "#"  # how a list without named elements is addressed
+BY_ITSELF = ""  # likewise
 NAMES = ("id", "person")  # fields by which the elements of our lists are known
 _LINES = "\n"
 
@@ -71,7 +73,8 @@ def _list(old: list[Any], new: list[Any]) -> Patch:
     if key is None:
         return _by_place(old, new)
     by, name = key
-    before, after = {name(row): row for row in old}, {name(row): row for row in new}
+    before = {name(row): row for row in old}
+    after = {name(row): row for row in new}
     remaining = [id_ for id_ in before if id_ in after]
     if remaining != [id_ for id_ in after if id_ in before]:
         return new  # another order: rare, and simplest expressed by the list itself
@@ -135,7 +138,8 @@ def _smaller(
 
 def _patched_list(old: list[Any], patch: dict[str, Any]) -> list[Any]:
     by = patch["by"]
-    drop, change = set(patch.get("drop", ())), patch.get("set", {})
+    drop = set(patch.get("drop", ()))
+    change = patch.get("set", {})
     new = []
     for place, element in enumerate(old):
         name = str(place) if by == BY_PLACE else element if by == BY_ITSELF else element[by]
@@ -147,7 +151,8 @@ def _patched_list(old: list[Any], patch: dict[str, Any]) -> list[Any]:
 
 
 def _text(old: str, new: str) -> Patch:
-    before, after = old.split(_LINES), new.split(_LINES)
+    before = old.split(_LINES)
+    after = new.split(_LINES)
     shorter = min(len(before), len(after))
     head = next((n for n in range(shorter) if before[n] != after[n]), shorter)
     tail = next(

@@ -35,7 +35,9 @@ def box_view(state: State, motion: Motion, names: bool, now: datetime) -> BoxVot
 
 
 def own_box_view(case: CommandContext, motion: Motion, shown: BoxVote) -> BoxVote:
-    state, me, box = case.state, case.actor, motion.box
+    state = case.state
+    me = case.actor
+    box = motion.box
     mine = box.ballots.get(me) if box else None
     presides = me in (state.chair, state.secretary)
     own = {

@@ -157,7 +157,8 @@ def _task_review(case: CommandContext) -> Act | None:
 
 
 def _scoring(case: CommandContext) -> Act | None:
-    state, score = case.state, case.state.work.score
+    state = case.state
+    score = case.state.work.score
     if not (time_to_score(state) and allowed_commands(case, ["claim-score"])):
         return None
     if state.work.score_agreed and state.minutes_agreed:

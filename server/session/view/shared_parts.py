@@ -44,14 +44,19 @@ class SharedViewParts:
     def __init__(
         self, state: State, context: ViewContext, now: datetime, head: models.Head
     ) -> None:
-        self.state, self.context, self.now, self.head = state, context, now, head
+        self.state = state
+        self.context = context
+        self.now = now
+        self.head = head
         self.named = with_distinct_names(state)
         self._motions: dict[tuple[str, MotionVisibility], models.Motion] = {}
 
     @cached_property
     def shared_fields(self) -> dict[str, Any]:
         """The fields of a view that do not depend on the viewer."""
-        state, context, convened = self.named, self.context, self.state.convened
+        state = self.named
+        context = self.context
+        convened = self.state.convened
         return {
             "id": state.session,
             "cell_name": convened.cell_name,
@@ -275,7 +280,8 @@ def _recorder(state: State, context: ViewContext, now: datetime) -> models.Recor
         stage = recorder_status.state  # before the opening nothing of it is in the log yet
     reason = recorder_state.reason
     if unlogged := recording.unlogged_outage_reason(state, recorder_status, now):
-        stage, reason = "stopped", unlogged
+        stage = "stopped"
+        reason = unlogged
     confirming = recorder_status if stage == "recording" else None
     return models.RecorderState(
         media=recording.confirmed_media(confirming) if confirming else (),

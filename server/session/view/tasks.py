@@ -82,7 +82,8 @@ class WorkShown(Model):
 
 
 def work_view(state: State) -> WorkShown:
-    facts, kind = course_facts.course_facts(state), state.convened.kind
+    facts = course_facts.course_facts(state)
+    kind = state.convened.kind
     reading = minutes_item(state)
     return WorkShown(
         step=state.work.step_of(state.current),

@@ -31,9 +31,11 @@ def with_call_steps(case: CommandContext, step: NextStep) -> NextStep:
     state = case.state
     if case.actor not in (state.chair, state.secretary) or not state.calls:
         return step
-    first, others = step.first, []
+    first = step.first
+    others = []
     if (due := _due(case)) and not (first and first.code == "own_check_in"):
-        first, others = due, [make_act("end_call", "end-call", due.body, **due.params)]
+        first = due
+        others = [make_act("end_call", "end-call", due.body, **due.params)]
     if hold_of(state) == "chair":
         others.append(make_act("resume_telephones", "hold-telephones", {"held": False}))
     others = [act for act in others if allowed_commands(case, [act.command])]

@@ -31,7 +31,8 @@ def view(
 
 def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
     """Builds one viewer's session view from the parts that all viewers share."""
-    state, context = parts.state, parts.context
+    state = parts.state
+    context = parts.context
     me = viewer.person if viewer.person in state.members else None
     presides = me is not None and me in (state.chair, state.secretary)
     text = _minutes(parts, presides)
@@ -137,7 +138,8 @@ def _my_last_ballot(state: State, me: str | None) -> str | None:
 
 def _reminded_at(state: State, me: str | None, context: ViewContext) -> datetime | None:
     """Returns when the viewer was reminded to vote in the current vote, or None."""
-    motion, at = state.pending, context.reminded.get(me or "")
+    motion = state.pending
+    at = context.reminded.get(me or "")
     if at is None or motion is None or me not in still_to_vote(motion):
         return None
     return at if motion.opened_at is not None and at >= motion.opened_at else None

@@ -22,7 +22,8 @@ _DURATIONS = (120, 180, 300, 600)  # seconds; among those that the console lists
 
 
 def pending_step(case: CommandContext, motion: Motion) -> NextStep:
-    state, body = case.state, {"motion": motion.id}
+    state = case.state
+    body = {"motion": motion.id}
     void = make_act("void_vote", "void-vote", body)
     if motion.stage is MotionStage.CLOSED:
         code = "announce_box" if motion.box else "announce_paper" if motion.slip else "announce"
@@ -94,7 +95,8 @@ def _board_for(state: State, way: NextStep, on_devices: bool) -> Act | None:
 
 
 def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
-    state, body = case.state, {"motion": motion.id}
+    state = case.state
+    body = {"motion": motion.id}
     if motion.stage is MotionStage.PROPOSED and motion.box is None:
         shown = make_act("request_box", "request-box", body)
         step = checked_step(case, shown, others, lambda: _require_key(state, motion))
@@ -133,7 +135,8 @@ def _with_remedy(state: State, step: NextStep) -> NextStep:
     code = step.blocked.code if step.blocked else ""
     if code in ("board_missing", "box_board_missing"):
         board = matter_act(state, Purpose.BOARD)
-        others, able = [act for act in step.others if act != board], with_device(state)
+        others = [act for act in step.others if act != board]
+        able = with_device(state)
         without = [state.name(person) for person in board_of(state) if person not in able]
         if without and code == "box_board_missing":
             names = ", ".join(without)
@@ -148,7 +151,8 @@ def _with_remedy(state: State, step: NextStep) -> NextStep:
 
 def _opening_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
     """Returns the step that opens or repeats a public vote or a paper ballot."""
-    state, number = case.state, case.state.items[motion.item].label
+    state = case.state
+    number = case.state.items[motion.item].label
     verb = "repeat" if motion.stage is MotionStage.VOID else "open"
     code = f"{verb}_paper" if motion.slip else f"{verb}_vote"
     shown = make_act(code, f"{verb}-vote", {"motion": motion.id}, number=number)

@@ -162,7 +162,8 @@ def resets(
     conn: Connection, only: str | None = None, among: CompoundSelect[Any] | None = None
 ) -> Sequence[NamedReset]:
     """Lists account resets, pending ones first, then newest first. `among` filters accounts."""
-    secretary, administrator = account.alias(), account.alias()
+    secretary = account.alias()
+    administrator = account.alias()
     requester = account.alias()
     staff_request = approval.alias()
     # The colleague's agreement writes the reset, so both have the same person and time.

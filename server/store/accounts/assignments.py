@@ -91,7 +91,8 @@ def assign(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime)
 
 def put_assignment(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime) -> None:
     """Writes an assignment without logging it for the peers."""
-    today, chosen = now.astimezone(VIETNAM).date(), set(accounts)
+    today = now.astimezone(VIETNAM).date()
+    chosen = set(accounts)
     key = {"peer_id": cell[0], "cell_id": cell[1]}
     replaced = cell_officer.c.account_id.in_({*chosen, *assigned(conn, today, cell).get(cell, ())})
     conn.execute(delete(cell_officer).filter_by(**key).where(replaced))

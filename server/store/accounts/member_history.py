@@ -11,7 +11,8 @@ from server.base.timeline import Period, Timeline
 from server.store.tables.people import DatedField, MemberRow
 
 # The values of `membership`. After a departure, the value is its reason.
-NOT_YET, MEMBER = "not_yet", "member"
+NOT_YET = "not_yet"
+MEMBER = "member"
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +44,8 @@ class MemberHistory:
 
     def timeline(self, field: DatedField) -> Timeline:
         """Returns a field's timeline, including `left_at` and `official_on`."""
-        member, stored = self.member, self.stored(field)
+        member = self.member
+        stored = self.stored(field)
         if field == "membership" and member.left_at:
             return stored.changed(member.left_reason, member.left_at)
         if field == "kind" and member.kind == "official" and member.official_on:
@@ -53,7 +55,8 @@ class MemberHistory:
 
     def on(self, day: date) -> DatedStanding | None:
         """Returns the standing at the end of that day, or None if not on the roster."""
-        membership, admitted = self.timeline("membership"), self.member.admitted_on
+        membership = self.timeline("membership")
+        admitted = self.member.admitted_on
         if membership.on(day) != MEMBER:
             return None
         # A stay that ended before the admission belongs to an earlier Party membership.

@@ -19,7 +19,9 @@ LEADERS = ("secretary", "deputy")
 Roles = frozenset[tuple[str, str | None]]  # (role, cell or None)
 Memberships = dict[str, list[tuple[str, str]]]  # by account: (member, cell)
 # The events that exclude a person from a session or let them back in; the latest counts.
-REMOVED, READMITTED, STANDING = "removed", "readmitted", "standing-noted"
+REMOVED = "removed"
+READMITTED = "readmitted"
+STANDING = "standing-noted"
 
 _STAYS = member.c.left_at.is_(None)  # `left_at` is never in the future
 # Of those who left, only a member in good standing who transferred may still sign.

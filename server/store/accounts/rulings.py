@@ -80,7 +80,8 @@ class RuleBook:
     """Caching lookup of the rules in force for bodies and cells, valid for one transaction."""
 
     def __init__(self, conn: Connection) -> None:
-        self._conn, self._tree = conn, TreeHistory(conn)
+        self._conn = conn
+        self._tree = TreeHistory(conn)
         self._own = cache(partial(_own_rulings, conn))
         self._bindings = cache(partial(received.bindings, conn))
         self._received = cache(partial(received.rulings, conn))
@@ -106,7 +107,8 @@ class RuleBook:
     def levels(self, body_id: str | None, day: date) -> list[Level]:
         """Returns the rulings of each Party body from the highest down to this one."""
         chain = self._tree.chain(body_id, day)
-        binding, of_root = self.binding_of(chain), self.binding_of(chain[-1:])
+        binding = self.binding_of(chain)
+        of_root = self.binding_of(chain[-1:])
         above = list(self._above(binding, day, lambda key: key not in OF_INSTALLATION))
         above += self._above(of_root, day, lambda key: key in OF_INSTALLATION)
         return above + [Level(upper, None, self._own(upper)) for upper in reversed(chain)]

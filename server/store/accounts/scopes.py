@@ -140,7 +140,8 @@ def _with_grants(conn: Connection, scope: AccessScope, today: date) -> AccessSco
         .where(reading_grant.c.account_id == scope.account_id, reading_grant.c.until >= today)
         .where(reading_grant.c.ended_at.is_(None))
     )
-    cells, sessions = set(), set()
+    cells = set()
+    sessions = set()
     for row in conn.execute(query):
         cell = row.peer_id, row.cell_id
         if not row.session_id and scope.oversees(cell):
@@ -200,7 +201,8 @@ def among_cells(table: FromClause, cells: Collection[Cell]) -> ColumnElement[boo
     exact = one_of(_key(table), ["/".join(cell) for cell in cells])
     if len(cells) > INDEXED_CELLS:
         return exact
-    peers, ids = {cell[0] for cell in cells}, {cell[1] for cell in cells}
+    peers = {cell[0] for cell in cells}
+    ids = {cell[1] for cell in cells}
     indexed = one_of(table.c.peer_id, peers) & one_of(table.c.cell_id, ids)
     return indexed & exact if len(peers) > 1 else indexed
 

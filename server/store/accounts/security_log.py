@@ -9,10 +9,13 @@ from server.store.rows import Values, dialect_insert
 from server.store.tables.accounts import audit
 from server.store.tables.people import role
 
-SIGN_IN, FAILED = "sign_in.", "failed."  # prefixes of actions
+SIGN_IN = "sign_in."  # a prefix of actions
+FAILED = "failed."  # a prefix of actions
 WINDOW = timedelta(hours=1)
 # A failure gets a new row of each sort only while its action has fewer rows in the window.
-MAX_SINGLE, MAX_BY_ADDRESS, MAX_BY_ACCOUNT = 60, 100, 200
+MAX_SINGLE = 60
+MAX_BY_ADDRESS = 100
+MAX_BY_ACCOUNT = 200
 
 
 def write_audit(
@@ -67,7 +70,8 @@ def write_failure(
     """
     if not action.startswith(FAILED):
         raise ValueError(f"{action} does not start with {FAILED}")
-    start, address = window_start(now), address[:64]
+    start = window_start(now)
+    address = address[:64]
     rows = _rows_in_window(conn, now, audit.c.action == action)
     if rows < MAX_SINGLE:
         write_audit(conn, now, None, action, route, about=about, address=address)
@@ -77,7 +81,8 @@ def write_failure(
     if rows >= (MAX_BY_ACCOUNT if about else MAX_BY_ADDRESS):
         staff = exists().where(role.c.account_id == (about or ""), role.c.cell_id.is_(None))
         if not conn.scalar(select(exists().where(audit.c.counter == counter) | staff)):
-            counter, about = shared, None
+            counter = shared
+            about = None
     _count(conn, counter, {"at": now, "action": action, "about_id": about, "address": address})
 
 

@@ -20,7 +20,8 @@ def permission_snapshots(
 
     Equal snapshots mean unchanged permissions. A revoked, expired or disabled sign-in has none.
     """
-    ids, snapshots = sorted(sign_in_ids), dict[str, PermissionSnapshot]()
+    ids = sorted(sign_in_ids)
+    snapshots = dict[str, PermissionSnapshot]()
     for start in range(0, len(ids), BATCH_SIZE):
         snapshots |= _snapshots(conn, ids[start : start + BATCH_SIZE], now)
     return snapshots

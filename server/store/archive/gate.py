@@ -19,8 +19,10 @@ from server.store.rows import insert_if_absent
 from server.store.tables.ops import disposal, upkeep
 from server.store.tables.recordings import kept_recording
 
-RESTORE, CLOCK = "restore_unreviewed", "clock_unreviewed"
-RETENTION, BACKUP = "retention_unreadable", "backup_unreadable"
+RESTORE = "restore_unreviewed"
+CLOCK = "clock_unreviewed"
+RETENTION = "retention_unreadable"
+BACKUP = "backup_unreadable"
 REASONS = (RESTORE, CLOCK, RETENTION, BACKUP)
 # A server that was off for longer looks the same. Retention periods count in months.
 LARGE_JUMP = timedelta(days=7)

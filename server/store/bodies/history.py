@@ -64,7 +64,8 @@ class TreeHistory:
     def chain(self, body_id: str | None, day: date) -> list[str]:
         """Returns a Party body (or its successor) and its ancestors on a day. None is the root."""
         parents: dict[str, str] = {}
-        current, seen = body_id or self.root, {self.root, ""}
+        current = body_id or self.root
+        seen = {self.root, ""}
         while current not in seen and (row := self._body(current)):
             seen.add(current)
             if row.exists_on(day) and (period := period_on(self._parents[current], day)):

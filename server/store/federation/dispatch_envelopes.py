@@ -34,7 +34,8 @@ def sign_dispatch(keys: Keyring, now: datetime, **fields: Any) -> Envelope:
     same = repr((now.astimezone(VIETNAM).date(), sorted(content.items())))
     dispatch_id = keys.mac("dispatch", same.encode())[:32]
     new = Dispatch(id=dispatch_id, sender=keys.installation_id, at=now, **fields)
-    body, spki = new.model_dump_json(exclude_defaults=True), to_base64url(keys.seal.public.spki)
+    body = new.model_dump_json(exclude_defaults=True)
+    spki = to_base64url(keys.seal.public.spki)
     return Envelope(body=body, spki=spki, signature=keys.seal.sign(_statement(body)))
 
 
@@ -115,7 +116,8 @@ def has_valid_signature(envelope: Envelope) -> bool:
 
 def _dispatch_view(envelope: Envelope) -> DispatchShown:
     key_id = PublicKey.from_text(envelope.spki).key_id
-    dispatch, intact = parse_dispatch(envelope), has_valid_signature(envelope)
+    dispatch = parse_dispatch(envelope)
+    intact = has_valid_signature(envelope)
     return DispatchShown(
         **dict(dispatch), key_id=key_id, intact=intact, personal_key_id=personal_key_id(dispatch)
     )
@@ -135,10 +137,8 @@ def personal_key_id(dispatch: Dispatch) -> str:
     if (signed := dispatch.personal) is None:
         return ""
     try:
-        key, challenge = (
-            from_base64url(signed.public_key),
-            challenge_of(dict(dispatch), dispatch.at),
-        )
+        key = from_base64url(signed.public_key)
+        challenge = challenge_of(dict(dispatch), dispatch.at)
         host = passkey_checks.host_of(signed.origin)
     except (VotingError, ValueError):
         return ""

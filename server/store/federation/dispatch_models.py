@@ -16,7 +16,8 @@ Reply = Literal["receipt", "answer", "explanation", "petition"]
 Ident = Annotated[str, Field(max_length=40)]
 DispatchId = Annotated[str, Field(pattern=r"^[0-9a-f]{32}$")]
 Digest = Annotated[str, Field(pattern=r"^([0-9a-f]{64})?$")]
-MAX_DISPATCH_TEXT, MAX_NOTE = 4000, 1000
+MAX_DISPATCH_TEXT = 4000
+MAX_NOTE = 1000
 
 
 class PersonalSignature(Model):

@@ -60,7 +60,8 @@ def replace_key(
 def replace_again(conn: Connection, peer_id: str) -> bool:
     """Follows the logged replacements from a peer's present key. Returns whether there was one."""
     logged = {row.detail["key_id"]: row for row in revocations.history(conn, "peer_key", peer_id)}
-    present, replaced = select(peer.c.key_id).filter_by(id=peer_id), False
+    present = select(peer.c.key_id).filter_by(id=peer_id)
+    replaced = False
     while row := logged.pop(conn.scalar(present) or "", None):
         gone = dict(row.detail)
         successor = {"key_id": gone.pop("next_key_id"), "spki": gone.pop("next_spki")}

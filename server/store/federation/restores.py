@@ -170,7 +170,9 @@ def in_doubt(conn: Connection, session_ids: Sequence[str]) -> set[str]:
     """Returns sessions whose log a restore may have cut short, until the committee is heard."""
     if not (unsettled := own(conn, UNSETTLED)):
         return set()
-    first, last, of = unsettled[0].backup_at - SETTLING, unsettled[-1].restored_at, session.c
+    first = unsettled[0].backup_at - SETTLING
+    last = unsettled[-1].restored_at
+    of = session.c
     due = (of.opened_at < last) | ((of.starts_at < last) & (of.convened_at < last))
     query = select(of.id).where(of.id.in_(session_ids), due, of.committee_id.not_in(_settled(conn)))
     return set(conn.execute(query.where(of.closed_at.is_(None) | (of.closed_at > first))).scalars())

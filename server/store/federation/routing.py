@@ -45,10 +45,8 @@ def bodies_of_cells(conn: Connection, day: date, root: str) -> dict[str, str]:
 
 def committees_of_cells(conn: Connection, day: date) -> dict[str, str | None]:
     routing = routing_on(conn, day)
-    committee_of, bodies = (
-        cache(routing.committee_of),
-        bodies_of_cells(conn, day, routing.tree.root),
-    )
+    committee_of = cache(routing.committee_of)
+    bodies = bodies_of_cells(conn, day, routing.tree.root)
     return {cell_id: committee_of(body_id) for cell_id, body_id in bodies.items()}
 
 
@@ -121,7 +119,8 @@ def committees_of_sessions(
         .outerjoin(cell_body, _placed(session.c.cell_id, day))
         .where(one_of(session.c.id, session_ids))
     )
-    routing, committees = None, {}
+    routing = None
+    committees = {}
     for session_id, chosen, body_id in conn.execute(query).all():
         if chosen not in paired:
             routing = routing or Routing(tree_on(conn, day), list(paired))

@@ -289,7 +289,8 @@ def mark_read(
     marks: Table = read_mark,
 ) -> None:
     """Records the furthest page of a paper that a member has read."""
-    key, mark = {"document_id": document_id, "member_id": member_id}, {"last_page": page, "at": now}
+    key = {"document_id": document_id, "member_id": member_id}
+    mark = {"last_page": page, "at": now}
     if not insert_if_absent(conn, marks, key | mark):
         conn.execute(update(marks).filter_by(**key).where(marks.c.last_page < page).values(mark))
 

@@ -14,7 +14,8 @@ from server.store.tables.meeting import event, event_payload, session
 
 _HEAD = select(session.c.head_seq, session.c.head_hash).where(session.c.id == bindparam("session"))
 _HEADS = select(*session.c["id", "head_seq", "head_hash"]).where(session.c.id.in_(KEYS))
-_ADD_HEADERS, _ADD_PAYLOADS = insert(event), insert(event_payload)
+_ADD_HEADERS = insert(event)
+_ADD_PAYLOADS = insert(event_payload)
 _MOVE_HEAD = update(session).where(session.c.id == bindparam("session"))
 
 

@@ -119,7 +119,8 @@ def resume(conn: Connection) -> dict[str, timedelta]:
     Where that is less than a lease, it extends the leases, so that a quick restart disconnects
     nobody. It does so only once after a heartbeat, or repeated crashes would hide an outage.
     """
-    now, rows = database_now(conn), conn.execute(select(presence)).all()
+    now = database_now(conn)
+    rows = conn.execute(select(presence)).all()
     ages = [now - r.expires_at + (2 if r.instance == _EXTENDED else 1) * LEASE for r in rows]
     unheard: dict[str, timedelta] = {}
     for row, age in zip(rows, ages, strict=True):

@@ -75,9 +75,11 @@ def _export(
         for fault in faults:
             print_sanitised(phrase("counting.not_exported", why=fault), language)
         return False
-    election, texts = box.read(), [ballots[digest] for _, digest in box.counted]
+    election = box.read()
+    texts = [ballots[digest] for _, digest in box.counted]
     began = int(next(entry.time for entry in log if entry.data is box.keyed).timestamp())
-    name, target = f"{box.id}.bel", folder / box.id
+    name = f"{box.id}.bel"
+    target = folder / box.id
     files = {
         name: belenios.archive(election, texts, box.shares, began),
         BALLOTS + name: belenios.empty_archive(election, texts, began),

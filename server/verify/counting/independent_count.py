@@ -45,7 +45,8 @@ def count_by_name(
 
 
 def adds_up(slip: Mapping[str, Any], sheet: Mapping[str, Any], base: int) -> bool:
-    valid, rows = sheet["valid"], sheet["marks"]
+    valid = sheet["valid"]
+    rows = sheet["marks"]
     if not 0 <= valid <= valid + sheet["invalid"] == sheet["returned"] <= sheet["issued"] <= base:
         return False
     if any(min(row) < 0 or sum(row) > valid for row in rows):

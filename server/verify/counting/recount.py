@@ -140,12 +140,14 @@ def _with_box(
         for check in checks
         if sound or check.level != "ok"
     ]
-    agrees, whole = result.agrees and sound, not levels & {"unchecked", "erased"}
+    agrees = result.agrees and sound
+    whole = not levels & {"unchecked", "erased"}
     return replace(result, agrees=agrees, told=[*result.told, *lines], whole=whole)
 
 
 def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[str]]:
-    base, if_voting = pile.data["base"], pile.data.get("if_voting", ())
+    base = pile.data["base"]
+    if_voting = pile.data.get("if_voting", ())
     count = independent_count.count_by_name(base, if_voting, pile.ballots, pile.hands, threshold)
     verdict = VERDICT_WORDS["passed" if count["passed"] else "failed"]
     return count, [phrase("counting.by_name", verdict=verdict, **count)]
@@ -154,7 +156,9 @@ def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[
 def _on_paper(
     vote: Mapping[str, Any], threshold: str, rules: Mapping[str, Any], names: Mapping[str, str]
 ) -> tuple[dict[str, Any], list[str]]:
-    slip, sheet, base = vote["slip"], vote["sheet"], len(vote["base"])
+    slip = vote["slip"]
+    sheet = vote["sheet"]
+    base = len(vote["base"])
     ballot_counts = phrase("counting.slips", **sheet)
     if not independent_count.adds_up(slip, sheet, base):
         return {}, [ballot_counts, phrase("counting.wrong_sum")]

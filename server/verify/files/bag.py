@@ -6,8 +6,11 @@ from server.verify.files.documents import title_of
 from server.verify.findings import Finding, finding
 from server.verify.source import DAMAGE, LOG, Source
 
-DECLARATION, INFO = "bagit.txt", "bag-info.txt"
-PAYLOAD_LIST, TAG_LIST, SEAL = "manifest-sha256.txt", "tagmanifest-sha256.txt", "seal.json"
+DECLARATION = "bagit.txt"
+INFO = "bag-info.txt"
+PAYLOAD_LIST = "manifest-sha256.txt"
+TAG_LIST = "tagmanifest-sha256.txt"
+SEAL = "seal.json"
 PAYLOAD = "data/"
 MAX_NAMED = 10
 _LINE = re.compile(r"([0-9a-f]{64})  (.+)")
@@ -27,7 +30,8 @@ class SubfolderSource:
     """
 
     def __init__(self, source: Source, folder: str) -> None:
-        self._source, self._digests = source, dict[str, str]()
+        self._source = source
+        self._digests = dict[str, str]()
         self._names: dict[str, str] = {}
         self.beside: list[str] = []
         for name in source.names():
@@ -72,7 +76,9 @@ def _altered(name: str) -> Finding:
 
 
 def bag_faults(bag: SubfolderSource) -> list[Finding]:
-    present, listed, faults = set(bag.names()), dict[str, str](), list[Finding]()
+    present = set(bag.names())
+    listed = dict[str, str]()
+    faults = list[Finding]()
     for name in (TAG_LIST, PAYLOAD_LIST):
         if name not in present or (name == PAYLOAD_LIST and name not in listed):
             return [finding("bag.no_manifest", file=name)]

@@ -104,7 +104,8 @@ def _signatures(box: LoggedBox, evidence: BoxEvidence) -> Iterator[Finding]:
     own = {key.key_id for key in evidence.cell}
     for trustee, keys in ((CELL, evidence.cell), (COMMITTEE, evidence.committee)):
         theirs = [(statement, sig) for statement, sig in signed if sig["trustee"] == trustee]
-        known, whose = {key.key_id: key for key in keys}, _WHOSE[trustee]
+        known = {key.key_id: key for key in keys}
+        whose = _WHOSE[trustee]
         if trustee == COMMITTEE and any(sig["device"] in own for _, sig in theirs):
             yield finding("box_proofs.cell_has_both")
         elif any(sig["device"] not in known for _, sig in theirs):
@@ -115,7 +116,8 @@ def _signatures(box: LoggedBox, evidence: BoxEvidence) -> Iterator[Finding]:
 
 def _count_faults(box: LoggedBox, election: belenios.Box) -> Iterator[Finding]:
     """Yields faults in decrypting the encrypted sum to the logged result and tally sheet."""
-    count, returned = box.count, len(box.counted)
+    count = box.count
+    returned = len(box.counted)
     try:
         result = belenios.result(election, count["tally"], box.shares, returned)
     except BoxInvalid:
@@ -135,7 +137,8 @@ def _ballots(
     if not any(digest in evidence.ballots for _, digest in box.counted):
         yield _absent(log, box, evidence.destructions)
         return
-    names, texts = names_of(log), dict[str, str]()
+    names = names_of(log)
+    texts = dict[str, str]()
     for person, digest in box.counted:
         text = evidence.ballots.get(digest)
         if text is None:
@@ -167,7 +170,8 @@ def _sum_faults(
         return []
     faults = []
     for person, digest in box.counted:
-        text, name = texts[person], names[person]
+        text = texts[person]
+        name = names[person]
         try:
             used = belenios.credential_of(text) if proved else belenios.check_ballot(election, text)
         except BoxInvalid:

@@ -146,8 +146,10 @@ def check_dossier(source: Source, means: Means) -> DossierVerdict:
     folders = find_bags(source)
     if len(folders) > 1:
         return unknown_verdict(phrase("dossier.several", count=len(folders)))
-    bag, verdict = SubfolderSource(source, folders[0]), DossierVerdict()
-    findings, seal = verdict.findings, None
+    bag = SubfolderSource(source, folders[0])
+    verdict = DossierVerdict()
+    findings = verdict.findings
+    seal = None
     with checking("files", findings):
         findings.add_result(bag_faults(bag), finding("dossier.files_match", count=len(bag.names())))
         seal = _seal(bag, findings)
@@ -192,14 +194,16 @@ def _contents(
         verdict.skipped = list(dict.fromkeys([*verdict.skipped, _NO_SIGNATURES]))
         return []
 
-    findings, export = verdict.findings, SubfolderSource(data, EVIDENCE)
+    findings = verdict.findings
+    export = SubfolderSource(data, EVIDENCE)
     intact = findings.first_break is None
     destructions = _ballot_destructions(seal["record"], means.now) if seal else []
     evidence = verdict.evidence = check_export(export, findings, destructions)
     if evidence is None or seal is None or not intact:
         return
     known = ["".join(code.split()).lower() for code in means.known]
-    key, cell = PublicKey.from_text(seal["spki"]), list(evidence.cell)
+    key = PublicKey.from_text(seal["spki"])
+    cell = list(evidence.cell)
     if _key_replaced(export, key, findings):
         cell.append(key)
     elif _check_signing_key(seal, evidence, EXPORT in export.names(), known, findings):
@@ -289,7 +293,8 @@ def _check_signing_key(
     findings: Findings,
 ) -> bool:
     """Checks that the dossier was signed by a key named in the log, or by its successor."""
-    record, key = seal["record"], PublicKey.from_text(seal["spki"])
+    record = seal["record"]
+    key = PublicKey.from_text(seal["spki"])
     side = "cell" if of_cell else "committee"
     logged = list(evidence.cell) if of_cell else _countersigners(evidence)
     changes = [Rotation(**row) for row in seal["rotations"]]

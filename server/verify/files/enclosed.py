@@ -22,8 +22,12 @@ from server.verify.source import LOG, Source, ZipSource, open_zip, read_json, re
 from voting.signing import PublicKey, statement_hash
 from voting.translatable import join
 
-EVIDENCE, DOCUMENTS, ATTACHMENTS, REPORT = "evidence/", "documents/", "papers/", "report/"
-METADATA, RECEIPTS = "metadata.json", "receipts.json"
+EVIDENCE = "evidence/"
+DOCUMENTS = "documents/"
+ATTACHMENTS = "papers/"
+REPORT = "report/"
+METADATA = "metadata.json"
+RECEIPTS = "receipts.json"
 CLOCKS_DIFFER = timedelta(minutes=15)
 _ABSENT = {"lost": phrase("enclosed.lost"), "at-the-cell": phrase("enclosed.at_the_cell")}
 
@@ -51,7 +55,8 @@ def attachments_of(log: Sequence[VerifiedEntry]) -> dict[str, dict[str, Any]]:
 
 def sealed_reports(log: Sequence[VerifiedEntry]) -> dict[int, str]:
     """The hash of each version of the report that the log says was sealed."""
-    version, report_hashes = 1, {}
+    version = 1
+    report_hashes = {}
     for entry in log:
         version += entry.type == "report-corrected"
         if entry.type == "report-sealed" and entry.data:
@@ -146,7 +151,8 @@ class EnclosureChecker:
         absence_record = self.absent.get(part, {})
         if absence_record.get("reason") != "destroyed" or not absence_record.get("rule"):
             return False
-        claim, why = phrase("enclosed.claim", what=what, rule=absence_record["rule"]), ""
+        claim = phrase("enclosed.claim", what=what, rule=absence_record["rule"])
+        why = ""
         if not part.startswith("line/"):
             why = retention_violation(
                 absence_record, read_json(self.data, METADATA) or {}, self.log[0].time, self.made
@@ -200,10 +206,12 @@ class EnclosureChecker:
         self._receipts(statement_hash(manifest))
 
     def _former(self, version: int, digest: str) -> None:
-        part, what = former_report(version), phrase("enclosed.returned", version=version)
+        part = former_report(version)
+        what = phrase("enclosed.returned", version=version)
         if not self._has(part, what):
             return
-        former, findings = unzipped(self.data.read(part)), Findings()
+        former = unzipped(self.data.read(part))
+        findings = Findings()
         later = [key.key_id for key in self.evidence.cell]
         check_report(former, self.log, self.evidence.account, findings, later)
         same = statement_hash(read_json(former, MANIFEST)) == digest
@@ -237,7 +245,8 @@ class EnclosureChecker:
 
     def _strange_receipt(self) -> None:
         """Reports a receipt signed by an unknown key; no fault if a key may have been lost."""
-        used, what = upper_key_ids(self.log), phrase("enclosed.receipt")
+        used = upper_key_ids(self.log)
+        what = phrase("enclosed.receipt")
         listed = bool(used) and used <= {key.key_id for key in self.evidence.committee}
         if listed or EVIDENCE + EXPORT in self._there:
             self.findings.add("enclosed.wrong_signature", what=what)
@@ -286,7 +295,9 @@ class EnclosureChecker:
         )
 
     def _other_versions(self, newest: Mapping[str, Any]) -> None:
-        name, title, version = newest["name"], _title(newest), newest["version"]
+        name = newest["name"]
+        title = _title(newest)
+        version = newest["version"]
         if name == "addendum":  # numbered as the report that it came with
             last = 1 + sum(entry.type == "report-corrected" for entry in self.log)
             if version < last:
@@ -302,7 +313,8 @@ class EnclosureChecker:
     def _document(
         self, part: str, report: Source | None, signatures: SignatureVerifier
     ) -> Mapping[str, Any]:
-        signed_json, file = read_json(self.data, part, ISSUED), part.removesuffix("json") + "pdf"
+        signed_json = read_json(self.data, part, ISSUED)
+        file = part.removesuffix("json") + "pdf"
         record: Mapping[str, Any] = signed_json["record"]
         what = phrase("enclosed.version", document=_title(record), version=record["version"])
         pdf = (

@@ -26,7 +26,8 @@ from voting.errors import BrokenSuccession, VotingError
 from voting.signing import PublicKey
 from voting.succession import Rotation, successors
 
-EXPORT, KEYS = "export.json", "keys.json"
+EXPORT = "export.json"
+KEYS = "keys.json"
 COVERED = (EXPORT, KEYS, LOG, STATEMENTS, PACKAGE)
 
 
@@ -161,7 +162,8 @@ def _check_head(
     findings: Findings,
 ) -> None:
     """Verifies the log head's signature by the first entry's key or a successor of it."""
-    export, first = read_json(source, EXPORT), log[0].data
+    export = read_json(source, EXPORT)
+    first = log[0].data
     if not _signed(source, log):
         if source.names() == [LOG]:
             findings.add("export.bare_log")

@@ -16,7 +16,8 @@ from server.verify.values import TIME, parse_log_time
 from voting.errors import VotingError
 from voting.signing import PublicKey, statement_hash
 
-MANIFEST, SIGNATURE = "manifest.json", "signature.json"
+MANIFEST = "manifest.json"
+SIGNATURE = "signature.json"
 PACKAGE = "report.zip"
 
 
@@ -66,7 +67,8 @@ def _check(
     words: bool,
 ) -> None:
     try:
-        manifest, seal = read_json(source, MANIFEST), read_json(source, SIGNATURE)
+        manifest = read_json(source, MANIFEST)
+        seal = read_json(source, SIGNATURE)
     except Unreadable as error:
         findings.add("sealed_report.unreadable", why=error.sentence)
         return
@@ -134,7 +136,8 @@ def _file_faults(source: Source, manifest: Mapping[str, Any]) -> list[Finding]:
 
 
 def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> list[Finding]:
-    seq, head = manifest["head"]["seq"], manifest["head"]["hash"]
+    seq = manifest["head"]["seq"]
+    head = manifest["head"]["hash"]
     if not 1 <= seq <= len(log) or log[seq - 1].hash != head:
         return [finding("sealed_report.other_log")]
     if all(entry.type not in ENDS for entry in log[:seq]):

@@ -56,7 +56,8 @@ def names_of(log: Sequence[VerifiedEntry]) -> dict[str, str]:
 
 def listed_names(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     """Returns names by pseudonym as on a ballot: namesakes get their roster number."""
-    names, roster = names_of(log), [str(row["id"]) for row in roster_of(log)]
+    names = names_of(log)
+    roster = [str(row["id"]) for row in roster_of(log)]
     bearers = Counter(names[person] for person in roster)
     return names | {
         person: phrase("summons.namesake", name=names[person], number=number)

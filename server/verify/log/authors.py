@@ -2,7 +2,9 @@
 
 from collections.abc import Mapping
 
-SYSTEM, RECORDER, UPPER = "system", "recorder", "upper"  # the actors that are not people
+SYSTEM = "system"  # these three actors are not people
+RECORDER = "recorder"
+UPPER = "upper"
 ITSELF = (SYSTEM, RECORDER, UPPER)
 LEADERLESS = "leaderless"
 CONVENER = "convener"  # a leader of the cell who is not of the party group that meets

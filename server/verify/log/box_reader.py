@@ -12,7 +12,8 @@ from server.verify.source import Source
 from voting import belenios
 from voting.paper import Slip
 
-CELL, COMMITTEE = "cell", "committee"  # the trustees that are servers
+CELL = "cell"  # a trustee that is a server
+COMMITTEE = "committee"  # a trustee that is a server
 BALLOTS = "ballots/"
 _BALLOT_FILE = re.compile(BALLOTS + r"([0-9a-f]{64})\.json")
 Data = Mapping[str, Any]
@@ -100,7 +101,8 @@ def logged_boxes(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
         if entry.type == "motion-proposed":
             proposals[data["motion"]] = data
         elif entry.type == "box-requested":
-            installation, put = (log[0].data or {})["installation"], proposals[data["motion"]]
+            installation = (log[0].data or {})["installation"]
+            put = proposals[data["motion"]]
             box = LoggedBox(installation, entry.session, put["hash"], data, entry.seq, put["text"])
             boxes.append(box)
             newest[box.motion] = box
@@ -149,7 +151,8 @@ class _BallotFiles(Mapping[str, str]):
 
     def __init__(self, source: Source) -> None:
         matches = filter(None, map(_BALLOT_FILE.fullmatch, source.names()))
-        self._source, self._names = source, {match[1]: match[0] for match in matches}
+        self._source = source
+        self._names = {match[1]: match[0] for match in matches}
 
     def __getitem__(self, digest: str) -> str:
         return self._source.read(self._names[digest]).decode(errors="replace")

@@ -56,7 +56,8 @@ class BoxVoteChecker:
 
         `attempt` is the number of the previous attempt at this vote, or 0.
         """
-        box, data = self.box, self.box.request
+        box = self.box
+        data = self.box.request
         expected = belenios.box_id(box.installation, box.session, box.motion, data["attempt"])
         if data["attempt"] <= attempt or box.id != expected:
             return phrase("box_votes.other_box")
@@ -136,7 +137,8 @@ class BoxVoteChecker:
         return "" if len(counted) == len(listed) else phrase("box_votes.counted_twice")
 
     def _share(self, line: VerifiedEntry, data: Data) -> str:
-        trustee, opened = data["trustee"], self.opened
+        trustee = data["trustee"]
+        opened = self.opened
         if opened is None or trustee not in self.box.trustees or trustee in self.shares:
             return phrase("box_votes.not_a_trustee")
         self.shares[trustee] = data["tally"]

@@ -86,7 +86,8 @@ class ProcedureChecker:
     def __init__(self, first: Mapping[str, Any], roll: AttendanceChecker) -> None:
         self.roll = roll
         self.faults: list[Finding] = []
-        self.chair, self.deputy = str(first["chair"]), first["deputy"]
+        self.chair = str(first["chair"])
+        self.deputy = first["deputy"]
         self.convened_chair = self.chair
         self.vacancy = ChairVacancyChecker(first, roll)
         self.work = tasks.WorkChecker(first, roll, self.vacancy)
@@ -99,7 +100,8 @@ class ProcedureChecker:
         self.leaders = {*roll.people, *self.conveners}
         self.breaking_off = False  # somebody without the chair has begun to end the session
         self.secretary: str | None = None
-        self.stage, self.resume_to = "convened", "items"
+        self.stage = "convened"
+        self.resume_to = "items"
         self.items = {str(row["id"]): "waiting" for row in first["items"]}
         self.current: str | None = None
         self.documents = {str(row["id"]) for row in first["documents"]}
@@ -139,7 +141,8 @@ class ProcedureChecker:
             self._fault(line, fault)
         if self.breaking_off and line.type not in _BREAKING_OFF:
             self._fault(line, phrase("course.interrupts_end"))
-        stage, item = self.stage, self.current
+        stage = self.stage
+        item = self.current
         self._follow(line, data)
         if item != self.current or (stage != self.stage and "recess" not in (stage, self.stage)):
             self.shown = None
@@ -148,7 +151,8 @@ class ProcedureChecker:
         self.guests.follow(line)
         self.vacancy.read(line, data)
         if line.type == "summons-amended":
-            self.chair, self.deputy = self.vacancy.chair, self.vacancy.deputy
+            self.chair = self.vacancy.chair
+            self.deputy = self.vacancy.deputy
             self.convened_chair = self.vacancy.convened
             self.leaders = {*(row["id"] for row in data["roster"]), *self.conveners}
 
@@ -205,7 +209,8 @@ class ProcedureChecker:
     def _contradiction(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
         """How the entry contradicts the entries before it; empty if it does not."""
         checks: Sequence[tuple[bool, str]] = ()
-        item, person = str(data.get("item", "")), str(data.get("person", ""))
+        item = str(data.get("item", ""))
+        person = str(data.get("person", ""))
         room = line.type == "muted" and person == "room"  # the meeting room's own device
         named = data.get("person") is not None  # a note may be of nobody
         guest = line.type in SPEECH_ENTRY_TYPES and person in self.guests.came
@@ -218,7 +223,8 @@ class ProcedureChecker:
             case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:
                 checks = [(_ineligible(data["eligibility"]), _INELIGIBLE)]
             case "summons-amended":
-                rows, reckoned = data["roster"], data["eligibility"]
+                rows = data["roster"]
+                reckoned = data["eligibility"]
                 presiding = {data["chair"], data["deputy"] or data["chair"]}
                 hindered = sum(row["circumstance"] != "none" for row in rows)
                 checks = [
@@ -353,7 +359,8 @@ class ProcedureChecker:
             case "resumed":
                 self.stage = self.resume_to
             case "adjourned" | "abandoned" | "closed":
-                self.stage, self.breaking_off = "ended", False
+                self.stage = "ended"
+                self.breaking_off = False
             case "document-added":
                 self.documents.add(data["document"]["id"])
             case "document-withdrawn":
@@ -373,7 +380,8 @@ class ProcedureChecker:
             case "item-started" | "item-reopened":
                 if self.current is not None:
                     self.items[self.current] = "waiting"
-                self.current, self.items[data["item"]] = data["item"], "current"
+                self.current = data["item"]
+                self.items[data["item"]] = "current"
             case "item-finished" | "item-postponed":
                 done = "done" if line.type == "item-finished" else "postponed"
                 self.items[data["item"]] = done

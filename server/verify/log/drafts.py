@@ -168,7 +168,8 @@ class DraftChecker:
         return phrase("drafts.difference", version=before.number, places=named) if changed else ""
 
     def _unaskable(self, motion: Data) -> str:
-        item, about = motion["item"], motion["draft"]
+        item = motion["item"]
+        about = motion["draft"]
         version = (
             None if item in self.withdrawn or item in self.adopted else self.versions.get(item)
         )
@@ -189,7 +190,9 @@ class DraftChecker:
         return Version(data["item"], data["version"], data["hash"], text)
 
     def follow(self, line: VerifiedEntry, data: Data) -> None:
-        owed, self.tasks_owed, self.result = self.tasks_owed, [], None
+        owed = self.tasks_owed
+        self.tasks_owed = []
+        self.result = None
         match line.type:
             case "item-added":
                 self.items.add(data["item"])
@@ -223,7 +226,8 @@ class DraftChecker:
                 pass
 
     def _announced(self, seq: int, motion: Data, passed: bool) -> None:
-        item, question = motion["item"], motion["draft"]
+        item = motion["item"]
+        question = motion["draft"]
         if question["amendment"] is not None:
             self.open.discard(question["amendment"])
             change = self.amendments[question["amendment"]]
@@ -256,10 +260,12 @@ def _changed_places(old: Data, new: Data) -> list[str]:
 
 def _places(text: Data) -> Iterator[tuple[Data, str]]:
     """Yields each part of a draft with its reference in words, numbered within its section."""
-    sections, counts = 0, Counter[str]()
+    sections = 0
+    counts = Counter[str]()
     for row in text["parts"]:
         if row["kind"] == "section":
-            sections, counts = sections + 1, Counter()
+            sections = sections + 1
+            counts = Counter()
             yield row, phrase("drafts.heading", number=sections)
         else:
             counts[row["kind"]] += 1

@@ -63,7 +63,8 @@ class PaperVoteChecker:
             return phrase("paper_ballots.not_the_board")
         if line.type == "count-confirmed":
             return self._confirmed(line, data)
-        self.changed, self.confirmed = line.seq, {}
+        self.changed = line.seq
+        self.confirmed = {}
         if line.type == "sheet-photographed":
             self.photo = hashlib.sha256(base64.b64decode(data["jpeg"])).hexdigest()
             return "" if self.photo == data["sha256"] else phrase("paper_ballots.photo_altered")
@@ -72,7 +73,8 @@ class PaperVoteChecker:
         return phrase("counting.wrong_sum") if wrong else ""
 
     def _confirmed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
-        statement, seen = data["statement"], data["statement"]["seen_seq"]
+        statement = data["statement"]
+        seen = data["statement"]["seen_seq"]
         key = self.roll.people[line.actor].keys.get(statement["device"])
         if key is None or not key.verify(statement, data["signature"]):
             return phrase("paper_ballots.wrong_signature")

@@ -101,9 +101,11 @@ class AttendanceChecker:
         for name in before ^ self.telephones.counted:
             person = self.people[name]
             if name not in before and person.dropped:
-                person.here, person.dropped = True, False
+                person.here = True
+                person.dropped = False
             elif name in before and person.here and person.needs_call:
-                person.here, person.dropped = False, True
+                person.here = False
+                person.dropped = True
                 if line.actor == "system":
                     person.call_lost = line.seq
         if self.telephones.turned_away:
@@ -124,12 +126,15 @@ class AttendanceChecker:
             case "connected" if person:
                 person.connected = True
                 if person.dropped and not person.by_telephone:
-                    person.here, person.dropped = True, False
+                    person.here = True
+                    person.dropped = False
             case "disconnected" if person:
-                person.connected, person.cut_off = False, line.time
+                person.connected = False
+                person.cut_off = line.time
                 calling = data["person"] in self.telephones.counted
                 if person.here and not person.in_room and not calling:
-                    person.here, person.dropped = False, True
+                    person.here = False
+                    person.dropped = True
             case "checked-in" if person:
                 self._checked_in(line, person, data, heads)
             case "check-in-struck" if person:
@@ -154,7 +159,9 @@ class AttendanceChecker:
             return
         person.removed = person.connected = False
         if person.was_checked_in:
-            person.here, person.dropped, person.gone = person.in_room, not person.in_room, False
+            person.here = person.in_room
+            person.dropped = not person.in_room
+            person.gone = False
 
     def _amended(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         rows = data["roster"]
@@ -169,8 +176,10 @@ class AttendanceChecker:
         for row in rows:
             fresh = _person(row)
             person = self.people[row["id"]] = known.pop(row["id"], fresh)
-            noted, self.convened[row["id"]] = person.standing, fresh.standing
-            person.name, person.standing = fresh.name, fresh.standing
+            noted = person.standing
+            self.convened[row["id"]] = fresh.standing
+            person.name = fresh.name
+            person.standing = fresh.standing
             if person.barred:
                 person.standing = replace(
                     fresh.standing, suspended=noted.suspended, prosecuted=noted.prosecuted
@@ -238,9 +247,12 @@ class AttendanceChecker:
             return
         cut_off = before.dropped and (before.by_telephone or not person.connected)
         person.by_telephone = before.by_telephone
-        person.here, person.dropped = before.dropped and not cut_off, cut_off
-        person.in_room, person.attended = before.in_room, before.attended
-        person.gone, person.unmarked = before.gone, None
+        person.here = before.dropped and not cut_off
+        person.dropped = cut_off
+        person.in_room = before.in_room
+        person.attended = before.attended
+        person.gone = before.gone
+        person.unmarked = None
 
     def _signed(
         self, line: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]

@@ -63,7 +63,8 @@ def note_decision_mismatches(
 
 def _preliminary(motion: Mapping[str, Any]) -> bool:
     """Whether a motion only prepares the item's decision: procedure, or part of a draft."""
-    matter, draft = motion.get("matter") or {}, motion.get("draft") or {}
+    matter = motion.get("matter") or {}
+    draft = motion.get("draft") or {}
     on_part = bool(draft.get("amendment") or draft.get("part"))
     return on_part or matter.get("purpose") in (*OFFICES, *PROCEDURE)
 

@@ -85,7 +85,8 @@ def _recompute(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSe
     if rules.version != first["rule_version"]:
         findings.add("log.rules_version", 1)
         return None
-    reader, uncounted = SessionChecker(log, rules), uncounted_types(log)
+    reader = SessionChecker(log, rules)
+    uncounted = uncounted_types(log)
     for entry in log:
         if entry.data is None:
             reader.course.note_erased(entry.type)
@@ -108,7 +109,8 @@ class SessionChecker:
     def __init__(self, log: Sequence[VerifiedEntry], rules: RuleSet) -> None:
         first = log[0].data or {}
         self.log = log
-        self.kind, self.mode = first.get("kind", "monthly"), first["mode"]
+        self.kind = first.get("kind", "monthly")
+        self.mode = first["mode"]
         self.written_rules = rules
         self.rules = rules = held_under(rules, self.kind, self.mode)
         self.heads = [entry.hash for entry in log]
@@ -186,9 +188,11 @@ class SessionChecker:
             case "minutes-read":
                 if hashlib.sha256(data["text"].encode()).hexdigest() != data["hash"]:
                     self.faults.append(finding("log.minutes_hash", line.seq, seq=line.seq))
-                self.minutes_hash, self.minutes_agreed = data["hash"], False
+                self.minutes_hash = data["hash"]
+                self.minutes_agreed = False
             case "item-reopened":
-                self.minutes_hash, self.minutes_agreed = "", False
+                self.minutes_hash = ""
+                self.minutes_agreed = False
             case "minutes-agreed":
                 self.minutes_agreed = data["hash"] == self.minutes_hash
                 if data["hash"] != self.minutes_hash:
@@ -226,7 +230,8 @@ class SessionChecker:
 
     def _noted(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """Notes a member's suspension or reinstatement; people must check the cited document."""
-        person, document = data["person"], data["document"]
+        person = data["person"]
+        document = data["document"]
         name = self.roll.people[person].name
         if data["standing"] == "as_convened":
             self.noted.append(
@@ -259,7 +264,8 @@ class SessionChecker:
         rules = rules_of_log(data["rules"])
         if rules.version != data["rule_version"]:
             self.faults.append(finding("log.new_rules_version", line.seq, seq=line.seq))
-        self.written_rules, rules = rules, held_under(rules, self.kind, self.mode)
+        self.written_rules = rules
+        rules = held_under(rules, self.kind, self.mode)
         self.rules = self.count.rules = self.course.vacancy.rules = rules
 
     def _corrected(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
@@ -334,7 +340,8 @@ class SessionChecker:
         return phrase("log.guests", own=own, guests=len(guests))
 
     def report_findings(self, findings: Findings) -> RecomputedSession:
-        roll, count = self.roll, self.count
+        roll = self.roll
+        count = self.count
         if self.erased:
             lines = ", ".join(map(str, self.erased))
             findings.add("log.erased", self.erased[0], entries=lines)
@@ -403,7 +410,9 @@ def check_witness(
     knows all its keys.
     """
     by_id = {key.key_id: key for key in keys}
-    good, last, strange = 0, 0, list[int]()
+    good = 0
+    last = 0
+    strange = list[int]()
     used: dict[str, str] = {}
     for entry in log:
         statement = _upper_statement(entry)
@@ -425,7 +434,8 @@ def check_witness(
         elif entry.type == "report-received":
             findings.add("enclosed.received", entry.seq, number=entry.data["number"])
         else:
-            good, last = good + 1, entry.data["seq"]
+            good = good + 1
+            last = entry.data["seq"]
         if key is not None:
             used[key.key_id] = fingerprint(key)
     # The keys come with the evidence: only the comparison shows whose they are.

@@ -73,7 +73,8 @@ def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
     for by_person in slip_pauses(log).values():
         for person, spans in by_person.items():
             times.pauses[person] = merge_spans([*times.pauses.get(person, ()), *spans])
-    breaks, since = list[Span](), None
+    breaks = list[Span]()
+    since = None
     for entry in log[: end.seq]:
         if entry.type == "recess-begun":
             since = entry.time.timestamp()
@@ -87,9 +88,11 @@ def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
 
 def _record(times: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
     """Adds the recorder's logged checkpoints, gaps and stops to the timeline."""
-    stops, since = list[Span](), None
+    stops = list[Span]()
+    since = None
     for entry in log:
-        at, data = entry.time.timestamp(), entry.data or {}
+        at = entry.time.timestamp()
+        data = entry.data or {}
         if entry.type in _HEADS:
             times.heads.append(at)
             times.stopped_for_good = at if entry.type == "recording-finished" else float("inf")
@@ -117,7 +120,8 @@ def _people(times: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
     in_room = set[str]()
     floor: tuple[str, float] | None = None
     for entry in log:
-        at, data = entry.time.timestamp(), entry.data or {}
+        at = entry.time.timestamp()
+        data = entry.data or {}
         person = str(data.get("person", ""))
         gone = entry.type in _OFF_THE_FLOOR and floor and floor[0] == person
         if floor and (gone or entry.type in ("floor-given", *ENDS)):
@@ -141,11 +145,14 @@ def slip_pauses(
     A pause lies within its vote, whatever the log says. One that has not ended lasts `until` that
     time, or is left out.
     """
-    pauses, since = dict[str, dict[str, list[Span]]](), dict[str, float]()
+    pauses = dict[str, dict[str, list[Span]]]()
+    since = dict[str, float]()
     voting = None
     for entry in log:
-        at, data = entry.time.timestamp(), entry.data or {}
-        person, ended = str(data.get("person")), list[str]()
+        at = entry.time.timestamp()
+        data = entry.data or {}
+        person = str(data.get("person"))
+        ended = list[str]()
         in_vote = voting is not None and data.get("motion") == voting
         if entry.type == "slip-shown" and in_vote:
             since.setdefault(person, at)

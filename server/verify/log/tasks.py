@@ -28,8 +28,10 @@ class WorkChecker:
     """Checks tasks, petitions, note corrections and the score while following the log."""
 
     def __init__(self, first: Data, roll: AttendanceChecker, vacancy: ChairVacancyChecker) -> None:
-        self.roll, self.vacancy = roll, vacancy
-        self.kind, self.law = first.get("kind", "monthly"), first.get("law", 0)
+        self.roll = roll
+        self.vacancy = vacancy
+        self.kind = first.get("kind", "monthly")
+        self.law = first.get("law", 0)
         self.brought = {row["id"]: row["due"] for row in first.get("tasks", ())}
         self.papers = {row["id"]: row["uploaded_at"] for row in first["documents"]}
         self.outcomes: dict[str, str] = {}
@@ -70,7 +72,8 @@ class WorkChecker:
                 return ""
 
     def _adds_up(self, line: VerifiedEntry, data: Data) -> bool:
-        rules, claimed = self.vacancy.rules, {row["key"]: row["points"] for row in data["lines"]}
+        rules = self.vacancy.rules
+        claimed = {row["key"]: row["points"] for row in data["lines"]}
         lines = list(score_lines(rules, self._measures(line), claimed))
         total = sum(row.points for row in lines)
         expected = [
@@ -83,7 +86,9 @@ class WorkChecker:
         )
 
     def _measures(self, line: VerifiedEntry) -> dict[str, Measure]:
-        rules, starts_at, people = self.vacancy.rules, self.vacancy.starts_at, self.roll.people
+        rules = self.vacancy.rules
+        starts_at = self.vacancy.starts_at
+        people = self.roll.people
         if self.law >= 4:
             people = {name: p for name, p in people.items() if p.as_attendee(rules).expected}
         expected = [p for p in people.values() if self.law >= 4 or not not_expected(p.standing)]

@@ -24,7 +24,9 @@ class ChairVacancyChecker:
     def __init__(self, first: Mapping[str, Any], roll: AttendanceChecker) -> None:
         self.roll = roll
         self.rules = rules_of_log(first["rules"])
-        self.chair, self.convened, self.deputy = first["chair"], first["chair"], first["deputy"]
+        self.chair = first["chair"]
+        self.convened = first["chair"]
+        self.deputy = first["deputy"]
         self.starts_at = parse_log_time(first["starts_at"])
         self.waiting_at: datetime | None = None
         self.passed_at: datetime | None = None  # when the chair last changed hands
@@ -40,10 +42,12 @@ class ChairVacancyChecker:
             case "summons-amended":
                 self._amended(data)
             case "chair-taken" | "chair-handed":
-                self.chair, self.passed_at = data["person"], line.time
+                self.chair = data["person"]
+                self.passed_at = line.time
                 self.asked_at = None
             case "chair-asked":
-                self.asked_at, self.heard = line.time, set()
+                self.asked_at = line.time
+                self.heard = set()
             case _:
                 pass
         self.heard.add(line.actor)
@@ -55,8 +59,11 @@ class ChairVacancyChecker:
         presiding = self.roll.people.get(self.chair)
         barred = presiding is None or barred_from_attending(presiding.standing, self.rules)
         if (barred or data["chair"] != self.convened) and data["chair"] != self.chair:
-            self.chair, self.passed_at, self.asked_at = data["chair"], None, None
-        self.convened, self.deputy = data["chair"], data["deputy"]
+            self.chair = data["chair"]
+            self.passed_at = None
+            self.asked_at = None
+        self.convened = data["chair"]
+        self.deputy = data["deputy"]
 
     def _unanswered(self, stage: str) -> datetime | None:
         """Returns the time from which a chair who was asked and stays inactive counts as absent."""
@@ -75,7 +82,8 @@ class ChairVacancyChecker:
 
     def may_take_chair(self, line: VerifiedEntry, stage: str) -> bool:
         """Whether the chair had been away or unresponsive long enough for a takeover."""
-        absent_since, unanswered = self._away(), self._unanswered(stage)
+        absent_since = self._away()
+        unanswered = self._unanswered(stage)
         takeover = timedelta(seconds=self.rules.number("chair.takeover_seconds"))
         times = (absent_since and absent_since + takeover, unanswered)
         return any(time is not None and time <= line.time for time in times)

@@ -138,7 +138,8 @@ class HeldVote:
     def _seats_are_safe(self, needed: int, more: int) -> bool:
         """Whether `more` extra ballots could not change who is elected; False if no election."""
         seats = int((self.opening.data or {})["slip"].get("seats", 0))
-        elected, others = self.for_names[:seats], self.for_names[seats:]
+        elected = self.for_names[:seats]
+        others = self.for_names[seats:]
         if not elected or elected[-1] < needed:
             return False
         return not others or others[0] + more < elected[-1]
@@ -225,22 +226,26 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 proposals[data["motion"]] = data
             case "vote-opened":
                 base = Base(tuple(data["base"]), (), tuple(data.get("if_voting", ())))
-                rule, secret = Threshold(data["threshold"]), bool(data.get("slip"))
+                rule = Threshold(data["threshold"])
+                secret = bool(data.get("slip"))
                 vote = HeldVote(proposals[data["motion"]], entry, base, rule, secret, entry)
                 vote.here_at_opening = frozenset(history.roll.present)
-                vote.callers, vote.callers_kept_out = history.roll.callers, _kept_out(history)
+                vote.callers = history.roll.callers
+                vote.callers_kept_out = _kept_out(history)
                 history.votes[data["motion"]] = vote
             case "roll-call-finished" if history.roll.callers:
                 history.roll_without_callers = _without_callers(history.roll)
             case "ballot-cast":
                 ballot = data["ballot"]
-                vote, key = history.votes[ballot["motion"]], ballot["device"]
+                vote = history.votes[ballot["motion"]]
+                key = ballot["device"]
                 new = certified[key] > vote.opening.seq
                 cast = Cast(Choice(ballot["choice"]), entry.seq, key, new)
                 vote.casts.setdefault(ballot["member"], []).append(cast)
                 _note_recovered_voter(history, vote, ballot["member"], certified[key])
             case "box-ballot":
-                vote, member = history.votes[data["motion"]], data["ballot"]["member"]
+                vote = history.votes[data["motion"]]
+                member = data["ballot"]["member"]
                 new = certified[data["ballot"]["device"]] > vote.opening.seq
                 vote.box_voters.add(member)
                 (vote.box_new_keys.add if new else vote.box_new_keys.discard)(member)
@@ -290,9 +295,11 @@ def _continue(vote: HeldVote, entry: VerifiedEntry, data: Data, history: History
         case "vote-closed" | "vote-voided":
             if vote.state == "open":
                 _end_voting(vote, entry.time, history)
-            vote.state, vote.last = "closed" if entry.type == "vote-closed" else "voided", entry
+            vote.state = "closed" if entry.type == "vote-closed" else "voided"
+            vote.last = entry
         case "vote-announced" | "count-announced":
-            vote.state, vote.last = "announced", entry
+            vote.state = "announced"
+            vote.last = entry
         case _:
             pass
 

@@ -212,7 +212,8 @@ class VoteChecker:
         put.open = put.paper is None
 
     def _closed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        put, to_count = self.motions[data["motion"]], line.type == "vote-closed"
+        put = self.motions[data["motion"]]
+        to_count = line.type == "vote-closed"
         put.open = False
         if put.paper:
             put.paper.note_voters_in_room()
@@ -289,7 +290,8 @@ class VoteChecker:
         self.ledger.counting[ballot.motion, ballot.member] = ballot
 
     def _by_telephone(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        put, person = self.motions[data["motion"]], data["person"]
+        put = self.motions[data["motion"]]
+        person = data["person"]
         if put.box or put.paper:
             self.faults.append(finding("ballots.call_in_secret_vote", line.seq, seq=line.seq))
         elif put.opened is None or not put.open or person not in put.opened.base:

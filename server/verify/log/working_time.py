@@ -34,14 +34,18 @@ class WorkingTime:
 
     def follow(self, entry: VerifiedEntry, members: Container[str]) -> None:
         if entry.type in ("opened", "resumed"):
-            self.since, self.down = entry.time, timedelta()
+            self.since = entry.time
+            self.down = timedelta()
         elif entry.type == "server-restarted" and self.since and entry.data:
             with suppress(*DATA_ERRORS):  # the check of the course reports it
                 self.down += entry.time - parse_log_time(entry.data["since"])
         elif entry.type == "recess-begun":
-            self.worked, self.since = self.until(entry.time), None
+            self.worked = self.until(entry.time)
+            self.since = None
         elif self.since and is_step(entry, members):
-            self.worked, self.since, self.down = self.until(entry.time), entry.time, timedelta()
+            self.worked = self.until(entry.time)
+            self.since = entry.time
+            self.down = timedelta()
 
     def until(self, now: datetime) -> timedelta:
         if self.since is None or (now - self.since >= IDLE and not self.counts_idle):

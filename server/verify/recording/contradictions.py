@@ -78,7 +78,8 @@ def _recorded_while_absent(
     decided = [
         entry.time.timestamp() for entry in log if entry.type in ("vote-closed", "abandoned")
     ]
-    cases, harmless = [], 0
+    cases = []
+    harmless = 0
     for person, spans in _absences(log, timeline).items():
         seen = merge_spans(media.get(person, ()), SLACK)
         for begin, end, why in spans:
@@ -116,9 +117,11 @@ def _recorded_while_absent(
 
 def _absences(log: Sequence[VerifiedEntry], times: SessionTimeline) -> Mapping[str, Sequence[Away]]:
     calls = _call_times(log, times)
-    absences, since = defaultdict[str, list[Away]](list), dict[str, tuple[float, str]]()
+    absences = defaultdict[str, list[Away]](list)
+    since = dict[str, tuple[float, str]]()
     for entry in log:
-        at, person = entry.time.timestamp(), str((entry.data or {}).get("person", ""))
+        at = entry.time.timestamp()
+        person = str((entry.data or {}).get("person", ""))
         if at > times.ended:
             break
         if entry.type in _ABSENCE_TEXTS:
@@ -144,9 +147,11 @@ def _absences(log: Sequence[VerifiedEntry], times: SessionTimeline) -> Mapping[s
 
 def _call_times(log: Sequence[VerifiedEntry], times: SessionTimeline) -> dict[str, list[Span]]:
     """Returns when each member had an admitted call, whose sound needs no page or check-in."""
-    spans, since = defaultdict[str, list[Span]](list), dict[str, float]()
+    spans = defaultdict[str, list[Span]](list)
+    since = dict[str, float]()
     for entry in log:
-        at, person = entry.time.timestamp(), str((entry.data or {}).get("person", ""))
+        at = entry.time.timestamp()
+        person = str((entry.data or {}).get("person", ""))
         if entry.type == "call-admitted":
             since[person] = at
         elif entry.type in ("call-ended", "left", "removed", "standing-noted") and person in since:

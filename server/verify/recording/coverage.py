@@ -86,7 +86,8 @@ def late_manifest_findings(
 def silent_turn_findings(times: SessionTimeline, records: Iterable[Record]) -> Iterator[Finding]:
     """Reports speaking turns with little or no recorded audio, without naming the speaker."""
     audio_spans = defaultdict[str, list[Span]](list)
-    lost, microphones = defaultdict[str, list[Span]](list), defaultdict[str, set[str]](set)
+    lost = defaultdict[str, list[Span]](list)
+    microphones = defaultdict[str, set[str]](set)
     for record in records:
         if record["type"] == "segment" and is_voice(record):
             microphones[person_of(record)].add(record["track"])
@@ -132,12 +133,16 @@ def _while_people_were_there(times: SessionTimeline, segments: Sequence[Record])
 
 
 def _outside(times: SessionTimeline, segments: Sequence[Record]) -> Iterator[Finding]:
-    early, late = times.gathered - SOON, times.ended + SOON
+    early = times.gathered - SOON
+    late = times.ended + SOON
     # A recorder goes on until the application, which may be down, tells it of the end.
     run = span_containing(merge_spans(map(span_of, segments), SOON), times.ended)
-    foreign, misdated, afterwards = list[float](), 0, 0
+    foreign = list[float]()
+    misdated = 0
+    afterwards = 0
     for segment in segments:
-        (begin, end), written = span_of(segment), segment.get("time_ms", 0) / 1000
+        begin, end = span_of(segment)
+        written = segment.get("time_ms", 0) / 1000
         if end >= early and begin <= late:
             continue
         if early <= written <= late and abs(written - end) < CLOCK_STEP:
@@ -179,7 +184,8 @@ def _unreported_heads(times: SessionTimeline, whole: Sequence[Span]) -> Iterator
     for at in times.lines:
         place = bisect_right(heads, at)
         # An application that is back may end the session before the recorder has found it again.
-        before, after = heads[place - 1], heads[place] if place < len(heads) else times.ended
+        before = heads[place - 1]
+        after = heads[place] if place < len(heads) else times.ended
         late = at - before > HEADS_APART and after - at > BACK_WITHIN
         if late and at <= until and not clip_spans(times.stops, at - 1, at + 1):
             hidden.append((before, min(after, until)))
@@ -207,7 +213,9 @@ def _hidden_gaps(
     """Reports gaps that are in the recorder's manifest but missing from the log."""
     tracks = {row["track"]: row for row in records if row["type"] == "segment"}
     restarts = sorted(row["time_ms"] / 1000 for row in records if row["type"] == "resume")
-    hidden, unplayable, forgotten = [], list[Span](), list[Span]()
+    hidden = []
+    unplayable = list[Span]()
+    forgotten = list[Span]()
     for number, gap in enumerate((row for row in records if row["type"] == "gap"), 1):
         begin, end = _span(gap)
         same = times.gaps.get(number) == (gap["track"], gap["from_ms"], gap["to_ms"])
@@ -295,10 +303,12 @@ def _empty(
         for span in subtract_spans(subtract_spans(missing, whole), times.stops)
         if span[1] - span[0] >= QUIET
     ]
-    total, lacking = total_seconds(times.working), total_seconds(missing)
+    total = total_seconds(times.working)
+    lacking = total_seconds(missing)
     spans = join((format_span(*span) for span in empty[:MAX_NAMED]), ", ")
     if lacking > A_WHILE / 3 and lacking > total / 2:
-        there, of = format_duration(total - lacking), format_duration(total)
+        there = format_duration(total - lacking)
+        of = format_duration(total)
         rest = phrase("coverage.nothing", spans=spans) if spans else ""
         yield finding(
             "coverage.mostly_unrecorded",

@@ -215,7 +215,8 @@ def _late_pieces(
     home: LocalKnowledge | None,
 ) -> Sequence[supplement.Piece]:
     """Verifies audio clips uploaded after a lost connection; returns them with a `valid` flag."""
-    late, names = _supplement_in(source), set(source.names())
+    late = _supplement_in(source)
+    names = set(source.names())
     valid = False
     if late.broken_line:
         findings.add("manifest.supplement_altered", line=late.broken_line)
@@ -304,7 +305,8 @@ def _destroyed(
     home: LocalKnowledge | None,
 ) -> bool:
     """Whether a valid destruction certificate explains missing files; a cell needs its own."""
-    known, destroyed = home.committees if home else (), False
+    known = home.committees if home else ()
+    destroyed = False
     for certificate in read_json(source, DESTRUCTION) or ():
         if check_certificate(certificate, log, manifest.heads, known, findings):
             destroyed |= part or certificate["statement"]["side"] == "cell"
@@ -361,7 +363,8 @@ def _files(
 def _altered(form: str, record: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> Finding:
     """Reports an altered file, with whose it is and when, if its record says so."""
     try:
-        (begin, end), name = span_of(record), names_of(log).get(person_of(record))
+        begin, end = span_of(record)
+        name = names_of(log).get(person_of(record))
         return finding(
             "manifest.segment_altered",
             moment_at(begin),

@@ -57,17 +57,20 @@ def speaking_times(log: Sequence[VerifiedEntry]) -> dict[str, list[Span]]:
 def _speakers(log: Iterable[VerifiedEntry]) -> Iterator[tuple[float, str]]:
     """Yields (time, person who may speak) after each log entry; "" means nobody."""
     chair = floor = muted = ""
-    sitting, gone = False, set[str]()
+    sitting = False
+    gone = set[str]()
     for entry in log:
         data = entry.data or {}
         person = str(data.get("person", ""))
         match entry.type:
             case "opened":
-                chair, sitting = entry.actor, True
+                chair = entry.actor
+                sitting = True
             case "chair-taken" | "chair-handed":
                 chair = person
             case "floor-given":
-                floor, muted = person, ""
+                floor = person
+                muted = ""
             case "floor-ended":
                 floor = ""
             case "muted" if data.get("source") == "microphone" and person == (floor or chair):
@@ -105,7 +108,8 @@ def _track_times(records: Sequence[Mapping[str, Any]]) -> list[Span]:
     lost = merge_spans((gap["from_ms"] + PACKET_MS, gap["to_ms"]) for gap in losses)
     spans = [segment_times(segment) for segment in segments]
     for segment, following in pairwise(segments):
-        end, begin = segment_times(segment)[1], following["start_utc_ms"]
+        end = segment_times(segment)[1]
+        begin = following["start_utc_ms"]
         slipped = segment.get("closed") == "cut" and 0 < begin - end <= LONGEST_SLIP_MS
         if slipped and not clip_spans(lost, end, begin):
             spans.append((end, begin))

@@ -35,7 +35,8 @@ TYPE = "late"
 TRACK_PREFIX = "late-"
 ENTRY_TYPES = (*times.ENTRY_TYPES, "device-certified", "device-key-revoked")
 AFTER_CLOSE_MS = 15 * 60_000
-SHORTEST_MS, LONGEST_MS = 100, 20_000
+SHORTEST_MS = 100
+LONGEST_MS = 20_000
 MAX_OVERLAP_MS = 200  # with live sound: a segment's time is corrected when it is finished
 MAX_PIECES = 2000
 MAX_AUDIO_BYTES = 96 * 1024
@@ -182,7 +183,8 @@ class PieceRule:
         return self._certified[_device_of(piece)] > times.segment_times(piece)[1]
 
     def _is_signed(self, line: Mapping[str, Any]) -> bool:
-        signed, device = line["statement"], _device_of(line)
+        signed = line["statement"]
+        device = _device_of(line)
         revoked = self._revoked.get(device, float("inf")) < line["time_ms"]
         if signed["purpose"] == PURPOSE and device in self._keys and not revoked:
             with suppress(VotingError):

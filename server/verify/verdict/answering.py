@@ -49,8 +49,10 @@ from voting.translatable import join, translate
 
 QUESTIONS: Mapping[Question, str] = {name: phrase(f"answers.{name}") for name in get_args(Question)}
 _UNKNOWN = phrase("answers.unknown")
-_UNREADABLE, _ERASED = ground("answers.unreadable"), ground("answers.erased")
-_ALTERED, _NO_LAW = ground("answers.altered"), ground("answers.law_unchecked")
+_UNREADABLE = ground("answers.unreadable")
+_ERASED = ground("answers.erased")
+_ALTERED = ground("answers.altered")
+_NO_LAW = ground("answers.law_unchecked")
 _INCOMPLETE = ground("answers.incomplete")
 
 
@@ -64,7 +66,8 @@ def answer(
 
     `outside` is given only at the committee. `manifest` holds the recorder's records.
     """
-    checks, known = list(findings), outside or Outside()
+    checks = list(findings)
+    known = outside or Outside()
     grounds = [*map(_as_ground, checks), *known.grounds]
     intact = _intact(_of(grounds, "intact"))
     if any(row.code == CHECK_FAILED for row in grounds):  # it may have concerned any answer
@@ -109,7 +112,8 @@ def own_failures(answers: Answers) -> list[Finding]:
 
 
 def _as_ground(check: Finding) -> Ground:
-    code, words = check.code or check.level, check.sentence
+    code = check.code or check.level
+    words = check.sentence
     if isinstance(words, Text) and row_of(words.key).weight:
         return replace(ground_from(words, check.moment), code=code)
     tone = "doubt" if check.doubt and check.level != "broken" else WEIGHTS[check.level][1]
@@ -175,7 +179,8 @@ def _intact(found: Sequence[Ground]) -> Answer:
         headline = {"bad": "differs", "doubt": "look"}.get(tone, "in_part")
         sentence = _leading(leading)
     else:
-        headline, sentence = "destroyed", phrase("answers.rest_unchanged")
+        headline = "destroyed"
+        sentence = phrase("answers.rest_unchanged")
     facts = tuple(_part_fact(part, grounds, tone) for part in get_args(Part) if part)
     return Answer(tone, phrase(f"answers.{headline}"), sentence, grounds, facts)
 

@@ -39,7 +39,8 @@ def with_count(history: History, vote: HeldVote, void: Ground) -> Ground:
 def pause_grounds(history: History) -> Iterator[Ground]:
     """Yields notes on members whose camera and microphone paused while they voted secretly."""
     for motion, by_person in slip_pauses(history.log).items():
-        vote, longest = history.votes[motion], max(map(total_seconds, by_person.values()))
+        vote = history.votes[motion]
+        longest = max(map(total_seconds, by_person.values()))
         key = "votes.long_slip_pause" if longest > LONG_PAUSE else "votes.slip_pause"
         pauses = {"count": len(by_person), "longest": format_duration(longest)}
         yield ground(key, vote.opening.seq, title=vote.title, **pauses)

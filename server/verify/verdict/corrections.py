@@ -9,7 +9,8 @@ from server.verify.log.vote_history import History
 def correction_grounds(history: History) -> Iterator[Ground]:
     numbers = {item["id"]: item["number"] for item in history.terms["items"]}
     for entry in history.corrections:
-        data, key = entry.data or {}, f"session.{entry.type.replace('-', '_')}"
+        data = entry.data or {}
+        key = f"session.{entry.type.replace('-', '_')}"
         match entry.type:
             case "readmitted" | "hand-lowered":
                 yield ground(key, entry.seq, name=history.names([data["person"]]))

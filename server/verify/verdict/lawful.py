@@ -63,7 +63,8 @@ def _permit(history: History, rules: RuleSet) -> Ground:
     if not (permit["number"] and permit["valid_until"]):
         required = rules.flag("online.authorisation_required")
         return ground("session.permit_missing" if required else "session.permit_optional", 1)
-    opened, until = history.first("opened"), date.fromisoformat(permit["valid_until"])
+    opened = history.first("opened")
+    until = date.fromisoformat(permit["valid_until"])
     cited = {"number": permit["number"], "until": f"{until:%d/%m/%Y}"}
     if opened and until < opened.time.astimezone(VIETNAM).date():
         return ground("session.permit_expired", opened.seq, **cited)
@@ -71,8 +72,10 @@ def _permit(history: History, rules: RuleSet) -> Ground:
 
 
 def _eligibility(history: History, rules: RuleSet) -> Ground:
-    claim, people = history.terms["eligibility"], history.roll.people
-    claimed, needed = claim["cannot_meet"], claim["needed"]
+    claim = history.terms["eligibility"]
+    people = history.roll.people
+    claimed = claim["cannot_meet"]
+    needed = claim["needed"]
     share = {"claimed": claimed, "members": claim["denominator"], "needed": needed}
     if claimed < needed:
         return ground("session.ineligible", 1, **share)
@@ -94,7 +97,8 @@ def _notice(history: History, rules: RuleSet) -> Iterator[Ground]:
     """Yields findings on the notice period (never a fault), late documents and the start."""
     starts_at = _starts_at(history)
     summons = [entry for entry in history.log if entry.type in ("convened", "rescheduled")][-1]
-    ahead, lead = starts_at - summons.time, timedelta(days=rules.number("materials.lead_days"))
+    ahead = starts_at - summons.time
+    lead = timedelta(days=rules.number("materials.lead_days"))
     key = "session.notice" if ahead >= lead else "session.short_notice"
     yield ground(key, summons.seq, what=phrase(f"session.{summons.type}"), when=_notice_text(ahead))
     added = (
@@ -170,8 +174,10 @@ def working_time(history: History) -> timedelta | None:
     """Returns a closed session's length without recesses and the time it was left open."""
     if (end := history.first("closed")) is None or history.first("opened") is None:
         return None
-    leaderless, approval = (end.data or {}).get("leaderless_since"), _approval(history) or end
-    afterwards, end = history.log[approval.seq : end.seq], approval
+    leaderless = (end.data or {}).get("leaderless_since")
+    approval = _approval(history) or end
+    afterwards = history.log[approval.seq : end.seq]
+    end = approval
     for entry in afterwards:
         acted = is_step(entry, history.roll.people) and entry.type not in _NO_WORK
         works = not leaderless if entry.type == "closed" else acted

@@ -50,7 +50,8 @@ def _subject(vote: HeldVote) -> tuple[object, ...]:
 def _settled(vote: HeldVote) -> bool | None:
     """Whether a vote had passed when it was voided; None if the outcome was still open."""
     if vote.secret:
-        count, needed = vote.secret_in_favour, vote.threshold.needed(vote.base.size)
+        count = vote.secret_in_favour
+        needed = vote.threshold.needed(vote.base.size)
         return None if count is None else count >= needed
     tally = vote.count()
     waiting = sum(row.choice is None and row.member in vote.there for row in tally.by_member)
@@ -74,7 +75,8 @@ def _figures(vote: HeldVote) -> Text:
 def _voided(vote: HeldVote, repeat: HeldVote | None) -> Ground:
     reason = str(vote.result["reason"]).rstrip(". ")
     void = phrase("votes.void", title=vote.title, figures=_figures(vote), reason=reason)
-    passed, seq = _settled(vote), vote.last.seq
+    passed = _settled(vote)
+    seq = vote.last.seq
     if repeat is None:
         return ground("votes.voided_passed" if passed else "votes.voided", seq, void=void)
     if passed is None and _turned_by_other_choices(vote, repeat):
@@ -112,7 +114,8 @@ def _same_question(vote: HeldVote, other: HeldVote) -> bool:
 
 
 def _resembles(vote: HeldVote, other: HeldVote) -> bool:
-    words, others = set(_words(vote)), set(_words(other))
+    words = set(_words(vote))
+    others = set(_words(other))
     return _is_plain(other) and len(words & others) >= RESEMBLING * len(words | others)
 
 
@@ -150,7 +153,8 @@ def _put_out(history: History) -> Iterator[Ground]:
 
 def _removed(history: History, entry: VerifiedEntry) -> Ground:
     data = entry.data or {}
-    name, back = history.names([data["person"]]), ""
+    name = history.names([data["person"]])
+    back = ""
     if entry.type != "removed":
         return ground("votes.barred", entry.seq, name=name, document=data["document"])
     for step in (step for step in history.corrections if step.seq > entry.seq):
@@ -225,11 +229,13 @@ def _marked_away(history: History, vote: HeldVote, people: list[str]) -> Ground:
 
 def _not_voted(vote: HeldVote, silent: frozenset[str]) -> Ground:
     """Reports how many attendees did not vote, without names, and flags a hasty close."""
-    waiting, seq = silent & vote.here, vote.last.seq
+    waiting = silent & vote.here
+    seq = vote.last.seq
     if vote.lasted < HASTY and vote.could_change(waiting):
         figures = {"seconds": vote.lasted.seconds, "count": len(waiting)}
         return ground("votes.closed_early", seq, title=vote.title, **figures)
-    away, held = len(silent - waiting), silent & (vote.callers_barred | vote.callers_kept_out)
+    away = len(silent - waiting)
+    held = silent & (vote.callers_barred | vote.callers_kept_out)
     why = phrase("votes.away_or_held" if held else "votes.away", count=away) if away else ""
     outcome = phrase("votes.decided" if vote.for_names else "votes.lost")
     return ground(

@@ -13,7 +13,8 @@ def telephone_grounds(history: History, rules: RuleSet) -> Iterator[Ground]:
         return
     calls = history.roll.telephones
     if callers := sorted(calls.identified):
-        names, source = history.names(callers), rules.rule("telephone.allowed").source
+        names = history.names(callers)
+        source = rules.rule("telephone.allowed").source
         yield ground("session.telephone", first.seq, count=len(callers), names=names, source=source)
     if calls.unidentified:
         yield ground("session.call_unidentified", first.seq, count=calls.unidentified)

@@ -80,7 +80,8 @@ def weigh_vote(
     confirmed = set(direct) if hides_choices else support.vouched
     recovered = recovered_ballot_grounds(history, vote, confirmed)
     grounds = (*recovered, *ballots.grounds(), *support.grounds())
-    missing, in_favour = support.missing, ballots.in_favour
+    missing = support.missing
+    in_favour = ballots.in_favour
     tone: Tone = "open" if missing else "good"
     label = "counted" if vote.secret else "passed" if ballots.passed else "rejected"
     if missing:
@@ -140,7 +141,9 @@ class _Support:
     def __init__(
         self, history: History, vote: HeldVote, direct: Mapping[str, Statement], earlier: bool
     ) -> None:
-        self.vote, base, cast = vote, set(vote.base.members), set(vote.counted)
+        self.vote = vote
+        base = set(vote.base.members)
+        cast = set(vote.counted)
         declared = {item["id"]: item.get("contents", ()) for item in history.terms["items"]}
         self.contents = declared.get(vote.proposal["item"], ())
         excluded = (vote.opening.data or {})["excluded"]
@@ -220,12 +223,16 @@ class _Ballots:
         direct: set[str],
         vouched: set[str],
     ) -> None:
-        self.history, self.vote, self.direct = history, vote, direct
+        self.history = history
+        self.vote = vote
+        self.direct = direct
         self.passed = bool(vote.result["passed"])
-        self.base, self.needed = int(vote.result["base"]), int(vote.result["needed"])
+        self.base = int(vote.result["base"])
+        self.needed = int(vote.result["needed"])
         self.changed = {who: cast for who, cast in vote.replaced.items() if who not in vouched}
         counted = vote.counted
-        self.cast, self.in_favour = len(counted), _in_favour(vote)
+        self.cast = len(counted)
+        self.in_favour = _in_favour(vote)
         self.hands = {who for who, cast in counted.items() if cast.by_hand}
         self.callers = {who for who, cast in counted.items() if cast.by_telephone}
         self.room_recorded = recorded.shows_room(vote.opening.time, vote.last.time)
@@ -275,7 +282,8 @@ class _Ballots:
         return self._share("telephone_confirmed" if decides else "telephone", self.callers, decides)
 
     def _replaced(self) -> Ground:
-        vote, unconfirmed = self.vote, self.changed
+        vote = self.vote
+        unconfirmed = self.changed
         if vote.count(unconfirmed).passed == self.passed:
             name = "replaced" if unconfirmed else "replaced_confirmed"
             return _about(vote, name, count=len(vote.replaced))

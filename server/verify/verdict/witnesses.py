@@ -70,12 +70,14 @@ def witnesses_answer(
     history: History, recorded: Recorded, outside: Outside | None, more: Sequence[Ground]
 ) -> tuple[Answer, tuple[VoteWitnesses, ...]]:
     """Judges whether enough members confirmed the session's record, overall and for each vote."""
-    statements, keys = outside.statements if outside else {}, {row.key for row in more}
+    statements = outside.statements if outside else {}
+    keys = {row.key for row in more}
     direct = {person: said for person, said in statements.items() if said.is_direct}
     earlier = "confirmations.earlier" in keys
     weighed = [weigh_vote(history, vote, recorded, direct, earlier) for vote in history.announced]
     votes = tuple(vote.figures for vote in weighed)
-    attended, confirmed = len(history.attended), len(direct.keys() & history.attended)
+    attended = len(history.attended)
+    confirmed = len(direct.keys() & history.attended)
     # As it would be if everybody who still can were to confirm.
     awaited = outside.awaited if outside and outside.awaited is not None else history.roll.people
     in_full = {person: said for person, said in direct.items() if not said.is_abridged}
@@ -101,10 +103,12 @@ def witnesses_answer(
         ]
     )
     if (tone := grounds[0].tone) in ("bad", "doubt"):
-        sentence, why = grounds[0].sentence, alarmed(grounds).headline
+        sentence = grounds[0].sentence
+        why = alarmed(grounds).headline
         headline = _words("headline_alarmed", why=why, confirmed=confirmed, attended=attended)
     else:
-        tone, why = states[0].tone, _words("headline_offline")
+        tone = states[0].tone
+        why = _words("headline_offline")
         sentence = join(_sentences(history, recorded, states, grounds))
         headline = _words("headline", confirmed=confirmed, attended=attended)
         if tone == "open" and any(row.code == "unable_decided" for row in of_votes):
@@ -224,7 +228,8 @@ def _result_facts(
         weakest = max(votes, key=lambda vote: vote.wanted - vote.figures.confirmed)
         total = Fact(_words("fact_results"), f"{settled}/{len(votes)}")
         return [total, _vote_fact(history, weakest)]
-    count, shown = len(history.attended), sum(map(recorded.shows, history.attended))
+    count = len(history.attended)
+    shown = sum(map(recorded.shows, history.attended))
     held = _words("share", confirmed=confirmed, of=count, needed=count // 2 + 1)
     facts = [_vote_fact(history, vote) for vote in votes] or [Fact(_words("fact_attended"), held)]
     room = _words("besides_room") if recorded.shows(ROOM) else ""
@@ -233,8 +238,10 @@ def _result_facts(
 
 
 def _vote_fact(history: History, weighed: WeighedVote) -> Fact:
-    vote, figures = weighed.vote, weighed.figures
-    item, announced = vote.proposal["item"], history.announced
+    vote = weighed.vote
+    figures = weighed.figures
+    item = vote.proposal["item"]
+    announced = history.announced
     numbers = {line["id"]: line["number"] for line in history.terms["items"]}
     if item in numbers and sum(other.proposal["item"] == item for other in announced) == 1:
         where = _words("item", number=numbers[item])

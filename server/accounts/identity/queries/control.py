@@ -101,7 +101,8 @@ def require(
 
 def holders(conn: Connection, power: Power, account_id: str, day: date) -> list[str]:
     """Returns other active people with the permission `power` over the account, leaders first."""
-    account, tree = load(conn, account_id), tree_on(conn, day)
+    account = load(conn, account_id)
+    tree = tree_on(conn, day)
     places = {body_of_cell(conn, ("", entry.cell_id), day) for entry in account.entries}
     places |= {tree.root, *(body_id for _, body_id in account.staff_roles)}
     above = {body_id for place in places for body_id in tree.chain(tree.heir(place))}
@@ -121,11 +122,13 @@ def refusal(conn: Connection, power: Power, account_id: str, day: date) -> Refus
     if helpers := holders(conn, power, account_id, day):
         text = "account_elsewhere" if cell_id else "account_of_no_cell"
     elif cell_id is None:
-        text, helpers = "account_unmanaged", holders(conn, "consent", account_id, day)
+        text = "account_unmanaged"
+        helpers = holders(conn, "consent", account_id, day)
     elif helpers := holders(conn, "vouch", account_id, day):
         text = "account_needs_reset"
     else:
-        text, helpers = "account_without_leader", holders(conn, "administer", account_id, day)
+        text = "account_without_leader"
+        helpers = holders(conn, "administer", account_id, day)
     kind = Conflict if power == "contact" else Forbidden
     cell = accounts.cell_name(conn, cell_id or "") or ""
     return kind("account_elsewhere", cell=cell, names=names(conn, helpers)).with_message(text)

@@ -118,7 +118,8 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
         .outerjoin(cell_body, placed & on_day(cell_body, today))
         .where(*stays)
     )
-    active, blank = role.c.ended_at.is_(None), literal("")
+    active = role.c.ended_at.is_(None)
+    blank = literal("")
     in_a_cell = exists().where(member.c.account_id == role.c.account_id, *stays)
     staff = (
         select(
@@ -132,7 +133,8 @@ def _people(bodies: Collection[str], today: date, now: datetime) -> Subquery:
         .where(active, role.c.cell_id.is_(None), ~in_a_cell)
         .group_by(role.c.account_id)
     )
-    placed_people, link = members.union_all(staff).subquery(), one_time_link
+    placed_people = members.union_all(staff).subquery()
+    link = one_time_link
     live = (link.c.account_id == account.c.id) & link.c.used_at.is_(None)
     usable = factor.c.confirmed_at.is_not(None), factor.c.revoked_at.is_(None)
     has_factor = exists().where(factor.c.account_id == account.c.id, *usable)

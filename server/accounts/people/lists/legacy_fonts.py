@@ -22,7 +22,11 @@ _TCVN3 = dict(
         strict=True,
     )
 )
-_HUYEN, _HOI, _NGA, _SAC, _NANG = "\u0300", "\u0309", "\u0303", "\u0301", "\u0323"
+_HUYEN = "\u0300"
+_HOI = "\u0309"
+_NGA = "\u0303"
+_SAC = "\u0301"
+_NANG = "\u0323"
 _TONES = {"ø": _HUYEN, "û": _HOI, "õ": _NGA, "ù": _SAC, "ï": _NANG}
 _CIRCUMFLEX = {"â": "", "à": _HUYEN, "å": _HOI, "ã": _NGA, "á": _SAC, "ä": _NANG}
 _BREVE = {"ê": "", "è": _HUYEN, "ú": _HOI, "ü": _NGA, "é": _SAC, "ë": _NANG}

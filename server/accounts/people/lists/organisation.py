@@ -29,7 +29,9 @@ from server.base.user_text import one_line, shorten
 
 Severity = Literal["error", "skipped", "proposed", "changed", "note"]  # the gravest first
 
-MAX_FILE, MAX_SHEETS, MAX_ROWS = 30 * MB, 300, 150_000
+MAX_FILE = 30 * MB
+MAX_SHEETS = 300
+MAX_ROWS = 150_000
 MAX_CELL = 1000  # members; more means that the list's cells were not recognised
 # One sheet and one row more are read, to tell that the list has too many.
 LIMITS = Limits(MAX_FILE, MAX_FILE, MAX_SHEETS + 1, MAX_ROWS + 1, memory=2048 * MB, seconds=120)
@@ -153,13 +155,16 @@ class _Reading:
         self.listing = Organisation()
         self.has_row_without_cell = False
         self._cell = Unit(party_cells.key_of(cell_name), cell_name) if cell_name else None
-        self._today, self._kind, self._officers = today, kind, officers
+        self._today = today
+        self._kind = kind
+        self._officers = officers
         self._answers = answers  # by unclear title
         self._owners: dict[str, Place] = {}  # by code
         self._first: dict[Place, Place] = {}  # as it was first written
 
     def read(self, table: Table, tracker: PlaceTracker) -> None:
-        parsed, sheet = self.listing, shorten(table.sheet, 40)
+        parsed = self.listing
+        sheet = shorten(table.sheet, 40)
         if table.twice:
             text = say("csv.column_twice", column=shorten(table.twice, 40))
             parsed.findings.append(Finding("error", Source(sheet), text))
@@ -167,7 +172,8 @@ class _Reading:
         reader = TableReader(table, [], self._today, self._kind)
         section: MemberKind | None = None
         for row in map(with_name, table.rows):
-            source, was = Source(sheet, row.line, shorten(row.cells["name"], 80)), tracker.place
+            source = Source(sheet, row.line, shorten(row.cells["name"], 80))
+            was = tracker.place
             if _is_person(row, table):
                 place = tracker.follow_person(row)
                 section = section if was.cell is None or place == was else None
@@ -190,7 +196,8 @@ class _Reading:
         self.listing.findings.append(Finding("error", source, say(f"list.{code}", **words)))
 
     def _add_place(self, place: Place, row: Row, source: Source) -> None:
-        commune, base = Place(place.commune), Place(place.commune, place.base)
+        commune = Place(place.commune)
+        base = Place(place.commune, place.base)
         for level in (commune, base, place):
             if level not in self.listing.places and level != Place():
                 self.listing.places[level] = replace(source, name="")
@@ -221,7 +228,8 @@ class _Reading:
     def _add_person(
         self, reader: TableReader, row: Row, source: Source, place: Place, kind: MemberKind | None
     ) -> None:
-        listing, written = self.listing, row.cells.get("office", "")[:300]
+        listing = self.listing
+        written = row.cells.get("office", "")[:300]
         offices = offices_in(written)
         in_no_cell = place.cell is None or not row.cells.get("party_cell", "x")
         only_officer = in_no_cell if "officer" in offices else bool(written) and not place.cell
@@ -232,7 +240,8 @@ class _Reading:
             if has_left or not (only_officer or "officer" in offices):
                 listing.passed += 1
                 return
-            place, offices = Place(place.commune, place.base), frozenset(["officer"])
+            place = Place(place.commune, place.base)
+            offices = frozenset(["officer"])
         elif only_officer:
             listing.passed += 1
             return

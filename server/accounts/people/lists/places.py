@@ -93,7 +93,8 @@ class PlaceTracker:
         for title in table.titles_above:
             for line in title.splitlines():
                 self._heading(line)
-        titled, name = self.place, table.sheet
+        titled = self.place
+        name = table.sheet
         self.place = Place()
         if not self._heading(name) and sheets_are_units and party_cells.may_name_a_cell(name):
             has_cells = "party_cell" in table.fields or titled.cell or _has_cell_headings(table)
@@ -128,7 +129,8 @@ class PlaceTracker:
         was = self.place
         texts = {level: row.cells.get(level, "")[:300] for level in _LEVELS}
         if "commune" not in self._columns and _COMMUNE.fullmatch(texts["base"]):
-            texts["commune"], texts["base"] = texts["base"], ""
+            texts["commune"] = texts["base"]
+            texts["base"] = ""
         dittos = {level for level, text in texts.items() if text.casefold() in _DITTO}
         written = {level for level, text in texts.items() if text} - dittos
         blank = {level for level in self._columns if not texts[level]}

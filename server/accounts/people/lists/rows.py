@@ -113,7 +113,8 @@ def read_list(
             return _refused(line, "too_many_columns", most=MAX_COLUMNS)
         return _refused(line, "no_header")
     by_cell = _split_by_cell(tables, open_cell)
-    names, own = list(by_cell), party_cells.key_of(open_cell)
+    names = list(by_cell)
+    own = party_cells.key_of(open_cell)
     foreign = bool(open_cell) and any(name and party_cells.key_of(name) != own for name in names)
     if len(names) < 2 and not foreign:
         return _read_largest(tables, today, kind)
@@ -173,7 +174,8 @@ def _rows_by_cell(table: Table, current: str, names: dict[str, str]) -> dict[str
 
 
 def is_person(row: Row, table: Table) -> bool:
-    name, phone = row.cells.get("name", ""), row.cells.get("phone", "")
+    name = row.cells.get("name", "")
+    phone = row.cells.get("phone", "")
     numbered = any(char.isdigit() for char in row.cells.get("number", ""))
     known = (
         bool(lists_cells.phones(phone))
@@ -345,7 +347,8 @@ class TableReader:
 
     def passed_over(self) -> list[str]:
         """Returns notes on the columns and values that were ignored so far."""
-        table, notes = self._table, []
+        table = self._table
+        notes = []
         if table.passed:
             columns = ", ".join(f"“{shorten(title, 40)}”" for title in table.passed[:30])
             notes.append(say("csv.columns_passed", columns=columns))
@@ -383,7 +386,8 @@ class TableReader:
 
 def with_name(row: Row) -> Row:
     """Returns the row with a single name value, joining family and given name if separate."""
-    family, given = row.cells.get("family", ""), row.cells.get("given", "")
+    family = row.cells.get("family", "")
+    given = row.cells.get("given", "")
     name = lists_cells.name_in(row.cells.get("name", "") or f"{family} {given}".strip())
     return replace(row, cells={**row.cells, "name": name})
 

@@ -135,7 +135,8 @@ def party_dates(row: Row, today: date) -> dict[str, date] | None:
         if len(days) < lists_cells.written_dates(text):
             return None
         dates |= dict(zip(names, days, strict=False))
-    admitted, official = dates.get("admitted_on"), dates.get("official_on")
+    admitted = dates.get("admitted_on")
+    official = dates.get("official_on")
     if official and official > today:  # the day on which probation will end
         del dates["official_on"]
     in_order = not (admitted and official and official < admitted)

@@ -88,7 +88,8 @@ def _header(
         lower = ["" if [title] == titles[n : n + 1] else title for n, title in enumerate(lower)]
         if sum(map(bool, lower)) < least or not _continues_header(titles, lower):
             break
-        titles, below = _joined(titles, lower), below + 1
+        titles = _joined(titles, lower)
+        below = below + 1
     fields = {_field_of(title, organisation) for title in titles} - {None}
     has_name = "name" in fields or "given" in fields
     if not has_name or len(fields) < 2:
@@ -124,7 +125,8 @@ def _joined(titles: list[str], second: list[str]) -> list[str]:
     wide = max(len(titles), len(second))
     titles = titles + [""] * (wide - len(titles))
     second = second + [""] * (wide - len(second))
-    above, joined = "", []
+    above = ""
+    joined = []
     for title, own in zip(titles, second, strict=True):
         above = title or (above if own else "")
         joined.append(f"{above} {own}".strip())
@@ -178,7 +180,8 @@ def _fill_merged(
 
     Returns the columns filled.
     """
-    lines, filled = [line for line, _ in rows], set[Field]()
+    lines = [line for line, _ in rows]
+    filled = set[Field]()
     ends: dict[int, int] = {}  # by column; a crafted file may have ranges that overlap
     for column, first, last in sorted(sheet.merged):
         name = fields[column] if column < len(fields) else None

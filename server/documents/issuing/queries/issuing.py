@@ -30,7 +30,8 @@ def drafts(conn: Connection, session_id: str) -> dict[str, IssuedDraftRow]:
 
 def put_draft(conn: Connection, session_id: str, name: str, after: int, texts: Values) -> bool:
     """Saves a document draft. Returns False unless `after` is its current revision (0 if new)."""
-    key, values = {"session_id": session_id, "name": name}, {"revision": after + 1, "texts": texts}
+    key = {"session_id": session_id, "name": name}
+    values = {"revision": after + 1, "texts": texts}
     if after == 0:
         return insert_if_absent(conn, issued_draft, {**key, **values})
     changed = update(issued_draft).filter_by(**key, revision=after).values(**values)

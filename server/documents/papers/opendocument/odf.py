@@ -45,7 +45,8 @@ def centimetres(length: str | None) -> float:
 
 def remove(element: Element) -> None:
     """Removes an XML element but keeps the text that follows it."""
-    parent, before = element.getparent(), element.getprevious()
+    parent = element.getparent()
+    before = element.getprevious()
     if parent is None:
         return
     if element.tail and before is not None:

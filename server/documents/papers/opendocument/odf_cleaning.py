@@ -52,7 +52,8 @@ _METADATA_FIELDS = """
     text:title text:subject text:description text:keywords text:user-defined text:initial-creator
     text:creator text:author-name text:creation-date text:modification-date text:dde-connection
 """
-_START, _END = name("text:change-start"), name("text:change-end")
+_START = name("text:change-start")
+_END = name("text:change-end")
 _GRID = tuple(name(f"table:{tag}") for tag in ("table-column", "table-cell", "covered-table-cell"))
 
 
@@ -159,12 +160,14 @@ def remove_deleted_text(root: Element) -> None:
 
 
 def _join_next(paragraph: Element) -> None:
-    following, parent = paragraph.getnext(), paragraph.getparent()
+    following = paragraph.getnext()
+    parent = paragraph.getparent()
     if not text_of(paragraph) and not find(paragraph, ".//draw:*"):
         remove(paragraph)
         if parent.tag == name("text:list-item") and len(parent) == 0:
             remove(parent)
     elif following is not None and following.tag in PARAGRAPHS:
-        following.tag, following.tail = name("text:span"), None
+        following.tag = name("text:span")
+        following.tail = None
         following.attrib.clear()
         paragraph.append(following)

@@ -20,7 +20,8 @@ _SPACES = {name(f"text:{tag}") for tag in ("s", "tab", "line-break", "note", "ru
 
 def odf_listing(root: Element, only: list[Sheet] | None = None) -> list[Listed]:
     """Lists the paragraphs. If a workbook hides cells, `only` names those that may be quoted."""
-    styles, listing = Styles(root), []
+    styles = Styles(root)
+    listing = []
     places = dict(_places(root))
     parts = find(root, "office:body/office:text | office:body/*/draw:page") or find(
         root, "office:body/*/table:table"

@@ -46,7 +46,8 @@ def shape_blocks(shape: Element, styles: Styles) -> list[TextBlock]:
         cells = [[_cell(cell, styles) for cell in find(row, "table:table-cell")] for row in rows]
         table = TextBlock(kind="table", rows=cells)
         return [table] if table.text.strip() else []
-    blocks, box = list(_paragraphs(shape, styles)), box_of(shape)
+    blocks = list(_paragraphs(shape, styles))
+    box = box_of(shape)
     if not blocks and find(shape, "draw:image") and box.width * box.height >= LARGE_PICTURE:
         return [_paragraph(unread("picture"))]
     return blocks

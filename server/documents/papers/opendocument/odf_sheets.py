@@ -25,10 +25,12 @@ from server.documents.papers.text import TextBlock
 MAX_ROWS = 20_000  # visible ones with a value; more never fit on the pages of an attachment
 A4 = (21.0, 29.7)  # cm
 MARGIN = 1.5  # cm
-SMALLEST_UPRIGHT, SMALLEST = 0.8, 0.7  # scales at which the page is turned, and enlarged
+SMALLEST_UPRIGHT = 0.8  # the scale at which the page is turned
+SMALLEST = 0.7  # the scale at which the page is enlarged
 WIDEST = 300.0  # cm
 _RANGE = re.compile(r"\.\$?([A-Z]+)\$?(\d+)(?::(?:'[^']*'|[^. ]*)\.\$?([A-Z]+)\$?(\d+))?(?: |$)")
-_COLUMN, _ROW = name("table:table-column"), name("table:table-row")
+_COLUMN = name("table:table-column")
+_ROW = name("table:table-row")
 _STYLE = name("table:style-name")
 _CELL_STYLE = "style:table-cell-properties"
 
@@ -61,7 +63,8 @@ def style_cells(root: Element) -> None:
 
 def shrink_numbers(root: Element) -> None:
     """Makes numeric cells shrink to fit their column instead of showing ###."""
-    styles, (automatic,) = Styles(root), find(root, "office:automatic-styles")
+    styles = Styles(root)
+    (automatic,) = find(root, "office:automatic-styles")
     renamed: dict[str, str] = {}
     values = "[@office:value or @office:date-value or @office:time-value]"
     for cell in find(root, f"office:body/office:spreadsheet//table:table-cell{values}"):

@@ -92,7 +92,9 @@ def needs_ocr(page: Page, areas: list[Area]) -> bool:
 
 def _edges(grey: Pixels) -> tuple[Mask, Mask]:
     """The short upright edges, and the long ones."""
-    edges, left, right = np.zeros(grey.shape, np.bool_), grey[:, :-2], grey[:, 2:]
+    edges = np.zeros(grey.shape, np.bool_)
+    left = grey[:, :-2]
+    right = grey[:, 2:]
     edges[:, 1:-1] = np.maximum(left, right) - np.minimum(left, right) > CONTRAST
     borders = upright_runs(widened(edges, 1), BORDER)
     return upright_runs(edges & ~widened(borders, 1), 4), borders

@@ -43,14 +43,16 @@ class _Column:
     def of(cls, lines: Sequence[Line]) -> "_Column":
         steps = [(b.baseline - a.baseline) / a.size for a, b in pairwise(lines)]
         usual = sorted(step for step in steps if 0.8 < step < 2.6) or [1.2]
-        lefts, rights = sorted(line.left for line in lines), sorted(line.right for line in lines)
+        lefts = sorted(line.left for line in lines)
+        rights = sorted(line.right for line in lines)
         few = len(lines) // 12  # a stamp or a note in the margin
         sizes = [word.size for line in lines for word in line.words]
         size = median([size for size in sizes if size > SMALL_PRINT] or sizes)
         return cls(lefts[few], rights[-1 - few], size, usual[len(usual) // 4])
 
     def centres(self, line: Line) -> bool:
-        before, after = line.left - self.left, self.right - line.right
+        before = line.left - self.left
+        after = self.right - line.right
         return before > 0.5 * line.size and abs(before - after) < 1.6 * line.size
 
 
@@ -58,7 +60,8 @@ def blocks_of(pages: Sequence[Page]) -> list[TextBlock]:
     """Converts pages to text blocks, joining a paragraph that spans a page break."""
     blocks: list[TextBlock] = []
     previous = 0
-    last, last_note = -1, -1  # the indexes of the blocks that may go on
+    last = -1  # the index of the block that may go on
+    last_note = -1  # the index of the note that may go on
     for page, notes in map(without_notes, pages):
         body, stamps = _without_stamp(page)
         for index, block in enumerate(_page_blocks(body)):
@@ -118,7 +121,8 @@ def _with_whole_rows(blocks: list[TextBlock]) -> list[TextBlock]:
     """Rejoins the table rows that a page break cuts in the middle of a sentence."""
     whole: list[TextBlock] = []
     for block in blocks:
-        above, rows = whole[-1].rows if whole and whole[-1].page < block.page else [], block.rows
+        above = whole[-1].rows if whole and whole[-1].page < block.page else []
+        rows = block.rows
         at = next((n for n, row in enumerate(rows) if row not in above[:3]), None)  # after headings
         if not above or at is None or not _is_rest_of(above[-1], rows[at]):
             whole.append(block)
@@ -180,7 +184,8 @@ def without_headers(pages: Sequence[Page]) -> Iterator[Page]:
 
 def _edge_lines(page: Page) -> Iterator[Line]:
     """Yields a page's top and bottom lines if they are near the edge and outside tables."""
-    lines, grids = list(lines_of(page.words)), list(grids_of(page))
+    lines = list(lines_of(page.words))
+    grids = list(grids_of(page))
     if not lines:
         return
     ends = [pick(lines, key=lambda line: line.baseline) for pick in (min, max)]
@@ -335,7 +340,8 @@ def _paragraphs(lines: list[Line], column: _Column, page: int) -> Iterator[TextB
 
 
 def _begins_paragraph(before: list[Line], line: Line, column: _Column) -> bool:
-    last, first = before[-1], line.words[0]
+    last = before[-1]
+    first = line.words[0]
     # Whether the first word would have fitted on the line before.
     short = column.right - last.right > first.right - first.left + 1.5 * line.size
     if first.paragraph is not None and last.words[-1].paragraph is not None:
@@ -365,7 +371,8 @@ def _begins_paragraph(before: list[Line], line: Line, column: _Column) -> bool:
 
 def _begins_clause(before: list[Line], line: Line, column: _Column) -> bool:
     """Whether a numbered line begins a paragraph even after a full, unpunctuated line."""
-    label, last = label_of(line.text)[0], before[-1]
+    label = label_of(line.text)[0]
+    last = before[-1]
     numbered = any(map(str.isalnum, label)) or _ARTICLE.match(line.text)
     if not numbered or _BEFORE_NUMBER.search(last.text):
         return False

@@ -15,7 +15,8 @@ from server.documents.papers.pdf.ink import (
 from server.documents.papers.pdf.page_words import WIDTH
 
 MARK_GAP = 4  # pixels between a tone mark and its letter
-RULE_WIDTH, RULE_LENGTH = 8, 150  # pixels
+RULE_WIDTH = 8  # pixels
+RULE_LENGTH = 150  # pixels
 
 
 def for_ocr(page: Image.Image) -> Image.Image:
@@ -25,7 +26,8 @@ def for_ocr(page: Image.Image) -> Image.Image:
 
 def _without_seals(page: Image.Image) -> Image.Image:
     """The page in grey. Red seals turn white, which uncovers the words below; red text stays."""
-    grey, zoom = page.convert("L"), min(page.size) / WIDTH
+    grey = page.convert("L")
+    zoom = min(page.size) / WIDTH
     small = page.resize((round(page.width * SCALE / zoom), round(page.height * SCALE / zoom)))
     colours = np.asarray(small, np.int16)
     red = colours[..., 0] - colours[..., 1] > 50

@@ -32,7 +32,8 @@ def without_notes(page: Page) -> tuple[Page, list[Note]]:
         return page, []
     first = min(starts, key=lambda line: line.baseline)
     top = _separator(first, lines, page) or first.baseline - first.size
-    notes, taken = [Note("", [])], set[Word]()
+    notes = [Note("", [])]
+    taken = set[Word]()
     for line in (line for line in lines if line.baseline > top):
         words = line.words
         taken.update(words)

@@ -30,7 +30,8 @@ def pictures_of(page: pypdfium2.PdfPage, spare: int) -> list[Image.Image]:
 
 def as_pictured(data: bytes) -> pypdfium2.PdfDocument:
     """Opens a PDF with one page for each page picture, so that both have the same numbers."""
-    pdf, original = pypdfium2.PdfDocument(data), pypdfium2.PdfDocument(data)
+    pdf = pypdfium2.PdfDocument(data)
+    original = pypdfium2.PdfDocument(data)
     pdf.init_forms()
     for index in range(min(len(original), MAX_PAGES)):
         width, height = original.get_page_size(index)
@@ -46,8 +47,10 @@ def as_pictured(data: bytes) -> pypdfium2.PdfDocument:
 
 
 def _crop(page: pypdfium2.PdfPage, above: float, below: float) -> None:
-    margins, turns = [0.0] * 4, page.get_rotation() // 90
-    margins[turns - 1], margins[turns - 3] = above, below
+    margins = [0.0] * 4
+    turns = page.get_rotation() // 90
+    margins[turns - 1] = above
+    margins[turns - 3] = below
     left, bottom, right, top = page.get_bbox()
     page.set_cropbox(left + margins[0], bottom + margins[1], right - margins[2], top - margins[3])
     page.close()

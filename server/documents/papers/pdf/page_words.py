@@ -10,9 +10,11 @@ from typing import NamedTuple
 from server.accounts.people.lists.syllables import is_syllable
 
 WIDTH = 595.0  # points: every page is measured as if its shorter side were that of A4
-SURE_LINE, SURE_PAGE = 45, 60  # minimum mean OCR confidence; less is a stamp or handwriting
+SURE_LINE = 45  # minimum mean OCR confidence; less is a stamp or handwriting
+SURE_PAGE = 60  # likewise
 # With less confidence, a Vietnamese word, or a number or anything else, is shown as a picture.
-SURE_WORD, SURE_OTHER = 40, 88
+SURE_WORD = 40
+SURE_OTHER = 88
 _BEFORE_BLANK = re.compile(r"(?:[:/…_]|\.\.|số|ngày|tháng|năm)$", re.IGNORECASE)
 _ADDRESS_REST = re.compile(r"(?!.*(?:://|@))[!-~]*(?:[a-z][/?=_&.]\w|[a-z][A-Z\d])[!-~]*")
 _MISREAD_DIGIT = re.compile(r"\b(?:[A-Z]h|[lIO])\d|\d[lIO]\b|\d[lIOo]\d")  # Th10 for 7h10
@@ -134,7 +136,8 @@ class Line:
         self.left, self.right = words[0].left, words[-1].right
         self.middle = (self.left + self.right) / 2
         typical = sorted(words, key=lambda word: word.size)[len(words) // 2]
-        self.size, self.baseline = typical.size, typical.baseline
+        self.size = typical.size
+        self.baseline = typical.baseline
         self.bold = all(word.bold for word in words if any(map(str.isalnum, word.text)))
 
     @property
@@ -150,7 +153,8 @@ def lines_of(words: Iterable[Word], widest_gap: float = 1.8) -> Iterator[Line]:
     for word in words:
         if line:
             last = line[-1]
-            size, gap = max(word.size, last.size), word.left - last.right
+            size = max(word.size, last.size)
+            gap = word.left - last.right
             motto = word.text in ("CỘNG", "ĐẢNG")  # a letterhead's right half
             widest = min(0.8, widest_gap) if motto else widest_gap
             if abs(word.baseline - last.baseline) > 0.6 * size or not -1 < gap / size < widest:
@@ -165,7 +169,8 @@ def wrapped_addresses(lines: Iterable[Line]) -> dict[Word, Word]:
     """Maps each part of a web address that ends a line to the part that begins the next."""
     rests: dict[Word, Word] = {}
     for line, below in pairwise(lines):
-        end, rest = line.words[-1], below.words[0]
+        end = line.words[-1]
+        rest = below.words[0]
         address = "://" in end.text or end in rests.values()
         if address and not line.is_beside(below) and _ADDRESS_REST.fullmatch(rest.text[:200]):
             rests[end] = rest
@@ -178,14 +183,16 @@ def in_blanks(words: list[Word], page: Page) -> list[Word]:
     for line in lines_of(words):
         level = [n for n in lines if abs(n[0].baseline - line.baseline) < 0.6 * line.size]
         borders = [r.at for r in page.vertical if r.start < line.baseline < r.end] if level else []
-        numbers, rest = all(re.search(r"\d", word.text) for word in line.words), []
+        numbers = all(re.search(r"\d", word.text) for word in line.words)
+        rest = []
         for word in line.words:
             hosts = (n for n in level if _fits(word, n, at_end=numbers))
             host = next(
                 (n for n in hosts if not any(n[-1].left < x < word.left for x in borders)), None
             )
             if host and len(line.words) < 9:
-                word.baseline, word.paragraph = host[0].baseline, host[0].paragraph
+                word.baseline = host[0].baseline
+                word.paragraph = host[0].paragraph
                 word.attached = False
                 host.insert(sum(other.left < word.left for other in host), word)
             else:
@@ -200,7 +207,8 @@ def _fits(word: Word, line: list[Word], *, at_end: bool) -> bool:
     neighbours = line[max(0, at - 1) : at + 1]
     if any(abs(w.baseline - word.baseline) > 0.8 * max(w.size, word.size) for w in neighbours):
         return False  # vertically centred cells form a line whose baseline changes
-    middle, last = (word.left + word.right) / 2, line[-1]
+    middle = (word.left + word.right) / 2
+    last = line[-1]
     reach = 3 if _BEFORE_BLANK.search(last.text) else 0.5
     return line[0].left < word.left < last.right + at_end * reach * last.size and not any(
         w.left < middle < w.right and not re.search(r"\.\.|…|__", w.text) for w in line
@@ -227,8 +235,10 @@ def recognised_page(number: int, table: str) -> Page:
         baseline = median(int(row[7]) + int(row[9]) for row in line) * scale
         gap = _DATE_WITH_GAP.search(" ".join(row[11] for row in line))  # filled in by hand
         for row in line:
-            left, width = int(row[6]) * scale, int(row[8]) * scale
-            text, top = row[11].strip(" |_"), int(row[7]) * scale
+            left = int(row[6]) * scale
+            width = int(row[8]) * scale
+            text = row[11].strip(" |_")
+            top = int(row[7]) * scale
             odd = len(text) < 2 or not is_syllable(text.strip('.,;:()“”"'))
             sure = float(row[10]) >= (SURE_OTHER if odd else SURE_WORD)
             if sure or re.search(r"[\w%+=<>/–-]|^—$", text):  # else a speck

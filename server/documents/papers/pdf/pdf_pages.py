@@ -57,7 +57,8 @@ class _Space:
     """Converts PDF coordinates to those of the displayed, possibly rotated page."""
 
     def __init__(self, page: pypdfium2.PdfPage) -> None:
-        self._box, self._turns = page.get_bbox(), page.get_rotation() // 90
+        self._box = page.get_bbox()
+        self._turns = page.get_rotation() // 90
         self.scale = min(WIDTH / min(page.get_size()), LONGEST / max(page.get_size()))
         self.width, self.height = (side * self.scale for side in page.get_size())
 
@@ -67,11 +68,13 @@ class _Space:
         return edges[self._turns] * self.scale, edges[self._turns - 1] * self.scale
 
     def box(self, left: float, bottom: float, right: float, top: float) -> Box:
-        (x0, y0), (x1, y1) = self.point(left, bottom), self.point(right, top)
+        x0, y0 = self.point(left, bottom)
+        x1, y1 = self.point(right, top)
         return Box(min(x0, x1), min(y0, y1), max(x0, x1), max(y0, y1))
 
     def angle(self, matrix: Any) -> float:
-        (x0, y0), (x1, y1) = self.point(0, 0), self.point(matrix.a, matrix.b)
+        x0, y0 = self.point(0, 0)
+        x1, y1 = self.point(matrix.a, matrix.b)
         return math.degrees(math.atan2(y1 - y0, x1 - x0))
 
 
@@ -86,17 +89,20 @@ def read_page(
     turn = ocr[0] if ocr else _turn(source)
     source.set_rotation((source.get_rotation() + turn) % 360)
     page, objects = _typed_page(source, number, twice=not hurried)
-    page.turn, pixels = turn, None
+    page.turn = turn
+    pixels = None
     if not hurried and (ocr or page.words or not page.pictures):
         pixels = _hide(source, page, objects)
     page.read = [word.box for word in page.words]
     if ocr:
         _add_recognised(page, recognised_page(number, ocr[1]))
-    page.words, page.seen = in_blanks(page.words, page), in_blanks(page.seen, page)
+    page.words = in_blanks(page.words, page)
+    page.seen = in_blanks(page.seen, page)
     if all(word.paragraph is not None for word in page.words):
         page.words.sort(key=lambda word: word.paragraph or 0)
     if pixels is None:
-        page.unread, page.areas = not page.words, dict.fromkeys(page.pictures[: ink.MAX_AREAS], 0)
+        page.unread = not page.words
+        page.areas = dict.fromkeys(page.pictures[: ink.MAX_AREAS], 0)
     else:
         areas, seals = ink.unread_areas(page, pixels)
         page.unread = not (ocr and page.words) and ink.needs_ocr(page, areas)
@@ -140,7 +146,9 @@ def _flattened(pdf: pypdfium2.PdfDocument, number: int) -> pypdfium2.PdfPage:
 
 def _turn(source: pypdfium2.PdfPage) -> int:
     """The degrees clockwise that make most of the page's text upright."""
-    text, space, matrix = source.get_textpage(), _Space(source), raw.FS_MATRIX()
+    text = source.get_textpage()
+    space = _Space(source)
+    matrix = raw.FS_MATRIX()
     turns = Counter({0: 0})
     for index in range(0, min(text.count_chars(), MAX_PAGE_CHARACTERS), 10):
         if not raw.FPDFText_IsGenerated(text, index):
@@ -151,7 +159,8 @@ def _turn(source: pypdfium2.PdfPage) -> int:
 
 def _typed_page(source: pypdfium2.PdfPage, number: int, *, twice: bool) -> tuple[Page, list[Any]]:
     """The page by its text layer, and the text objects that this accounts for."""
-    space, objects = _Space(source), list[Any]()
+    space = _Space(source)
+    objects = list[Any]()
     page = Page(number, space.width, space.height)
     outer = {0: pypdfium2.PdfMatrix()}  # by depth in nested forms
     for shape in islice(source.get_objects(max_depth=8), MAX_OBJECTS):
@@ -188,7 +197,8 @@ def _hide(source: pypdfium2.PdfPage, page: Page, objects: list[Any]) -> ink.Pixe
     for shape in objects:
         raw.FPDFPageObj_SetIsActive(shape, False)
     rest = _render(source)
-    changed, lines = whole != rest, list(lines_of(page.words))
+    changed = whole != rest
+    lines = list(lines_of(page.words))
     page.words = []
     for line in lines:
         seen = {
@@ -226,10 +236,16 @@ def _characters(
 
     Adds their text objects, and those of slanted watermarks, to `objects`.
     """
-    text, tags = source.get_textpage(), _tags(source)
+    text = source.get_textpage()
+    tags = _tags(source)
     styles: dict[bytes, _Style] = {}
-    box, x, y, advance = raw.FS_RECTF(), ctypes.c_double(), ctypes.c_double(), ctypes.c_float()
-    spaced, guessed, handle = False, False, text.raw
+    box = raw.FS_RECTF()
+    x = ctypes.c_double()
+    y = ctypes.c_double()
+    advance = ctypes.c_float()
+    spaced = False
+    guessed = False
+    handle = text.raw
     for index in range(min(text.count_chars(), MAX_PAGE_CHARACTERS)):
         code = raw.FPDFText_GetUnicode(handle, index)
         if 0xD800 <= code < 0xDC00:  # the first half of a surrogate pair
@@ -280,7 +296,8 @@ def _glyph_rise(outline: Box, baseline: float, size: float) -> float:
 def _style(
     text: Any, index: int, owner: Any, tags: dict[int, tuple[int, int]], space: _Space
 ) -> _Style:
-    matrix, name = raw.FS_MATRIX(), ctypes.create_string_buffer(128)
+    matrix = raw.FS_MATRIX()
+    name = ctypes.create_string_buffer(128)
     raw.FPDFText_GetMatrix(text, index, matrix)
     raw.FPDFText_GetFontInfo(text, index, name, len(name), None)
     mode = raw.FPDFTextObj_GetTextRenderMode(owner)
@@ -301,7 +318,8 @@ def _tags(page: pypdfium2.PdfPage) -> dict[int, tuple[int, int]]:
     if not tree:
         return {}
     tags: dict[int, tuple[int, int]] = {}
-    numbers, name = count(), ctypes.create_string_buffer(128)
+    numbers = count()
+    name = ctypes.create_string_buffer(128)
 
     def walk(element: Any, tag: tuple[int, int] | None, depth: int) -> None:
         number = next(numbers)
@@ -326,7 +344,8 @@ def _tags(page: pypdfium2.PdfPage) -> dict[int, tuple[int, int]]:
 
 def _add_path(page: Page, path: Any, matrix: pypdfium2.PdfMatrix, space: _Space) -> None:
     """Adds a path's rules, which are strokes or thin boxes, and its filled rectangles."""
-    fill, stroked = ctypes.c_int(), ctypes.c_int()
+    fill = ctypes.c_int()
+    stroked = ctypes.c_int()
     raw.FPDFPath_GetDrawMode(path, fill, stroked)
     x, y = ctypes.c_float(), ctypes.c_float()
     figures: list[list[tuple[float, float]]] = []

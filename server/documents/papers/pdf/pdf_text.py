@@ -36,7 +36,8 @@ def pdf_text(data: bytes, recognised: Mapping[int, tuple[int, str]] | None = Non
 
 def located(text: str, data: bytes) -> PaperText:
     """Parses a PaperText from JSON and adds its blocks' pages and the PDF's unread areas."""
-    paper, pages = PaperText.model_validate_json(text), _read_pages(data, {})
+    paper = PaperText.model_validate_json(text)
+    pages = _read_pages(data, {})
     _drop_read_signs(" ".join(block.labelled_text for block in paper.blocks), pages)
     return _with_pages(paper, pages)
 
@@ -57,7 +58,8 @@ def _drop_read_signs(text: str, pages: Sequence[Page]) -> None:
 
 
 def _read_pages(data: bytes, recognised: Mapping[int, tuple[int, str]]) -> list[Page]:
-    pdf, end = as_pictured(data), process_time() + INK_SECONDS
+    pdf = as_pictured(data)
+    end = process_time() + INK_SECONDS
     return [
         read_page(pdf, number, recognised.get(number), hurried=process_time() > end)
         for number in range(1, min(len(pdf), MAX_PAGES) + 1)
@@ -67,13 +69,19 @@ def _read_pages(data: bytes, recognised: Mapping[int, tuple[int, str]]) -> list[
 def _with_pages(text: PaperText, pages: Sequence[Page]) -> PaperText:
     """Sets each block's page by searching for its first letters; else the previous block's."""
     texts = [letters(" ".join(word.text for word in page.words)) for page in pages]
-    whole, ends = "".join(texts), list(accumulate(map(len, texts)))
-    blocks, at, missed, page = [], 0, 0, 1
+    whole = "".join(texts)
+    ends = list(accumulate(map(len, texts)))
+    blocks = []
+    at = 0
+    missed = 0
+    page = 1
     for block in text.blocks:
         own = letters(block.text)
         match = whole.find(own[:OPENING], at, at + missed + 3000) if len(own) > 8 else -1
         if match >= 0 and not (block.aside or block.footnote):
-            page, at, missed = bisect(ends, match) + 1, match + len(own) * 3 // 4, 0
+            page = bisect(ends, match) + 1
+            at = match + len(own) * 3 // 4
+            missed = 0
         else:
             missed += len(own)
         blocks.append(block.model_copy(update={"page": page}))

@@ -31,7 +31,8 @@ class Grid:
             for x, centre in enumerate(across):
                 if (y, x) in self._cells:
                     continue
-                right, below = x + 1, y + 1
+                right = x + 1
+                below = y + 1
                 while right < len(across) and not _drawn(vertical, self._xs[right], middle):
                     right += 1
                 while below < len(down) and not _drawn(horizontal, self._ys[below], centre):
@@ -47,11 +48,13 @@ class Grid:
 
 def grids_of(page: Page) -> Iterator[Grid]:
     """Yields the page's bordered tables that have at least two columns."""
-    horizontal, vertical = joined_rules(page.horizontal), joined_rules(page.vertical)
+    horizontal = joined_rules(page.horizontal)
+    vertical = joined_rules(page.vertical)
     if max(len(horizontal), len(vertical)) > MAX_RULES:
         return
     while vertical:
-        down, across = [vertical.pop()], list[Rule]()
+        down = [vertical.pop()]
+        across = list[Rule]()
         for rule in down:  # the list grows during the loop
             for crossing in [line for line in horizontal if _cross(line, rule)]:
                 horizontal.remove(crossing)
@@ -66,7 +69,8 @@ def grids_of(page: Page) -> Iterator[Grid]:
 
 def joined_rules(rules: list[Rule]) -> list[Rule]:
     """Merges touching segments of the same border line."""
-    places, joined = _distinct(rule.at for rule in rules), list[Rule]()
+    places = _distinct(rule.at for rule in rules)
+    joined = list[Rule]()
     aligned = [Rule(places[bisect(places, r.at) - 1], r.start, r.end) for r in rules]
     for rule in sorted(aligned, key=lambda r: (r.at, r.start)):
         if joined and joined[-1].at == rule.at and rule.start <= joined[-1].end + NEAR:

@@ -68,7 +68,8 @@ def _pieces(run: list[Word]) -> Iterator[Word]:
         ).isdecimal() and piece.right - char.left > 0.3 * char.size
         char.attached = char.attached and near and not overtyped
         if char.attached and (char.struck, char.font) == (piece.struck, piece.font):
-            piece.text, piece.right = piece.text + char.text, max(piece.right, char.right)
+            piece.text = piece.text + char.text
+            piece.right = max(piece.right, char.right)
         else:
             yield piece
             piece = char
@@ -111,7 +112,8 @@ def _with_fraction(pieces: list[Word], bar: Rule) -> list[Word]:
     under = [p for p in within if p.baseline > bar.at + p.size / 2]
     if not over or not under:
         return pieces
-    boxes, size = [Box.around(p.box for p in part) for part in (over, under)], over[0].size
+    boxes = [Box.around(p.box for p in part) for part in (over, under)]
+    size = over[0].size
     centred = all(abs(b.left + b.right - bar.start - bar.end) < 0.5 * size for b in boxes)
     if not centred or not -0.2 < (bar.end - bar.start - max(b.width for b in boxes)) / size < 0.6:
         return pieces
@@ -142,7 +144,8 @@ def _whole_words(pieces: list[Word]) -> Iterator[Word]:
             if (position := _position(piece, line.words[max(0, at - 3) : at + 3])) != "normal":
                 piece.text = next(written_out([Formatted(piece.text, position=position)]))[0]
             if last and piece.attached and last.struck == piece.struck:
-                last.text, last.right = last.text + piece.text, max(last.right, piece.right)
+                last.text = last.text + piece.text
+                last.right = max(last.right, piece.right)
                 last.size, last.baseline = max((w.size, w.baseline) for w in (last, piece))
             elif piece.text:
                 words.append(replace(piece))
@@ -151,7 +154,8 @@ def _whole_words(pieces: list[Word]) -> Iterator[Word]:
 
 def _position(piece: Word, around: list[Word]) -> Position:
     main = max(around, key=lambda word: (round(word.size), len(word.text)))
-    rise, smaller = (main.baseline - piece.baseline) / main.size, piece.size < 0.87 * main.size
+    rise = (main.baseline - piece.baseline) / main.size
+    smaller = piece.size < 0.87 * main.size
     if rise > 0.18 and (smaller or (piece.attached and piece.left > main.left)):
         return "raised"
     return "lowered" if rise < -0.05 and smaller else "normal"
@@ -177,7 +181,8 @@ def second_reading(characters: list[Word], guessed: set[Word]) -> list[Word]:
             and not spaced
             and abs(char.baseline - last.baseline) < 0.18 * last.size
         ):
-            words[-1].text, words[-1].right = words[-1].text + char.text, char.right
+            words[-1].text = words[-1].text + char.text
+            words[-1].right = char.right
         else:
             words.append(replace(char, attached=False))
     _convert_legacy_fonts(words)

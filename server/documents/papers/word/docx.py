@@ -51,7 +51,8 @@ def docx_parts(data: bytes) -> list[Element]:
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             path = _targets(archive, "").get("officeDocument", "word/document.xml")
-            main, targets = _part(archive, path), _targets(archive, path)
+            main = _part(archive, path)
+            targets = _targets(archive, path)
             names = ("styles", "numbering", "footnotes", "endnotes")
             others = [_part(archive, targets.get(name, f"word/{name}.xml")) for name in names]
     except _DAMAGED as error:
@@ -78,12 +79,14 @@ def _part(archive: zipfile.ZipFile, name: str) -> Element:
         return Element("missing")
     if archive.getinfo(name).compress_type not in (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED):
         raise UnreadableText  # other methods unpack without a bound
-    builder, parser = TreeBuilder(), expat.ParserCreate()
+    builder = TreeBuilder()
+    parser = expat.ParserCreate()
     count = depth = size = 0
 
     def start(tag: str, attributes: dict[str, str]) -> None:
         nonlocal count, depth
-        count, depth = count + 1, depth + 1
+        count = count + 1
+        depth = depth + 1
         if count > MAX_ELEMENTS or depth > MAX_DEPTH:
             raise UnreadableText
         builder.start(_local(tag), {_local(key): text for key, text in attributes.items()})
@@ -96,8 +99,10 @@ def _part(archive: zipfile.ZipFile, name: str) -> Element:
     def refuse(*_: object) -> None:
         raise UnreadableText
 
-    parser.StartElementHandler, parser.EndElementHandler = start, end
-    parser.CharacterDataHandler, parser.StartDoctypeDeclHandler = builder.data, refuse
+    parser.StartElementHandler = start
+    parser.EndElementHandler = end
+    parser.CharacterDataHandler = builder.data
+    parser.StartDoctypeDeclHandler = refuse
     parser.buffer_text = True
     with archive.open(name) as stream:
         while chunk := stream.read(1 << 20):
@@ -160,7 +165,8 @@ class _Reader:
         yield from (*anchor, *after)
 
     def _table(self, table: Element) -> list[Content]:
-        outer, self._styles.table = self._styles.table, value(table, "tblPr/tblStyle")
+        outer = self._styles.table
+        self._styles.table = value(table, "tblPr/tblStyle")
         content = list(table_content(table, self._content))
         self._styles.table = outer
         return as_aside(content) if is_stamp(" ".join(part.text for part in content)) else content
@@ -170,7 +176,8 @@ class _Reader:
         return self._styles.value(self._styles.of(paragraph), path) if own is None else own
 
     def _paragraph(self, source: Element, pieces: list[Piece]) -> Iterator[Paragraph]:
-        label, depth = "", 0
+        label = ""
+        depth = 0
         if (list_id := self._property(source, "pPr/numPr/numId")) not in (None, "0"):
             assert list_id is not None
             usual = self._numbering.level_of_style(list_id, value(source, "pPr/pStyle"))

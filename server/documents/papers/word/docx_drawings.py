@@ -32,7 +32,8 @@ def drawing_text(drawing: Element) -> str:
     """Returns the placeholder for a drawing; empty for a rule, a shape or a floating seal."""
     nodes = list(_visible(drawing))
     for node in nodes:
-        program, kind = node.get("ProgID", ""), node.get("uri", "").rpartition("/")[2]
+        program = node.get("ProgID", "")
+        kind = node.get("uri", "").rpartition("/")[2]
         if node.tag in ("OLEObject", "objectEmbed", "control") and not program.startswith(_PAINT):
             return unread("equation" if re.search("Equation|Math", program) else "object")
         if node.tag == "graphicData" and kind not in _PLAIN:

@@ -37,7 +37,8 @@ def docx_listing(data: bytes) -> list[Listed]:
     walk = _Walk(styles, notes)
     walk.visit(body, walk.default, None, [])
     typed = [[(run.text, font) for run, font in runs] for runs, _ in walk.lines]
-    unnamed, listing = unnamed_font(typed), []
+    unnamed = unnamed_font(typed)
+    listing = []
     for (runs, cell), old in zip(walk.lines, typed, strict=True):
         new = zip(runs, unicode_runs(old, unnamed), strict=True)
         pieces = written_out(replace(run, text=text) for (run, _), text in new)
@@ -177,7 +178,8 @@ class _Walk:
             self._shift = form.get("position", "0") if position == "normal" else self._shift
             runs.append((Formatted(text, False, struck, position), form.get("rFonts", "")))
         if (note := self._notes.pop((node.tag, node.get("id")), None)) is not None:
-            notes, self._notes = self._notes, {}  # a note cites no other
+            notes = self._notes
+            self._notes = {}  # a note cites no other
             self.visit(note, self.default, None, [])
             self._notes = notes
 
@@ -186,15 +188,19 @@ class _Grid:
     """Counts the rows and columns of one table."""
 
     def __init__(self, number: int) -> None:
-        self._number, self._row, self._column = number, -1, 0
+        self._number = number
+        self._row = -1
+        self._column = 0
         self._above: dict[int, CellPlace] = {}
 
     def next_row(self, row: Element) -> None:
-        self._row, self._column = self._row + 1, _span(row, "trPr/gridBefore")
+        self._row = self._row + 1
+        self._column = _span(row, "trPr/gridBefore")
 
     def place(self, cell: Element) -> CellPlace | None:
         """Returns the next cell's place; None if a merged cell covers it."""
-        column, width = self._column, _span(cell, "tcPr/gridSpan") or 1
+        column = self._column
+        width = _span(cell, "tcPr/gridSpan") or 1
         self._column += width
         if _value(cell, "tcPr/vMerge") in ("", "continue"):
             above = self._above.get(column)

@@ -63,7 +63,8 @@ class Styles:
     def of_run(self, run_style: str | None, paragraph_style: str | None, tag: str) -> str | None:
         """Returns a run property from the styles that apply, or else the document's default."""
         path = f"rPr/{tag}"
-        own, outer = self.value(run_style, path), self.value(paragraph_style, path)
+        own = self.value(run_style, path)
+        outer = self.value(paragraph_style, path)
         if tag in _TOGGLES and is_on(own) and is_on(outer):
             return "off"
         for setting in (own, outer, self.value(self.table, path)):

@@ -42,7 +42,9 @@ class RunReader:
 
     def read(self, paragraph: Element) -> tuple[list[Formatted], list[Element]]:
         """Returns a paragraph's runs in Unicode, and the text boxes that are anchored in it."""
-        self._style, self._boxes, self._shift = self._styles.of(paragraph), [], None
+        self._style = self._styles.of(paragraph)
+        self._boxes = []
+        self._shift = None
         found = [(run, text) for run, text in self._content(paragraph) if text.text]
         fonts = [(text.text, "" if text.apart else self._font(run)) for run, text in found]
         return [
@@ -86,7 +88,8 @@ class RunReader:
         return text
 
     def _run(self, run: Element) -> Iterator[Formatted]:
-        hidden, bold = self._is(run, "vanish"), self._is(run, "b")
+        hidden = self._is(run, "vanish")
+        bold = self._is(run, "b")
         struck = self._is(run, "strike") or self._is(run, "dstrike")
         for part in children(run):
             if part.tag == "fldChar":

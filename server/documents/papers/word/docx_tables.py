@@ -69,7 +69,8 @@ def _rows(table: Element, read: Read) -> Iterator[list[_Cell]]:
             continue
         column = min(number(value(row, "trPr/gridBefore"), 0), MAX_COLUMNS)
         cells = [_Cell([], 0, column)] if column else []
-        before, above = above, {}
+        before = above
+        above = {}
         for sources, columns, joins_above in _joined_across(row):
             if joins_above and column in before and before[column].columns == columns:
                 above[column] = before[column]  # Word neither shows nor numbers what it covers
@@ -99,7 +100,8 @@ def _take_addressees(rows: list[list[_Cell]]) -> list[Content]:
     for at, cell in enumerate(cells):
         for line, part in enumerate(cell.content):
             if SALUTATION.match(part.text):
-                taken, cell.content = cell.content[line:], cell.content[:line]
+                taken = cell.content[line:]
+                cell.content = cell.content[:line]
                 if line == 0 and not is_frame(other.text for other in cells[at:]):
                     for other in cells[at:]:
                         taken += other.content

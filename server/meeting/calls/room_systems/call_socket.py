@@ -35,8 +35,11 @@ async def serve_call(call: Call, socket: WebSocket) -> None:
 
 class RoomSystemCall:
     def __init__(self, call: Call, gateway: GatewaySocket) -> None:
-        self._services, self._gateway, self._began = call.services, gateway, call.now
-        self._system_id, self._call_id = call.path["system_id"], call.path["call_id"]
+        self._services = call.services
+        self._gateway = gateway
+        self._began = call.now
+        self._system_id = call.path["system_id"]
+        self._call_id = call.path["call_id"]
         self._actor = call.actor
         self._display = Display(call.services)
         self._shown: Screen | None = None
@@ -52,10 +55,12 @@ class RoomSystemCall:
 
     def _answer(self, conn: Connection) -> bool:
         """Makes this the system's call, replacing any other. Returns False if it must end."""
-        system, now = queries.lock(conn, self._system_id), self._began
+        system = queries.lock(conn, self._system_id)
+        now = self._began
         if system is None or len(self._call_id) > MAX_CALL_ID:
             return False
-        row, known = system.row, system.row.call_id == self._call_id
+        row = system.row
+        known = system.row.call_id == self._call_id
         released = row.device_id is not None and system.holder(now) is None
         if known and (released or row.call_state == "ended"):
             return False
@@ -103,7 +108,8 @@ class RoomSystemCall:
         return now - self._began < WAIT_LIMIT
 
     async def _update_admitted(self, system: System, now: datetime) -> bool:
-        services, device = self._services, system.device
+        services = self._services
+        device = system.device
         if device is None:
             return False
         state = await services.session.state(device.session_id)

@@ -60,10 +60,12 @@ def _usable(conn: Connection, call: Call, state: State) -> list[System]:
 
 
 def _call(conn: Connection, call: Call, state: State, person: str) -> None:
-    system, now = queries.lock(conn, call.path["system_id"]), call.now
+    system = queries.lock(conn, call.path["system_id"])
+    now = call.now
     if system is None or system.row.id not in {one.row.id for one in _usable(conn, call, state)}:
         raise NotFound
-    row, status = system.row, system.status(state.session, now)
+    row = system.row
+    status = system.status(state.session, now)
     if status == "busy":
         raise Conflict("room_system_busy", name=row.name)
     if status in ("ringing", "joining", "connected"):

@@ -18,7 +18,8 @@ from server.session.view.models import Motion, SessionView
 from server.session.view.paper_models import PaperVote
 
 UNMUTE_KEY = "*"
-ROWS, COLUMNS = 10, 64  # of text that the gateway draws without a cut
+ROWS = 10  # of text that the gateway draws without a cut
+COLUMNS = 64  # of text that the gateway draws without a cut
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +48,8 @@ def session_screen(view: SessionView, hall: Hall, paper: Paper, turns: int) -> S
     code = say("room_screen.code", digits=hall.code) if hall.code else ""
     if view.stage == "roll_call":
         lines = [say("room_screen.scan"), hall.code, _present(view)]
-        screen, code = Screen(heading=say("room_screen.roll_call"), lines=lines, qr=hall.link), ""
+        screen = Screen(heading=say("room_screen.roll_call"), lines=lines, qr=hall.link)
+        code = ""
     elif view.stage == "recess":
         screen = Screen(heading=view.title, lines=[say("room_screen.recess")])
     else:

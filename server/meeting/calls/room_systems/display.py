@@ -35,14 +35,16 @@ class Display:
         self._subject_since = services.clock()
 
     async def screen(self, state: State, muted: bool, camera_off: bool, now: datetime) -> Screen:
-        services, view = self._services, self._view
+        services = self._services
+        view = self._view
         if view is None or view.head.seq != state.seq:
             whole = await session_service(services).view(state.session, Viewer(None), now)
             view = self._view = for_audience(whole)
         motion = (view.motion.id, view.motion.state) if view.motion else None
         if (subject := (view.current_item, view.shown, motion)) != self._subject:
             self._paper = await self._load(view.shown) if view.shown else Paper()
-            self._subject, self._subject_since = subject, now
+            self._subject = subject
+            self._subject_since = now
         code = room_code(services.keys, state.session, now) if view.stage in COUNTED else ""
         hall = Hall(muted, code, check_in_link(services.config, state.session, code), camera_off)
         turns = int((now - self._subject_since).total_seconds() / PAGE_SECONDS)

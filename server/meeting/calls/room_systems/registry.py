@@ -103,7 +103,9 @@ async def list_registered(call: Call) -> RegisteredRoomSystems:
 
 async def register_system(call: Call[NewRoomSystem]) -> RoomSystemCredentials:
     """Registers a room system. Only this response contains its password."""
-    name, typed, actor = call.body.name, call.body.address.strip(), call.actor
+    name = call.body.name
+    typed = call.body.address.strip()
+    actor = call.actor
     if not call.services.config.gateway.enabled:
         raise Conflict("room_system_gateway_away")
     if not name:
@@ -112,7 +114,9 @@ async def register_system(call: Call[NewRoomSystem]) -> RoomSystemCredentials:
     fingerprint = sha256_fingerprint(call.body.fingerprint) if call.body.fingerprint.strip() else ""
     if fingerprint and not address:
         raise BadInput("room_system_fingerprint_alone")
-    system_id, user, password = actor.new_id(), f"phong{_random(8)}", _random(PASSWORD_LENGTH)
+    system_id = actor.new_id()
+    user = f"phong{_random(8)}"
+    password = _random(PASSWORD_LENGTH)
     digest = hashlib.md5(f"{user}:{REALM}:{password}".encode()).hexdigest()
 
     def add(conn: Connection) -> None:

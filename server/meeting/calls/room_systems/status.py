@@ -32,7 +32,8 @@ class System:
 
         A session whose first call fails does not hold the system: it may be the wrong one.
         """
-        row, device = self.row, self.device
+        row = self.row
+        device = self.device
         if device is None or now - row.call_at >= WAIT_LIMIT:
             return None
         is_first_call = row.call_at == device.paired_at
@@ -41,7 +42,8 @@ class System:
 
     def status(self, session_id: str, now: datetime) -> CallStatus:
         """Returns the status as the chair of this session sees it."""
-        state, held = self.row.call_state, self.holder(now) is not None
+        state = self.row.call_state
+        held = self.holder(now) is not None
         if self.row.device_id is None and self.is_on_call(now):
             return "waiting"
         if self.device is None or self.device.session_id != session_id:

@@ -57,12 +57,14 @@ async def _issue(call: Call, member_id: str) -> TelephoneCode:
     if person is None:
         raise NotFound
     telephone.require_may_call(state, person)
-    name, own = state.name(person), member_id == call.principal.member_id
+    name = state.name(person)
+    own = member_id == call.principal.member_id
     if state.members[person].call and not own:  # only the chair ends another member's call
         raise Conflict("telephone_code_in_use", name=name)
 
     def write(conn: Connection) -> str:
-        cell, member = state.convened.cell_name, people.member_by_id(conn, member_id)
+        cell = state.convened.cell_name
+        member = people.member_by_id(conn, member_id)
         account_id = member.account_id if member else None
         if account_id and not own:
             prepare_grant(conn, TELEPHONE_CODE, call.actor, account_id, cell=cell)

@@ -45,11 +45,18 @@ class Caller:
         row: TelephoneCodeRow,
         person: str,
     ) -> None:
-        self._services, self._sessions = call.services, session_service(call.services)
-        self._gateway, self._prompter, self._menu = gateway, prompter, Menu()
-        self._session, self._person, self._call_id = row.session_id, person, call.path["call_id"]
-        self._code_hash, self._unmuted_seq = row.code_hash, row.unmuted_seq
-        self._device, self._socket_id = device_of_call_id(self._call_id), call.services.new_id()
+        self._services = call.services
+        self._sessions = session_service(call.services)
+        self._gateway = gateway
+        self._prompter = prompter
+        self._menu = Menu()
+        self._session = row.session_id
+        self._person = person
+        self._call_id = call.path["call_id"]
+        self._code_hash = row.code_hash
+        self._unmuted_seq = row.unmuted_seq
+        self._device = device_of_call_id(self._call_id)
+        self._socket_id = call.services.new_id()
         self._heartbeat = DeviceHeartbeat(time.monotonic())
         self._hearing = self._had_floor = False
         self._join_by: float | None = None  # monotonic; None while kept out of the media room
@@ -139,7 +146,8 @@ class Caller:
     async def _renew_lease(self, hearing: bool, microphone: bool) -> None:
         beat = self._heartbeat
         before = beat.line, beat.microphone
-        beat.at, beat.microphone = time.monotonic(), microphone
+        beat.at = time.monotonic()
+        beat.microphone = microphone
         beat.line = "good" if hearing else "none"
         await self._sessions.hub.record_heartbeat(
             self._session, self._person, self._device, beat, before != (beat.line, microphone)
@@ -183,7 +191,8 @@ class Caller:
         self._unmuted_seq = seq
 
     async def _toggle_hand(self) -> None:
-        body, person = Command(command_id=self._services.new_id()), self._person
+        body = Command(command_id=self._services.new_id())
+        person = self._person
 
         def decide(state: State, now: datetime) -> Events:
             command = telephone.hand_command(state, person, self._call_id)

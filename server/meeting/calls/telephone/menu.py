@@ -6,7 +6,9 @@ from server.meeting.calls.telephone.situation import Situation
 from server.session.log.events import Choice
 
 CHOICE_KEYS: dict[str, Choice] = {"1": "approve", "2": "disapprove", "3": "abstain"}
-HAND_KEY, MICROPHONE_KEY, CONFIRM_KEY = "5", "6", "#"
+HAND_KEY = "5"
+MICROPHONE_KEY = "6"
+CONFIRM_KEY = "#"
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +40,8 @@ class Menu:
 
     def update(self, new: Situation) -> Prompts:
         """Returns the announcements of what has changed."""
-        old, self._situation = self._situation, new
+        old = self._situation
+        self._situation = new
         prompts = _announcements(old, new)
         if self._chosen and (new.place != "admitted" or new.motion != self._chosen.motion):
             self._chosen = None
@@ -75,7 +78,8 @@ class Menu:
             return SetMuted(not now.muted)
         if key == CONFIRM_KEY and self._chosen and not self._read_back:
             return []  # the read-back goes on, and then asks for this key
-        chosen, self._chosen = self._chosen, None
+        chosen = self._chosen
+        self._chosen = None
         if key == CONFIRM_KEY and chosen:
             return chosen
         if key in (HAND_KEY, *CHOICE_KEYS) and not now.vouched:
@@ -83,7 +87,8 @@ class Menu:
         if key == HAND_KEY:
             return ToggleHand()
         if key in CHOICE_KEYS and now.motion:
-            self._chosen, self._read_back = Cast(now.motion, CHOICE_KEYS[key]), False
+            self._chosen = Cast(now.motion, CHOICE_KEYS[key])
+            self._read_back = False
             return [f"chose_{self._chosen.choice}"]
         if key in CHOICE_KEYS:
             return ["no_vote"]

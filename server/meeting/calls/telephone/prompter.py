@@ -24,7 +24,8 @@ class Prompter:
         if not prompts:
             return
         unheard = [p for p in self._playing if p in REPEATED and p not in prompts]
-        self._id, self._playing = self._id + 1, [*unheard, *prompts]
+        self._id = self._id + 1
+        self._playing = [*unheard, *prompts]
         await self._gateway.send(Say(id=self._id, prompts=self._playing))
 
     async def announce(self, *prompts: str) -> None:
@@ -40,7 +41,8 @@ class Prompter:
         """Returns the prompts that have ended; none if newer ones have replaced them."""
         if said.id != self._id:
             return []
-        played, self._playing = self._playing, []
+        played = self._playing
+        self._playing = []
         self._silent_since = time.monotonic()
         return played
 

@@ -30,7 +30,8 @@ from signaling.shared.sockets import close
 
 ATTEMPTS = 3  # in one call
 CODE_SECONDS = 45.0  # for each attempt
-CLOSE_NORMAL, CLOSE_TRY_AGAIN = 1000, 1013
+CLOSE_NORMAL = 1000
+CLOSE_TRY_AGAIN = 1013
 _REFUSAL_PROMPTS = {"call_too_early": "not_open", "call_in_progress": "code_in_use"}
 
 
@@ -38,8 +39,10 @@ async def serve_telephone(call: Call, socket: WebSocket) -> None:
     """Serves a new call, or continues one whose socket was lost."""
     await socket.accept()
     gateway = GatewaySocket(socket)
-    prompter, reports = Prompter(gateway), gateway.reports(CALL_REPORT)
-    device, close_code = device_of_call_id(call.path["call_id"]), CLOSE_NORMAL
+    prompter = Prompter(gateway)
+    reports = gateway.reports(CALL_REPORT)
+    device = device_of_call_id(call.path["call_id"])
+    close_code = CLOSE_NORMAL
     try:
         row = await call.services.database.read(queries.by_device, device)
         if row is None:
@@ -99,8 +102,10 @@ async def _read_code(reports: AsyncIterator[CallReport]) -> str | None:
 
 async def _arrive(call: Call, row: TelephoneCodeRow) -> TelephoneCodeRow | None:
     """Binds the code to this call. Returns None if the code has expired. Raises Unlawful."""
-    services, call_id = call.services, call.path["call_id"]
-    log, device = session_service(services).log, device_of_call_id(call_id)
+    services = call.services
+    call_id = call.path["call_id"]
+    log = session_service(services).log
+    device = device_of_call_id(call_id)
     state = await log.state(row.session_id)
     person = state.person_of(row.member_id)
     if person is None or state.stage in ENDED:
@@ -124,7 +129,8 @@ async def _arrive(call: Call, row: TelephoneCodeRow) -> TelephoneCodeRow | None:
 
 async def _end_lost_call(call: Call, state: State, person: str) -> None:
     """Ends the member's earlier call if its lease has expired, so that they can call again."""
-    services, earlier = call.services, state.members[person].call
+    services = call.services
+    earlier = state.members[person].call
     if earlier is None:
         return
     leases = await services.database.read(presence.devices, [state.session])

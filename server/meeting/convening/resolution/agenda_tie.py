@@ -55,7 +55,8 @@ def chosen_item(items: Sequence[Item], wanted: str | None) -> str | None:
 
 def add_item(conn: Connection, prepared: Preparation, new_id: Callable[[], str]) -> str:
     """Puts the vote on a resolution before the closing items of the agenda."""
-    session, items = prepared.session, list(prepared.items)
+    session = prepared.session
+    items = list(prepared.items)
     if len(items) >= MAX_ITEMS:
         raise BadInput("too_many_items", most=MAX_ITEMS)
     if not (
@@ -65,7 +66,8 @@ def add_item(conn: Connection, prepared: Preparation, new_id: Callable[[], str])
     at = len(items)
     while at > 1 and items[at - 1].kind == "other":
         at -= 1
-    title, motion = say("draft_item.title"), say("draft_item.motion")
+    title = say("draft_item.title")
+    motion = say("draft_item.motion")
     item = AgendaItemRow(
         new_id(), session.id, 0, "vote", title, MINUTES, motion, "resolution", [], None
     )
@@ -80,7 +82,8 @@ def follow_agenda(conn: Connection, session_id: str) -> None:
 
     Raises Conflict if there is none, or if its item was declared secret.
     """
-    items, texts = convening.agenda(conn, session_id), drafts.texts(conn, session_id)
+    items = convening.agenda(conn, session_id)
+    texts = drafts.texts(conn, session_id)
     fitting = resolution_items(items)
     secret = {item.id for item in items if Content.STATE_SECRET in item.contents}
     free = [item_id for item_id in fitting if item_id not in texts]

@@ -40,13 +40,16 @@ async def state_of(call: Call) -> State | None:
 
 
 async def list_drafts(call: Call) -> PreparedDrafts:
-    session_id, state = call.path["session_id"], await state_of(call)
+    session_id = call.path["session_id"]
+    state = await state_of(call)
     return await call.services.database.read(prepared_drafts, session_id, call.principal, state)
 
 
 async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
     """Saves a draft resolution. After the convening, each changed text logs a new version."""
-    session_id, body, text = call.path["session_id"], call.body, call.body.text.to_text()
+    session_id = call.path["session_id"]
+    body = call.body
+    text = call.body.text.to_text()
     require_fit_size(text)
     item_id = ""
     session = await call.services.database.read(find_session, session_id)
@@ -92,7 +95,8 @@ async def save_draft(call: Call[SaveDraftBody]) -> PreparedDrafts:
 
 async def withdraw_draft(call: Call) -> PreparedDrafts:
     """Withdraws a draft resolution. Circulated versions and their comments are kept."""
-    session_id, item_id = call.path["session_id"], call.path["item_id"]
+    session_id = call.path["session_id"]
+    item_id = call.path["item_id"]
 
     def in_row(conn: Connection) -> None:
         texts = drafts.texts(conn, session_id)
@@ -141,7 +145,8 @@ async def _change(
     beside: Callable[[Connection], None],
 ) -> PreparedDrafts:
     """Changes a draft resolution: in its row before the convening, in the session log after."""
-    services, session_id = call.services, call.path["session_id"]
+    services = call.services
+    session_id = call.path["session_id"]
 
     def change_row(conn: Connection) -> bool:
         if convening.lock_session(conn, session_id) not in (None, "draft"):
@@ -160,7 +165,8 @@ async def _change(
 def _bring_comments(conn: Connection, source: str, session_id: str, item_id: str) -> None:
     """Copies the comments on a draft that an earlier session of the cell left undecided."""
     old_id, _, old_item = source.partition(":")
-    old, session = convening.session_by_id(conn, old_id), find_session(conn, session_id)
+    old = convening.session_by_id(conn, old_id)
+    session = find_session(conn, session_id)
     if old is None or old.cell_id != session.cell_id or old.stage not in ("adjourned", "abandoned"):
         raise BadInput("draft_source_unknown")
     existing = {(c.item_id, c.part_id, c.member_id) for c in drafts.comments(conn, session_id)}
@@ -173,7 +179,8 @@ async def put_comment(call: Call[CommentBody]) -> PreparedDrafts:
     """Creates or replaces the caller's comment on one part of a draft resolution."""
     if not call.body.text:
         raise BadInput("comment_empty")
-    state, key = await state_of(call), _comment_key(call)
+    state = await state_of(call)
+    key = _comment_key(call)
     draft = state.drafts.get(key["item_id"]) if state else None
     versions = draft.versions if draft else ()
     read = [version for version in versions if call.body.version in (None, version.number)]

@@ -142,7 +142,8 @@ def _is_caption(text: str) -> bool:
 
 
 def _continues_title(block: TextBlock, subject: str, following: TextBlock | None) -> bool:
-    text, folded = block.text, fold_for_matching(block.text)
+    text = block.text
+    folded = fold_for_matching(block.text)
     if block.rows or block.label or is_ornament(block) or len(subject + text) > MAX_TITLE - 15:
         return False
     if text[0].islower():
@@ -190,7 +191,8 @@ def _closing_end(blocks: Sequence[TextBlock], start: int) -> int:
         return start
     listing = named = False
     for at in range(start, len(blocks)):
-        block, lines = blocks[at], _lines(blocks[at])
+        block = blocks[at]
+        lines = _lines(blocks[at])
         if at > start and not _continues_closing(block, listing, named):
             goes_on = block.label or not _begins_appendix(block)
             ends = not (goes_on and any(later.label for later in blocks[at:]))
@@ -206,7 +208,8 @@ def _closing_end(blocks: Sequence[TextBlock], start: int) -> int:
 
 def _continues_closing(block: TextBlock, listing: bool, named: bool) -> bool:
     """`listing` is set within the recipients, and `named` after the signer's name."""
-    text, folded = block.labelled_text, fold_for_matching(block.labelled_text)
+    text = block.labelled_text
+    folded = fold_for_matching(block.labelled_text)
     if _FORM_NUMBER.match(folded) and not block.aside:
         return False
     if _is_letterhead(block) or any(p.match(text) for p in (_RECIPIENTS, _ON_BEHALF, _OFFICE)):

@@ -28,7 +28,8 @@ _ENACTS = re.compile(r"(.* )?quyet (nghi|dinh)( nhu sau)?")
 def nodes_of(blocks: Sequence[TextBlock], *, appendix: bool) -> list[Node]:
     """Returns a node for each block. The lines of one heading share one."""
     nodes: list[Node] = []
-    quoted, labelled = set(_quoted(blocks)), _with_loose_labels(blocks)
+    quoted = set(_quoted(blocks))
+    labelled = _with_loose_labels(blocks)
     enacting = next((at for at, b in enumerate(blocks) if _enacts(b) and not appendix), -1)
     enumerates = any(block.text.startswith("Thứ nhất") for block in blocks)
     for at, block in enumerate(blocks):
@@ -40,10 +41,12 @@ def nodes_of(blocks: Sequence[TextBlock], *, appendix: bool) -> list[Node]:
             enacting = -1
         is_preamble = at <= enacting or _enacts(block) or SALUTATION.match(node.text)
         if not node.label and (is_preamble or (nodes and _is_lead_in(nodes[-1], node))):
-            node.heading, node.prominent = 0, False
+            node.heading = 0
+            node.prominent = False
         is_title = not (node.label or node.table) and _may_be_title(node)
         if is_title and nodes and _continues_heading(nodes[-1], node, blocks[at + 1 : at + 2]):
-            nodes[-1].text, node = f"{nodes[-1].text} {node.text}".strip(), nodes[-1]
+            nodes[-1].text = f"{nodes[-1].text} {node.text}".strip()
+            node = nodes[-1]
         elif is_title:
             opens = appendix and not nodes and (node.prominent or node.heading > 0)
             if nodes and nodes[0].appendix:  # the next of several forms
@@ -114,9 +117,11 @@ def _with_loose_labels(blocks: Sequence[TextBlock]) -> list[tuple[str, str]]:
     last: dict[object, int] = {}  # by style
     for at, (label, _) in enumerate(loose):
         if parsed := parse_label(label):
-            before, last[family(parsed.style)] = last.get(family(parsed.style)), at
+            before = last.get(family(parsed.style))
+            last[family(parsed.style)] = at
             if before is not None and follows(label, loose[before][0]):
-                plain[before], plain[at] = loose[before], loose[at]
+                plain[before] = loose[before]
+                plain[at] = loose[at]
     return plain
 
 

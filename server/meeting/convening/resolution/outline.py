@@ -62,7 +62,9 @@ def read_outline(paper: PaperText, roster: Mapping[str, str], today: date) -> Ou
 
 class _Builder:
     def __init__(self, outline: Outline, roster: Mapping[str, str], today: date) -> None:
-        self._outline, self._roster, self._today = outline, roster, today
+        self._outline = outline
+        self._roster = roster
+        self._today = today
         self._rows: dict[int, str] = {}  # by a block's identity, the id of its part or first task
         self._converted: list[str] = []
 
@@ -103,7 +105,8 @@ class _Builder:
 
     def _take_tasks(self, block: TextBlock) -> list[TextBlock]:
         """Adds the tasks of a block, if it is a table of tasks, and returns what remains of it."""
-        outline, tasks = self._outline, self._outline.text.tasks
+        outline = self._outline
+        tasks = self._outline.text.tasks
         if task_table.has_short_rows(block.rows):
             self._note("short_rows", block)
             return [block]
@@ -130,7 +133,8 @@ class _Builder:
                     self._outline.doubts.setdefault(row, []).append(doubt)
 
     def mark_missing_words(self, source: Sequence[str]) -> None:
-        outline, text = self._outline, self._outline.text
+        outline = self._outline
+        text = self._outline.text
         kept = [
             *((WHOLE, words) for words in (*outline.letterhead, text.title)),
             *((part.id, f"{part.label} {part.text}") for part in text.parts),

@@ -71,7 +71,8 @@ def _day(text: str, today: date) -> date | None:
     try:
         if match["iso"]:
             return date.fromisoformat(match["iso"])
-        month, day = int(match["month"]), int(match["day"])
+        month = int(match["month"])
+        day = int(match["day"])
         if match["year"]:
             return date(int(match["year"]), month, day)
         due = date(today.year + ((month, day) < (today.month, today.day)), month, day)

@@ -90,7 +90,8 @@ def read_tasks(
         elif options:
             table.questions.append(ColumnQuestion(name, list(options.values())))
     for number, (row, groups) in enumerate(grouped, first):
-        id_, what = f"t{number}", row[roles.index("text")]
+        id_ = f"t{number}"
+        what = row[roles.index("text")]
         values = {name: option.values[id_] for name, (_, option) in certain.items()}
         used = [row[at] for name, (at, _) in certain.items() if values[name].complete]
         if _ordinal(row, roles).lstrip("0") == str(number):

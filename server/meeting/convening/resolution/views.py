@@ -74,7 +74,8 @@ def prepared_drafts(
 
     Leaders, chair and session secretary see all comments; others see their own.
     """
-    session, items = find_session(conn, session_id), convening.agenda(conn, session_id)
+    session = find_session(conn, session_id)
+    items = convening.agenda(conn, session_id)
     texts = logged_texts(state) if state else drafts.texts(conn, session_id)
     person = state.person_of(viewer.member_id or "") if state else None
     i_lead = leads(viewer, session.cell_id)
@@ -126,7 +127,8 @@ def _comment(
     now = quote_of(text, row.part_id)
     since: Literal["same", "changed", "deleted"]
     since = "deleted" if now is None else "same" if now == row.quote else "changed"
-    mine, person = row.member_id == viewer.member_id, state and state.person_of(row.member_id)
+    mine = row.member_id == viewer.member_id
+    person = state and state.person_of(row.member_id)
     return models.DraftComment.from_row(row, mine=mine, since=since, person=person)
 
 

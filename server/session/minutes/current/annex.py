@@ -44,7 +44,8 @@ _NOT_ATTENDED = {
 
 
 def annex_blocks(facts: SessionFacts) -> Iterator[Block]:
-    record, number = facts.record, cited_number("minutes", facts.numbers)
+    record = facts.record
+    number = cited_number("minutes", facts.numbers)
     of = text("annex.of", number=number, day=f"{record.day:%d/%m/%Y}")
     yield Heading(text("annex.title"), of, centred=True)
     parts: dict[str, list[Block]] = {
@@ -69,7 +70,9 @@ def attendance_list(facts: SessionFacts) -> Iterator[Block]:
 
 
 def _notes(record: SessionRecord, person: Person) -> Iterator[str]:
-    state, member, line = record.state, person.member, person.member.line
+    state = record.state
+    member = person.member
+    line = person.member.line
     if person.id in (state.chair, *state.chairs):
         yield text("by_chair")
     if person.id in (state.secretary, *state.secretaries):
@@ -106,7 +109,8 @@ def recorded_sentence(facts: SessionFacts) -> str:
     record = facts.record
     if record.state.convened.one_room:
         return say("course.minutes.unrecorded")
-    sound, picture = record.recorded("sound"), record.recorded("picture")
+    sound = record.recorded("sound")
+    picture = record.recorded("picture")
     lengths = {"sound": sound, "picture": picture, "working": record.working}
     figures = {key: length_text(duration(periods)) for key, periods in lengths.items()}
     media = [medium for medium in ("sound", "picture") if lengths[medium]]
@@ -131,7 +135,8 @@ def _adopted_texts(facts: SessionFacts) -> Iterator[Block]:
     """Yields the adopted drafts, which the committee must see before a resolution is signed."""
     state = facts.record.state
     for adopted in adopted_texts(state):
-        voted, numbers = adopted.text, labels(adopted.text.parts)
+        voted = adopted.text
+        numbers = labels(adopted.text.parts)
         title = voted.title.rstrip(".")
         if state.convened.round:
             yield paragraph("", text("group_text", title=title, version=adopted.version))

@@ -38,7 +38,8 @@ SLIP = timedelta(minutes=5)  # a removal that was undone sooner stands only in t
 
 
 def attendance_paragraphs(record: SessionRecord) -> Iterator[Paragraph]:
-    state, so_far = record.state, record.running or record.approval is not None
+    state = record.state
+    so_far = record.running or record.approval is not None
     yield from (circumstance(f"- {line}") for line in office_sentences(record))
     for line in (*guest_sentences(state), _totals(record), *_roll(record)):
         yield paragraph(f"- {line}")
@@ -67,7 +68,8 @@ def _is_harmless(record: SessionRecord, removal: Period) -> bool:
 
 def office_sentences(record: SessionRecord) -> Iterator[str]:
     """Yields who presided since the opening, and who took the minutes since the roll call."""
-    state, opened = record.state, record.steps(events.Opened)[0].seq
+    state = record.state
+    opened = record.steps(events.Opened)[0].seq
     steps = state.history.steps
     for office, first in (("chair", opened), ("secretary", state.roll_seq or steps[-1].seq)):
         held = ((getattr(step, office), step.at) for step in steps if step.seq >= first)

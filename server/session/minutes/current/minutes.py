@@ -93,7 +93,8 @@ def _to_read(state: State) -> list[Block]:
 
 
 def _appended(read: Sequence[Block], final: Sequence[Block]) -> list[Block]:
-    before, after = Counter(read), Counter(final)
+    before = Counter(read)
+    after = Counter(final)
     changes = list((after - before).elements())
     for gone in before - after:
         if isinstance(gone, Paragraph) and not isinstance(gone, Circumstance):
@@ -102,7 +103,8 @@ def _appended(read: Sequence[Block], final: Sequence[Block]) -> list[Block]:
 
 
 def _body(record: SessionRecord) -> Iterator[Block]:
-    state, proceedings = record.state, Proceedings(record)
+    state = record.state
+    proceedings = Proceedings(record)
     opening = text(
         "opening",
         time=time_vi(record.opened_at),

@@ -43,7 +43,8 @@ class Proceedings:
     """Tells each step as it finally stands: a corrected note, and no withdrawn task."""
 
     def __init__(self, record: SessionRecord) -> None:
-        self.record, self.state = record, record.state
+        self.record = record
+        self.state = record.state
         self.course = course_facts(self.state)
         self.votes = {vote.motion.id: (vote, counted) for vote, counted in held_votes(record)}
         self.notes = {note.id: note for note in self.state.notes}
@@ -63,8 +64,10 @@ class Proceedings:
 
     def _parts(self) -> list[tuple[list[Block], list[Block]]]:
         """Returns the heading and the content of each section that has something to tell."""
-        sections, parts = self._sections(), list[tuple[list[Block], list[Block]]]()
-        held, empty_item = [section.first.item for section in sections], None
+        sections = self._sections()
+        parts = list[tuple[list[Block], list[Block]]]()
+        held = [section.first.item for section in sections]
+        empty_item = None
         for n, (section, key) in enumerate(zip(sections, held, strict=True)):
             content = list(_with_speakers(section.content))
             if key is None:
@@ -72,7 +75,8 @@ class Proceedings:
                     parts.append(([circumstance(text("between_items"))] if n else [], content))
                     empty_item = None
                 continue
-            again, item = key in held[:n], self.state.items[key]
+            again = key in held[:n]
+            item = self.state.items[key]
             opening = () if again else self._introduction(item)
             content = [*opening, *content, *self._item_ending(item, section, sections)]
             if again and not content:
@@ -126,14 +130,16 @@ class Proceedings:
         if note.item and note.item != sections[-1].first.item:
             label = self.state.items[note.item].label
             words = joined(words, text("noted_at", label=label, time=time_vi(note.at)))
-        content, name = (own or sections)[-1].content, self.state.name(note.person)
+        content = (own or sections)[-1].content
+        name = self.state.name(note.person)
         if name in content and note.kind not in ("task", "conclusion", "reserved"):
             content[len(content) - 1 - content[::-1].index(name)] = paragraph(words)
         else:
             content.append(paragraph(words))
 
     def _procedure(self, step: Step) -> Iterator[Block | str]:
-        record, time = self.record, time_vi(step.at)
+        record = self.record
+        time = time_vi(step.at)
         match step.event:
             case events.RollCallFinished():
                 yield from map(paragraph, roll_sentences(record))
@@ -177,7 +183,8 @@ class Proceedings:
             case events.TaskGiven(key):
                 for task in self.course.tasks:
                     if task.id == key and not task.text.voted:
-                        words, due = in_quotes(task.text.raw), day_text(task.due)
+                        words = in_quotes(task.text.raw)
+                        due = day_text(task.due)
                         yield paragraph(text("task", who=who, name=task.name, text=words, due=due))
             case events.TaskReviewed(key) if step is self._reviews(key)[0]:
                 who = _writer(self._reviews(key)[-1])

@@ -58,7 +58,9 @@ def report_document(facts: SessionFacts) -> Document:
 
 
 def _blocks(facts: SessionFacts) -> Iterator[Block]:
-    record, state, score = facts.record, facts.record.state, facts.course.score
+    record = facts.record
+    state = facts.record.state
+    score = facts.course.score
     titles = "; ".join(f"({i.label}) {item_title(record, key)}" for key, i in state.items.items())
     count = sum(vote.motion.result is not None for vote in record.votes.values())
     results = text("votes", count=count) if count else text("no_votes")
@@ -105,7 +107,8 @@ def session_blocks(facts: SessionFacts) -> Iterator[Block]:
 
 
 def _session(record: SessionRecord) -> str:
-    state, recess = record.state, round(duration(record.recesses).total_seconds()) // 60
+    state = record.state
+    recess = round(duration(record.recesses).total_seconds()) // 60
     held = text(
         "held",
         cell=summons.body_that_met(state),
@@ -128,7 +131,8 @@ def _session(record: SessionRecord) -> str:
     own = sum(member.line.temporary != "here" for member in state.members.values())
     others = own - len(record.expected)
     not_counted = text("not_counted", count=others) if others and state.roll_seq else ""
-    offices, guests = attendance.office_sentences(record), attendance.guest_sentences(state)
+    offices = attendance.office_sentences(record)
+    guests = attendance.guest_sentences(state)
     too_few = whole_minutes(record.without_quorum)
     return joined(
         held,
@@ -143,7 +147,8 @@ def _session(record: SessionRecord) -> str:
 
 def _points(facts: SessionFacts) -> Iterator[str]:
     """Yields what an officer should know, the most serious first."""
-    record, state = facts.record, facts.record.state
+    record = facts.record
+    state = facts.record.state
     if state.stage is not Stage.CLOSED or state.ended_at != record.ended_at:
         yield joined(*summons.ending_sentences(record))
     if record.approval is None or not record.count_at(record.approval).quorate:

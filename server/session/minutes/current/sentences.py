@@ -80,7 +80,8 @@ def period_text(record: SessionRecord, period: Period, *, holds_now: bool) -> st
 
 
 def closed_period_text(period: Period) -> str:
-    begin, length = time_vi(period.start), period.end - period.start
+    begin = time_vi(period.start)
+    length = period.end - period.start
     if length < timedelta(minutes=1):
         return text("moment", begin=begin, length=length_text(length))
     end = time_and_day(period.end) if length >= timedelta(hours=12) else time_vi(period.end)

@@ -33,7 +33,8 @@ def summons_sentences(record: SessionRecord) -> Iterator[str]:
         yield text("moved", **params, reason=in_quotes(move.reason))
     if state.month != month_of(record.day):
         yield text("for_month", month=int(state.month[5:]), year=state.month[:4])
-    permit, count = state.authorisation, state.eligibility
+    permit = state.authorisation
+    count = state.eligibility
     if state.convened.one_room:
         return
     if online_test_changed(state.rules):
@@ -50,7 +51,8 @@ def summons_sentences(record: SessionRecord) -> Iterator[str]:
 
 
 def body_that_met(state: State) -> str:
-    kind, cell = state.convened.kind, state.convened.cell_name
+    kind = state.convened.kind
+    cell = state.convened.cell_name
     return text(f"body.{kind}", cell=cell) if kind in ("committee", "group") else cell
 
 
@@ -71,13 +73,15 @@ def kind_sentences(state: State) -> Iterator[str]:
 def approval_sentence(record: SessionRecord) -> str:
     if record.approval is None:
         return text("read_only" if record.state.minutes_text else "unapproved")
-    count, time = record.count_at(record.approval), time_in(record, record.approval.at)
+    count = record.count_at(record.approval)
+    time = time_in(record, record.approval.at)
     too_few = "" if count.quorate else text("approved_by_too_few", needed=count.needed)
     return joined(text("approved", time=time, present=count.present, base=count.base), too_few)
 
 
 def ending_sentences(record: SessionRecord) -> Iterator[str]:
-    state, end = record.state, time_in(record, record.ended_at)
+    state = record.state
+    end = time_in(record, record.ended_at)
     assert state.ended_at is not None
     reason = quoted(noted(state, "end", None, state.end_reason).brief())
     if state.stage is Stage.CLOSED:
@@ -89,7 +93,8 @@ def ending_sentences(record: SessionRecord) -> Iterator[str]:
         yield text("abandoned", end=end, reason=reason)
     logged = time_in(record, state.ended_at)
     if state.leaderless_since:
-        since, name = time_in(record, from_text(state.leaderless_since)), state.name(state.ended_by)
+        since = time_in(record, from_text(state.leaderless_since))
+        name = state.name(state.ended_by)
         key = "ended_by_secretary" if name else "ended_by_itself"
         yield text(key, since=since, name=name, time=logged)
     elif state.ended_at != record.ended_at:

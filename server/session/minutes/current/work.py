@@ -16,7 +16,8 @@ def note_sentence(state: State, note: Note, *stated: Origin) -> str:
     """Words a note. `stated` are the origins that the document explains once for all notes."""
     key = f"note.{note.kind}" if note.person else f"unnamed_note.{note.kind}"
     words = sentence(note_text(state, note)).unlabelled(*stated)
-    name, member = state.name(note.person), state.member(note.person or "")
+    name = state.name(note.person)
+    member = state.member(note.person or "")
     if member and not member.attended:
         name = text("not_attending", name=name)
     return text(key, name=name, text=words)

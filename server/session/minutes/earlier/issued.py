@@ -51,7 +51,8 @@ def attendance_table(state: State) -> Table:
     }
     rows = []
     for number, (person, member) in enumerate(state.members.items(), 1):
-        line, place = member.line, member.place.value if member.place else "remote"
+        line = member.line
+        place = member.place.value if member.place else "remote"
         how = text(f"roll.{place if member.attended else absence_keys.get(person, 'not_counted')}")
         standing = text("roll.official" if line.official else "roll.probationary")
         rows.append((str(number), line.name, standing, how, "; ".join(_remarks(state, member))))

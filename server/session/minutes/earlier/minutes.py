@@ -361,7 +361,8 @@ def _item(
 
 
 def remark_text(remark: Remark) -> str:
-    who, words = comrade(remark.name) if remark.name else "", sentence(remark.text)
+    who = comrade(remark.name) if remark.name else ""
+    words = sentence(remark.text)
     match remark.kind:
         case "opinion":
             return text("opinion" if who else "opinion_nobody", who=who, text=words)

@@ -111,7 +111,8 @@ def _blocks(facts: SessionFacts) -> Iterable[Block]:
 
 
 def session_blocks(facts: SessionFacts) -> Iterable[Block]:
-    begun, ended = date_vi(facts.opened_at), date_vi(facts.ended_at)
+    begun = date_vi(facts.opened_at)
+    ended = date_vi(facts.ended_at)
     yield paragraph(
         text(
             "held" if begun == ended else "held_two_days",

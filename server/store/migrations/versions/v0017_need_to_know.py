@@ -8,7 +8,8 @@ down_revision = "0016"
 
 
 def upgrade() -> None:
-    time, word = sa.DateTime(timezone=True), sa.String(length=40)
+    time = sa.DateTime(timezone=True)
+    word = sa.String(length=40)
     op.create_table(
         "cell_officer",
         sa.Column("peer_id", word, nullable=False),

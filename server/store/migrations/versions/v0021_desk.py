@@ -8,7 +8,8 @@ from alembic import op
 revision = "0021"
 down_revision = "0020"
 
-TIME, ID = sa.DateTime(timezone=True), sa.String(length=40)
+TIME = sa.DateTime(timezone=True)
+ID = sa.String(length=40)
 FULL_TEXT = {
     "sqlite": (
         "CREATE VIRTUAL TABLE passage_words USING fts5"

@@ -15,7 +15,9 @@ def _table(name: str, key: dict[str, Any], *columns: sa.Column[Any]) -> None:
 
 
 def upgrade() -> None:
-    time, word, digest = sa.DateTime(timezone=True), sa.String(length=40), sa.String(length=64)
+    time = sa.DateTime(timezone=True)
+    word = sa.String(length=40)
+    digest = sa.String(length=64)
     _table(
         "issued_draft",
         {"session_id": word, "name": word},

@@ -8,7 +8,8 @@ down_revision = "0023"
 
 
 def upgrade() -> None:
-    time, word = sa.DateTime(timezone=True), sa.String(length=40)
+    time = sa.DateTime(timezone=True)
+    word = sa.String(length=40)
     op.create_table(
         "filing",
         sa.Column("session_id", word, nullable=False),

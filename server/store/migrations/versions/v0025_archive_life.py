@@ -8,7 +8,9 @@ down_revision = "0024"
 
 
 def upgrade() -> None:
-    time, word, digest = sa.DateTime(timezone=True), sa.String(length=40), sa.String(length=64)
+    time = sa.DateTime(timezone=True)
+    word = sa.String(length=40)
+    digest = sa.String(length=64)
     op.create_table(
         "stored_file",
         sa.Column("name", sa.String(length=300), nullable=False),

@@ -8,7 +8,8 @@ down_revision = "0030"
 
 
 def upgrade() -> None:
-    word, time = sa.String(length=40), sa.DateTime(timezone=True)
+    word = sa.String(length=40)
+    time = sa.DateTime(timezone=True)
     op.create_table(
         "registered_cell",
         sa.Column("peer_id", word, nullable=False),

@@ -31,7 +31,8 @@ def _child_of_confirmation(table: str, *columns: sa.schema.SchemaItem) -> None:
 
 
 def upgrade() -> None:
-    word, time = sa.String(40), sa.DateTime(timezone=True)
+    word = sa.String(40)
+    time = sa.DateTime(timezone=True)
     with op.batch_alter_table("message") as message:
         message.alter_column("session_id", existing_type=word, nullable=True)
         message.alter_column("member_id", existing_type=word, nullable=True)

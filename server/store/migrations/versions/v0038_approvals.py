@@ -8,7 +8,8 @@ down_revision = "0037"
 
 
 def upgrade() -> None:
-    word, time = sa.String(length=40), sa.DateTime(timezone=True)
+    word = sa.String(length=40)
+    time = sa.DateTime(timezone=True)
     op.create_table(
         "approval",
         sa.Column("id", word, nullable=False),

@@ -8,7 +8,8 @@ from alembic import op
 revision = "0042"
 down_revision = "0041"
 
-WORD, TIME = sa.String(length=40), sa.DateTime(timezone=True)
+WORD = sa.String(length=40)
+TIME = sa.DateTime(timezone=True)
 
 
 def upgrade() -> None:

@@ -10,7 +10,8 @@ down_revision = "0042"
 
 
 def upgrade() -> None:
-    time, short = sa.DateTime(timezone=True), sa.String(length=12)
+    time = sa.DateTime(timezone=True)
+    short = sa.String(length=12)
     year = ("year", sa.Integer())
     _create(
         "yearly_review",

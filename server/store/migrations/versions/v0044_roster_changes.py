@@ -12,7 +12,8 @@ def _text(name: str) -> sa.Column[str]:
 
 
 def upgrade() -> None:
-    word, time = sa.String(length=40), sa.DateTime(timezone=True)
+    word = sa.String(length=40)
+    time = sa.DateTime(timezone=True)
     op.create_table(
         "roster_change",
         sa.Column("id", word, nullable=False),

@@ -8,7 +8,8 @@ from alembic import op
 revision = "0046"
 down_revision = "0045"
 
-WORD, TIME = sa.String(length=40), sa.DateTime(timezone=True)
+WORD = sa.String(length=40)
+TIME = sa.DateTime(timezone=True)
 
 
 def _texts(*names: str) -> list[sa.Column[str]]:

@@ -75,7 +75,9 @@ def _copy_figures(target: sa.Table) -> None:
         "summary", sa.column("session_id"), sa.column("peer_id"), sa.column("figures", sa.JSON)
     )
     reported = sa.select(summary).where(summary.c.peer_id != "", summary.c.figures.is_not(None))
-    query, conn, after = reported.order_by(summary.c.session_id).limit(BATCH), op.get_bind(), ""
+    query = reported.order_by(summary.c.session_id).limit(BATCH)
+    conn = op.get_bind()
+    after = ""
     while batch := conn.execute(query.where(summary.c.session_id > after)).all():
         if rows := [row for source in batch if (row := _row(*source))]:
             conn.execute(target.insert(), rows)

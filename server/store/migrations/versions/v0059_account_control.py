@@ -30,7 +30,8 @@ def upgrade() -> None:
     )
     op.add_column("member", sa.Column("waiting_account_id", sa.String(length=40), nullable=True))
     op.create_index(op.f("ix_member_waiting_account_id"), "member", ["waiting_account_id"])
-    conn, by_account = op.get_bind(), defaultdict(list)
+    conn = op.get_bind()
+    by_account = defaultdict(list)
     conn.execute(sa.text(_SHARE_ALL))
     for entry in conn.execute(sa.text(_ENTRIES)):
         by_account[entry.account_id].append(entry)

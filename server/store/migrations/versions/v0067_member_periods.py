@@ -59,7 +59,8 @@ def _rows() -> Iterator[dict[str, Any]]:
         ") AS admitted_here FROM member JOIN cell ON cell.id = member.cell_id "
         "ORDER BY member.created_at"
     ).columns(created_at=sa.DateTime, admitted_on=sa.Date)
-    members, audit = op.get_bind().execute(query).all(), _audit()
+    members = op.get_bind().execute(query).all()
+    audit = _audit()
     namesakes = Counter(member.subject for member in members)
     first_months: dict[str, date] = {}
     for member in members:
@@ -131,7 +132,8 @@ def _membership(member: Any, lines: Lines, first_month: date) -> Periods:
 
 def _merged(periods: Periods, later: str) -> Periods:
     """Drops empty periods, and joins neighbours that have the same value."""
-    by_day, last = dict[date, str](), date.max
+    by_day = dict[date, str]()
+    last = date.max
     for value, until in periods:
         last = min(last, until)
         by_day[last] = value

@@ -9,7 +9,8 @@ from alembic import op
 revision = "0073"
 down_revision = "0072"
 
-TIME, ID = sa.DateTime(timezone=True), sa.String(length=40)
+TIME = sa.DateTime(timezone=True)
+ID = sa.String(length=40)
 
 
 def _of(kind: Any, *names: str) -> list[sa.Column[Any]]:
@@ -69,7 +70,8 @@ def upgrade() -> None:
 
 def _enclose_received(files: sa.Table, enclosures: sa.Table) -> None:
     """Lists the files that a committee with a newer release has already sent with its notices."""
-    conn, known = op.get_bind(), set[str]()
+    conn = op.get_bind()
+    known = set[str]()
     notices = sa.text(
         "SELECT n.id, n.title, n.sent_at, d.body FROM cell_notice n"
         " JOIN dispatch d ON d.id = n.id WHERE n.withdrawn_at IS NULL"
