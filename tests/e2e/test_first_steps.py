@@ -9,11 +9,13 @@ from typing import Any
 import pypdfium2
 from playwright.async_api import FilePayload, Page, expect
 
+from server.app import build_services
 from server.config import Config
 from server.ops.backup.schedule import record_outcome
 from server.store.database import Database
 from tests.e2e.first_steps import empty, enter, press, well_made, work_on_list
 from tests.e2e.screens import ARTEFACTS, PATIENCE, chromium
+from tests.support.installations import send_once
 from tests.support.settings import settings
 
 LIST = """Chi bộ;Họ và tên;Số điện thoại;Chức vụ;Loại
@@ -122,6 +124,13 @@ async def enter_reasons(leader: Page) -> None:
     )
 
 
+async def greet_committee(folder: Path) -> None:
+    """Sends the first signed request, as the cell's worker would."""
+    services = build_services(Config.load(settings(folder)))
+    with closing(services.database):
+        await send_once(services, "formats")
+
+
 async def record_backup(folder: Path) -> None:
     with closing(Database(Config.load(settings(folder)).database_url)) as database:
         await database.write(record_outcome, "", datetime.now(UTC))
@@ -165,6 +174,7 @@ async def test_setup_steps_lead_from_empty_installation_to_first_session(tmp_pat
         await expect(leader.get_by_role("dialog")).to_contain_text("Cà Văn Bình")
 
         await record_backup(tmp_path / "cell")
+        await greet_committee(tmp_path / "cell")
         await page.reload()
         second = await appoint(page, "Thêm người", "Lò Thị Hoa", "0900000209")
         await enter(browser, cell, second, "Lò Thị Hoa", "0900000209")
