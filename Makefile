@@ -51,31 +51,39 @@ endif
 endif
 
 help:
-	echo 'make run        start the demo on this machine'
-	echo 'make dev        the demo, reloading the server and the pages when their sources change'
-	echo 'make test       the quick tests and one recorded session'
-	echo 'make check      linters, type checkers and checks of the docs'
-	echo 'make test-all   both, and databases, PostgreSQL, browsers, LiveKit, proxies, S3 and faults'
-	echo 'make long       wide matrices and real-time waits; SLICE=n runs one of $(words $(SLICES)) slices'
-	echo 'make fuzz       fuzz each parser (TARGET=sdp FUZZ_SECONDS=60), then the random tests on new inputs'
-	echo 'make mutants    put faults into the law and the access rules (ARGS=--help)'
-	echo 'make platforms  make test and the demo on other Pythons and on a bare Debian 13'
-	echo 'make ahead      the tests with the clock set ahead'
-	echo 'make faults     sessions in which processes are killed'
-	echo 'make honest     honest sessions with mishaps, which the verdict must accept'
-	echo 'make soak       long, ahead, fuzz and honest, then 100 minutes of media, calls and faults'
-	echo 'make bench      the benchmarks'
-	echo 'make packages   install, upgrade and roll back on a bare Debian'
-	echo 'make pdfa       check each kind of document with veraPDF'
-	echo 'make words      transcription with real models and without a network'
-	echo 'make docs       generate the tables of commands, settings and log entries'
-	echo 'make guide      take the pictures of the guide again'
-	echo 'make picture    take the pictures of the READMEs again'
-	echo 'make routes     print every route with its permission'
-	echo 'make audit      look up advisories for the pinned libraries, and write their inventory'
-	echo 'make wheel      build the installable file, into build/'
-	echo 'make lock       pin the Python libraries again'
-	echo 'make clean      delete what was installed and built'
+	echo 'Every day:'
+	echo '  make run        start the demo on this machine'
+	echo '  make dev        the demo, reloading the server and the pages when their sources change'
+	echo '  make test       the quick tests and one recorded session'
+	echo '  make check      linters, type checkers and checks of the docs'
+	echo '  make test-all   both, and databases, PostgreSQL, browsers, LiveKit, proxies, S3 and faults'
+	echo '  make docs       generate the tables of commands, settings and log entries'
+	echo
+	echo 'Longer tests:'
+	echo '  make long       wide matrices and real-time waits; SLICE=n runs one of $(words $(SLICES)) slices'
+	echo '  make faults     sessions in which processes are killed'
+	echo '  make honest     honest sessions with mishaps, which the verdict must accept'
+	echo '  make fuzz       fuzz each parser (TARGET=sdp FUZZ_SECONDS=60), then the random tests on new inputs'
+	echo '  make mutants    put faults into the law and the access rules (ARGS=--help)'
+	echo '  make ahead      the tests with the clock set ahead'
+	echo '  make soak       long, ahead, fuzz and honest, then 100 minutes of media, calls and faults'
+	echo '  make bench      the benchmarks'
+	echo '  make platforms  make test and the demo on other Pythons and on a bare Debian 13'
+	echo '  make packages   install, upgrade and roll back on a bare Debian'
+	echo '  make pdfa       check each kind of document with veraPDF'
+	echo '  make words      transcription with real models and without a network'
+	echo
+	echo 'Manual and pictures:'
+	echo '  make guide      take the pictures of the guide again'
+	echo '  make picture    take the pictures of the READMEs again'
+	echo '  make routes     print every route with its permission'
+	echo
+	echo 'Libraries and packaging:'
+	echo '  make wheel      build the installable file, into build/'
+	echo '  make lock       pin the Python libraries again'
+	echo '  make audit      look up advisories for the pinned libraries, and write their inventory'
+	echo '  make clean      delete what was installed and built'
+	echo
 	echo 'docs/development/testing.md lists the tiers of the tests.'
 
 # The offline verifier is built while the demo runs: the first page does not need it.
@@ -307,7 +315,12 @@ lock: .venv/installed-dev
 	$(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
 		pyproject.toml -o requirements.txt
 	$(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
-		--extra dev -c requirements.txt pyproject.toml -o requirements-dev.txt
+		--extra dev --extra viet-asr -c requirements.txt pyproject.toml -o requirements-dev.txt
+	# Only what the extra adds to requirements.txt.
+	$(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
+		--extra viet-asr -c requirements-dev.txt pyproject.toml \
+		$$(grep -oP '^[\w.-]+(?===)' requirements.txt | sed 's/^/--no-emit-package=/') \
+		--no-annotate -o server/packaging/requirements-viet-asr.txt
 	printf '%s\n' $$(grep -o 'sippy==[0-9.]*' pyproject.toml) elperiodic pycryptodome |
 		$(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
 			--no-deps - -o server/packaging/requirements-sip.txt

@@ -364,7 +364,9 @@ def names_own_engine(env: Mapping[str, str]) -> bool:
 
 
 def web_folder(read: SettingsReader) -> Path:
-    return read.path("CHIBO_WEB_DIST", Path(__file__).parent.parent / "web" / "dist")
+    in_wheel = Path(__file__).parent / "pages"
+    in_checkout = Path(__file__).parent.parent / "web" / "dist"
+    return read.path("CHIBO_WEB_DIST", in_wheel if in_wheel.is_dir() else in_checkout)
 
 
 def sqlite_url(file: Path) -> str:

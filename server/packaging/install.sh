@@ -66,7 +66,12 @@ if ! "$new/bin/chibo" --help > /dev/null 2>&1; then
 	pip() { "$new/bin/pip" --quiet --disable-pip-version-check install "$@"; }
 	pip --require-hashes -r "$packaged/requirements.txt"
 	packages=$("$new/bin/python" -c 'import sysconfig; print(sysconfig.get_path("purelib"))')
-	[ ! -d $base/vietasr ] || [ -d "$packages/vietasr" ] || cp -a $base/vietasr "$packages"
+	if [ -d $base/vietasr ]; then
+		[ -d "$packages/vietasr" ] || cp -a $base/vietasr "$packages"
+		# Up to release 0.5.0, requirements.txt had the model's libraries.
+		model_libraries=$packaged/requirements-viet-asr.txt
+		[ ! -f "$model_libraries" ] || pip --no-deps --require-hashes -r "$model_libraries"
+	fi
 	pip --no-deps "$wheel"
 fi
 

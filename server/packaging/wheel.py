@@ -1,7 +1,7 @@
 """The build hook that adds web pages, pinned libraries, documentation and native code to the wheel.
 
-Called by hatchling, on the machine where the wheel is built. In the wheel, everything lies as in a
-checkout, so that the program finds it in the same way and the documentation's links work.
+Called by hatchling, on the machine where the wheel is built. The pages go into `server`, so that
+no package `web` is installed. The documentation lies as in a checkout, so that its links work.
 """
 
 import os
@@ -30,7 +30,7 @@ class Wheel(BuildHookInterface[Any]):
         if version == "editable":  # in a checkout, `make` builds the pages and native code
             return
         root = Path(self.root)
-        build_data["force_include"][make_pages(root / "web")] = "web/dist"
+        build_data["force_include"][make_pages(root / "web")] = "server/pages"
         build_data["force_include"][root / "requirements.txt"] = "server/packaging/requirements.txt"
         lock = (root / "requirements.txt").read_text("utf-8")
         build_data["dependencies"] += indirect_requirements(lock, self.metadata.core.dependencies)

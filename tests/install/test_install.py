@@ -155,6 +155,7 @@ def test_upgrade_during_session_is_refused_unless_forced_and_can_be_rolled_back(
     served.until("chibo check", well)
     assert "nâng lên phiên bản 9999" in served.run(f"{later} --now")
     served.run(f"test -d {packages}/vietasr")
+    served.run(f"test -d {packages}/onnxruntime")
     served.until("chibo check", well)
 
     assert "chibo migrate --back" in served.run(first, status=1)

@@ -11,6 +11,7 @@ import os
 import struct
 from collections import namedtuple
 from collections.abc import Sequence
+from importlib.util import find_spec
 from pathlib import Path
 
 import numpy as np
@@ -49,6 +50,8 @@ class EmbeddedRecogniser:
         library = embedded_library()
         if library is None:
             raise ModelUnavailable("the package viet-asr is not installed")
+        if not (find_spec("onnxruntime") and find_spec("kaldi_native_fbank")):
+            raise ModelUnavailable("viet-asr needs its libraries: pip install 'chibo[viet-asr]'")
         try:
             model = read_exported_array(library, "vietasr_asr_model_onnx")
             listed = read_exported_array(library, "vietasr_asr_vocab").decode().splitlines()

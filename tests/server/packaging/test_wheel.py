@@ -1,6 +1,7 @@
 """Tests building the wheel and running it without the source checkout."""
 
 import asyncio
+import email
 import os
 import re
 import shutil
@@ -85,6 +86,14 @@ def test_installed_wheel_includes_data_files_and_manual(python: Path, tmp_path: 
     assert output.split("\n")[-2] == ("Python" if build.missing() else "native code")
     (metadata,) = python.parents[1].glob("lib/*/site-packages/chibo-*.dist-info/METADATA")
     assert "Requires-Dist: httpcore>=" in metadata.read_text("utf-8")  # an indirect dependency
+    installed_files = (metadata.parent / "RECORD").read_text("utf-8").splitlines()
+    top_level = {line.split("/")[0] for line in installed_files} - {"..", metadata.parent.name}
+    assert top_level == {"server", "signaling", "recording", "voting"}
+    assert all((metadata.parents[1] / package / "py.typed").exists() for package in top_level)
+    described = email.message_from_string(metadata.read_text("utf-8"))
+    assert described.get_payload().startswith("# chibo")
+    runtimes = [line for line in described.get_all("Requires-Dist") if "onnxruntime" in line]
+    assert ["viet-asr" in line for line in runtimes] == [True]
     for file in filter(Path.exists, map(english_file, text_files())):
         assert (metadata.parents[1] / file.relative_to(ROOT)).exists()
     installed = python.parents[1] / "share/doc/chibo"
