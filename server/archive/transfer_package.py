@@ -33,7 +33,7 @@ CHECKLIST = "viec-can-lam.txt"
 async def build_filing_package(services: Services, session_id: str, now: datetime) -> bytes:
     """Zips one version of each document with a data sheet and a checklist. Raises Refused."""
     folder = await load_session_documents(services, session_id)
-    if folder.course.facts is None or folder.awaits_sealed_report:
+    if folder.history.facts is None or folder.awaits_sealed_report:
         raise NotFound("report_not_ready")
     metadata = await (await load_dossier_source(services, session_id, None, now)).metadata()
     files = dict[str, bytes]()
@@ -45,18 +45,18 @@ async def build_filing_package(services: Services, session_id: str, now: datetim
         pdf_name = download_name(title, "pdf", signatures_of(version.record))
         records[pdf_name] = version.record
         latest_versions[pdf_name] = versions[-1].record.version
-        files[pdf_name] = await read_version_file(services, folder.course, version, "pdf")
+        files[pdf_name] = await read_version_file(services, folder.history, version, "pdf")
         with suppress(Conflict):  # sealed in a wording that this release no longer has
             files[download_name(title, "docx")] = await read_version_file(
-                services, folder.course, version, "docx"
+                services, folder.history, version, "docx"
             )
-    rows = [*_session_rows(metadata, SessionRecord(folder.course.state))]
+    rows = [*_session_rows(metadata, SessionRecord(folder.history.state))]
     for name, record in records.items():
         rows += [[], *_document_rows(name, record, files[name])]
     files[SHEET] = await in_thread_pool(as_xlsx, rows, (44, 80))
     unwritten = [
         title_of(name)
-        for name in issuable_names(folder.course)
+        for name in issuable_names(folder.history)
         if name in REQUIRED_DOCUMENTS and not folder.versions.get(name)
     ]
     checklist = _checklist(records, latest_versions, unwritten)

@@ -230,7 +230,7 @@ async def sign_documents(services: CoreServices, session_id: str) -> None:
     while folder.awaits_sealed_report:
         await asyncio.sleep(POLL_SECONDS)
         folder = await load_session_documents(services, session_id)
-    ended_at = folder.course.state.ended_at
+    ended_at = folder.history.state.ended_at
     assert ended_at is not None
     signed_at = min(ended_at + timedelta(hours=11), services.clock())
     later = replace(services, clock=lambda: signed_at)
@@ -244,7 +244,7 @@ async def _next_step(services: CoreServices, session_id: str, name: str) -> bool
     folder = await load_session_documents(services, session_id)
     actor = Actor(None, services.clock(), services.new_id)
     if not folder.versions[name]:
-        led = replace(folder, leaders=frozenset({folder.course.state.chair}))
+        led = replace(folder, leaders=frozenset({folder.history.state.chair}))
         revision = folder.drafts[name].revision if name in folder.drafts else 0
         first = IssueBody(revision=revision, version=1, reason="")
         await freeze_version(services, actor, led, name, first)

@@ -14,8 +14,8 @@ from typing import Any
 from server.base.keys import new_id
 from server.base.times import to_text
 from server.config import Config
-from server.session.law.case import CommandContext, ExternalFacts
 from server.session.law.commands import LAWS, decide
+from server.session.law.context import CommandContext, ExternalFacts
 from server.session.law.scoring import score_sheet
 from server.session.log import events as log_events
 from server.session.log.chain import GENESIS, make_entry

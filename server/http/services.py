@@ -12,7 +12,7 @@ from server.base.probe_state import ProbeState
 from server.http.metrics import Metrics
 from server.http.rate_limits import RateLimiter
 from server.http.socket_guard import RevocationMonitor
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.log.events import Convened
 from server.session.log.state import State
 from server.store.caller import Principal

@@ -23,8 +23,8 @@ from server.recordings.queries import status, transcripts
 from server.recordings.statements import SignedBody, enrolled_key, require_fresh, require_signature
 from server.recordings.timeline import THUMBNAIL
 from server.recordings.transcription import recogniser_api
-from server.session.law.case import ROOM
 from server.session.law.checkpoint import Checkpoint
+from server.session.law.context import ROOM
 from server.session.log.events import RecordingFinished
 from server.session.log.state import State
 from server.store import leases

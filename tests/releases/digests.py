@@ -13,8 +13,8 @@ from tests.server.documents.issuing.voted import version_of
 
 def digests_of(log: bytes) -> dict[str, str]:
     entries = parse_log_entries(log)
-    course, (_, files) = fold_history(entries), report_contents("s1", entries)
-    with in_wording(course.state.convened.wording):
-        for name in sorted(set(issuable_names(course)) - set(IN_SEALED_REPORT)):
-            files[name] = render_html(draft_document(course, version_of(course, {}, name)))
+    history, (_, files) = fold_history(entries), report_contents("s1", entries)
+    with in_wording(history.state.convened.wording):
+        for name in sorted(set(issuable_names(history)) - set(IN_SEALED_REPORT)):
+            files[name] = render_html(draft_document(history, version_of(history, {}, name)))
     return {name: hashlib.sha256(data).hexdigest() for name, data in files.items()}

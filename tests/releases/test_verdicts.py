@@ -12,8 +12,8 @@ from server.base import texts
 from server.documents.issuing.drafting import VersionInput, draft_document
 from server.documents.issuing.kinds import fold_history, signers_of
 from server.documents.reports.bundle import LOG, report_contents, unpack_report
-from server.session.law.case import CommandContext
 from server.session.law.commands import LAWS
+from server.session.law.context import CommandContext
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import replay_findings
 from server.session.log import events
@@ -84,10 +84,10 @@ def later_release(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     monkeypatch.setattr(events, "WORDING", WORDING + 1)
     finish_item = LAWS["finish-item"]
 
-    def stricter(case: CommandContext) -> list[events.Event]:
-        if case.state.convened.under_law(LAW + 1) and not case.body.conclusion:
+    def stricter(context: CommandContext) -> list[events.Event]:
+        if context.state.convened.under_law(LAW + 1) and not context.body.conclusion:
             raise Unlawful("no_conclusion")
-        return finish_item.decide(case)
+        return finish_item.decide(context)
 
     monkeypatch.setitem(LAWS, "finish-item", replace(finish_item, decide=stricter))
     texts._superseded.cache_clear()

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import UTC
 
 from server.session.law import guests
-from server.session.law.case import ROOM, TrackFact
+from server.session.law.context import ROOM, TrackFact
 from server.session.law.leaderless import leaderless_timeout_events
 from server.session.log import events
 from tests.stories.story import Act, Story

@@ -3,7 +3,7 @@
 from dataclasses import asdict, replace
 from typing import Any
 
-from server.session.law.case import CommentFact
+from server.session.law.context import CommentFact
 from server.session.law.drafts import circulate
 from server.session.log.resolution import DraftTask, Part, ResolutionText, with_part
 from tests.support.hall import Hall

@@ -11,7 +11,7 @@ from typing import Any, Self
 
 from PIL import Image
 
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.law.matters import next_to_put
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import find_breaches
@@ -143,7 +143,7 @@ class Hall(Meeting):
     def holds(self) -> None:
         """Asserts that the verifier, a replay and the independent count all accept the log."""
         assert faults(self.entries) == []
-        assert list(find_breaches("s1", [line.logged() for line in self.entries])) == []
+        assert list(find_breaches("s1", [entry.logged() for entry in self.entries])) == []
         assert all(recounted(self))
 
 

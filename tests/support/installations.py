@@ -238,13 +238,13 @@ async def as_it_ran(committee: Installation, m: Meeting) -> None:
     """Backdates the committee's receipt times to the times of the meeting's log entries."""
 
     def write(conn: Connection) -> None:
-        for line in m.entries:
+        for entry in m.entries:
             for table in (followed_header, key_directory):
-                same = table.c.seq == line.seq
-                conn.execute(table.update().where(same).values(told_at=from_text(line.time)))
-            if line.type == "recording-finished":
+                same = table.c.seq == entry.seq
+                conn.execute(table.update().where(same).values(told_at=from_text(entry.time)))
+            if entry.type == "recording-finished":
                 status = conn.execute(select(followed.c.status)).scalar_one_or_none() or {}
-                status |= {"recorded": {**status.get("recorded", {}), "at": line.time}}
+                status |= {"recorded": {**status.get("recorded", {}), "at": entry.time}}
                 if "head" in status["recorded"]:
                     conn.execute(followed.update().values(status=status))
 

@@ -18,7 +18,8 @@ import pytest
 from server.base.times import from_text, to_text
 from server.session.law import system
 from server.session.law.box_follow_up import follow_up_events
-from server.session.law.case import (
+from server.session.law.commands import LAWS, decide_once
+from server.session.law.context import (
     CommandContext,
     CommentFact,
     ExternalFacts,
@@ -26,7 +27,6 @@ from server.session.law.case import (
     RecorderFacts,
     TrackFact,
 )
-from server.session.law.commands import LAWS, decide_once
 from server.session.law.recording import statement_events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as log_events
@@ -221,7 +221,7 @@ class Meeting:
         self.give(actor, command, **body)
         if not written:
             del self.entries[seq:]
-        self.state = fold(self.session_id, (line.logged() for line in self.entries))
+        self.state = fold(self.session_id, (entry.logged() for entry in self.entries))
         stored = self.state.seq > seq
         seq = self.alive().alive(*here).state.seq
         try:

@@ -19,6 +19,6 @@ def sealed_texts(m: Meeting) -> tuple[str, str]:
 
 
 def resolution_text(m: Meeting) -> str:
-    course = fold_history(m.entries)
-    issue = VersionInput("resolution", 1, 1, m.now, signers_of(course, "resolution", ["p01"]), {})
-    return "\n".join(lines_of(draft_document(course, issue)))
+    history = fold_history(m.entries)
+    issue = VersionInput("resolution", 1, 1, m.now, signers_of(history, "resolution", ["p01"]), {})
+    return "\n".join(lines_of(draft_document(history, issue)))

@@ -52,7 +52,7 @@ async def show_draft(call: Call) -> Response:
     """Returns an HTML preview of the document's current draft."""
     folder = await _require_writer(call)
     issue = writing.next_version_input(folder, call.path["name"], call.now)
-    page = render_html(await in_thread_pool(draft_document, folder.course, issue))
+    page = render_html(await in_thread_pool(draft_document, folder.history, issue))
     return files.issued_file_response(f"{issue.name}.html", page)
 
 
@@ -66,7 +66,7 @@ async def read_issued(call: Call) -> Response:
     folder = await _folder(call)
     form = call.path["form"]
     version = _readable_version(call, folder)
-    data = await files.read_version_file(call.services, folder.course, version, form)
+    data = await files.read_version_file(call.services, folder.history, version, form)
     if not _for_members(version):
         await audit_log.log_access_once(
             call, "read", about=f"{kind_of(version.record.name)}.{form}"
@@ -151,7 +151,7 @@ def _readable_version(call: Call, folder: SessionDocuments) -> DocumentVersion:
 
 
 def _may_write(call: Call, folder: SessionDocuments) -> bool:
-    state = folder.course.state
+    state = folder.history.state
     person = folder.person(call.principal.account_id)
     in_office = bool(person) and not _is_former(call) and person in (state.chair, state.secretary)
     return in_office or leads(call.principal, state.convened.cell_id)
@@ -200,8 +200,8 @@ async def _document_listing(call: Call, folder: SessionDocuments) -> IssuedDocum
     for name, versions in folder.versions.items():
         readable = _readable(call, folder, name)
         signer = reader if folder.may_sign(name, reader) else ""
-        document = listing.document_listing(folder.course, name, readable, base, signer)
-        if versions and leads(call.principal, folder.course.state.convened.cell_id):
+        document = listing.document_listing(folder.history, name, readable, base, signer)
+        if versions and leads(call.principal, folder.history.state.convened.cell_id):
             impeded = passing.impeded_signer(folder, versions[-1].record)
             document = document.model_copy(update={"impeded": impeded})
         if writes and folder.may_be_written(name):
@@ -221,4 +221,4 @@ async def _document_listing(call: Call, folder: SessionDocuments) -> IssuedDocum
         "ways": await _signing_methods(call),
         "former": _is_former(call),
     }
-    return listing.session_listing(folder.course, documents, call.now).model_copy(update=more)
+    return listing.session_listing(folder.history, documents, call.now).model_copy(update=more)

@@ -36,7 +36,7 @@ def signable_draft(
     with suppress(Conflict):  # nobody could sign it
         issue = writing.next_version_input(folder, name, now)
         if issue.signers[0].person == person and folder.may_sign(name, person):
-            page = render_html(draft_document(folder.course, issue))
+            page = render_html(draft_document(folder.history, issue))
             return issue.signers[0], sha256_of(b"%d\n%b" % (_revision(folder, name), page))
     return None
 

@@ -119,23 +119,23 @@ class VotedTable:
 Decided = Passage | TaskTable | VotedTable
 
 
-def passed_motions(course: SessionHistory, *kinds: str) -> Iterator[Block | Decided]:
-    for vote in passed_votes(course):
+def passed_motions(history: SessionHistory, *kinds: str) -> Iterator[Block | Decided]:
+    for vote in passed_votes(history):
         if vote.decision in kinds and vote.matter is None:
-            yield from _passed_motion(course.ended, vote)
+            yield from _passed_motion(history.ended, vote)
 
 
-def adopted_resolutions(course: SessionHistory) -> Iterator[Block | Decided]:
+def adopted_resolutions(history: SessionHistory) -> Iterator[Block | Decided]:
     """Yields the text of each resolution passed: its full draft, or else the motion."""
-    texts = {adopted.motion: adopted for adopted in adopted_texts(course.state)}
-    resolving = (vote for vote in passed_votes(course) if vote.decision == DecisionKind.RESOLUTION)
+    texts = {adopted.motion: adopted for adopted in adopted_texts(history.state)}
+    resolving = (vote for vote in passed_votes(history) if vote.decision == DecisionKind.RESOLUTION)
     votes = [vote for vote in resolving if vote.matter is None]
     for vote in votes:
         if adopted := texts.get(vote.motion):
-            yield from _adopted_text(course, adopted, alone=len(votes) == 1)
-            yield _adoption(course.ended, adopted, approval_share(vote))
+            yield from _adopted_text(history, adopted, alone=len(votes) == 1)
+            yield _adoption(history.ended, adopted, approval_share(vote))
         else:
-            yield from _passed_motion(course.ended, vote)
+            yield from _passed_motion(history.ended, vote)
 
 
 def _adoption(facts: SessionFacts, adopted: AdoptedText, share: str) -> Paragraph:
@@ -153,7 +153,7 @@ def _passed_motion(facts: SessionFacts, vote: VoteFacts) -> Iterator[Block | Dec
 
 
 def _adopted_text(
-    course: SessionHistory, adopted: AdoptedText, alone: bool
+    history: SessionHistory, adopted: AdoptedText, alone: bool
 ) -> Iterator[Block | Decided]:
     """Yields an adopted resolution's title, paragraphs and task table.
 
@@ -164,7 +164,7 @@ def _adopted_text(
         name = (
             name
             if alone
-            else text("name.in_item", name=name, item=_label(course.ended, adopted.item_number))
+            else text("name.in_item", name=name, item=_label(history.ended, adopted.item_number))
         )
         return Passage(
             f"{adopted.motion}.{own_id}", name, TypedText(words, Origin.VOTED), form, label
@@ -194,7 +194,7 @@ def _adopted_text(
     rows = tuple(
         (
             passage(f"task.{task.id}", text("name.task", label=n), task.text, "paragraph", str(n)),
-            (course.state if wording_before(4) else course.ended.record.state).name(task.person),
+            (history.state if wording_before(4) else history.ended.record.state).name(task.person),
             f"{date.fromisoformat(task.due):%d/%m/%Y}" if task.due else "",
         )
         for n, task in enumerate(voted.tasks, 1)

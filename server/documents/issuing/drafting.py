@@ -93,22 +93,22 @@ class VersionInput:
 
 
 @in_session_wording
-def editable_texts(course: SessionHistory, name: str) -> list[EditableText]:
+def editable_texts(history: SessionHistory, name: str) -> list[EditableText]:
     """Returns the document's editable fields in page order."""
     kind = kind_of(name)
-    convened = course.state.convened
-    fields = [EditableText("subject", _subject(course, name))]
-    fields += [part for part in _leaves(course, name) if isinstance(part, EditableText)]
+    convened = history.state.convened
+    fields = [EditableText("subject", _subject(history, name))]
+    fields += [part for part in _leaves(history, name) if isinstance(part, EditableText)]
     if kind not in ANNEXES:
         fields.append(EditableText("recipients", text("recipients", committee=convened.committee)))
     return fields
 
 
 @in_session_wording
-def decided_passages(course: SessionHistory, name: str) -> list[Passage]:
+def decided_passages(history: SessionHistory, name: str) -> list[Passage]:
     """Returns the document's quotations of votes and conclusions in page order."""
     quotes: list[Passage] = []
-    for part in () if name in IN_SEALED_REPORT else _leaves(course, name):
+    for part in () if name in IN_SEALED_REPORT else _leaves(history, name):
         if isinstance(part, Passage):
             quotes.append(part)
         elif isinstance(part, TaskTable | VotedTable):
@@ -122,36 +122,36 @@ def is_later_text(name: str, key: str) -> bool:
 
 
 @in_session_wording
-def later_texts(course: SessionHistory, name: str, texts: Mapping[str, str]) -> dict[str, str]:
+def later_texts(history: SessionHistory, name: str, texts: Mapping[str, str]) -> dict[str, str]:
     """Returns the texts that the secretary added after the session, by field key."""
     return {
         field.key: texts[field.key]
-        for field in ([] if name in IN_SEALED_REPORT else editable_texts(course, name))
+        for field in ([] if name in IN_SEALED_REPORT else editable_texts(history, name))
         if is_later_text(name, field.key)
         and texts.get(field.key, "").strip() not in ("", field.proposed)
     }
 
 
 @in_session_wording
-def sets_apart(_course: SessionHistory, issue: VersionInput | Record) -> bool:
+def sets_apart(_history: SessionHistory, issue: VersionInput | Record) -> bool:
     after_session = issue.name not in ("summons", *IN_SEALED_REPORT)
     return after_session and (issue.set_apart or not wording_before(2))
 
 
 @in_session_wording
-def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
+def draft_document(history: SessionHistory, issue: VersionInput) -> Document:
     kind = kind_of(issue.name)
-    state = course.state
-    convened = course.state.convened
-    texts = {field.key: field.proposed for field in editable_texts(course, issue.name)} | {
+    state = history.state
+    convened = history.state.convened
+    texts = {field.key: field.proposed for field in editable_texts(history, issue.name)} | {
         **issue.texts
     }
-    if sets_apart(course, issue):
-        subject = _subject(course, issue.name, texts)
-        blocks = _set_apart(course, issue)
+    if sets_apart(history, issue):
+        subject = _subject(history, issue.name, texts)
+        blocks = _set_apart(history, issue)
     else:
-        subject = " ".join(texts["subject"].split()) or _subject(course, issue.name)
-        parts = _KINDS[kind](course, issue.name)
+        subject = " ".join(texts["subject"].split()) or _subject(history, issue.name)
+        parts = _KINDS[kind](history, issue.name)
         blocks = [*_filled(parts, lambda place: _lines(texts[place.key])), *_replacing(issue)]
     *scribes, last = issue.signers
     annex = kind in ANNEXES
@@ -173,46 +173,46 @@ def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
         right=Signature(
             (last.line,) if annex or last.line == behalf else (behalf, last.line), last.name
         ),
-        footer=footer(course.facts.record.state if course.facts else state),
+        footer=footer(history.facts.record.state if history.facts else state),
     )
 
 
-def sealed_document(name: str, course: SessionHistory) -> Document:
+def sealed_document(name: str, history: SessionHistory) -> Document:
     if name == "addendum":
-        return addendum_document(course.ended, correction_facts(course.state))
+        return addendum_document(history.ended, correction_facts(history.state))
     return (
-        minutes_document(course.ended, course.read)
+        minutes_document(history.ended, history.read)
         if name == "minutes"
-        else report_document(course.ended)
+        else report_document(history.ended)
     )
 
 
-def document_of(record: Record, course: SessionHistory) -> Document:
+def document_of(record: Record, history: SessionHistory) -> Document:
     if record.name in IN_SEALED_REPORT:
-        return sealed_document(record.name, course)
+        return sealed_document(record.name, history)
     at = record.issued_at
     written = (record.texts, record.reason, record.set_apart)
     issue = VersionInput(
         record.name, record.version, record.number, at, record.printed_signers, *written
     )
-    return draft_document(course, issue)
+    return draft_document(history, issue)
 
 
-def source_log_head(course: SessionHistory) -> tuple[int, str]:
+def source_log_head(history: SessionHistory) -> tuple[int, str]:
     """Returns (seq, hash) of the last log entry that a document covers: the end, or the latest."""
-    facts = course.facts
-    state = course.state
+    facts = history.facts
+    state = history.state
     return (facts.head_seq, facts.head) if facts else (state.seq, state.head)
 
 
-def _subject(course: SessionHistory, name: str, texts: Mapping[str, str] | None = None) -> str:
-    for passage in decided_passages(course, name):
+def _subject(history: SessionHistory, name: str, texts: Mapping[str, str] | None = None) -> str:
+    for passage in decided_passages(history, name):
         if passage.form == "subject":
             return passage.marked(texts or {})
-    about = TypedText(course.state.convened.title, Origin.SUMMONS)
+    about = TypedText(history.state.convened.title, Origin.SUMMONS)
     if kind_of(name) == "decision":
-        vote = decisions(course)[name]
-        about = next(item.title for item in course.ended.items if vote in item.votes)
+        vote = decisions(history)[name]
+        about = next(item.title for item in history.ended.items if vote in item.votes)
     return text(f"{kind_of(name)}.subject", title=quoted(about.map(within_sentence)))
 
 
@@ -222,8 +222,8 @@ def _recipients(written: str) -> tuple[str, ...]:
     return (first, *(f"- {name};" for name in names), last)
 
 
-def _leaves(course: SessionHistory, name: str) -> Iterator[Block | Decided | EditableText]:
-    for part in _KINDS[kind_of(name)](course, name):
+def _leaves(history: SessionHistory, name: str) -> Iterator[Block | Decided | EditableText]:
+    for part in _KINDS[kind_of(name)](history, name):
         yield from part.parts if isinstance(part, Section) else [part]
 
 
@@ -255,19 +255,19 @@ def _replacing(issue: VersionInput) -> list[Paragraph]:
     return [paragraph(words)] if issue.version > 1 else []
 
 
-def _set_apart(course: SessionHistory, issue: VersionInput) -> list[Block]:
+def _set_apart(history: SessionHistory, issue: VersionInput) -> list[Block]:
     """Lays out a document with the text added after the session boxed below the decided text.
 
     Added legal grounds ("pursuant to ...") get a box of their own.
     """
-    later = later_texts(course, issue.name, issue.texts)
+    later = later_texts(history, issue.name, issue.texts)
     grounds = later_text.frame(later_text.written("grounds", later.pop("grounds", "")))
 
     def fill(place: EditableText) -> Sequence[Block]:
         return grounds if grounds and place.key == "grounds" else _lines(place.proposed)
 
-    blocks = list(_filled(_KINDS[kind_of(issue.name)](course, issue.name), fill, issue.texts))
-    corrections = corrections_of(decided_passages(course, issue.name), issue.texts)
+    blocks = list(_filled(_KINDS[kind_of(issue.name)](history, issue.name), fill, issue.texts))
+    corrections = corrections_of(decided_passages(history, issue.name), issue.texts)
     blocks += later_text.frame(
         (
             *_replacing(issue),
@@ -283,51 +283,51 @@ def _set_apart(course: SessionHistory, issue: VersionInput) -> list[Block]:
 # Each ends with a short paragraph of the log's, which stays on one page with the signatures.
 
 
-def _resolution(course: SessionHistory, _name: str) -> Iterator[Part]:
-    if adopted_texts(course.state) and not wording_before(4):
-        yield from (*decided.adopted_resolutions(course), EditableText("more"))
+def _resolution(history: SessionHistory, _name: str) -> Iterator[Part]:
+    if adopted_texts(history.state) and not wording_before(4):
+        yield from (*decided.adopted_resolutions(history), EditableText("more"))
         return
-    yield from _adopted(course) if adopted_texts(course.state) else _without_draft(course)
-    yield passages.according_to_minutes(course.ended, "resolution.end")
+    yield from _adopted(history) if adopted_texts(history.state) else _without_draft(history)
+    yield passages.according_to_minutes(history.ended, "resolution.end")
 
 
-def _adopted(course: SessionHistory) -> Iterator[Part]:
+def _adopted(history: SessionHistory) -> Iterator[Part]:
     """Yields the content of the resolution document up to wording 3, if a draft was adopted."""
-    yield from decided.adopted_resolutions(course)
-    yield from worded().introduction(course.ended)
+    yield from decided.adopted_resolutions(history)
+    yield from worded().introduction(history.ended)
     yield EditableText("more")
 
 
-def _without_draft(course: SessionHistory) -> Iterator[Part]:
-    facts = course.ended
+def _without_draft(history: SessionHistory) -> Iterator[Part]:
+    facts = history.ended
     yield from worded().introduction(facts)
     yield EditableText("opening")
     yield Section("review", [EditableText("review"), *worded().reviews(facts)])
     yield Section(
         "resolved",
-        [*decided.passed_motions(course, DecisionKind.RESOLUTION), EditableText("plan")],
+        [*decided.passed_motions(history, DecisionKind.RESOLUTION), EditableText("plan")],
     )
     yield Section("tasks", [*worded().tasks(facts), EditableText("carrying_out")])
     yield Section("score", list(worded().score(facts)))
 
 
-def _conclusion(course: SessionHistory, _name: str) -> Iterator[Part]:
-    facts = course.ended
+def _conclusion(history: SessionHistory, _name: str) -> Iterator[Part]:
+    facts = history.ended
     yield from worded().introduction(facts)
     yield Section("concluded", [*decided.conclusions(facts), EditableText("more")])
     yield Section("tasks", [*worded().tasks(facts), EditableText("carrying_out")])
     yield passages.according_to_minutes(facts, "conclusion.end")
 
 
-def _decision(course: SessionHistory, name: str) -> Iterator[Part]:
-    facts = course.ended
-    vote = decisions(course)[name]
+def _decision(history: SessionHistory, name: str) -> Iterator[Part]:
+    facts = history.ended
+    vote = decisions(history)[name]
     yield EditableText("grounds", text("decision.grounds"))
     yield passages.according_to_minutes(
         facts, "decision.voted", result=passages.approval_share(vote)
     )
     proposes = vote.matter.proposes if vote.matter else vote.decision in _ONLY_PROPOSED
-    body = facts.cell_name if wording_before(4) else body_that_met(course.state)
+    body = facts.cell_name if wording_before(4) else body_that_met(history.state)
     yield Heading(text("decision.proposes" if proposes else "decision.decides", cell=body.upper()))
     passage = decided.motion_passage(facts, vote)
     label = text("decision.article", n=1)
@@ -340,20 +340,20 @@ def _decision(course: SessionHistory, name: str) -> Iterator[Part]:
     yield paragraph(text("decision.end"), text("decision.article", n=2))
 
 
-def _notice(course: SessionHistory, _name: str) -> Iterator[Part]:
-    facts = course.ended
+def _notice(history: SessionHistory, _name: str) -> Iterator[Part]:
+    facts = history.ended
     yield from worded().introduction(facts)
     general = (DecisionKind.RESOLUTION, DecisionKind.ORDINARY)  # nothing that is about a person
-    yield Section("passed", list(decided.passed_motions(course, *general)))
+    yield Section("passed", list(decided.passed_motions(history, *general)))
     yield Section("tasks", list(worded().tasks(facts)))
     yield Section("other", [EditableText("more")])
-    of_committee = course.state.convened.kind == "committee" and not wording_before(4)
+    of_committee = history.state.convened.kind == "committee" and not wording_before(4)
     yield paragraph(text("notice.end_committee" if of_committee else "notice.end"))
 
 
-def _summons(course: SessionHistory, _name: str) -> Iterator[Part]:
-    state = course.state
-    convened = course.state.convened
+def _summons(history: SessionHistory, _name: str) -> Iterator[Part]:
+    state = history.state
+    convened = history.state.convened
     yield paragraph(text("summons.begin", cell=convened.cell_name, title=quoted(convened.title)))
     yield paragraph(f"{time_vi(state.starts_at)}, {date_vi(state.starts_at)}.", text("summons.at"))
     manner = manner_of(convened.mode, state.place)
@@ -368,15 +368,15 @@ def _summons(course: SessionHistory, _name: str) -> Iterator[Part]:
     yield paragraph(text("summons.end"))
 
 
-def _attendance(course: SessionHistory, _name: str) -> Iterator[Part]:
-    yield from worded().session(course.ended)
-    yield from worded().attendance(course.ended)
+def _attendance(history: SessionHistory, _name: str) -> Iterator[Part]:
+    yield from worded().session(history.ended)
+    yield from worded().attendance(history.ended)
     yield EditableText("more")
-    yield passages.according_to_minutes(course.ended, "annex")
+    yield passages.according_to_minutes(history.ended, "annex")
 
 
-def _tally(course: SessionHistory, _name: str) -> Iterator[Part]:
-    facts = course.ended
+def _tally(history: SessionHistory, _name: str) -> Iterator[Part]:
+    facts = history.ended
     yield from worded().session(facts)
     yield Section("sum", list(worded().results(facts)))
     yield Section("each", list(worded().each_vote(facts)))

@@ -34,7 +34,7 @@ async def read_issued_blob(services: CoreServices, blob: str) -> bytes:
 
 
 async def read_version_file(
-    services: CoreServices, course: SessionHistory, version: DocumentVersion, form: str
+    services: CoreServices, history: SessionHistory, version: DocumentVersion, form: str
 ) -> bytes:
     """Returns a version as PDF, HTML or DOCX. Raises NotFound, Conflict, Unavailable."""
     if form not in TYPES:
@@ -44,25 +44,25 @@ async def read_version_file(
     with suppress(BlobMissing):
         return await services.blobs.get(version.record.blob_name(form))
     page = await read_issued_blob(services, version.blobs["html"])
-    return await in_thread_pool(_sealed_as_docx, course, version.record, page)
+    return await in_thread_pool(_sealed_as_docx, history, version.record, page)
 
 
-def _sealed_as_docx(course: SessionHistory, record: Record, page: bytes) -> bytes:
+def _sealed_as_docx(history: SessionHistory, record: Record, page: bytes) -> bytes:
     """Renders the minutes, report or addendum as DOCX, with the same text as the HTML `page`.
 
     Raises Conflict if no accepted version of the text templates reproduces that HTML.
     """
     from server.documents.render.docx import render_docx
 
-    corrections = correction_facts(course.state)[: record.version - 1]
-    for version in course.state.convened.accepted_wordings:
+    corrections = correction_facts(history.state)[: record.version - 1]
+    for version in history.state.convened.accepted_wordings:
         with in_wording(version):
             if record.name == "addendum":
-                document = addendum_document(course.ended, corrections)
+                document = addendum_document(history.ended, corrections)
             elif record.name == "minutes":
-                document = minutes_document(course.ended, course.read)
+                document = minutes_document(history.ended, history.read)
             else:
-                document = report_document(course.ended)
+                document = report_document(history.ended)
             if render_html(document) == page:
                 return render_docx(document, record.issued_at)
     raise Conflict("issue_other_words")

@@ -57,9 +57,9 @@ def in_session_wording(
     """Decorates a function to use the version of the text templates that its session recorded."""
 
     @wraps(function)
-    def worded(course: SessionHistory, /, *args: P.args, **kwargs: P.kwargs) -> T:
-        with in_wording(course.state.convened.wording):
-            return function(course, *args, **kwargs)
+    def worded(history: SessionHistory, /, *args: P.args, **kwargs: P.kwargs) -> T:
+        with in_wording(history.state.convened.wording):
+            return function(history, *args, **kwargs)
 
     return worded
 
@@ -81,28 +81,28 @@ def kind_of(name: str) -> str:
     return name.partition("-")[0]
 
 
-def decisions(course: SessionHistory) -> dict[str, VoteFacts]:
-    passed = (vote for vote in passed_votes(course) if vote.decision not in _NO_DECISION)
+def decisions(history: SessionHistory) -> dict[str, VoteFacts]:
+    passed = (vote for vote in passed_votes(history) if vote.decision not in _NO_DECISION)
     return {f"decision-{vote.motion}": vote for vote in passed}
 
 
-def passed_votes(course: SessionHistory) -> Iterator[VoteFacts]:
+def passed_votes(history: SessionHistory) -> Iterator[VoteFacts]:
     """Yields the passed votes, except those on one point or amendment of a draft resolution."""
-    for vote in course.facts.votes if course.facts else ():
-        question = course.state.motions[vote.motion].draft
+    for vote in history.facts.votes if history.facts else ():
+        question = history.state.motions[vote.motion].draft
         if vote.passed and (question is None or question.whole):
             yield vote
 
 
-def exceeds_authority(course: SessionHistory, name: str) -> bool:
+def exceeds_authority(history: SessionHistory, name: str) -> bool:
     """Whether a party group would decide or announce for the cell with this document."""
-    return course.state.convened.kind == "group" and kind_of(name) in ("decision", "notice")
+    return history.state.convened.kind == "group" and kind_of(name) in ("decision", "notice")
 
 
-def issuable_names(course: SessionHistory) -> list[str]:
+def issuable_names(history: SessionHistory) -> list[str]:
     """The names of the documents that the log supports now, required ones first."""
-    facts = course.facts
-    state = course.state
+    facts = history.facts
+    state = history.state
     if facts is None:
         return ["summons"] if state.opened_at is None and state.stage not in ENDED else []
     possible = {
@@ -110,7 +110,7 @@ def issuable_names(course: SessionHistory) -> list[str]:
         "resolution": facts.resolved,
         "report": True,
         "addendum": bool(state.corrections),
-        **dict.fromkeys(decisions(course), True),
+        **dict.fromkeys(decisions(history), True),
         "conclusion": bool(facts.conclusion) or any(item.conclusion for item in facts.items),
         "notice": True,
         "attendance": facts.roll_called,
@@ -119,23 +119,23 @@ def issuable_names(course: SessionHistory) -> list[str]:
     names = [name for name, can in possible.items() if can]
     if state.convened.wording < 4:  # what a group signed before release 0.5.0 stays valid
         return names
-    return [name for name in names if not exceeds_authority(course, name)]
+    return [name for name in names if not exceeds_authority(history, name)]
 
 
-def needs_cell_leader(course: SessionHistory, name: str) -> bool:
+def needs_cell_leader(history: SessionHistory, name: str) -> bool:
     """Whether the cell's secretary or deputy must sign this document, instead of the chair."""
-    own_chair = course.state.convened.kind in ("congress", "group")
+    own_chair = history.state.convened.kind in ("congress", "group")
     return name not in (*IN_SEALED_REPORT, *ANNEXES) and not own_chair
 
 
 @in_session_wording
-def signers_of(course: SessionHistory, name: str, leaders: Collection[str]) -> tuple[Signer, ...]:
+def signers_of(history: SessionHistory, name: str, leaders: Collection[str]) -> tuple[Signer, ...]:
     """Returns a document's signers in signing order; empty if nobody is entitled.
 
     The signer for the cell is one of `leaders` who also holds office on the roster: the chair, else
     the secretary, else the deputy.
     """
-    state = course.state
+    state = history.state
 
     def signer(person: str, line: str, left: bool = False) -> Signer:
         return Signer(person, state.name(person), line, left)
@@ -148,7 +148,7 @@ def signers_of(course: SessionHistory, name: str, leaders: Collection[str]) -> t
             return (presiding,)
         return signer(state.secretary, say("reports.minutes.scribe"), True), presiding
     titles = {person: member.line.title for person, member in state.members.items()}
-    if not needs_cell_leader(course, name):
+    if not needs_cell_leader(history, name):
         line = titles[state.chair].upper() or on_behalf(state.convened.kind)
         return (signer(state.chair, line),)
     entitled = [person for person in titles if person in leaders and titles[person] in OFFICES]
@@ -166,6 +166,6 @@ def title_of(name: str) -> str:
 
 
 @in_session_wording
-def recorded_title(_course: SessionHistory, name: str) -> str:
+def recorded_title(_history: SessionHistory, name: str) -> str:
     """Returns the title for a document's signed metadata, which the committee checks."""
     return title_of(name)

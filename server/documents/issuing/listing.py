@@ -35,7 +35,7 @@ from server.verify.malformed import DATA_ERRORS
 
 
 def document_listing(
-    course: SessionHistory,
+    history: SessionHistory,
     name: str,
     versions: Sequence[DocumentVersion],
     base: str,
@@ -43,17 +43,17 @@ def document_listing(
 ) -> IssuedDocument:
     kind = kind_of(name)
     last = versions[-1].record if versions else None
-    number = last.number if last else dict(course.state.numbers).get(name)
-    vote = decisions(course).get(name)
+    number = last.number if last else dict(history.state.numbers).get(name)
+    vote = decisions(history).get(name)
     return IssuedDocument(
         name=name,
         title=title_of(name),
         about=vote.text.raw if vote else "",
         number=format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else "",
         owed=name in REQUIRED_DOCUMENTS,
-        outdated=last is not None and last.seq < course.summoned_seq,
+        outdated=last is not None and last.seq < history.summoned_seq,
         versions=[
-            _version(course, version, base, reader if version.record is last else "")
+            _version(history, version, base, reader if version.record is last else "")
             for version in reversed(versions)
         ],
     )
@@ -73,9 +73,9 @@ def listing_without_log(
 
 
 def _version(
-    course: SessionHistory, version: DocumentVersion, base: str, reader: str
+    history: SessionHistory, version: DocumentVersion, base: str, reader: str
 ) -> IssuedVersion:
-    later_changes = _after_the_session(course, version.record)
+    later_changes = _after_the_session(history, version.record)
     return _version_as_signed(version, base, reader).model_copy(update=later_changes)
 
 
@@ -108,14 +108,14 @@ def _finding(stored: Mapping[str, Any]) -> IssuedFinding:
     return IssuedFinding(level=level, sentence=words, about="certificate" if valid else "other")
 
 
-def _after_the_session(course: SessionHistory, record: Record) -> dict[str, object]:
+def _after_the_session(history: SessionHistory, record: Record) -> dict[str, object]:
     """Returns a version's corrections and later additions; empty if the log is unusable."""
     with suppress(*DATA_ERRORS):
-        later = later_texts(course, record.name, record.texts)
+        later = later_texts(history, record.name, record.texts)
         return {
-            "corrections": list(map(_correction, declared_corrections(record, course))),
+            "corrections": list(map(_correction, declared_corrections(record, history))),
             "later": [LaterText(label=label_of(key), text=words) for key, words in later.items()],
-            "set_apart": sets_apart(course, record) or not later,
+            "set_apart": sets_apart(history, record) or not later,
         }
     return {}
 
@@ -127,7 +127,7 @@ def _correction(correction: Correction) -> IssuedCorrection:
 
 
 def session_listing(
-    course: SessionHistory, documents: list[IssuedDocument], now: datetime
+    history: SessionHistory, documents: list[IssuedDocument], now: datetime
 ) -> IssuedDocuments:
     """Builds a session's document list, with the deadline if a required one is unsigned."""
     owed = [
@@ -135,8 +135,8 @@ def session_listing(
         for document in documents
         if document.owed and all(v.waits_for for v in document.versions)
     ]
-    due = due_at(course) if owed else None
-    title = course.state.convened.title
+    due = due_at(history) if owed else None
+    title = history.state.convened.title
     return IssuedDocuments(
         title=title, due_at=due, overdue=bool(due and due < now), documents=documents
     )

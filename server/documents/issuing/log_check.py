@@ -91,19 +91,19 @@ def _compare(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: s
         return finding("issuing.other_log")
     if name in ("summons", "addendum"):
         entries = entries[: record.seq]
-    course = fold_history(entries)
-    numbered = dict(course.state.numbers).get(name, record.number)
-    if name not in issuable_names(course) or numbered != record.number:
+    history = fold_history(entries)
+    numbered = dict(history.state.numbers).get(name, record.number)
+    if name not in issuable_names(history) or numbered != record.number:
         return finding("issuing.other_log")
     printed = record.printed_signers
-    named_rightly = printed == signers_of(course, name, [signer.person for signer in printed])
-    if not named_rightly or not _passed_lawfully(record, course):
+    named_rightly = printed == signers_of(history, name, [signer.person for signer in printed])
+    if not named_rightly or not _passed_lawfully(record, history):
         return finding("issuing.other_signers")
-    check = _check_text(record, file, entries, course, as_sealed)
-    return _extended(check, *_substitute_notes(record, course))
+    check = _check_text(record, file, entries, history, as_sealed)
+    return _extended(check, *_substitute_notes(record, history))
 
 
-def _passed_lawfully(record: Record, course: SessionHistory) -> bool:
+def _passed_lawfully(record: Record, history: SessionHistory) -> bool:
     """Whether every change of a document's signers was allowed.
 
     The minute-taker's signature may only be waived; the other may only pass to a full member.
@@ -112,30 +112,30 @@ def _passed_lawfully(record: Record, course: SessionHistory) -> bool:
     expected = [signer for signer in record.printed_signers if signer.left not in sides]
     if False in sides:
         person = record.signers[-1].person
-        state = course.state
+        state = history.state
         if person not in state.members or not state.members[person].line.official:
             return False
         expected.append(replace(record.printed_signers[-1], person=person, name=state.name(person)))
     return list(record.signers) == expected
 
 
-def _substitute_notes(record: Record, course: SessionHistory) -> list[str]:
+def _substitute_notes(record: Record, history: SessionHistory) -> list[str]:
     last = record.signers[-1]
     if (
         last == record.printed_signers[-1]
-        or course.state.members[last.person].line.title in OFFICES
+        or history.state.members[last.person].line.title in OFFICES
     ):
         return []
     return [phrase("issuing.new_leader", name=last.name)]
 
 
 def _check_text(
-    record: Record, file: bytes, entries: Sequence[Entry], course: SessionHistory, as_sealed: str
+    record: Record, file: bytes, entries: Sequence[Entry], history: SessionHistory, as_sealed: str
 ) -> Finding:
     if record.name in IN_SEALED_REPORT and as_sealed:
         same = as_sealed == record.unsigned_sha256
         return finding("issuing.sealed") if same else finding("issuing.not_sealed")
-    return _check_wording(record, entries, course, isolation.read_visible_text(file))
+    return _check_wording(record, entries, history, isolation.read_visible_text(file))
 
 
 def pdf_matches_log(name: str, file: bytes, log: bytes) -> bool:
@@ -158,26 +158,26 @@ def pdf_matches_log(name: str, file: bytes, log: bytes) -> bool:
 
 
 def _check_wording(
-    record: Record, entries: Sequence[Entry], course: SessionHistory, printed: VisibleText
+    record: Record, entries: Sequence[Entry], history: SessionHistory, printed: VisibleText
 ) -> Finding:
-    own, *others = course.state.convened.accepted_wordings
+    own, *others = history.state.convened.accepted_wordings
     with in_wording(own):
-        document = document_of(record, course)
+        document = document_of(record, history)
         passage = first_difference(document, printed)
-    if excess := excess_correction(record, course):
+    if excess := excess_correction(record, history):
         return excess
     if passage is None or any(_has_wording(other, record, entries, printed) for other in others):
         if record.name in IN_SEALED_REPORT:
             return finding("issuing.worded")
-        return declared_changes(record, course)
-    if sets_apart(course, record) and (
-        altered := alteration(course, record, document, printed, passage)
+        return declared_changes(record, history)
+    if sets_apart(history, record) and (
+        altered := alteration(history, record, document, printed, passage)
     ):
         return altered
     # Another version may word the rest otherwise; what was voted, every version quotes.
-    corrected = declared_corrections(record, course)
+    corrected = declared_corrections(record, history)
     quotes_votes = kind_of(record.name) in ("resolution", "decision") and not corrected
-    for vote in course.ended.votes if quotes_votes else ():
+    for vote in history.ended.votes if quotes_votes else ():
         with in_wording(own):
             lacking = lacks_words(document, printed, vote.text.raw)
         if lacking:
@@ -197,15 +197,15 @@ def _extended(check: Finding, *more: str) -> Finding:
     return finding(f"issuing.{check.level}", sentence=sentence) if more else check
 
 
-def declared_corrections(record: Record, course: SessionHistory) -> list[Correction]:
-    if not (record.corrects and sets_apart(course, record)):
+def declared_corrections(record: Record, history: SessionHistory) -> list[Correction]:
+    if not (record.corrects and sets_apart(history, record)):
         return []
-    return list(corrections_of(decided_passages(course, record.name), record.texts))
+    return list(corrections_of(decided_passages(history, record.name), record.texts))
 
 
-def excess_correction(record: Record, course: SessionHistory) -> Finding | None:
+def excess_correction(record: Record, history: SessionHistory) -> Finding | None:
     """Returns a finding if the record has a correction that the server should have refused."""
-    for correction in declared_corrections(record, course):
+    for correction in declared_corrections(record, history):
         excess = correction.excess or (
             None if record.version > 1 and record.reason else "no_reason"
         )
@@ -215,12 +215,12 @@ def excess_correction(record: Record, course: SessionHistory) -> Finding | None:
     return None
 
 
-def declared_changes(record: Record, course: SessionHistory) -> Finding:
+def declared_changes(record: Record, history: SessionHistory) -> Finding:
     """Returns a valid document's verification result, listing its corrections and additions."""
-    corrections = declared_corrections(record, course)
-    added = _added(record, course)
+    corrections = declared_corrections(record, history)
+    added = _added(record, history)
     if not corrections:
-        return _extended(finding(f"issuing.{_agreement(record, course)}"), *added)
+        return _extended(finding(f"issuing.{_agreement(record, history)}"), *added)
     listed = (
         phrase(
             "issuing.weighty" if correction.weighty else "issuing.respelled",
@@ -231,21 +231,21 @@ def declared_changes(record: Record, course: SessionHistory) -> Finding:
     return _extended(finding("issuing.corrected", reason=record.reason), *listed, *added)
 
 
-def _agreement(record: Record, course: SessionHistory) -> str:
-    if not sets_apart(course, record):
+def _agreement(record: Record, history: SessionHistory) -> str:
+    if not sets_apart(history, record):
         return "drafted"
-    if later_texts(course, record.name, record.texts):
+    if later_texts(history, record.name, record.texts):
         return "set_apart"
-    return "verbatim" if decided_passages(course, record.name) else "worded"
+    return "verbatim" if decided_passages(history, record.name) else "worded"
 
 
 @in_session_wording
 def alteration(
-    course: SessionHistory, record: Record, document: Document, printed: VisibleText, row: str
+    history: SessionHistory, record: Record, document: Document, printed: VisibleText, row: str
 ) -> Finding | None:
     """Returns a finding if the PDF alters decided text; `row` is the first differing line."""
-    passages = decided_passages(course, record.name)
-    convened = course.state.convened
+    passages = decided_passages(history, record.name)
+    convened = history.state.convened
     for passage in passages:
         if any(lacks_words(document, printed, line) for line in _lines(passage, record)):
             return _altered(passage)
@@ -290,14 +290,14 @@ def _described(correction: Correction) -> dict[str, str]:
     return {"name": correction.passage.name, "changes": changes}
 
 
-def _added(record: Record, course: SessionHistory) -> list[str]:
+def _added(record: Record, history: SessionHistory) -> list[str]:
     """Returns a sentence quoting each field that the secretary changed from its default.
 
     The recipients are quoted at greater length, as the page does not mark them as added.
     """
     written = (
         (field.key, " ".join(record.texts[field.key].split()))
-        for field in editable_texts(course, record.name)
+        for field in editable_texts(history, record.name)
         if record.texts.get(field.key, field.proposed) != field.proposed
     )
     return [

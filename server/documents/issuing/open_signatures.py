@@ -21,7 +21,7 @@ async def open_signatures(
         folder = await load_session_documents(services, session_id)
         names = folder.signable_by(person) if signable else folder.waiting_for(person)
         if titles := list(dict.fromkeys(map(title_of, names))):
-            title = folder.course.state.convened.title
+            title = folder.history.state.convened.title
             pending.append(OpenSignatures(session_id=session_id, title=title, documents=titles))
     return pending
 

@@ -37,7 +37,7 @@ async def pass_signature(
     Raises Conflict for any other person, or if the version is not the newest.
     """
     record = version.record
-    course = folder.course
+    history = folder.history
     signer, reason = folder.impeded_signer(record) or (None, None)
     newest = version is folder.versions[record.name][-1]
     if not newest or signer is None or reason is None or signer.person != person:
@@ -55,7 +55,7 @@ async def pass_signature(
     at = actor.now.replace(microsecond=0)
     record = _passed(folder, record, PassedSignature(signer=signer, reason=reason, by=by, at=at))
     if version.row is None:
-        await store_sealed_forms(services, course, version)
+        await store_sealed_forms(services, history, version)
         pdf = await read_issued_blob(services, version.blobs["pdf"])
         await services.blobs.put(record.blob_name(), pdf)
     values = record.columns(issuing.OURS, record.signed_json(services.keys.seal))
@@ -65,8 +65,8 @@ async def pass_signature(
     def save(conn: Connection) -> None:
         if not issuing.put(conn, version.row, values):
             raise Conflict("issue_changed")
-        index_issued(conn, issuing.OURS, record.session, course, record.name)
-        actor.audit(conn, "issued.pass", f"{record.title}: {course.state.convened.title}")
+        index_issued(conn, issuing.OURS, record.session, history, record.name)
+        actor.audit(conn, "issued.pass", f"{record.title}: {history.state.convened.title}")
 
     await services.database.write(save)
 
@@ -77,12 +77,12 @@ def impeded_signer(folder: SessionDocuments, record: Record) -> ImpededSigner | 
         return None
     signer, reason = impeded
     if can_be_reissued(folder, record.name):
-        taker = signers_of(folder.course, record.name, folder.able_leaders)[0].name
+        taker = signers_of(folder.history, record.name, folder.able_leaders)[0].name
         outcome = say("signers.new_version", name=taker)
     elif signer.left:
         outcome = phrase("issuing.lapsed")
     elif person := substitute(folder):
-        outcome = phrase("issuing.instead", name=folder.course.state.name(person))
+        outcome = phrase("issuing.instead", name=folder.history.state.name(person))
     else:
         outcome = say("refused.sign_no_substitute")
     key = (
@@ -94,14 +94,14 @@ def impeded_signer(folder: SessionDocuments, record: Record) -> ImpededSigner | 
 
 def can_be_reissued(folder: SessionDocuments, name: str) -> bool:
     """Whether the document can be issued again with an available cell leader as its signer."""
-    if not (needs_cell_leader(folder.course, name) and folder.may_be_written(name)):
+    if not (needs_cell_leader(folder.history, name) and folder.may_be_written(name)):
         return False
-    return bool(signers_of(folder.course, name, folder.able_leaders))
+    return bool(signers_of(folder.history, name, folder.able_leaders))
 
 
 def substitute(folder: SessionDocuments) -> str | None:
     """Returns the replacement signer: the secretary, else a deputy, else another leader."""
-    members = folder.course.state.members
+    members = folder.history.state.members
     ranks = {title: rank for rank, title in enumerate(OFFICES)}
     leaders = (person for person in members if person in folder.able_leaders)
     return min(
@@ -116,5 +116,5 @@ def _passed(folder: SessionDocuments, record: Record, passed: PassedSignature) -
     if not gone.left:
         if (person := substitute(folder)) is None:
             raise Conflict("sign_no_substitute")
-        signers.append(replace(gone, person=person, name=folder.course.state.name(person)))
+        signers.append(replace(gone, person=person, name=folder.history.state.name(person)))
     return record.model_copy(update={"signers": tuple(signers), "passed": (*record.passed, passed)})

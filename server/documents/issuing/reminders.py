@@ -28,7 +28,7 @@ def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:
     A document whose writer or signer is unavailable is listed for the leaders.
     """
     titles = defaultdict(list)
-    state = folder.course.state
+    state = folder.history.state
     for name, versions in folder.versions.items():
         if versions and (signer := versions[-1].record.next_signer):
             people = {signer.person} if folder.may_sign(name, signer.person) else folder.leaders
@@ -44,9 +44,9 @@ def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:
 
 async def send_reminders(services: CoreServices, folder: SessionDocuments) -> None:
     """Replaces each person's in-app reminder to write or sign, or removes it if they are done."""
-    state = folder.course.state
+    state = folder.history.state
     now = services.clock()
-    due = due_at(folder.course)
+    due = due_at(folder.history)
     ids = {
         person: sha256_of(f"sign/{state.session}/{person}".encode())[:40]
         for person in state.members
@@ -69,7 +69,7 @@ async def send_reminders(services: CoreServices, folder: SessionDocuments) -> No
 
 
 def _members(folder: SessionDocuments) -> list[str]:
-    members = folder.course.state.members
+    members = folder.history.state.members
     return [
         members[person].line.member_id
         for person in pending_titles(folder)
@@ -81,10 +81,10 @@ def _queue_messages(conn: Connection, services: CoreServices, folder: SessionDoc
     """Queues reminders by e-mail and SMS until the deadline, as an in-app notice may go unseen."""
     config = services.config
     now = services.clock()
-    due = due_at(folder.course)
+    due = due_at(folder.history)
     if due is None or due <= now:
         return
-    session_id = folder.course.state.session
+    session_id = folder.history.state.session
     values = {"session_id": session_id, "kind": "sign", "starts_at": due, "state": "waiting"}
     values |= {"due_at": now, "next_try_at": now}
     ways = [

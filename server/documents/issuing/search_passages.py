@@ -27,7 +27,7 @@ def index_issued(
     conn: Connection,
     peer_id: str,
     session_id: str,
-    course: SessionHistory | None,
+    history: SessionHistory | None,
     changed: str | None = None,
 ) -> None:
     """Re-indexes a session's documents for search: all, or those of the `changed` one's kind.
@@ -39,7 +39,7 @@ def index_issued(
     title = title_of(changed) if changed else None
     unique = {
         (passage.name, passage.text): passage
-        for passage in document_passages(records, course, title)
+        for passage in document_passages(records, history, title)
     }
     search_index.put_documents(conn, session_id, unique.values(), title)
 
@@ -50,7 +50,7 @@ def drop_from_index(conn: Connection, session_id: str, names: Collection[str]) -
 
 
 def document_passages(
-    records: list[Record], course: SessionHistory | None, title: str | None = None
+    records: list[Record], history: SessionHistory | None, title: str | None = None
 ) -> Iterator[Passage]:
     newest = {record.name: record for record in records}
     signed = {record.name: record for record in records if record.next_signer is None}
@@ -58,29 +58,29 @@ def document_passages(
     for record in (*superseded, *signed.values()):
         if title in (None, title_of(record.name)):
             for_members = record.name in FOR_MEMBERS and record.next_signer is None
-            for line in filter(None, _lines(record, course)):
+            for line in filter(None, _lines(record, history)):
                 yield Passage(
                     "document", line, record.issued_at, title_of(record.name), for_members
                 )
-    if course and course.facts:
-        for name in issuable_names(course):
+    if history and history.facts:
+        for name in issuable_names(history):
             unsigned = name in IN_SEALED_REPORT and name not in newest
             if unsigned and title in (None, title_of(name)):
-                for line in filter(None, _sealed_lines(name, course)):
-                    yield Passage("document", line, course.facts.ended_at, title_of(name), False)
+                for line in filter(None, _sealed_lines(name, history)):
+                    yield Passage("document", line, history.facts.ended_at, title_of(name), False)
 
 
-def _sealed_lines(name: str, course: SessionHistory) -> list[str]:
-    with suppress(*DATA_ERRORS), in_wording(course.state.convened.wording):
-        return list(lines_of(sealed_document(name, course)))
+def _sealed_lines(name: str, history: SessionHistory) -> list[str]:
+    with suppress(*DATA_ERRORS), in_wording(history.state.convened.wording):
+        return list(lines_of(sealed_document(name, history)))
     return []
 
 
-def _lines(record: Record, course: SessionHistory | None) -> list[str]:
+def _lines(record: Record, history: SessionHistory | None) -> list[str]:
     """Returns a document's lines to index, from its record alone if the log is unusable."""
-    if course:
-        with suppress(*DATA_ERRORS), in_wording(course.state.convened.wording):
-            return list(lines_of(document_of(record, course)))
+    if history:
+        with suppress(*DATA_ERRORS), in_wording(history.state.convened.wording):
+            return list(lines_of(document_of(record, history)))
     kind = kind_of(record.name)
     number = record.number
     numbered = format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else ""

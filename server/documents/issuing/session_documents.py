@@ -53,7 +53,7 @@ class DocumentVersion:
 
 @dataclass(frozen=True, slots=True)
 class SessionDocuments:
-    course: SessionHistory
+    history: SessionHistory
     drafts: Mapping[str, IssuedDraftRow]
     versions: Mapping[
         str, list[DocumentVersion]
@@ -69,7 +69,7 @@ class SessionDocuments:
 
     def impediment(self, name: str, person: str) -> Impediment | None:
         """Returns the reason why the person's signature may be reassigned, or None."""
-        out_of_office = needs_cell_leader(self.course, name) and person not in self.leaders
+        out_of_office = needs_cell_leader(self.history, name) and person not in self.leaders
         return self.impediments.get(person) or ("out_of_office" if out_of_office else None)
 
     def impeded_signer(self, record: Record) -> tuple[Signer, Impediment] | None:
@@ -79,7 +79,7 @@ class SessionDocuments:
         return None
 
     def may_sign(self, name: str, person: str) -> bool:
-        in_office = person in self.leaders or not needs_cell_leader(self.course, name)
+        in_office = person in self.leaders or not needs_cell_leader(self.history, name)
         return in_office and person in self.accounts
 
     def waiting_for(self, person: str) -> list[str]:
@@ -98,7 +98,7 @@ class SessionDocuments:
         return any(self.versions.get(name) == [] for name in IN_SEALED_REPORT)
 
     def may_be_written(self, name: str) -> bool:
-        possible = name in self.versions and name in _offered_names(self.course)
+        possible = name in self.versions and name in _offered_names(self.history)
         return possible and name not in IN_SEALED_REPORT and not self.awaits_sealed_report
 
     def person(self, account_id: str | None) -> str:
@@ -113,9 +113,9 @@ class SessionDocuments:
         raise NotFound
 
 
-def due_at(course: SessionHistory) -> datetime | None:
-    days = timedelta(days=course.state.rules.number("report.deadline_days"))
-    return course.facts.ended_at + days if course.facts else None
+def due_at(history: SessionHistory) -> datetime | None:
+    days = timedelta(days=history.state.rules.number("report.deadline_days"))
+    return history.facts.ended_at + days if history.facts else None
 
 
 async def load_session_documents(services: CoreServices, session_id: str) -> SessionDocuments:
@@ -124,62 +124,66 @@ async def load_session_documents(services: CoreServices, session_id: str) -> Ses
     head = await read(events.head, session_id)
     if head is None or head[0] == 0:
         raise NotFound
-    if (course := _history_cache.get(head)) is None:
-        course = await in_thread_pool(fold_history, await read(events.entries_after, session_id, 0))
-        _history_cache[course.state.seq, course.state.head] = course
+    if (history := _history_cache.get(head)) is None:
+        history = await in_thread_pool(
+            fold_history, await read(events.entries_after, session_id, 0)
+        )
+        _history_cache[history.state.seq, history.state.head] = history
         for old in list(_history_cache)[:-MAX_CACHED_SESSIONS]:
             del _history_cache[old]
-    return await read(_folder, course)
+    return await read(_folder, history)
 
 
-def _offered_names(course: SessionHistory) -> list[str]:
-    return [name for name in issuable_names(course) if not exceeds_authority(course, name)]
+def _offered_names(history: SessionHistory) -> list[str]:
+    return [name for name in issuable_names(history) if not exceeds_authority(history, name)]
 
 
-def _folder(conn: Connection, course: SessionHistory) -> SessionDocuments:
-    session_id = course.state.session
+def _folder(conn: Connection, history: SessionHistory) -> SessionDocuments:
+    session_id = history.state.session
     destroyed = DISPOSABLE_DOCUMENTS if disposals.destroyed(conn, session_id, "documents") else ()
     versions: dict[str, list[DocumentVersion]] = {
-        name: [] for name in _offered_names(course) if name not in destroyed
+        name: [] for name in _offered_names(history) if name not in destroyed
     }
     errors = outbox.errors(conn, issuing.OUTBOX_KIND, session_id)
     for row in issuing.versions(conn, issuing.OURS, session_id):
         version = DocumentVersion.from_row(row, errors.get(row.sha256, ""))
-        if version.record.next_signer and exceeds_authority(course, row.name):
+        if version.record.next_signer and exceeds_authority(history, row.name):
             continue  # left unsigned before release 0.5.0; the archive dossier still has it
         versions.setdefault(row.name, []).append(version)
     for name in versions.keys() & IN_SEALED_REPORT:
         signed = {version.record.version for version in versions[name]}
         if (
-            reported_version := _sealed_version(conn, course, name)
+            reported_version := _sealed_version(conn, history, name)
         ) and reported_version.record.version not in signed:
             versions[name].append(reported_version)
     roster = issuing.roster_of(conn, session_id)
     people = {row.person: row.account_id for row in roster if row.account_id and row.may_sign}
     former = frozenset(row.person for row in roster if row.left_reason)
     impediments = {row.person: reason for row in roster if (reason := _impediment(row))}
-    leading = accounts.leaders_of(conn, course.state.convened.cell_id)
+    leading = accounts.leaders_of(conn, history.state.convened.cell_id)
     leaders = frozenset(person for person, account in people.items() if account in leading)
     drafts = issuing.drafts(conn, session_id)
-    return SessionDocuments(course, drafts, versions, people, leaders - former, impediments, former)
+    return SessionDocuments(
+        history, drafts, versions, people, leaders - former, impediments, former
+    )
 
 
 def _impediment(signer: RosterSigner) -> Impediment | None:
     return signer.left_reason or ("barred" if signer.barred else None)
 
 
-def _sealed_version(conn: Connection, course: SessionHistory, name: str) -> DocumentVersion | None:
+def _sealed_version(conn: Connection, history: SessionHistory, name: str) -> DocumentVersion | None:
     """Returns the unsigned minutes, report or addendum from the session's report package.
 
     Returns None until the package is rendered and sealed.
     """
-    state = course.state
+    state = history.state
     pdf, page = (reports.file_row(conn, state.session, name, form) for form in ("pdf", "html"))
     if pdf is None or page is None or not (state.report_sealed or state.corrections):
         return None
     version = 1
-    at = course.ended.ended_at
-    seq, head = source_log_head(course)
+    at = history.ended.ended_at
+    seq, head = source_log_head(history)
     if name == "addendum":
         last = state.corrections[-1]
         if state.report_sealed in ("", None, last.corrects):
@@ -192,14 +196,14 @@ def _sealed_version(conn: Connection, course: SessionHistory, name: str) -> Docu
         session=state.session,
         name=name,
         version=version,
-        title=recorded_title(course, name),
+        title=recorded_title(history, name),
         number=dict(state.numbers).get(name),
         issued_at=at,
         seq=seq,
         head=head,
         texts={},
         reason="",
-        signers=signers_of(course, name, ()),
+        signers=signers_of(history, name, ()),
         unsigned_size=pdf.size,
         unsigned_sha256=pdf.sha256,
         sha256=pdf.sha256,

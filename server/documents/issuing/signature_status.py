@@ -31,17 +31,17 @@ class RequiredDocuments:
     due: datetime
 
 
-def required_documents(course: SessionHistory) -> RequiredDocuments | None:
+def required_documents(history: SessionHistory) -> RequiredDocuments | None:
     """Returns the documents that a session must sign and their deadline, or None without one.
 
     A session convened under a release without digital signatures requires none.
     """
-    due = due_at(course)
-    state = course.state
+    due = due_at(history)
+    state = history.state
     if due is None:
         return None
     signs = any(rule["key"] == SERVER_KEY for rule in state.convened.rules["rules"])
-    versions = {name: 1 for name in issuable_names(course) if signs and name in REQUIRED_DOCUMENTS}
+    versions = {name: 1 for name in issuable_names(history) if signs and name in REQUIRED_DOCUMENTS}
     if "addendum" in versions:
         versions["addendum"] = state.corrections[-1].version
     return RequiredDocuments(versions, due)

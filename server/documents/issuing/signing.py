@@ -54,7 +54,7 @@ def as_http_refusal(fault: SignatureFault) -> Refused:
 def require_turn(folder: SessionDocuments, version: DocumentVersion, person: str) -> Signer:
     """Raises Refused unless that person signs this version next."""
     record = version.record
-    name = folder.course.state.name(person)
+    name = folder.history.state.name(person)
     people = [signer.person for signer in record.signers]
     if person not in people or not folder.may_sign(record.name, person):
         raise as_http_refusal(SignatureFault("no_authority", name=name))
@@ -86,25 +86,25 @@ async def sign_version(
     except SignatureFault as fault:
         raise as_http_refusal(fault) from None
     if version.row is None:
-        await store_sealed_forms(services, folder.course, version)
+        await store_sealed_forms(services, folder.history, version)
     values = await _store_signed_file(services, record, done, actor.now)
 
     def save(conn: Connection) -> None:
         if not issuing.put(conn, version.row, values):
             raise Conflict("issue_changed")
-        index_issued(conn, issuing.OURS, record.session, folder.course, record.name)
-        actor.audit(conn, "issued.sign", f"{record.title}: {folder.course.state.convened.title}")
+        index_issued(conn, issuing.OURS, record.session, folder.history, record.name)
+        actor.audit(conn, "issued.sign", f"{record.title}: {folder.history.state.convened.title}")
 
     await services.database.write(save)
 
 
 async def store_sealed_forms(
-    services: CoreServices, course: SessionHistory, version: DocumentVersion
+    services: CoreServices, history: SessionHistory, version: DocumentVersion
 ) -> None:
     """Stores the HTML and DOCX of minutes, report or addendum under this version's blob names."""
     for form in ("html", "docx"):
         with suppress(Conflict):  # sealed in a wording that can no longer be rendered
-            data = await read_version_file(services, course, version, form)
+            data = await read_version_file(services, history, version, form)
             await services.blobs.put(version.record.blob_name(form), data)
 
 
@@ -152,7 +152,7 @@ def _with_other_names(conn: Connection, folder: SessionDocuments, record: Record
     apart. Empty for sessions under procedure version (`law`) 1, whose committee may not support
     corrected names.
     """
-    state = folder.course.state
+    state = folder.history.state
     signer = record.next_signer
     if signer is None or signer.person not in state.members or not state.convened.under_law(2):
         return []

@@ -56,7 +56,7 @@ def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
             proposed=field.proposed,
             later=is_later_text(name, field.key),
         )
-        for field in editable_texts(folder.course, name)
+        for field in editable_texts(folder.history, name)
     ]
 
 
@@ -71,7 +71,7 @@ def correctable_passages(folder: SessionDocuments, name: str) -> list[WritingPla
             most=DEFAULT_LIMITS[0],
             proposed=passage.words,
         )
-        for passage in (decided_passages(folder.course, name) if folder.versions[name] else ())
+        for passage in (decided_passages(folder.history, name) if folder.versions[name] else ())
     ]
 
 
@@ -102,18 +102,18 @@ async def save_draft(
         texts[key] = paragraphs(words)
         if key in passages and passages[key].proposed in (words, texts[key]):
             del texts[key]
-    await in_thread_pool(_require_form_only, folder.course, name, texts)
+    await in_thread_pool(_require_form_only, folder.history, name, texts)
     if name in folder.drafts and folder.drafts[name].texts == texts:
         return  # sent again, because the answer was lost
     stored = folder.drafts[name].revision if name in folder.drafts else 0
     require_revision(body.revision, stored, "issue_changed")
-    session_id = folder.course.state.session
+    session_id = folder.history.state.session
     if not await services.database.write(issuing.put_draft, session_id, name, stored, texts):
         raise Conflict("issue_changed")
 
 
-def _require_form_only(course: SessionHistory, name: str, texts: Mapping[str, str]) -> None:
-    for correction in corrections_of(decided_passages(course, name), texts):
+def _require_form_only(history: SessionHistory, name: str, texts: Mapping[str, str]) -> None:
+    for correction in corrections_of(decided_passages(history, name), texts):
         if excess := correction.excess:
             why = phrase(f"issuing.excess_{excess}")
             raise BadInput("issue_not_form", name=correction.passage.name, why=why)
@@ -123,17 +123,17 @@ def next_version_input(
     folder: SessionDocuments, name: str, now: datetime, reason: str = "…"
 ) -> VersionInput:
     """Returns the inputs for the draft's next version. Raises Conflict if nobody can sign."""
-    course = folder.course
-    signers = signers_of(course, name, folder.able_leaders) or signers_of(
-        course, name, folder.leaders
+    history = folder.history
+    signers = signers_of(history, name, folder.able_leaders) or signers_of(
+        history, name, folder.leaders
     )
     if not signers and folder.able_leaders:
         # The pages name the leader of that day. A present leader then takes the signature over.
-        signers = signers_of(course, name, course.state.members)
+        signers = signers_of(history, name, history.state.members)
     if not signers:
         raise Conflict("issue_nobody")
     taken = folder.drafts[name].number if name in folder.drafts else None
-    number = dict(folder.course.state.numbers).get(name) or taken
+    number = dict(folder.history.state.numbers).get(name) or taken
     texts = _stored_texts(folder, name)
     version = len(folder.versions[name]) + 1
     at = now.replace(microsecond=0)
@@ -145,28 +145,28 @@ async def freeze_version(
 ) -> None:
     """Numbers the draft and renders it as an immutable version. Raises BadInput, Conflict."""
     issue = next_version_input(folder, name, actor.now, one_line(body.reason))
-    course = folder.course
+    history = folder.history
     if issue.version != body.version:
         raise Conflict("issue_changed")
     if issue.version > MAX_VERSIONS:
         raise Conflict("issue_versions", most=MAX_VERSIONS)
     if issue.version > 1 and not issue.reason:
         raise BadInput("issue_reason")
-    issue = await services.database.write(_numbered, actor, course, issue, body.revision)
-    files = await in_thread_pool(_forms, course, issue)
-    seq, head = source_log_head(course)
+    issue = await services.database.write(_numbered, actor, history, issue, body.revision)
+    files = await in_thread_pool(_forms, history, issue)
+    seq, head = source_log_head(history)
     record = Record(
-        session=course.state.session,
+        session=history.state.session,
         name=name,
         version=issue.version,
-        title=recorded_title(course, name),
+        title=recorded_title(history, name),
         number=issue.number,
         issued_at=issue.at,
         seq=seq,
         head=head,
         texts=dict(issue.texts),
         reason=issue.reason,
-        set_apart=await in_thread_pool(_differs_from_earlier_releases, course, issue),
+        set_apart=await in_thread_pool(_differs_from_earlier_releases, history, issue),
         signers=issue.signers,
         **unsigned_file_fields(files["pdf"]),
     )
@@ -177,18 +177,18 @@ async def freeze_version(
     def save(conn: Connection) -> None:
         if not issuing.put(conn, None, values):
             raise Conflict("issue_changed")
-        index_issued(conn, issuing.OURS, record.session, course, name)
-        actor.audit(conn, "issued.fix", f"{record.title}: {course.state.convened.title}")
+        index_issued(conn, issuing.OURS, record.session, history, name)
+        actor.audit(conn, "issued.fix", f"{record.title}: {history.state.convened.title}")
 
     await services.database.write(save)
 
 
 def _numbered(
-    conn: Connection, actor: Actor, course: SessionHistory, issue: VersionInput, read: int
+    conn: Connection, actor: Actor, history: SessionHistory, issue: VersionInput, read: int
 ) -> VersionInput:
     """Allocates the document's number and saves it with the draft, so a retry reuses it."""
-    session_id = course.state.session
-    cell_id = course.state.convened.cell_id
+    session_id = history.state.session
+    cell_id = history.state.convened.cell_id
     draft = issuing.drafts(conn, session_id).get(issue.name)
     require_revision(read, draft.revision if draft else 0, "issue_changed")
     if draft is None:
@@ -202,16 +202,18 @@ def _numbered(
     )
 
 
-def _differs_from_earlier_releases(course: SessionHistory, issue: VersionInput) -> bool:
+def _differs_from_earlier_releases(history: SessionHistory, issue: VersionInput) -> bool:
     """Whether releases before 0.3.0 would lay the document out differently and so fail it."""
-    return draft_document(course, issue) != draft_document(course, replace(issue, set_apart=False))
+    return draft_document(history, issue) != draft_document(
+        history, replace(issue, set_apart=False)
+    )
 
 
 @in_session_wording
-def _forms(course: SessionHistory, issue: VersionInput) -> dict[str, bytes]:
+def _forms(history: SessionHistory, issue: VersionInput) -> dict[str, bytes]:
     from server.documents.render.docx import render_docx
 
-    document = draft_document(course, issue)
+    document = draft_document(history, issue)
     return {
         "pdf": render_pdf(document, issue.at),
         "html": render_html(document),

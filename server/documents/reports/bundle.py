@@ -102,10 +102,10 @@ def build_signed_report(
     entries: Sequence[Entry],
     key: PrivateKey,
     written: Mapping[str, bytes] | None = None,
-    course: FoldedLog | None = None,
+    history: FoldedLog | None = None,
 ) -> ReportPackage:
     """Renders and signs the report of an ended session. Raises NotEnded."""
-    manifest, files = report_contents(session, entries, written, course)
+    manifest, files = report_contents(session, entries, written, history)
     return ReportPackage(manifest, files, key.key_id, key.sign(manifest))
 
 
@@ -113,17 +113,17 @@ def report_contents(
     session: str,
     entries: Sequence[Entry],
     written: Mapping[str, bytes] | None = None,
-    course: FoldedLog | None = None,
+    history: FoldedLog | None = None,
 ) -> tuple[dict[str, Any], dict[str, bytes]]:
     """Builds a report's manifest and files from the log. Raises NotEnded.
 
     `written` holds the previous version's files, which are reused because they were sealed.
-    `course` is the folded log, if the caller already has it.
+    `history` is the folded log, if the caller already has it.
     """
-    course = course or fold_ended_entries(session, tuple(entries))
-    ended_state = course.ended
-    whole = course.whole
-    corrections = correction_facts(course.whole)
+    history = history or fold_ended_entries(session, tuple(entries))
+    ended_state = history.ended
+    whole = history.whole
+    corrections = correction_facts(history.whole)
     head = whole.numbered or (ended_state.head_seq, ended_state.head)
     if corrections:
         head = (corrections[-1].seq, corrections[-1].head)
@@ -131,7 +131,7 @@ def report_contents(
     with in_wording(whole.convened.wording):
         files = (
             {LOG: log}
-            | render_report_files(ended_state, course.read, corrections)
+            | render_report_files(ended_state, history.read, corrections)
             | dict(written or {})
         )
         numbers = {

@@ -19,7 +19,7 @@ from server.meeting.convening.preparation import (
     with_noted_standings,
 )
 from server.meeting.convening.queries import summonses
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.law.convened import amend_summons, withdraw_document
 from server.session.law.refusal import Unlawful
 from server.session.log import events

@@ -30,7 +30,7 @@ from server.meeting.convening.models import DocumentOptions
 from server.meeting.convening.notifications import SessionNotice, notify_summoned
 from server.meeting.convening.page_images import render_attachment
 from server.meeting.convening.preparation import document_line, vietnamese_day
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.law.convened import add_document, needs_late_reason
 from server.session.law.kinds import content_bars
 from server.session.log.events import DocumentLine

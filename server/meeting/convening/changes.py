@@ -40,7 +40,7 @@ from server.meeting.convening.preparation import (
 from server.meeting.convening.queries import summonses
 from server.meeting.convening.views import require_session_revision, session_detail
 from server.session.law import convened as law
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.log.events import Rescheduled
 from server.session.log.stages import Stage
 from server.session.log.state import ScheduleChange, State

@@ -14,7 +14,7 @@ from server.meeting.live import hall
 from server.meeting.live import socket as live_socket
 from server.meeting.live.media import device_id_of, member_token
 from server.meeting.live.service import session_service
-from server.session.law.case import CommandContext, RequiredRole, check_role, member_of
+from server.session.law.context import CommandContext, RequiredRole, check_role, member_of
 from server.session.law.opening import waiting_opens_at
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
@@ -47,12 +47,12 @@ async def show_chain(call: Call) -> models.ChainView:
     """Returns the headers of all log entries and the signed head, for clients to verify."""
     session = session_service(call.services)
     session_id = call.path["session_id"]
-    lines = await session.log.entries(session_id)
+    entries = await session.log.entries(session_id)
     state = await session.state(session_id)
     return models.ChainView(
         installation=state.convened.installation,
         session=session_id,
-        headers=[header_of(entry) for entry in lines[: state.seq]],
+        headers=[header_of(entry) for entry in entries[: state.seq]],
         head=session.head(state),
     )
 
@@ -174,8 +174,8 @@ async def show_sheet(call: Call) -> Response:
     me = await session.person(session_id, call.principal)
     for motion in (await session.state(session_id)).motions.values():
         if motion.counting.photo == call.path["file"] and may_see_count(motion, me):
-            lines = await session.log.entries(session_id, motion.counting.photo_seq - 1)
-            event = lines[0].logged().event
+            entries = await session.log.entries(session_id, motion.counting.photo_seq - 1)
+            event = entries[0].logged().event
             assert isinstance(event, SheetPhotographed)
             return Response(base64.b64decode(event.jpeg), media_type="image/jpeg")
     raise NotFound

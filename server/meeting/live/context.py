@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from server.base.keys import Keyring
 from server.meeting.convening.amendments import preparation_of
 from server.meeting.convening.preparation import changes_blocking_opening
-from server.session.law.case import RecorderFacts, TrackFact
+from server.session.law.context import RecorderFacts, TrackFact
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.session.view.context import (

@@ -12,7 +12,7 @@ from server.base.user_text import OneLine
 from server.http.call import Call
 from server.meeting.live.service import session_service
 from server.session.law import guests
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.law.refusal import Unlawful
 from server.session.log.events import SYSTEM, GuestInvited, GuestKind, SessionMode
 from server.session.log.personal_matters import is_personal_item
@@ -190,5 +190,5 @@ async def append(
     """Logs an act of or about a guest, and applies it to the media room."""
     service = session_service(call.services)
     done = await service.log.append(session_id, actor, None, call.now, lambda at, _: decide(at))
-    service.media.apply_entries(session_id, done.lines)
+    service.media.apply_entries(session_id, done.entries)
     return done.state

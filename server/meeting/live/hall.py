@@ -18,7 +18,7 @@ from server.http.client_addresses import client_address
 from server.meeting.live.context import ROOM_CODE_STEP, room_code
 from server.meeting.live.media import is_pairing_valid, member_token
 from server.meeting.live.service import session_service
-from server.session.law.case import ROOM, CommandContext, RequiredRole, check_role
+from server.session.law.context import ROOM, CommandContext, RequiredRole, check_role
 from server.session.law.refusal import Unlawful
 from server.session.log.stages import COUNTED, ENDED
 from server.session.log.state import State

@@ -25,8 +25,8 @@ from server.meeting.live.context import (
 from server.meeting.live.telephones import LostCalls, is_telephone
 from server.meeting.live.writer import SessionLog
 from server.session.law import guests, recording, system
-from server.session.law.case import ExternalFacts
 from server.session.law.chair import question_allowed_at, takeover_allowed_at
+from server.session.law.context import ExternalFacts
 from server.session.law.leaderless import leaderless_deadlines, leaderless_timeout_events
 from server.session.law.opening import may_open_at
 from server.session.log.events import SYSTEM

@@ -23,7 +23,7 @@ from server.meeting.live.context import person_of
 from server.meeting.live.telephones import device_of_call, is_telephone
 from server.meeting.live.writer import SessionLog
 from server.session.law import guests
-from server.session.law.case import ROOM
+from server.session.law.context import ROOM
 from server.session.log import events
 from server.session.log.chain import Entry
 from server.session.log.stages import ENDED

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from server.base.times import to_text
 from server.meeting.live.writer import SessionLog
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.law.devices import unstated_recoveries
 from server.session.log import events
 from server.session.log.state import State

@@ -6,8 +6,8 @@ from server.http.rate_limits import BALLOT_RATE, COMMAND_RATE, HEAVY_RATE
 from server.http.routing import Route, Who
 from server.meeting.live import api, guest_invitations, guest_signalling, media_admission, projector
 from server.meeting.live.api import MAX_BALLOT_BODY
-from server.session.law.case import Law
 from server.session.law.commands import LAWS
+from server.session.law.context import Law
 
 
 def command_route(name: str, law: Law) -> Route:

@@ -29,9 +29,9 @@ from server.meeting.live.media import MediaReconciler
 from server.meeting.live.recoveries import log_recoveries
 from server.meeting.live.screens import ViewThrottle
 from server.session.law import requests, system
-from server.session.law.case import CommandContext, Events, ExternalFacts, Lookup, RecorderFacts
 from server.session.law.checkpoint import Checkpoint
 from server.session.law.commands import LAWS, decide_once
+from server.session.law.context import CommandContext, Events, ExternalFacts, Lookup, RecorderFacts
 from server.session.law.convened import require_convenable
 from server.session.law.devices import require_below_key_limit, require_not_revoked, revocations
 from server.session.law.leaderless import leaderless_timeout_events
@@ -130,8 +130,8 @@ class SessionService:
         context = await self._view_context(session_id)
         started_at = time.perf_counter()
         parts = SharedViewParts(state, context, self._clock(), self.head(state))
-        lines = partial(self.log.cached_entries, session_id)
-        return ViewVersion(number, parts, lines, time.perf_counter() - started_at)
+        read_entries = partial(self.log.cached_entries, session_id)
+        return ViewVersion(number, parts, read_entries, time.perf_counter() - started_at)
 
     async def _view_context(self, session_id: str) -> ViewContext:
         context = await self.hub.view_context(session_id)
@@ -194,7 +194,7 @@ class SessionService:
 
         beside = notify if command in ENDING_COMMANDS else None  # a hook prevents batching
         done = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
-        self.media.apply_entries(session_id, done.lines)
+        self.media.apply_entries(session_id, done.entries)
         if isinstance(body, requests.RemovePerson | requests.NoteStanding):
             await self.hub.drop_leases(session_id, body.person)
         seq = done.state.commands.get(key) or _standing_seq(done.state, actor, body)
@@ -283,14 +283,14 @@ class SessionService:
             if state.stage in ENDED:
                 raise Unlawful("media_not_open")
             require_below_key_limit(member.certificates)
-            case = CommandContext(state, None, person, time, facts)
-            require_factor(case, member)
+            context = CommandContext(state, None, person, time, facts)
+            require_factor(context, member)
             vouched = len(set(member.vouched_by)) >= 2
             factor_at = None if caller.factor_at is None else to_text(caller.factor_at)
             spki = to_base64url(key.spki)
             by: Literal["factor", "vouch"] = "vouch" if vouched else "factor"
             event = events.DeviceCertified(person, key.key_id, spki, body.label, by, factor_at)
-            return [with_sign_in(case, event)]
+            return [with_sign_in(context, event)]
 
         await self.record_recoveries(session_id, now)
         done = await self.log.append(session_id, person, None, now, decided)
@@ -323,7 +323,7 @@ class SessionService:
                 notify_session_ending(conn, Actor(None, now, self._new_id), state)
 
         done = await self.log.append(session_id, events.SYSTEM, None, now, decided, notify)
-        self.media.apply_entries(session_id, done.lines)
+        self.media.apply_entries(session_id, done.entries)
 
     async def record_recoveries(self, session_id: str, now: datetime) -> None:
         await log_recoveries(self.log, self._database, session_id, now)
@@ -386,7 +386,7 @@ class SessionService:
         done = await self.log.append(
             session_id, actor, None, now, lambda state, _: decided(state, actor), beside
         )
-        self.media.apply_entries(session_id, done.lines)
+        self.media.apply_entries(session_id, done.entries)
         await self.hub.gather_now(session_id)
         return done.state
 
@@ -440,7 +440,7 @@ class SessionService:
         done = await self.log.append(session_id, actor, None, now, decided)
         if isinstance(event, events.HeadWitnessed):
             await self._database.write(event_store.set_countersigned, session_id, event.seq)
-        return bool(done.lines)
+        return bool(done.entries)
 
 
 def session_service(services: Services) -> SessionService:

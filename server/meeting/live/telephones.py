@@ -8,7 +8,7 @@ from collections.abc import Collection
 from datetime import datetime, timedelta
 
 from server.base.gateway_protocol import RECONNECT_WITHIN
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.law.telephone import hash_call_id
 from server.session.log import events
 from server.session.log.call_state import TelephoneCall

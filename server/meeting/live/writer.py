@@ -17,7 +17,7 @@ from datetime import datetime
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.times import to_millisecond, to_text
 from server.session.law.box_follow_up import follow_up_events
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.log.chain import GENESIS, Entry, make_entry
 from server.session.log.events import SYSTEM, BoxRequested, Convened, Event
 from server.session.log.fold import apply, initial_state
@@ -52,7 +52,7 @@ class AppendResult:
     """The state after an append and the entries added; none if nothing changed."""
 
     state: State
-    lines: tuple[Entry, ...]
+    entries: tuple[Entry, ...]
 
 
 @dataclass(eq=False, slots=True)
@@ -154,22 +154,22 @@ class SessionLog:
     async def _write(self, hot: CachedLog, batch: list[_PendingCommand]) -> None:
         for _ in range(MAX_APPEND_ATTEMPTS):
             state = await self._catch_up(hot)
-            lines: list[Entry] = []
+            entries: list[Entry] = []
             outcomes: list[AppendResult | Exception] = []
             for pending in batch:
                 outcome = _outcome(state, pending)
                 outcomes.append(outcome)
                 if isinstance(outcome, AppendResult):
                     state = outcome.state
-                    lines += outcome.lines
-            if lines:
+                    entries += outcome.entries
+            if entries:
                 hook = batch[0].beside
                 write = self._database.write if hook else self._database.write_batched
                 try:
-                    await write(_append, state, lines, hook)
+                    await write(_append, state, entries, hook)
                 except store.HeadMoved:
                     continue
-                self._grown(hot, lines, state)
+                self._grown(hot, entries, state)
             for pending, outcome in zip(batch, outcomes, strict=True):
                 pending.end(outcome)
             return
@@ -238,22 +238,22 @@ class SessionLog:
     async def _catch_up(self, hot: CachedLog) -> State:
         if current := await self._if_current(hot):
             return current
-        lines = await self._database.read(_new_entries, hot.session, hot.state)
-        if lines and lines[0].seq == 1:
+        entries = await self._database.read(_new_entries, hot.session, hot.state)
+        if entries and entries[0].seq == 1:
             hot.state = None
             hot.entries = []
         state = hot.state
-        for entry in lines:
+        for entry in entries:
             logged = entry.logged()
             state = initial_state(hot.session, logged) if state is None else apply(state, logged)
         if state is None:
             raise NotFound
-        if lines:
-            self._grown(hot, lines, state)
+        if entries:
+            self._grown(hot, entries, state)
         return state
 
-    def _grown(self, hot: CachedLog, lines: list[Entry], state: State) -> None:
-        hot.entries += lines
+    def _grown(self, hot: CachedLog, entries: list[Entry], state: State) -> None:
+        hot.entries += entries
         hot.state = state
         self._changed(hot.session)
 
@@ -272,7 +272,7 @@ def _new_entries(conn: Connection, session_id: str, known: State | None) -> list
 def _append(
     conn: Connection,
     state: State,
-    lines: list[Entry],
+    entries: list[Entry],
     beside: TransactionHook | None = None,
 ) -> None:
     """Writes the entries and updates the session's summary columns, which lists read."""
@@ -288,10 +288,10 @@ def _append(
         stage = REHEARSAL
         opened = None
         ended = None
-    store.append(conn, state.session, lines, stage, opened, ended, appointed)
-    for line in lines:
-        if line.type == BoxRequested.TYPE:  # the worker takes it from here
-            cell_boxes.add(conn, state.session, json.loads(line.body)["data"]["box"])
+    store.append(conn, state.session, entries, stage, opened, ended, appointed)
+    for entry in entries:
+        if entry.type == BoxRequested.TYPE:  # the worker takes it from here
+            cell_boxes.add(conn, state.session, json.loads(entry.body)["data"]["box"])
     if beside is not None:
         beside(conn, state)
 
@@ -312,9 +312,9 @@ def _outcome(state: State, pending: _PendingCommand) -> AppendResult | Exception
         events = pending.decide(state, time)
         if not events:
             return AppendResult(state, ())
-        lines, new = _apply_events(state, events, pending.actor, pending.command, time)
+        entries, new = _apply_events(state, events, pending.actor, pending.command, time)
         more, new = _apply_events(new, follow_up_events(new, time), SYSTEM, None, time)
-        return AppendResult(new, (*lines, *more))
+        return AppendResult(new, (*entries, *more))
     except Exception as error:
         return error
 
@@ -322,12 +322,12 @@ def _outcome(state: State, pending: _PendingCommand) -> AppendResult | Exception
 def _apply_events(
     state: State, events: Events, actor: str, command: str | None, time: datetime
 ) -> tuple[list[Entry], State]:
-    lines = []
+    entries = []
     for event in events:
         entry = _salted_entry(state.session, state.seq + 1, state.head, event, actor, command, time)
-        lines.append(entry)
+        entries.append(entry)
         state = apply(state, entry.logged())
-    return lines, state
+    return entries, state
 
 
 def _salted_entry(

@@ -114,7 +114,7 @@ def is_fully_signed(conn: Connection, session: SessionRow) -> bool:
 async def load_signatures(call: Call, session_id: str) -> Signatures:
     folder = await load_session_documents(call.services, session_id)
     pending = pending_titles(folder)
-    state = folder.course.state
+    state = folder.history.state
     newest = {name: versions[-1].record for name, versions in folder.versions.items() if versions}
     unwritten = [n for n in folder.versions if n in REQUIRED_DOCUMENTS and n not in newest]
     unsigned = [name for name, record in newest.items() if record.next_signer]
@@ -126,5 +126,5 @@ async def load_signatures(call: Call, session_id: str) -> Signatures:
         waits_for=[state.name(person) for person in pending],
         impeded=next((signer[0].name for signer in impeded if signer), ""),
         sealing=folder.awaits_sealed_report,
-        due_at=due_at(folder.course),
+        due_at=due_at(folder.history),
     )

@@ -7,8 +7,8 @@ from server.base.texts import say
 from server.base.times import from_text
 from server.meeting.live.writer import SessionLog
 from server.session.law.agenda import end_turn
-from server.session.law.case import Events
 from server.session.law.closing import void_pending_vote
+from server.session.law.context import Events
 from server.session.log import events
 from server.session.log.chain import Entry
 from server.session.log.stages import ENDED
@@ -51,7 +51,7 @@ async def end(log: SessionLog, session_id: str, code: str, now: datetime) -> tup
         return [*void_pending_vote(state, reason), *end_turn(state), events.Abandoned(reason)]
 
     done = await log.append(session_id, events.SYSTEM, None, now, decided)
-    return done.lines
+    return done.entries
 
 
 async def end_and_remove_rehearsals(services: CoreServices) -> datetime | None:

@@ -182,21 +182,21 @@ async def recover_documents(services: CoreServices, held: HeldSession, fetch: Fe
     known = {row.sha256 for row in await read(issuing.versions, issuing.OURS, session_id)}
     if not (missing := [sha256 for sha256 in held.documents if sha256 not in known]):
         return 0
-    course = await in_thread_pool(fold_history, await read(events.entries_after, session_id, 0))
+    history = await in_thread_pool(fold_history, await read(events.entries_after, session_id, 0))
     count = 0
     for sha256 in missing:
         sealed, _, pdf = (await fetch(sha256)).partition(b"\n")
         record = await in_thread_pool(_verify_document, services, session_id, sealed, pdf)
-        if await read(_is_wanted, services, course, record):
-            for form, data in (await _other_forms(services, course, record)).items():
+        if await read(_is_wanted, services, history, record):
+            for form, data in (await _other_forms(services, history, record)).items():
                 await services.blobs.put(record.blob_name(form), data)
             await services.blobs.put(record.blob_name(), pdf)
             row = record.columns(issuing.OURS, sealed.decode()) | await _state(
                 services, record, pdf
             )
-            await services.database.write(_put_document, course, record, row)
+            await services.database.write(_put_document, history, record, row)
             count += 1
-        await services.database.write(_keep_number, course, record)
+        await services.database.write(_keep_number, history, record)
     return count
 
 
@@ -213,7 +213,7 @@ def _verify_document(services: CoreServices, session_id: str, sealed: bytes, pdf
 
 
 def _is_wanted(
-    conn: Connection, services: CoreServices, course: SessionHistory, record: Record
+    conn: Connection, services: CoreServices, history: SessionHistory, record: Record
 ) -> bool:
     """Returns whether a signed document that the committee sent back should be restored.
 
@@ -225,27 +225,27 @@ def _is_wanted(
     if record.name not in DISPOSABLE_DOCUMENTS:
         return True
     today = services.clock().astimezone(VIETNAM).date()
-    rules = rules_of_cell(conn, course.state.convened.cell_id, today)
-    terms = retention_schedule(rules, course.state.starts_at)
+    rules = rules_of_cell(conn, history.state.convened.cell_id, today)
+    terms = retention_schedule(rules, history.state.starts_at)
     expired = any(term.kind == "documents" and term.until and term.until < today for term in terms)
     return not expired and not disposals.destroyed(conn, record.session, "documents")
 
 
 async def _other_forms(
-    services: CoreServices, course: SessionHistory, record: Record
+    services: CoreServices, history: SessionHistory, record: Record
 ) -> dict[str, bytes]:
     """Rebuilds a document's HTML and DOCX versions, which the committee does not store."""
     if record.name not in IN_SEALED_REPORT:
-        return await in_thread_pool(_render, course, record)
+        return await in_thread_pool(_render, history, record)
     data = await services.blobs.get(package_blob(record.session, record.version))
     return {"html": (await in_thread_pool(unpack_report, data)).files[f"{record.name}.html"]}
 
 
-def _render(course: SessionHistory, record: Record) -> dict[str, bytes]:
+def _render(history: SessionHistory, record: Record) -> dict[str, bytes]:
     from server.documents.render.docx import render_docx
 
-    with suppress(*DATA_ERRORS), in_wording(course.state.convened.wording):
-        document = document_of(record, course)
+    with suppress(*DATA_ERRORS), in_wording(history.state.convened.wording):
+        document = document_of(record, history)
         return {"html": render_html(document), "docx": render_docx(document, record.issued_at)}
     return {}
 
@@ -263,7 +263,7 @@ async def _state(services: CoreServices, record: Record, pdf: bytes) -> dict[str
 
 
 def _put_document(
-    conn: Connection, course: SessionHistory, record: Record, values: dict[str, object]
+    conn: Connection, history: SessionHistory, record: Record, values: dict[str, object]
 ) -> None:
     rows = issuing.versions(conn, issuing.OURS, record.session)
     old = next((r for r in rows if (r.name, r.version) == (record.name, record.version)), None)
@@ -273,14 +273,14 @@ def _put_document(
         revision = draft.revision if draft else 0
         issuing.put_draft(conn, record.session, record.name, revision, record.texts)
         queries.number_draft(conn, record.session, record.name, record.number)
-    index_issued(conn, issuing.OURS, record.session, course, record.name)
+    index_issued(conn, issuing.OURS, record.session, history, record.name)
 
 
-def _keep_number(conn: Connection, course: SessionHistory, record: Record) -> None:
+def _keep_number(conn: Connection, history: SessionHistory, record: Record) -> None:
     """Registers a recovered document's number, unless the session's log already has it."""
     kind = "notice" if record.name == "summons" else kind_of(record.name)
-    if record.number and kind not in dict(course.state.numbers):
-        cell_id = course.state.convened.cell_id
+    if record.number and kind not in dict(history.state.numbers):
+        cell_id = history.state.convened.cell_id
         rules = rules_of_cell(conn, cell_id, record.issued_at.astimezone(VIETNAM).date())
         year = register_years(rules, record.issued_at)[0]
         register.keep(conn, record.session, cell_id, year, kind, record.number)

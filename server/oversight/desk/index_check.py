@@ -108,7 +108,7 @@ async def _index_signed_report(services: CoreServices, row: InboxRow) -> IndexEn
 def _expect(entry: IndexEntry, sources: _Sources) -> _Expected:
     records = [Record.from_signed_json(sealed) for sealed in sources[1:]]
     # A document that came while the report was unreadable was indexed without the log.
-    issued = (*document_passages(records, entry.course), *document_passages(records, None))
+    issued = (*document_passages(records, entry.history), *document_passages(records, None))
     logged = map(search_index.row_of, entry.passages)
     issued_rows = map(search_index.row_of, issued)
     return _Expected(entry.figures, _digests(logged), _digests(issued_rows))

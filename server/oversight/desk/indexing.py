@@ -52,7 +52,7 @@ class IndexEntry:
     passages: list[Passage] = field(default_factory=list)
     petitions: dict[str, str] = field(default_factory=dict)
     owed: RequiredDocuments | None = None
-    course: SessionHistory | None = None
+    history: SessionHistory | None = None
 
 
 class Indexer:
@@ -108,8 +108,8 @@ class Indexer:
         """Reindexes the summonses of unopened sessions, as older releases indexed differently."""
         database = self.services.database
         for session_id in await database.read(issuing.unopened_with_documents):
-            course = (await load_session_documents(self.services, session_id)).course
-            await database.write(index_issued, issuing.OURS, session_id, course)
+            history = (await load_session_documents(self.services, session_id)).history
+            await database.write(index_issued, issuing.OURS, session_id, history)
 
 
 def store_index_entry(conn: Connection, row: UnsummarisedSession, entry: IndexEntry) -> None:
@@ -117,7 +117,7 @@ def store_index_entry(conn: Connection, row: UnsummarisedSession, entry: IndexEn
     queries.put(conn, row, INDEX_VERSION, entry.figures)
     queries.put_petitions(conn, session_id, entry.petitions if row.peer_id else {})
     search_index.put(conn, session_id, entry.passages)
-    index_issued(conn, row.peer_id, session_id, entry.course)
+    index_issued(conn, row.peer_id, session_id, entry.history)
     if row.peer_id and entry.owed:
         issuing.put_owed(conn, session_id, entry.owed.versions, entry.owed.due)
         update_signature_summary(conn, row.peer_id, session_id)
@@ -130,14 +130,14 @@ def index_report(session_id: str, package: ReportPackage) -> IndexEntry:
 def _build_index_entry(session_id: str, entries: Iterable[Entry]) -> IndexEntry:
     try:
         entries = tuple(entries)
-        lines = [entry.logged() for entry in entries]
-        history = fold_ended_entries(session_id, entries)
-        state = history.whole
-        course = SessionHistory(history.whole, history.ended, history.read)
+        logged = [entry.logged() for entry in entries]
+        folded = fold_ended_entries(session_id, entries)
+        state = folded.whole
+        history = SessionHistory(folded.whole, folded.ended, folded.read)
         texts = {one_line(row.id)[:40]: one_line(row.text) for row in state.work.petitions.values()}
         figures = compute_figures(state).model_dump(mode="json")
-        owed = required_documents(course)
-        return IndexEntry(figures, passages_of(state, lines), texts, owed, course)
+        owed = required_documents(history)
+        return IndexEntry(figures, passages_of(state, logged), texts, owed, history)
     except Exception as error:  # another server wrote it; oversight shows it as unreadable
         log.warning("log_not_indexed", session=session_id, reason=type(error).__name__)
         return IndexEntry()

@@ -89,14 +89,14 @@ async def take_issued(call: Call) -> Done:
     await services.blobs.put(record.blob_name(), pdf)
     values = record.columns(peer_id, signed_json.decode()) | {"findings": [], "look_at": call.now}
     values |= {"attempts": old.attempts + 1} if old else {"attempts": 1, "received_at": call.now}
-    course = None  # the document is stored even if the log cannot be read
+    history = None  # the document is stored even if the log cannot be read
     with suppress(Refused):
-        course = await received_history(call, report)
+        history = await received_history(call, report)
 
     def keep(conn: Connection) -> None:
         if not issuing.put(conn, old, values):
             raise Unavailable("peer_busy")
-        index_issued(conn, peer_id, record.session, course, record.name)
+        index_issued(conn, peer_id, record.session, history, record.name)
 
     await services.database.write(keep)
     return Done()
@@ -175,18 +175,18 @@ async def list_received(call: Call) -> IssuedDocuments:
     for row in rows:
         received.setdefault(row.name, []).append(DocumentVersion.from_row(row))
     try:
-        course = await received_history(call, report)
+        history = await received_history(call, report)
     except Conflict:
         if not received:
             raise
         documents = [listing.listing_without_log(*pair, base) for pair in received.items()]
         return IssuedDocuments(title="", due_at=None, overdue=False, documents=documents)
-    required = [name for name in issuable_names(course) if name in REQUIRED_DOCUMENTS]
+    required = [name for name in issuable_names(history) if name in REQUIRED_DOCUMENTS]
     documents = [
-        listing.document_listing(course, name, received.get(name, []), base)
+        listing.document_listing(history, name, received.get(name, []), base)
         for name in dict.fromkeys([*required, *received])
     ]
-    return listing.session_listing(course, documents, call.now)
+    return listing.session_listing(history, documents, call.now)
 
 
 async def _requested_version(call: Call) -> IssuedDocumentRow:
@@ -221,9 +221,9 @@ class ReceivedResolutions(Model):
 
 
 async def list_resolutions(call: Call) -> ReceivedResolutions:
-    course = await received_history(call, await dossiers.access_dossier(call))
+    history = await received_history(call, await dossiers.access_dossier(call))
     try:
-        return await in_thread_pool(_resolutions, course.state)
+        return await in_thread_pool(_resolutions, history.state)
     except DATA_ERRORS:
         raise Conflict("issued_no_log") from None
 

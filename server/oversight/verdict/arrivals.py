@@ -61,12 +61,12 @@ class Arrivals:
 
     @property
     def behind(self) -> frozenset[int]:
-        return frozenset(line.seq for line in (*self.late, *self.ahead))
+        return frozenset(entry.seq for entry in (*self.late, *self.ahead))
 
     @property
     def afterwards(self) -> frozenset[int]:
         """The numbers of the log entries that did not arrive live, but whose delay is harmless."""
-        return frozenset(line.seq for line in (*self.closing, *self.delayed, *self.missed))
+        return frozenset(entry.seq for entry in (*self.closing, *self.delayed, *self.missed))
 
 
 def classify_arrivals(
@@ -162,11 +162,11 @@ def _times(
 
 
 def check_arrival_times(groups: Arrivals) -> Iterable[Finding]:
-    lines = sum(len(getattr(groups, kind)) for kind in KINDS)
+    total = sum(len(getattr(groups, kind)) for kind in KINDS)
     if groups.live:
-        times = [groups.times[line.seq] for line in groups.live]
+        times = [groups.times[entry.seq] for entry in groups.live]
         params = {"first": stamp_vi(min(times)), "last": stamp_vi(max(times))}
-        yield finding("committee_arrivals.live", count=len(groups.live), lines=lines, **params)
+        yield finding("committee_arrivals.live", count=len(groups.live), lines=total, **params)
     if groups.closing:
         at = _last_arrival(groups, groups.closing)
         yield finding("committee_arrivals.closing", count=len(groups.closing), at=at)
@@ -175,7 +175,7 @@ def check_arrival_times(groups: Arrivals) -> Iterable[Finding]:
         yield finding("committee_arrivals.off", **span)
     if groups.missed:
         at = _last_arrival(groups, groups.missed)
-        yield finding("committee_arrivals.missed", count=len(groups.missed), lines=lines, at=at)
+        yield finding("committee_arrivals.missed", count=len(groups.missed), lines=total, at=at)
     if abs(offset := groups.offsets.largest) > NOTICEABLE:
         minutes = round(abs(offset) / timedelta(minutes=1))
         key = "committee_arrivals.slow" if offset > NONE else "committee_arrivals.fast"
@@ -187,7 +187,7 @@ def check_arrival_times(groups: Arrivals) -> Iterable[Finding]:
         yield finding("committee_arrivals.delayed", count=len(groups.delayed), at=at)
     yield from _late_findings(groups.late, groups.times)
     if groups.ahead:
-        lead = max(line.time - groups.times[line.seq] for line in groups.ahead)
+        lead = max(entry.time - groups.times[entry.seq] for entry in groups.ahead)
         minutes = round(lead / timedelta(minutes=1))
         yield finding(
             "committee_arrivals.ahead",
@@ -196,21 +196,21 @@ def check_arrival_times(groups: Arrivals) -> Iterable[Finding]:
             minutes=minutes,
         )
     if groups.undated:
-        yield finding("committee_arrivals.undated", count=len(groups.undated), lines=lines)
+        yield finding("committee_arrivals.undated", count=len(groups.undated), lines=total)
 
 
-def _last_arrival(arrivals: Arrivals, lines: Iterable[VerifiedEntry]) -> str:
-    return stamp_vi(max(arrivals.times[line.seq] for line in lines))
+def _last_arrival(arrivals: Arrivals, entries: Iterable[VerifiedEntry]) -> str:
+    return stamp_vi(max(arrivals.times[entry.seq] for entry in entries))
 
 
 def _late_findings(
-    lines: Sequence[VerifiedEntry], times: Mapping[int, datetime]
+    entries: Sequence[VerifiedEntry], times: Mapping[int, datetime]
 ) -> Iterable[Finding]:
     """Yields one finding for each run of late log entries that arrived together."""
     runs = [
-        [line for _, line in run]
+        [entry for _, entry in run]
         for _, run in groupby(
-            enumerate(lines), lambda pair: (pair[1].seq - pair[0], times[pair[1].seq])
+            enumerate(entries), lambda pair: (pair[1].seq - pair[0], times[pair[1].seq])
         )
     ]
     for run in runs[:MAX_LISTED_SPANS]:

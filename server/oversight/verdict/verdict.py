@@ -466,7 +466,7 @@ def _unusable(reason: str) -> Finding:
     return finding(f"committee_report.{key}")
 
 
-def _differences(lines: Sequence[VerifiedEntry], hashes: Mapping[int, str]) -> Iterator[int]:
-    for line in lines:
-        if hashes.get(line.seq, line.hash) != line.hash:
-            yield line.seq
+def _differences(entries: Sequence[VerifiedEntry], hashes: Mapping[int, str]) -> Iterator[int]:
+    for entry in entries:
+        if hashes.get(entry.seq, entry.hash) != entry.hash:
+            yield entry.seq

@@ -276,7 +276,7 @@ def _heads(
     people: "TrackNames",
     log: Sequence[VerifiedEntry],
 ) -> Iterator[Finding]:
-    lost = next((line for line, head in points if head not in manifest.heads), None)
+    lost = next((entry for entry, head in points if head not in manifest.heads), None)
     if lost is not None:
         yield finding(
             "committee_recording.not_the_logs", lost.seq, line=lost.seq, time=_clock(lost.time)
@@ -296,7 +296,7 @@ def _heads(
         else:  # all we have is what the cell gave before the recording was finished
             yield finding("committee_recording.end_away")
     elif points:
-        last = max(line.time for line, _ in points)
+        last = max(entry.time for entry, _ in points)
         key = "end_unasked" if received.earlier else "end_untold"
         yield finding(f"committee_recording.{key}", last, time=_clock(last), at=stamp_vi(copy.at))
 

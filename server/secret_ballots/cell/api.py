@@ -21,7 +21,7 @@ from server.secret_ballots.cell.rounds import (
 )
 from server.secret_ballots.queries import ballots, secrets
 from server.session.law.box_entries import ballot_events, share_events
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.log.box_state import Box, BoxStage
 from server.session.log.events import BoxBallot, BoxShare
 from server.session.log.events_box import CELL_TRUSTEE, COMMITTEE_TRUSTEE

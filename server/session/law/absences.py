@@ -4,7 +4,7 @@ from pydantic import AwareDatetime, Field
 
 from server.base.times import to_text
 from server.base.user_text import OneLine
-from server.session.law.case import CommandContext, Events, member_of
+from server.session.law.context import CommandContext, Events, member_of
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import PersonCommand
 from server.session.log.events import AbsenceExplained, StatedCause
@@ -25,14 +25,14 @@ class ExplainAbsence(PersonCommand):
     reason: OneLine = Field(default="", max_length=300)
 
 
-def may_explain(case: CommandContext) -> bool:
-    return case.state.convened.under_law(4)
+def may_explain(context: CommandContext) -> bool:
+    return context.state.convened.under_law(4)
 
 
-def explain_absence(case: CommandContext) -> Events:
-    body: ExplainAbsence = case.body
-    member = member_of(case.state, body.person)
-    absences = all_absences(case.state, member, case.now) if may_explain(case) else ()
+def explain_absence(context: CommandContext) -> Events:
+    body: ExplainAbsence = context.body
+    member = member_of(context.state, body.person)
+    absences = all_absences(context.state, member, context.now) if may_explain(context) else ()
     logged = (away.cause for away in absences if away.period.start == body.since)
     if not any(body.cause in STATED_CAUSES.get(cause, ()) for cause in logged):
         raise Unlawful("absence_unknown", name=member.line.name)

@@ -3,7 +3,7 @@
 import hashlib
 
 from server.base.user_text import paragraphs
-from server.session.law.case import (
+from server.session.law.context import (
     ROOM,
     CommandContext,
     Events,
@@ -39,15 +39,17 @@ def next_item(state: State) -> Item | None:
     return next((i for i in state.items.values() if i.stage is ItemStage.WAITING), None)
 
 
-def ready_to_start_item(case: CommandContext) -> None:
-    require_no_pending_vote(case.state)
-    if case.state.current is not None:
-        raise Unlawful("item_still_current", number=case.state.items[case.state.current].label)
+def ready_to_start_item(context: CommandContext) -> None:
+    require_no_pending_vote(context.state)
+    if context.state.current is not None:
+        raise Unlawful(
+            "item_still_current", number=context.state.items[context.state.current].label
+        )
 
 
-def start_item(case: CommandContext) -> Events:
-    body: ItemCommand = case.body
-    state = case.state
+def start_item(context: CommandContext) -> Events:
+    body: ItemCommand = context.body
+    state = context.state
     item = item_of(state, body.item)
     number = item.label
     if item.stage is ItemStage.DONE:
@@ -82,9 +84,9 @@ def proposal(
     )
 
 
-def finish_item(case: CommandContext) -> Events:
-    body: FinishItem = case.body
-    state = case.state
+def finish_item(context: CommandContext) -> Events:
+    body: FinishItem = context.body
+    state = context.state
     item = _current(state, body.item)
     require_no_pending_vote(state)
     if item.line.kind == "vote" and not item_decided(state, body.item):
@@ -103,9 +105,9 @@ def _current(state: State, item: str) -> Item:
     return agenda_item
 
 
-def postpone_item(case: CommandContext) -> Events:
-    body: PostponeItem = case.body
-    state = case.state
+def postpone_item(context: CommandContext) -> Events:
+    body: PostponeItem = context.body
+    state = context.state
     item = item_of(state, body.item)
     number = item.label
     if item.stage in (ItemStage.DONE, ItemStage.POSTPONED):
@@ -134,41 +136,43 @@ def end_turn(state: State) -> Events:
     return [] if state.floor is None else [events.FloorEnded(state.floor.person)]
 
 
-def ask_floor(case: CommandContext) -> Events:
-    state = case.state
-    present_member(state, case.actor)
-    holds = state.floor is not None and state.floor.person == case.actor
-    if holds or case.actor in state.queue:
+def ask_floor(context: CommandContext) -> Events:
+    state = context.state
+    present_member(state, context.actor)
+    holds = state.floor is not None and state.floor.person == context.actor
+    if holds or context.actor in state.queue:
         return []
-    return [events.FloorAsked(case.actor)]
+    return [events.FloorAsked(context.actor)]
 
 
-def withdraw_floor(case: CommandContext) -> Events:
-    if case.actor not in case.state.queue:
+def withdraw_floor(context: CommandContext) -> Events:
+    if context.actor not in context.state.queue:
         return []
-    return [events.FloorWithdrawn(case.actor)]
+    return [events.FloorWithdrawn(context.actor)]
 
 
-def lower_hand(case: CommandContext) -> Events:
+def lower_hand(context: CommandContext) -> Events:
     """Removes a member from the speakers' queue. The minutes say so if the member is present."""
-    body: PersonCommand = case.body
-    member = None if has_voice(case.state, body.person) else member_of(case.state, body.person)
-    if body.person not in case.state.queue:
+    body: PersonCommand = context.body
+    member = (
+        None if has_voice(context.state, body.person) else member_of(context.state, body.person)
+    )
+    if body.person not in context.state.queue:
         return []
-    if member and member.present and not case.state.convened.under_law(3):
+    if member and member.present and not context.state.convened.under_law(3):
         raise Unlawful("hand_of_present_member", name=member.line.name)
     return [events.HandLowered(body.person)]
 
 
-def ready_to_give_floor(case: CommandContext) -> None:
-    motion = case.state.pending
-    if motion and motion.stage is MotionStage.OPEN and not case.state.convened.under_law(3):
-        raise Unlawful("vote_still_open", number=case.state.items[motion.item].label)
+def ready_to_give_floor(context: CommandContext) -> None:
+    motion = context.state.pending
+    if motion and motion.stage is MotionStage.OPEN and not context.state.convened.under_law(3):
+        raise Unlawful("vote_still_open", number=context.state.items[motion.item].label)
 
 
-def give_floor(case: CommandContext) -> Events:
-    body: PersonCommand = case.body
-    state = case.state
+def give_floor(context: CommandContext) -> Events:
+    body: PersonCommand = context.body
+    state = context.state
     if has_voice(state, body.person):
         if not state.can_speak(body.person):
             raise Unlawful("guest_gone")
@@ -180,41 +184,41 @@ def give_floor(case: CommandContext) -> Events:
     return [*end_turn(state), events.FloorGiven(body.person)]
 
 
-def ready_to_end_floor(case: CommandContext) -> None:
-    if case.state.floor is None:
+def ready_to_end_floor(context: CommandContext) -> None:
+    if context.state.floor is None:
         raise Unlawful("floor_free")
 
 
-def end_floor(case: CommandContext) -> Events:
-    return end_turn(case.state)
+def end_floor(context: CommandContext) -> Events:
+    return end_turn(context.state)
 
 
-def leave_floor(case: CommandContext) -> Events:
-    floor = case.state.floor
-    return end_turn(case.state) if floor is not None and floor.person == case.actor else []
+def leave_floor(context: CommandContext) -> Events:
+    floor = context.state.floor
+    return end_turn(context.state) if floor is not None and floor.person == context.actor else []
 
 
-def mute(case: CommandContext) -> Events:
+def mute(context: CommandContext) -> Events:
     """Mutes a member or the hall device, even if disconnected: a frozen picture may remain."""
-    body: MutePerson = case.body
-    if body.person != ROOM and not has_voice(case.state, body.person):
-        member_of(case.state, body.person)
+    body: MutePerson = context.body
+    if body.person != ROOM and not has_voice(context.state, body.person):
+        member_of(context.state, body.person)
     return [events.Muted(body.person, body.source)]
 
 
-def mute_all(case: CommandContext) -> Events:
+def mute_all(context: CommandContext) -> Events:
     """Mutes all except the chair, the speaker, and the hall device if either is in the room."""
-    state = case.state
+    state = context.state
     spared = {state.chair, state.floor.person} if state.floor else {state.chair}
     if any(map(state.sits_in_room, spared)):
         spared.add(ROOM)
     return [events.AllMuted(tuple(sorted(spared)))]
 
 
-def remove(case: CommandContext) -> Events:
-    body: RemovePerson = case.body
-    member = member_of(case.state, body.person)
-    if body.person == case.state.chair:
+def remove(context: CommandContext) -> Events:
+    body: RemovePerson = context.body
+    member = member_of(context.state, body.person)
+    if body.person == context.state.chair:
         raise Unlawful("chair_not_removable")
     if member.is_excluded:
         return []
@@ -223,9 +227,9 @@ def remove(case: CommandContext) -> Events:
     return [events.Removed(body.person, body.reason.strip())]
 
 
-def add_note(case: CommandContext) -> Events:
-    body: AddNote = case.body
-    state = case.state
+def add_note(context: CommandContext) -> Events:
+    body: AddNote = context.body
+    state = context.state
     if not body.text.strip():
         raise Unlawful("text_missing")
     if body.kind == "information" and not state.convened.under_law(2):
@@ -247,27 +251,31 @@ def _note(
     return events.NoteAdded(f"n{number}", item, person, text.strip(), kind)
 
 
-def reserve_opinion(case: CommandContext) -> Events:
-    body: ReserveOpinion = case.body
-    present_member(case.state, case.actor)
+def reserve_opinion(context: CommandContext) -> Events:
+    body: ReserveOpinion = context.body
+    present_member(context.state, context.actor)
     if not body.text.strip():
         raise Unlawful("text_missing")
-    if body.item and (item := item_of(case.state, body.item)).started_at is None:
+    if body.item and (item := item_of(context.state, body.item)).started_at is None:
         raise Unlawful("item_not_current", number=item.label)
-    return [_note(case.state, body.item or case.state.current, case.actor, body.text, "reserved")]
+    return [
+        _note(
+            context.state, body.item or context.state.current, context.actor, body.text, "reserved"
+        )
+    ]
 
 
-def allow_chat(case: CommandContext) -> Events:
-    body: AllowChat = case.body
-    return [] if body.allowed == case.state.chat_allowed else [events.ChatAllowed(body.allowed)]
+def allow_chat(context: CommandContext) -> Events:
+    body: AllowChat = context.body
+    return [] if body.allowed == context.state.chat_allowed else [events.ChatAllowed(body.allowed)]
 
 
-def say_message(case: CommandContext) -> Events:
-    body: Say = case.body
-    if not case.state.chat_allowed:
+def say_message(context: CommandContext) -> Events:
+    body: Say = context.body
+    if not context.state.chat_allowed:
         raise Unlawful("chat_not_allowed")
-    present_member(case.state, case.actor)
-    text = body.text if case.state.convened.under_law(2) else paragraphs(body.text)
+    present_member(context.state, context.actor)
+    text = body.text if context.state.convened.under_law(2) else paragraphs(body.text)
     if not text.strip():
         raise Unlawful("text_missing")
-    return [events.MessageSaid(case.actor, text.strip())]
+    return [events.MessageSaid(context.actor, text.strip())]

@@ -1,128 +1,131 @@
 """Predicates that let the UI offer a permitted command only if it has anything to act on."""
 
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.law.leaderless import entitled_to_chair
 from server.session.law.secrets import secret_item_of
 from server.session.log.state import ItemStage, Motion, MotionStage, Place
 
 
-def is_checked_in(case: CommandContext) -> bool:
-    return case.state.members[case.actor].checked_in
+def is_checked_in(context: CommandContext) -> bool:
+    return context.state.members[context.actor].checked_in
 
 
-def not_remote(case: CommandContext) -> bool:
-    return _elsewhere(case, Place.REMOTE) or case.state.members[case.actor].checked_in_by_telephone
+def not_remote(context: CommandContext) -> bool:
+    return (
+        _elsewhere(context, Place.REMOTE)
+        or context.state.members[context.actor].checked_in_by_telephone
+    )
 
 
-def not_in_room(case: CommandContext) -> bool:
-    return _elsewhere(case, Place.IN_ROOM)
+def not_in_room(context: CommandContext) -> bool:
+    return _elsewhere(context, Place.IN_ROOM)
 
 
-def _elsewhere(case: CommandContext, place: Place) -> bool:
+def _elsewhere(context: CommandContext, place: Place) -> bool:
     """Whether the actor is not checked in at this place (in the room or remote)."""
-    return not is_checked_in(case) or case.state.members[case.actor].place is not place
+    return not is_checked_in(context) or context.state.members[context.actor].place is not place
 
 
-def may_leave(case: CommandContext) -> bool:
-    return is_checked_in(case) and case.actor != case.state.chair
+def may_leave(context: CommandContext) -> bool:
+    return is_checked_in(context) and context.actor != context.state.chair
 
 
-def has_device(case: CommandContext) -> bool:
-    return any(c.revoked_at is None for c in case.state.members[case.actor].certificates)
+def has_device(context: CommandContext) -> bool:
+    return any(c.revoked_at is None for c in context.state.members[context.actor].certificates)
 
 
-def may_chat(case: CommandContext) -> bool:
-    state = case.state
-    return is_checked_in(case) and state.chat_allowed and not secret_item_of(state, None)
+def may_chat(context: CommandContext) -> bool:
+    state = context.state
+    return is_checked_in(context) and state.chat_allowed and not secret_item_of(state, None)
 
 
-def items_to_start(case: CommandContext) -> bool:
+def items_to_start(context: CommandContext) -> bool:
     stages = (ItemStage.WAITING, ItemStage.POSTPONED)
-    return any(item.stage in stages for item in case.state.items.values())
+    return any(item.stage in stages for item in context.state.items.values())
 
 
-def at_item(case: CommandContext) -> bool:
-    return case.state.current is not None and case.state.pending is None
+def at_item(context: CommandContext) -> bool:
+    return context.state.current is not None and context.state.pending is None
 
 
-def may_ask_floor(case: CommandContext) -> bool:
-    return is_checked_in(case) and not has_floor(case) and not in_queue(case)
+def may_ask_floor(context: CommandContext) -> bool:
+    return is_checked_in(context) and not has_floor(context) and not in_queue(context)
 
 
-def in_queue(case: CommandContext) -> bool:
-    return case.actor in case.state.queue
+def in_queue(context: CommandContext) -> bool:
+    return context.actor in context.state.queue
 
 
-def hand_to_lower(case: CommandContext) -> bool:
-    state = case.state
-    any_hand = case.state.convened.under_law(3)
+def hand_to_lower(context: CommandContext) -> bool:
+    state = context.state
+    any_hand = context.state.convened.under_law(3)
     return any(any_hand or not state.members[person].present for person in state.queue)
 
 
-def has_floor(case: CommandContext) -> bool:
-    return case.state.floor is not None and case.state.floor.person == case.actor
+def has_floor(context: CommandContext) -> bool:
+    return context.state.floor is not None and context.state.floor.person == context.actor
 
 
-def motion_proposed(case: CommandContext) -> bool:
-    return at_item(case) and _on_current(case, MotionStage.PROPOSED)
+def motion_proposed(context: CommandContext) -> bool:
+    return at_item(context) and _on_current(context, MotionStage.PROPOSED)
 
 
-def vote_to_repeat(case: CommandContext) -> bool:
-    return at_item(case) and _on_current(case, MotionStage.VOID)
+def vote_to_repeat(context: CommandContext) -> bool:
+    return at_item(context) and _on_current(context, MotionStage.VOID)
 
 
-def _on_current(case: CommandContext, stage: MotionStage) -> bool:
-    motions = case.state.motions_on(case.state.current or "")
+def _on_current(context: CommandContext, stage: MotionStage) -> bool:
+    motions = context.state.motions_on(context.state.current or "")
     return any(m.stage is stage and m.repeated_by is None for m in motions)
 
 
-def vote_open(case: CommandContext) -> bool:
-    return _open_motion(case) is not None
+def vote_open(context: CommandContext) -> bool:
+    return _open_motion(context) is not None
 
 
-def _open_motion(case: CommandContext) -> Motion | None:
+def _open_motion(context: CommandContext) -> Motion | None:
     """The motion that is open for votes."""
-    motion = case.state.pending
+    motion = context.state.pending
     return motion if motion is not None and motion.stage is MotionStage.OPEN else None
 
 
-def may_cast(case: CommandContext) -> bool:
-    motion = _open_motion(case)
-    counted = motion is not None and motion.base is not None and case.actor in motion.base
-    return is_checked_in(case) and counted and _by_name(case)
+def may_cast(context: CommandContext) -> bool:
+    motion = _open_motion(context)
+    counted = motion is not None and motion.base is not None and context.actor in motion.base
+    return is_checked_in(context) and counted and _by_name(context)
 
 
-def hands_to_enter(case: CommandContext) -> bool:
-    return case.state.convened.has_room and _by_name(case)
+def hands_to_enter(context: CommandContext) -> bool:
+    return context.state.convened.has_room and _by_name(context)
 
 
-def _by_name(case: CommandContext) -> bool:
-    motion = _open_motion(case)
+def _by_name(context: CommandContext) -> bool:
+    motion = _open_motion(context)
     return motion is not None and motion.slip is None
 
 
-def vote_pending(case: CommandContext) -> bool:
-    return case.state.pending is not None
+def vote_pending(context: CommandContext) -> bool:
+    return context.state.pending is not None
 
 
-def may_object(case: CommandContext) -> bool:
-    return is_checked_in(case) and vote_pending(case)
+def may_object(context: CommandContext) -> bool:
+    return is_checked_in(context) and vote_pending(context)
 
 
-def to_announce(case: CommandContext) -> bool:
-    return vote_pending(case) and not vote_open(case)
+def to_announce(context: CommandContext) -> bool:
+    return vote_pending(context) and not vote_open(context)
 
 
-def may_ask_chair(case: CommandContext) -> bool:
+def may_ask_chair(context: CommandContext) -> bool:
     """Whether the actor can ask "are you there?": a possible chair is online and not yet asked."""
-    state = case.state
-    others = set(entitled_to_chair(state)) - {case.actor}
+    state = context.state
+    others = set(entitled_to_chair(state)) - {context.actor}
     return state.question is None and any(state.members[p].connected for p in others)
 
 
-def chair_asked(case: CommandContext) -> bool:
-    return case.state.question is not None
+def chair_asked(context: CommandContext) -> bool:
+    return context.state.question is not None
 
 
-def minutes_to_agree(case: CommandContext) -> bool:
-    return not case.state.minutes_agreed
+def minutes_to_agree(context: CommandContext) -> bool:
+    return not context.state.minutes_agreed

@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Any
 
 from server.session.law import votes
-from server.session.law.case import Events, motion_of, present_member
+from server.session.law.context import Events, motion_of, present_member
 from server.session.law.devices import require_not_revoked
 from server.session.law.refusal import Unlawful
 from server.session.log import events

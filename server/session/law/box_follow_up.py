@@ -9,7 +9,7 @@ from dataclasses import asdict
 from datetime import datetime, timedelta
 
 from server.session.law import matters, secret_ballots, votes
-from server.session.law.case import CommandContext, Events
+from server.session.law.context import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import VoteOpening
 from server.session.log.box_state import Box

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from math import ceil
 
 from server.base.times import clock_vi
-from server.session.law.case import CommandContext, Events, member_of, require_here
+from server.session.law.context import CommandContext, Events, member_of, require_here
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import PersonCommand
 from server.session.log.events import ChairAnswered, ChairAsked, ChairHanded, ChairTaken
@@ -62,55 +62,55 @@ def question_allowed_at(state: State) -> datetime | None:
     return max(times, default=None)
 
 
-def ready_to_ask_chair(case: CommandContext) -> None:
-    state = case.state
-    name = case.state.name(case.state.chair)
-    if case.actor == state.chair:
+def ready_to_ask_chair(context: CommandContext) -> None:
+    state = context.state
+    name = context.state.name(context.state.chair)
+    if context.actor == state.chair:
         raise Unlawful("already_chair")
-    require_here(state, case.actor)
+    require_here(state, context.actor)
     begins = question_allowed_at(state)
     if begins is None:
         raise Unlawful("chair_is_here", name=name)
-    if case.now < begins:
+    if context.now < begins:
         raise Unlawful("chair_asked_early", name=name, time=clock_vi(begins))
 
 
-def ask_chair(case: CommandContext) -> Events:
-    return [] if case.state.question else [ChairAsked(case.state.chair)]
+def ask_chair(context: CommandContext) -> Events:
+    return [] if context.state.question else [ChairAsked(context.state.chair)]
 
 
-def answer_chair_question(case: CommandContext) -> Events:
+def answer_chair_question(context: CommandContext) -> Events:
     """Logs that the chair, when asked, is still there. Any other action answers too."""
-    return [ChairAnswered(case.actor)] if case.state.question else []
+    return [ChairAnswered(context.actor)] if context.state.question else []
 
 
-def ready_to_take_chair(case: CommandContext) -> None:
-    state = case.state
-    name = case.state.name(case.state.chair)
-    if case.actor == state.chair:
+def ready_to_take_chair(context: CommandContext) -> None:
+    state = context.state
+    name = context.state.name(context.state.chair)
+    if context.actor == state.chair:
         raise Unlawful("already_chair")
     free = takeover_allowed_at(state)
     if free is None:
         raise Unlawful("chair_is_here", name=name)
-    left = ceil((free - case.now).total_seconds())
+    left = ceil((free - context.now).total_seconds())
     if left > 0 and state.members[state.chair].connected:
         raise Unlawful("chair_was_asked", name=name, left=left)
     if left > 0:
         seconds = state.rules.number("chair.takeover_seconds")
         raise Unlawful("chair_away_too_short", seconds=seconds, left=left)
-    require_here(state, case.actor)
+    require_here(state, context.actor)
 
 
-def take_chair(case: CommandContext) -> Events:
-    state = case.state
-    asked = state.question.at if state.question else case.now
+def take_chair(context: CommandContext) -> Events:
+    state = context.state
+    asked = state.question.at if state.question else context.now
     absent_since = chair_away_since(state) or asked
-    return [ChairTaken(case.actor, int((case.now - absent_since).total_seconds()))]
+    return [ChairTaken(context.actor, int((context.now - absent_since).total_seconds()))]
 
 
-def hand_chair(case: CommandContext) -> Events:
-    body: PersonCommand = case.body
-    state = case.state
+def hand_chair(context: CommandContext) -> Events:
+    body: PersonCommand = context.body
+    state = context.state
     member = member_of(state, body.person)
     name = member.line.name
     if body.person == state.chair:

@@ -3,7 +3,7 @@
 from server.base.times import to_text
 from server.session.law import recording
 from server.session.law.agenda import end_turn
-from server.session.law.case import CommandContext, Events, require_no_pending_vote
+from server.session.law.context import CommandContext, Events, require_no_pending_vote
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Adjourn, AgreeMinutes, Conclude, Reason
 from server.session.log import events
@@ -12,24 +12,24 @@ from server.session.log.state import ItemStage, State
 from server.session.minutes.minutes import minutes_to_read_out, must_read_again, text_hash
 
 
-def ready_for_recess(case: CommandContext) -> None:
-    require_no_pending_vote(case.state)
+def ready_for_recess(context: CommandContext) -> None:
+    require_no_pending_vote(context.state)
 
 
-def begin_recess(case: CommandContext) -> Events:
-    return [*end_turn(case.state), events.RecessBegun()]
+def begin_recess(context: CommandContext) -> Events:
+    return [*end_turn(context.state), events.RecessBegun()]
 
 
-def ready_to_resume(case: CommandContext) -> None:
-    recording.require_recording(case)
+def ready_to_resume(context: CommandContext) -> None:
+    recording.require_recording(context)
 
 
-def resume(case: CommandContext) -> Events:
+def resume(context: CommandContext) -> Events:
     return [events.Resumed()]
 
 
-def ready_to_conclude(case: CommandContext) -> None:
-    state = case.state
+def ready_to_conclude(context: CommandContext) -> None:
+    state = context.state
     require_no_pending_vote(state)
     open_items = [
         i.label for i in state.items.values() if i.stage in (ItemStage.WAITING, ItemStage.CURRENT)
@@ -40,50 +40,50 @@ def ready_to_conclude(case: CommandContext) -> None:
         )
 
 
-def conclude(case: CommandContext) -> Events:
-    body: Conclude = case.body
-    return [*end_turn(case.state), events.Concluded(body.text.strip())]
+def conclude(context: CommandContext) -> Events:
+    body: Conclude = context.body
+    return [*end_turn(context.state), events.Concluded(body.text.strip())]
 
 
-def ready_to_read_minutes(case: CommandContext) -> None:
+def ready_to_read_minutes(context: CommandContext) -> None:
     # If the minutes changed after their approval, they must be read and approved again.
-    if case.state.minutes_agreed and not must_read_again(case.state):
+    if context.state.minutes_agreed and not must_read_again(context.state):
         raise Unlawful("minutes_already_agreed")
-    secretary = case.state.secretary
+    secretary = context.state.secretary
     if secretary is None:
         raise Unlawful("no_secretary")
-    member = case.state.members[secretary]
+    member = context.state.members[secretary]
     if not member.present or member.only_on_telephone:
-        raise Unlawful("secretary_away", name=case.state.name(secretary))
+        raise Unlawful("secretary_away", name=context.state.name(secretary))
 
 
-def read_minutes(case: CommandContext) -> Events:
-    text = minutes_to_read_out(case.state)
+def read_minutes(context: CommandContext) -> Events:
+    text = minutes_to_read_out(context.state)
     return [events.MinutesRead(text, text_hash(text), verbatim=True)]
 
 
-def ready_to_agree_minutes(case: CommandContext) -> None:
-    if must_read_again(case.state):
+def ready_to_agree_minutes(context: CommandContext) -> None:
+    if must_read_again(context.state):
         raise Unlawful("minutes_changed")
 
 
-def agree_minutes(case: CommandContext) -> Events:
-    body: AgreeMinutes = case.body
-    if body.minutes_hash != case.state.minutes_hash:
+def agree_minutes(context: CommandContext) -> Events:
+    body: AgreeMinutes = context.body
+    if body.minutes_hash != context.state.minutes_hash:
         raise Unlawful("minutes_differ")
-    return [] if case.state.minutes_agreed else [events.MinutesAgreed(body.minutes_hash)]
+    return [] if context.state.minutes_agreed else [events.MinutesAgreed(body.minutes_hash)]
 
 
-def ready_to_close(case: CommandContext) -> None:
-    state = case.state
+def ready_to_close(context: CommandContext) -> None:
+    state = context.state
     if not state.minutes_agreed:
         raise Unlawful("minutes_not_agreed")
     if must_read_again(state):
         raise Unlawful("minutes_changed")
 
 
-def close(case: CommandContext) -> Events:
-    return closing_events(case.state)
+def close(context: CommandContext) -> Events:
+    return closing_events(context.state)
 
 
 def closing_events(state: State, leaderless_since: str | None = None) -> Events:
@@ -100,18 +100,22 @@ def closing_events(state: State, leaderless_since: str | None = None) -> Events:
     return [*end_turn(state), closed]
 
 
-def adjourn(case: CommandContext) -> Events:
-    body: Adjourn = case.body
-    require_no_pending_vote(case.state)
-    if body.until.tzinfo is None or body.until <= case.now:
+def adjourn(context: CommandContext) -> Events:
+    body: Adjourn = context.body
+    require_no_pending_vote(context.state)
+    if body.until.tzinfo is None or body.until <= context.now:
         raise Unlawful("adjourned_to_the_past")
-    return [*end_turn(case.state), events.Adjourned(body.reason.strip(), to_text(body.until))]
+    return [*end_turn(context.state), events.Adjourned(body.reason.strip(), to_text(body.until))]
 
 
-def abandon(case: CommandContext) -> Events:
-    body: Reason = case.body
+def abandon(context: CommandContext) -> Events:
+    body: Reason = context.body
     reason = body.reason.strip()
-    return [*void_pending_vote(case.state, reason), *end_turn(case.state), events.Abandoned(reason)]
+    return [
+        *void_pending_vote(context.state, reason),
+        *end_turn(context.state),
+        events.Abandoned(reason),
+    ]
 
 
 def void_pending_vote(state: State, reason: str) -> Events:

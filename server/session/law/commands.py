@@ -33,7 +33,8 @@ from server.session.law import (
     telephone_commands,
     votes,
 )
-from server.session.law.case import (
+from server.session.law.consequences import require_no_warning
+from server.session.law.context import (
     CommandContext,
     Events,
     Law,
@@ -46,7 +47,6 @@ from server.session.law.case import (
     check_role,
     require_quorum,
 )
-from server.session.law.consequences import require_no_warning
 from server.session.law.draft_commands import DRAFT_LAWS
 from server.session.law.draft_votes import require_no_draft_warning
 from server.session.law.missing_draft import require_no_missing_draft
@@ -768,55 +768,55 @@ LAWS: Laws = {
 FINAL_COMMANDS = [name for name, law in LAWS.items() if law.undo is Undo.FINAL]
 
 
-def decide(command: str, case: CommandContext) -> Events:
+def decide(command: str, context: CommandContext) -> Events:
     """Validates a command and returns its events; none if it would change nothing.
 
     Raises Unlawful if it is refused, KeyError for an unknown command.
     """
     law = LAWS[command]
-    check_preconditions(law, case)
-    with in_wording(case.state.convened.wording):
-        decided = law.decide(secrets.redact_secret_text(command, case))
-    if law.needs is Needs.VOTERS and decided and case.state.convened.under_law(4):
-        require_quorum(case.state)
-    if case.body.warn:
-        require_no_warning(case, decided)
-        require_no_draft_warning(case, decided)
-        require_no_missing_draft(case)
+    check_preconditions(law, context)
+    with in_wording(context.state.convened.wording):
+        decided = law.decide(secrets.redact_secret_text(command, context))
+    if law.needs is Needs.VOTERS and decided and context.state.convened.under_law(4):
+        require_quorum(context.state)
+    if context.body.warn:
+        require_no_warning(context, decided)
+        require_no_draft_warning(context, decided)
+        require_no_missing_draft(context)
     return decided
 
 
-def decide_once(command: str, case: CommandContext) -> Events:
+def decide_once(command: str, context: CommandContext) -> Events:
     """Returns a command's events, or none if its id is already logged, as devices retry."""
-    if (case.actor, case.body.command_id) in case.state.commands:
+    if (context.actor, context.body.command_id) in context.state.commands:
         return []
-    decided = decide(command, case)
+    decided = decide(command, context)
     for name, least in requests.minimum_lengths(LAWS[command].carries).items():
-        if isinstance(text := getattr(case.body, name), str) and len(text.strip()) < least:
+        if isinstance(text := getattr(context.body, name), str) and len(text.strip()) < least:
             raise Unlawful("text_too_short", least=least)  # the log drops the spaces
     return decided
 
 
-def _has(role: RequiredRole, case: CommandContext) -> bool:
+def _has(role: RequiredRole, context: CommandContext) -> bool:
     try:
-        check_role(role, case)
+        check_role(role, context)
     except Unlawful:
         return False
     return True
 
 
-def allowed_commands(case: CommandContext, commands: Iterable[str] = LAWS) -> list[str]:
+def allowed_commands(context: CommandContext, commands: Iterable[str] = LAWS) -> list[str]:
     """Returns the commands to offer this actor: lawful now, and with something to act on."""
     allowed = []
-    roles = {role for role in RequiredRole if _has(role, case)}
+    roles = {role for role in RequiredRole if _has(role, context)}
     for command in commands:
         law = LAWS[command]
-        if law.role not in roles or case.state.stage not in law.stages:
+        if law.role not in roles or context.state.stage not in law.stages:
             continue  # the common case, and cheaper than raising a refusal
         try:
-            check_preconditions(law, case)
+            check_preconditions(law, context)
         except Unlawful:
             continue
-        if law.useful is None or law.useful(case):
+        if law.useful is None or law.useful(context):
             allowed.append(command)
     return allowed

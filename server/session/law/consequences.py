@@ -8,7 +8,7 @@ code here.
 from collections.abc import Iterator
 
 from server.base.texts import say
-from server.session.law.case import CommandContext, Events
+from server.session.law.context import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import base_now, needed_now, quorum_now
 from server.session.log.events import LoggedEvent
@@ -19,14 +19,16 @@ from voting.decision import DecisionKind, DecisionRule, decision_rule
 from voting.translatable import join
 
 
-def require_no_warning(case: CommandContext, events: Events) -> None:
+def require_no_warning(context: CommandContext, events: Events) -> None:
     """Raises Unlawful with the sentences that the sender should read before these events."""
-    before = after = case.state
+    before = after = context.state
     for event in events:
-        after = apply(after, LoggedEvent(after.seq + 1, case.now, case.actor, event, None, ""))
+        after = apply(
+            after, LoggedEvent(after.seq + 1, context.now, context.actor, event, None, "")
+        )
     if after.stage in ENDED or after.members == before.members:
         return
-    unanswered = _excused_without_answer(case, after)
+    unanswered = _excused_without_answer(context, after)
     sentences = [*_quorum_lost(before, after), *_thresholds_changed(before, after)]
     sentences[:0] = [*_telephones_held(before, after), *_callers_overlooked(before, after)]
     if unanswered:
@@ -35,13 +37,13 @@ def require_no_warning(case: CommandContext, events: Events) -> None:
         raise Unlawful("warning", text=join(sentences), unanswered=" ".join(unanswered))
 
 
-def _excused_without_answer(case: CommandContext, after: State) -> list[str]:
+def _excused_without_answer(context: CommandContext, after: State) -> list[str]:
     return [
         person
         for person, member in after.members.items()
-        if person in case.facts.unanswered
+        if person in context.facts.unanswered
         and member.attendance is Attendance.ABSENT_REASON
-        and case.state.members[person].attendance is Attendance.EXPECTED
+        and context.state.members[person].attendance is Attendance.EXPECTED
     ]
 
 

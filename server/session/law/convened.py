@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 from server.base.months import fitting_month
 from server.base.texts import say
 from server.base.times import VIETNAM, from_text
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.law.kinds import require_fit_kind
 from server.session.law.refusal import Unlawful
 from server.session.law.standing import current_eligibility, require_enough_members

@@ -9,7 +9,7 @@ from pydantic import Field
 
 from server.base.user_text import OneLine, without_number
 from server.session.law.agenda import end_turn
-from server.session.law.case import (
+from server.session.law.context import (
     CommandContext,
     Events,
     item_of,
@@ -39,13 +39,13 @@ class AddItem(Command):
     contents: list[events.Declared] | None = Field(default=None, max_length=4)
 
 
-def any_removed(case: CommandContext) -> bool:
-    return any(member.attendance is Attendance.REMOVED for member in case.state.members.values())
+def any_removed(context: CommandContext) -> bool:
+    return any(member.attendance is Attendance.REMOVED for member in context.state.members.values())
 
 
-def readmit(case: CommandContext) -> Events:
-    body: PersonCommand = case.body
-    member = member_of(case.state, body.person)
+def readmit(context: CommandContext) -> Events:
+    body: PersonCommand = context.body
+    member = member_of(context.state, body.person)
     require_may_attend(member)
     return [events.Readmitted(body.person)] if member.attendance is Attendance.REMOVED else []
 
@@ -56,47 +56,47 @@ def previous_item(state: State) -> Item | None:
     return max(reversed(list(held)), key=lambda item: item.spans[-1].start, default=None)
 
 
-def any_item_over(case: CommandContext) -> bool:
-    return any(item.stage in _OVER for item in case.state.items.values())
+def any_item_over(context: CommandContext) -> bool:
+    return any(item.stage in _OVER for item in context.state.items.values())
 
 
-def ready_to_reopen_item(case: CommandContext) -> None:
-    require_no_pending_vote(case.state)
+def ready_to_reopen_item(context: CommandContext) -> None:
+    require_no_pending_vote(context.state)
 
 
-def reopen_item(case: CommandContext) -> Events:
-    body: ItemCommand = case.body
-    item = item_of(case.state, body.item)
+def reopen_item(context: CommandContext) -> Events:
+    body: ItemCommand = context.body
+    item = item_of(context.state, body.item)
     if item.stage is ItemStage.CURRENT:
         return []
     if item.stage is ItemStage.WAITING:
         raise Unlawful("item_not_reached", number=item.label)
     return [
-        *end_turn(case.state),
+        *end_turn(context.state),
         events.ItemReopened(body.item),
-        *opening_paper(case.state, item.line),
+        *opening_paper(context.state, item.line),
     ]
 
 
-def add_item(case: CommandContext) -> Events:
-    body: AddItem = case.body
-    items = case.state.items
+def add_item(context: CommandContext) -> Events:
+    body: AddItem = context.body
+    items = context.state.items
     title = body.title.strip()
     if not title:
         raise Unlawful("text_missing")
-    if case.state.convened.under_law(4) and len(bare := without_number(title)) >= SHORTEST_TITLE:
+    if context.state.convened.under_law(4) and len(bare := without_number(title)) >= SHORTEST_TITLE:
         title = bare
     if not body.agreed:
         raise Unlawful("item_not_agreed")
-    if len(items) - len(case.state.convened.items) >= MAX_ADDED_ITEMS:
+    if len(items) - len(context.state.convened.items) >= MAX_ADDED_ITEMS:
         raise Unlawful("items_too_many", most=MAX_ADDED_ITEMS)
     if body.before is not None:
-        following = item_of(case.state, body.before)
+        following = item_of(context.state, body.before)
         if following.stage is not ItemStage.WAITING:
             raise Unlawful("item_begun", number=following.label)
     number = max((item.line.number for item in items.values()), default=0) + 1
     added = events.ItemAdded(f"added-{number}", number, title, body.minutes, body.before, True)
-    return [replace(added, contents=_declared(case.state, body.contents or []))]
+    return [replace(added, contents=_declared(context.state, body.contents or []))]
 
 
 def _declared(state: State, contents: list[events.Declared]) -> tuple[events.Declared, ...] | None:

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable
 from typing import Literal
 
-from server.session.law.case import CommandContext, Events
+from server.session.law.context import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import RevokeDevice
 from server.session.log.events import AccountRecovered, DeviceKeyRevoked
@@ -24,12 +24,12 @@ def require_below_key_limit(known: Collection[Certificate]) -> None:
         raise Unlawful("device_keys_too_many", most=MAX_DEVICE_KEYS)
 
 
-def revoke_device(case: CommandContext) -> Events:
+def revoke_device(context: CommandContext) -> Events:
     """Revokes the key of the actor's own lost or lent device. Idempotent."""
-    body: RevokeDevice = case.body
-    if case.state.members[case.actor].certificate(body.key_id) is None:
+    body: RevokeDevice = context.body
+    if context.state.members[context.actor].certificate(body.key_id) is None:
         raise Unlawful("device_not_certified")
-    return revocations(case.state, case.actor, {body.key_id}, "member")
+    return revocations(context.state, context.actor, {body.key_id}, "member")
 
 
 def revocations(

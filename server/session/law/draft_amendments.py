@@ -2,7 +2,13 @@
 
 from dataclasses import replace
 
-from server.session.law.case import CommandContext, Events, RequiredRole, check_role, present_member
+from server.session.law.context import (
+    CommandContext,
+    Events,
+    RequiredRole,
+    check_role,
+    present_member,
+)
 from server.session.law.draft_requests import (
     AmendmentCommand,
     AnswerComment,
@@ -37,17 +43,17 @@ MAX_PROPOSED = 20  # likewise, including those no longer open
 MAX_IN_SESSION = 200  # the minutes quote each
 
 
-def propose_amendment(case: CommandContext) -> Events:
-    body: ProposeAmendment = case.body
-    state = case.state
-    person = body.person or case.actor
-    if person != case.actor:
-        check_role(RequiredRole.CHAIR_OR_SECRETARY, case)
-    present_member(state, person if body.comment is None else case.actor)
+def propose_amendment(context: CommandContext) -> Events:
+    body: ProposeAmendment = context.body
+    state = context.state
+    person = body.person or context.actor
+    if person != context.actor:
+        check_role(RequiredRole.CHAIR_OR_SECRETARY, context)
+    present_member(state, person if body.comment is None else context.actor)
     draft = changeable_draft(state, body.item)
     if body.comment is not None:
         _answerable_fate(draft, body.comment)
-        comment = case.facts.comments.get(body.comment)
+        comment = context.facts.comments.get(body.comment)
         if comment is None or comment.person != person or person not in state.members:
             raise Unlawful("comment_of_another")
     _require_part_as_seen(draft, body)
@@ -69,7 +75,7 @@ def propose_amendment(case: CommandContext) -> Events:
     )
     if body.action == "add" and draft.current.text.is_tree:
         event = _placed_by_mark(draft.current.text, replace(event, inside=body.inside or None))
-    amendment = proposed_amendment(draft, event, case.actor, case.now)
+    amendment = proposed_amendment(draft, event, context.actor, context.now)
     if amendment.new == amendment.old:
         raise Unlawful("amendment_changes_nothing")
     require_fit_text(draft.amended(amendment))
@@ -125,15 +131,15 @@ def _content(amendment: DraftAmendment) -> tuple[object, ...]:
     return replaced, amendment.after, new and (new.text, new.parent)
 
 
-def withdraw_amendment(case: CommandContext) -> Events:
+def withdraw_amendment(context: CommandContext) -> Events:
     """Withdraws an amendment. Only its proposer may, or whoever entered it for them."""
-    body: AmendmentCommand = case.body
-    state = case.state
+    body: AmendmentCommand = context.body
+    state = context.state
     draft, amendment = amendment_of(state, body.amendment)
-    if case.actor != amendment.person:
-        if case.actor != amendment.entered_by:
+    if context.actor != amendment.person:
+        if context.actor != amendment.entered_by:
             raise Unlawful("amendment_of_another", name=state.name(amendment.person))
-        check_role(RequiredRole.CHAIR_OR_SECRETARY, case)
+        check_role(RequiredRole.CHAIR_OR_SECRETARY, context)
     if amendment.fate == "withdrawn":
         return []
     require_open(amendment)
@@ -141,14 +147,14 @@ def withdraw_amendment(case: CommandContext) -> Events:
     return [AmendmentWithdrawn(amendment.id, amendment.person)]
 
 
-def take_amendment(case: CommandContext) -> Events:
-    body: AmendmentCommand = case.body
-    draft, amendment = amendment_of(case.state, body.amendment)
+def take_amendment(context: CommandContext) -> Events:
+    body: AmendmentCommand = context.body
+    draft, amendment = amendment_of(context.state, body.amendment)
     if draft.contains(amendment):
         return []
-    changeable_draft(case.state, draft.item)
+    changeable_draft(context.state, draft.item)
     require_applicable(draft, amendment)
-    event = checked_revision(case.state, draft.item, draft.amended(amendment), "amended")
+    event = checked_revision(context.state, draft.item, draft.amended(amendment), "amended")
     return [replace(event, asked_by=amendment.person, amendment=amendment.id)]
 
 
@@ -161,14 +167,14 @@ def require_applicable(draft: Draft, amendment: DraftAmendment) -> None:
     require_fit_text(draft.amended(amendment))
 
 
-def set_aside_amendment(case: CommandContext) -> Events:
-    body: AmendmentCommand = case.body
-    draft, amendment = amendment_of(case.state, body.amendment)
+def set_aside_amendment(context: CommandContext) -> Events:
+    body: AmendmentCommand = context.body
+    draft, amendment = amendment_of(context.state, body.amendment)
     if amendment.fate == "set_aside":
         return []
-    changeable_draft(case.state, draft.item)
+    changeable_draft(context.state, draft.item)
     if amendment.fate in ("taken", "reworded"):
-        return _taken_out(case.state, draft, amendment)
+        return _taken_out(context.state, draft, amendment)
     require_open(amendment)
     return [AmendmentSetAside(amendment.id)]
 
@@ -182,17 +188,17 @@ def _taken_out(state: State, draft: Draft, amendment: DraftAmendment) -> Events:
     return [AmendmentSetAside(amendment.id), *restoring]
 
 
-def restore_part(case: CommandContext) -> Events:
+def restore_part(context: CommandContext) -> Events:
     """Undoes the last change to a draft's paragraph, and sets aside the amendment behind it."""
-    body: RestorePart = case.body
-    draft = changeable_draft(case.state, body.item)
-    require_version(case.state, draft, body.version)
+    body: RestorePart = context.body
+    draft = changeable_draft(context.state, body.item)
+    require_version(context.state, draft, body.version)
     if (origin := draft.origin(body.part)) is None:
         return []
     amendment = draft.amendment(origin.amendment)
     if amendment and amendment.part == body.part and amendment.fate in ("taken", "reworded"):
-        return _taken_out(case.state, draft, amendment)
-    return _restoring(case.state, draft, body.part, origin.number - 1)
+        return _taken_out(context.state, draft, amendment)
+    return _restoring(context.state, draft, body.part, origin.number - 1)
 
 
 def restored_text(draft: Draft, part: str, version: int) -> ResolutionText:
@@ -207,9 +213,9 @@ def _restoring(state: State, draft: Draft, part: str, version: int) -> Events:
     return [replace(checked_revision(state, draft.item, text, "restored"), part=part)]
 
 
-def answer_comment(case: CommandContext) -> Events:
-    body: AnswerComment = case.body
-    fate = _answerable_fate(changeable_draft(case.state, body.item), body.comment)
+def answer_comment(context: CommandContext) -> Events:
+    body: AnswerComment = context.body
+    fate = _answerable_fate(changeable_draft(context.state, body.item), body.comment)
     return [] if fate == body.answer else [CommentAnswered(body.item, body.comment, body.answer)]
 
 
@@ -221,18 +227,24 @@ def _answerable_fate(draft: Draft, comment: str) -> CommentFate:
     return fate
 
 
-def any_comment(case: CommandContext) -> bool:
-    return any(draft.comments for draft in case.state.drafts.values()) and any_changeable(case)
+def any_comment(context: CommandContext) -> bool:
+    return any(draft.comments for draft in context.state.drafts.values()) and any_changeable(
+        context
+    )
 
 
-def may_amend(case: CommandContext) -> bool:
-    return case.state.members[case.actor].checked_in and any_changeable(case)
+def may_amend(context: CommandContext) -> bool:
+    return context.state.members[context.actor].checked_in and any_changeable(context)
 
 
-def any_amendment(case: CommandContext) -> bool:
-    return any(draft.amendments for draft in case.state.drafts.values()) and any_changeable(case)
+def any_amendment(context: CommandContext) -> bool:
+    return any(draft.amendments for draft in context.state.drafts.values()) and any_changeable(
+        context
+    )
 
 
-def any_of_mine(case: CommandContext) -> bool:
-    waiting = (own for draft in case.state.drafts.values() for own in draft.open_amendments)
-    return any(case.actor in (own.person, own.entered_by) for own in waiting) and may_amend(case)
+def any_of_mine(context: CommandContext) -> bool:
+    waiting = (own for draft in context.state.drafts.values() for own in draft.open_amendments)
+    return any(context.actor in (own.person, own.entered_by) for own in waiting) and may_amend(
+        context
+    )

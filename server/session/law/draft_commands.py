@@ -8,7 +8,7 @@ from typing import Any
 from server.base.times import from_text
 from server.session.law import draft_amendments as amendments
 from server.session.law import draft_requests, draft_votes, drafts
-from server.session.law.case import (
+from server.session.law.context import (
     CommandContext,
     Events,
     Law,
@@ -174,17 +174,17 @@ def _put_command(
     return ("put-draft", seen) if question.whole else ("put-point", {**seen, "part": question.part})
 
 
-def unlawful_circulation(state: State, line: log_events.LoggedEvent) -> str:
+def unlawful_circulation(state: State, entry: log_events.LoggedEvent) -> str:
     """Returns why a draft's logged publication or withdrawal breaks the rules, or ""."""
-    event = line.event
-    by_command = line.command is not None and line.actor in state.members
+    event = entry.event
+    by_command = entry.command is not None and entry.actor in state.members
     if by_command or not isinstance(event, log_events.DraftRevised | log_events.DraftWithdrawn):
         return ""
-    if line.actor not in (*state.members, log_events.CONVENER):
+    if entry.actor not in (*state.members, log_events.CONVENER):
         return phrase("law_replay.no_command")
     text = _text(state, event) if isinstance(event, log_events.DraftRevised) else None
     try:
-        expected = circulate(state, line.actor, event.item, text)
+        expected = circulate(state, entry.actor, event.item, text)
     except Unlawful as refused:
         return refused.reason
     return "" if expected == [event] else phrase("law_replay.differs")

@@ -4,26 +4,26 @@ from collections.abc import Sequence
 
 from server.base.texts import say
 from server.base.user_text import shorten
-from server.session.law.case import CommandContext, CommentFact, Events
+from server.session.law.context import CommandContext, CommentFact, Events
 from server.session.log.events import AmendmentProposed, CommentsReceived, Event
 
 MAX_QUOTED_COMMENTS = 3
 MAX_QUOTED_CHARACTERS = 120
 
 
-def received_comments(case: CommandContext) -> Events:
+def received_comments(context: CommandContext) -> Events:
     """Returns the opening's entry for each draft that has comments."""
     by_item: dict[str, list[str]] = {}
-    for key, comment in case.facts.comments.items():
-        if case.state.convened.under_law(3) and case.state.draft_of(comment.item):
+    for key, comment in context.facts.comments.items():
+        if context.state.convened.under_law(3) and context.state.draft_of(comment.item):
             by_item.setdefault(comment.item, []).append(key)
     return [CommentsReceived(item, tuple(keys)) for item, keys in by_item.items()]
 
 
-def unanswered_comments(case: CommandContext, item: str) -> list[str]:
+def unanswered_comments(context: CommandContext, item: str) -> list[str]:
     """Returns the sentences of a warning on a draft's unanswered comments, if it has any."""
-    waiting = [key for key, fate in case.state.drafts[item].comments if fate == "open"]
-    known = [case.facts.comments[key] for key in waiting if key in case.facts.comments]
+    waiting = [key for key, fate in context.state.drafts[item].comments if fate == "open"]
+    known = [context.facts.comments[key] for key in waiting if key in context.facts.comments]
     quotes = map(_quote, known[:MAX_QUOTED_COMMENTS])
     return [say("drafts.warning.comments", count=len(waiting)), *quotes] if waiting else []
 

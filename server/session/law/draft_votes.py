@@ -9,7 +9,7 @@ from dataclasses import replace
 from server.base.texts import say
 from server.session.law import votes
 from server.session.law.agenda import proposal
-from server.session.law.case import CommandContext, Events, require_no_pending_vote
+from server.session.law.context import CommandContext, Events, require_no_pending_vote
 from server.session.law.draft_amendments import require_applicable, restored_text
 from server.session.law.draft_comments import unanswered_comments
 from server.session.law.draft_references import question_warnings
@@ -33,11 +33,11 @@ from voting.decision import DecisionKind
 from voting.translatable import join
 
 
-def put_draft(case: CommandContext) -> Events:
-    body: PutDraft = case.body
-    draft = _draft_at_hand(case.state, body.item)
-    require_version(case.state, draft, body.version)
-    return _put(case, _whole_proposal(case.state, draft))
+def put_draft(context: CommandContext) -> Events:
+    body: PutDraft = context.body
+    draft = _draft_at_hand(context.state, body.item)
+    require_version(context.state, draft, body.version)
+    return _put(context, _whole_proposal(context.state, draft))
 
 
 def _whole_proposal(state: State, draft: Draft) -> MotionProposed:
@@ -47,11 +47,11 @@ def _whole_proposal(state: State, draft: Draft) -> MotionProposed:
     return _proposal(state, draft, text)
 
 
-def put_point(case: CommandContext) -> Events:
+def put_point(context: CommandContext) -> Events:
     """Puts one part of the draft to a separate vote; it is deleted if it fails."""
-    body: PutPoint = case.body
-    draft = _draft_at_hand(case.state, body.item)
-    require_version(case.state, draft, body.version)
+    body: PutPoint = context.body
+    draft = _draft_at_hand(context.state, body.item)
+    require_version(context.state, draft, body.version)
     text = draft.current.text
     if (part := text.part(body.part)) is None:
         raise Unlawful("draft_part_changed")
@@ -60,15 +60,15 @@ def put_point(case: CommandContext) -> Events:
     place = place_of(text, part.id, whole=True)
     words = quotation(branch(text, part.id))
     question = say("drafts.motion.point", place=place, text=words)
-    return _put(case, _proposal(case.state, draft, question, part=part.id))
+    return _put(context, _proposal(context.state, draft, question, part=part.id))
 
 
-def put_amendment(case: CommandContext) -> Events:
+def put_amendment(context: CommandContext) -> Events:
     """Puts an amendment to the vote. If it was already accepted and fails, it is reverted."""
-    body: PutAmendment = case.body
-    holder, amendment = amendment_of(case.state, body.amendment)
-    draft = _draft_at_hand(case.state, holder.item)
-    return _put(case, _amendment_proposal(case.state, draft, amendment))
+    body: PutAmendment = context.body
+    holder, amendment = amendment_of(context.state, body.amendment)
+    draft = _draft_at_hand(context.state, holder.item)
+    return _put(context, _amendment_proposal(context.state, draft, amendment))
 
 
 def _amendment_proposal(state: State, draft: Draft, amendment: DraftAmendment) -> MotionProposed:
@@ -113,25 +113,25 @@ def _proposal(
     return replace(event, hash=digest, draft=question)
 
 
-def _put(case: CommandContext, proposed: MotionProposed) -> Events:
+def _put(context: CommandContext, proposed: MotionProposed) -> Events:
     """Proposes a motion and opens its vote if asked, unless secret: that needs counters first."""
-    body: Put = case.body
-    motion = proposed_motion(case.state, proposed)
+    body: Put = context.body
+    motion = proposed_motion(context.state, proposed)
     if not body.open or motion.slip is not None:
-        require_askable(case.state, motion, case.now)
+        require_askable(context.state, motion, context.now)
         return [proposed]
-    votes.require_openable(case, motion)
-    return [proposed, votes.opening(case, motion, motion.id)]
+    votes.require_openable(context, motion)
+    return [proposed, votes.opening(context, motion, motion.id)]
 
 
-def require_no_draft_warning(case: CommandContext, events: Events) -> None:
+def require_no_draft_warning(context: CommandContext, events: Events) -> None:
     """Warns before a vote on a draft of stale references, unread passages and open comments."""
     for event in events:
         if isinstance(event, MotionProposed) and event.draft:
-            sentences = question_warnings(case.state.drafts[event.item], event.draft)
+            sentences = question_warnings(context.state.drafts[event.item], event.draft)
             if event.draft.whole:
-                sentences += _unread_passages(case.state.drafts[event.item])
-                sentences += unanswered_comments(case, event.item)
+                sentences += _unread_passages(context.state.drafts[event.item])
+                sentences += unanswered_comments(context, event.item)
             if sentences:
                 raise Unlawful("warning", text=join(sentences))
 
@@ -154,6 +154,6 @@ def amendment_motion(state: State, draft: Draft, amendment: DraftAmendment) -> M
     return proposed_motion(state, _amendment_proposal(state, draft, amendment))
 
 
-def draft_to_put(case: CommandContext) -> bool:
-    draft = case.state.draft_of(case.state.current)
-    return draft is not None and draft.adopted_by is None and case.state.pending is None
+def draft_to_put(context: CommandContext) -> bool:
+    draft = context.state.draft_of(context.state.current)
+    return draft is not None and draft.adopted_by is None and context.state.pending is None

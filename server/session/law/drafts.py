@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from server.session.law import draft_text
-from server.session.law.case import CommandContext, Events, item_of, member_of
+from server.session.law.context import CommandContext, Events, item_of, member_of
 from server.session.law.convened import require_before_opening, require_leader
 from server.session.law.draft_requests import EditDraft
 from server.session.law.draft_text import require_fit_text, require_summoned
@@ -51,9 +51,9 @@ def _in_form_of_law(state: State, draft: Draft | None, text: ResolutionText) -> 
     return nested(text, draft.current.text if draft else EMPTY)
 
 
-def edit_draft(case: CommandContext) -> Events:
-    body: EditDraft = case.body
-    state = case.state
+def edit_draft(context: CommandContext) -> Events:
+    body: EditDraft = context.body
+    state = context.state
     require_draftable(state, body.item)
     draft = state.draft_of(body.item)
     text = _in_form_of_law(state, draft, body.text.to_text())
@@ -74,9 +74,9 @@ def edit_draft(case: CommandContext) -> Events:
     return [replace(event, asked_by=asked_by or None, reason=body.reason, amendment=body.amendment)]
 
 
-def withdraw_draft(case: CommandContext) -> Events:
-    body: ItemCommand = case.body
-    return [events.DraftWithdrawn(changeable_draft(case.state, body.item).item)]
+def withdraw_draft(context: CommandContext) -> Events:
+    body: ItemCommand = context.body
+    return [events.DraftWithdrawn(changeable_draft(context.state, body.item).item)]
 
 
 def require_draftable(state: State, item: str) -> None:
@@ -92,10 +92,10 @@ def require_draftable(state: State, item: str) -> None:
     require_competent(state, draft_decision(state))
 
 
-def any_draftable(case: CommandContext) -> bool:
-    for item in case.state.items:
+def any_draftable(context: CommandContext) -> bool:
+    for item in context.state.items:
         with suppress(Unlawful):
-            require_draftable(case.state, item)
+            require_draftable(context.state, item)
             return True
     return False
 
@@ -112,9 +112,9 @@ def changeable_draft(state: State, item: str) -> Draft:
     return draft
 
 
-def any_changeable(case: CommandContext) -> bool:
-    state = case.state
-    pending = case.state.pending
+def any_changeable(context: CommandContext) -> bool:
+    state = context.state
+    pending = context.state.pending
     voted = pending.item if pending and pending.draft else None
     return any(
         not (draft.withdrawn or draft.adopted_by or item == voted)

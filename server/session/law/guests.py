@@ -4,7 +4,7 @@ from collections.abc import Collection
 from datetime import datetime, timedelta
 
 from server.base.texts import say
-from server.session.law.case import CommandContext, Events, item_of
+from server.session.law.context import CommandContext, Events, item_of
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import AnswerGuest
 from server.session.log import events
@@ -105,15 +105,15 @@ def _end_turn(state: State, guest: str) -> Events:
     return [events.FloorEnded(guest)] if state.floor and state.floor.person == guest else []
 
 
-def events_due(state: State, line: events.LoggedEvent) -> Events | None:
+def events_due(state: State, entry: events.LoggedEvent) -> Events | None:
     """Recomputes an invitation or a guest's own entry; None for others. Raises Unlawful."""
-    if line.actor in state.guests:
-        act = raise_hand if isinstance(line.event, events.FloorAsked) else lower_hand
-        return act(state, line.actor)
-    if isinstance(line.event, events.GuestInvited):
-        return invite(state, line.event)
-    if isinstance(line.event, events.GuestUninvited):
-        return uninvite(state, line.event.guest)
+    if entry.actor in state.guests:
+        act = raise_hand if isinstance(entry.event, events.FloorAsked) else lower_hand
+        return act(state, entry.actor)
+    if isinstance(entry.event, events.GuestInvited):
+        return invite(state, entry.event)
+    if isinstance(entry.event, events.GuestUninvited):
+        return uninvite(state, entry.event.guest)
     return None
 
 
@@ -135,14 +135,14 @@ def is_there(guest: Guest) -> bool:
     return guest.stage != "out" or (guest.in_room and not guest.withdrawn)
 
 
-def any_guest_there(case: CommandContext) -> bool:
-    return any(map(is_there, case.state.guests.values()))
+def any_guest_there(context: CommandContext) -> bool:
+    return any(map(is_there, context.state.guests.values()))
 
 
-def answer_guest(case: CommandContext) -> Events:
-    body: AnswerGuest = case.body
-    state = case.state
-    guest = case.state.guests.get(body.guest)
+def answer_guest(context: CommandContext) -> Events:
+    body: AnswerGuest = context.body
+    state = context.state
+    guest = context.state.guests.get(body.guest)
     if guest is None or not is_there(guest):
         raise Unlawful("guest_gone")
     if guest.stage == ("in" if body.admitted else "out"):

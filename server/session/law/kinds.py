@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from server.base.texts import say
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.law.refusal import Unlawful
 from server.session.log.events import Convened
 from server.session.log.events_convened import RoundLine
@@ -59,6 +59,6 @@ def require_competent(state: State, decision: str) -> None:
         raise Unlawful("for_the_whole_cell", kind=say(f"course.kind.{kind}"))
 
 
-def require_remote_participation(case: CommandContext) -> None:
-    if case.state.convened.one_room:
+def require_remote_participation(context: CommandContext) -> None:
+    if context.state.convened.one_room:
         raise Unlawful("one_room")

@@ -13,9 +13,9 @@ from math import ceil
 from server.base.texts import say
 from server.base.times import clock_vi, date_vi, hour_vi, to_text
 from server.session.law.agenda import end_turn
-from server.session.law.case import CommandContext, Events, require_here
 from server.session.law.chair import answer_due, chair_away_since
 from server.session.law.closing import closing_events, void_pending_vote
+from server.session.law.context import CommandContext, Events, require_here
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Reason
 from server.session.log.events import Abandoned
@@ -82,26 +82,26 @@ def leaderless_deadlines(
     )
 
 
-def ready_to_end_leaderless(case: CommandContext) -> None:
-    state = case.state
+def ready_to_end_leaderless(context: CommandContext) -> None:
+    state = context.state
     lapse = leaderless_deadlines(state)
     if lapse is None:
         raise Unlawful("leader_is_here")
-    left = lapse.secretary_at - case.now
+    left = lapse.secretary_at - context.now
     if left > timedelta():
         minutes = int((lapse.secretary_at - lapse.since).total_seconds()) // 60
         raise Unlawful(
             "leaderless_too_short", minutes=minutes, left=ceil(left.total_seconds() / 60)
         )
-    require_here(state, case.actor)
+    require_here(state, context.actor)
 
 
-def end_leaderless(case: CommandContext) -> Events:
+def end_leaderless(context: CommandContext) -> Events:
     """Lets the session secretary end a session that has nobody to chair it."""
-    body: Reason = case.body
-    since = leaderless_since(case.state)
+    body: Reason = context.body
+    since = leaderless_since(context.state)
     assert since is not None  # `ready` holds
-    return _end(case.state, body.reason.strip(), since)
+    return _end(context.state, body.reason.strip(), since)
 
 
 def leaderless_timeout_events(state: State, reachable_since: datetime, now: datetime) -> Events:

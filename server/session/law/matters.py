@@ -10,7 +10,7 @@ from pydantic import Field
 
 from server.base.texts import say
 from server.session.law.agenda import proposal
-from server.session.law.case import (
+from server.session.law.context import (
     CommandContext,
     Events,
     item_of,
@@ -66,9 +66,9 @@ class ProposeMatter(ItemCommand):
     of: str | None = None
 
 
-def propose_matter(case: CommandContext) -> Events:
-    body: ProposeMatter = case.body
-    state = case.state
+def propose_matter(context: CommandContext) -> Events:
+    body: ProposeMatter = context.body
+    state = context.state
     purpose = body.purpose
     if state.current != body.item:
         raise Unlawful("item_not_current", number=item_of(state, body.item).label)

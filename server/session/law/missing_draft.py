@@ -7,7 +7,7 @@ it always has; convening and the chair's console keep it out of the log.
 import re
 
 from server.base.texts import say
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import ProposeMotion
 from server.session.log.state import Motion, State
@@ -31,10 +31,10 @@ def lacks_its_draft(state: State, motion: Motion) -> bool:
     return adopts and not has_draft(state, motion.item)
 
 
-def require_no_missing_draft(case: CommandContext) -> None:
+def require_no_missing_draft(context: CommandContext) -> None:
     """Refuses the chair's own words if they adopt a draft that is not there."""
-    body = case.body
-    state = case.state
+    body = context.body
+    state = context.state
     if not isinstance(body, ProposeMotion) or has_draft(state, body.item):
         return
     if adopts_a_draft(body.text, body.decision):

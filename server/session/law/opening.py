@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 from server.base.texts import say
 from server.base.times import VIETNAM, clock_vi, date_vi, to_text, vietnam_day
 from server.session.law import recording
-from server.session.law.case import (
+from server.session.law.context import (
     CommandContext,
     Events,
     member_of,
@@ -59,33 +59,33 @@ def day_has_passed(starts_at: datetime, now: datetime) -> bool:
     return vietnam_day(now) > vietnam_day(starts_at) and now - starts_at > A_LITTLE_LATE
 
 
-def ready_to_open(case: CommandContext) -> None:
+def ready_to_open(context: CommandContext) -> None:
     # First check what would need an amended summons, so that nobody gathers in vain.
-    if names := case.facts.changed:
+    if names := context.facts.changed:
         raise Unlawful("roster_changed", count=len(names), names=abbreviate_names(list(names)))
-    if case.facts.permit_revoked and not case.state.convened.one_room:
-        raise Unlawful("authorisation_revoked", number=case.state.authorisation.number)
-    require_fit_cell(case.state)
-    opens = may_open_at(case.state)
-    if case.now < opens:
+    if context.facts.permit_revoked and not context.state.convened.one_room:
+        raise Unlawful("authorisation_revoked", number=context.state.authorisation.number)
+    require_fit_cell(context.state)
+    opens = may_open_at(context.state)
+    if context.now < opens:
         raise Unlawful("too_early", time=clock_vi(opens), date=date_vi(opens))
-    authorisation = case.state.authorisation
-    today = case.now.astimezone(VIETNAM).date()
-    required = case.state.rules.flag("online.authorisation_required")
+    authorisation = context.state.authorisation
+    today = context.now.astimezone(VIETNAM).date()
+    required = context.state.rules.flag("online.authorisation_required")
     if required and date.fromisoformat(authorisation.valid_until) < today:
         raise Unlawful("authorisation_expired", number=authorisation.number)
-    if case.state.convened.under_law(4) and day_has_passed(case.state.starts_at, case.now):
-        if case.state.stage is Stage.CONVENED:
-            raise Unlawful("day_passed", date=date_vi(case.state.starts_at))
-        raise Unlawful("day_passed_gathered", date=date_vi(case.state.starts_at))
-    recording.require_recording(case)
+    if context.state.convened.under_law(4) and day_has_passed(context.state.starts_at, context.now):
+        if context.state.stage is Stage.CONVENED:
+            raise Unlawful("day_passed", date=date_vi(context.state.starts_at))
+        raise Unlawful("day_passed_gathered", date=date_vi(context.state.starts_at))
+    recording.require_recording(context)
 
 
-def open_session(case: CommandContext) -> Events:
-    recorder_status = recording.require_recording(case)
-    version = case.state.rules.version
-    arrived: Events = [events.WaitingOpened()] if case.state.stage is Stage.CONVENED else []
-    arrived += received_comments(case)
+def open_session(context: CommandContext) -> Events:
+    recorder_status = recording.require_recording(context)
+    version = context.state.rules.version
+    arrived: Events = [events.WaitingOpened()] if context.state.stage is Stage.CONVENED else []
+    arrived += received_comments(context)
     if recorder_status is None:
         return [*arrived, events.Opened("", 0, "", version)]
     confirmed = events.Opened(
@@ -94,29 +94,29 @@ def open_session(case: CommandContext) -> Events:
     return [*arrived, confirmed]
 
 
-def name_secretary(case: CommandContext) -> Events:
-    body: NameSecretary = case.body
-    member = member_of(case.state, body.person)
+def name_secretary(context: CommandContext) -> Events:
+    body: NameSecretary = context.body
+    member = member_of(context.state, body.person)
     name = member.line.name
-    if body.person == case.state.chair:
+    if body.person == context.state.chair:
         raise Unlawful("secretary_is_chair")
     if member.attendance is Attendance.REMOVED:
         raise Unlawful("person_removed", name=name)
-    if not member.connected and not member.present and not case.state.convened.one_room:
+    if not member.connected and not member.present and not context.state.convened.one_room:
         raise Unlawful("secretary_not_here", name=name)
     require_may_attend(member)
-    require_here(case.state, body.person)
-    if body.person == case.state.secretary:
+    require_here(context.state, body.person)
+    if body.person == context.state.secretary:
         return []
     return [events.SecretaryNamed(body.person)]
 
 
-def ready_for_roll_call(case: CommandContext) -> None:
-    if case.state.secretary is None:
+def ready_for_roll_call(context: CommandContext) -> None:
+    if context.state.secretary is None:
         raise Unlawful("no_secretary")
 
 
-def start_roll_call(case: CommandContext) -> Events:
+def start_roll_call(context: CommandContext) -> Events:
     return [events.RollCallStarted()]
 
 
@@ -126,17 +126,17 @@ def require_may_attend(member: Member) -> None:
         raise Unlawful("may_not_attend", name=member.line.name, why=member.barred.text_vi)
 
 
-def check_in(case: CommandContext) -> Events:
-    body: CheckIn = case.body
-    member = member_of(case.state, case.actor)
+def check_in(context: CommandContext) -> Events:
+    body: CheckIn = context.body
+    member = member_of(context.state, context.actor)
     counted = member.present and not member.checked_in_by_telephone
     if counted and not _goes_remote(member, body.statement):
         return []
-    require_factor(case, member)
-    _check_statement(case, member, body.statement, body.signature)
+    require_factor(context, member)
+    _check_statement(context, member, body.statement, body.signature)
     statement = body.statement.model_dump()
-    event = events.CheckedIn(case.actor, "remote", "device", statement, body.signature)
-    return [with_sign_in(case, event)]
+    event = events.CheckedIn(context.actor, "remote", "device", statement, body.signature)
+    return [with_sign_in(context, event)]
 
 
 def _goes_remote(member: Member, statement: CheckInStatement) -> bool:
@@ -149,13 +149,13 @@ def _goes_remote(member: Member, statement: CheckInStatement) -> bool:
 
 
 def _check_statement(
-    case: CommandContext, member: Member, signed: CheckInStatement, signature: str
+    context: CommandContext, member: Member, signed: CheckInStatement, signature: str
 ) -> None:
-    state = case.state
+    state = context.state
     if signed.session != state.session or signed.installation != state.convened.installation:
         raise Unlawful("check_in_of_another_session")
     certificate = member.certificate(signed.device)
-    if signed.member != case.actor or certificate is None:
+    if signed.member != context.actor or certificate is None:
         raise Unlawful("device_not_certified")
     require_not_revoked(certificate)
     if not PublicKey(certificate.spki).verify(signed.model_dump(), signature):
@@ -168,57 +168,57 @@ def _check_statement(
         raise Unlawful("check_in_repeated")
 
 
-def require_factor(case: CommandContext, member: Member) -> None:
+def require_factor(context: CommandContext, member: Member) -> None:
     """Raises Unlawful without a recent second factor, unless chair and secretary vouched."""
     if len(set(member.vouched_by)) >= 2:
         return
-    minutes = case.state.rules.number("factor.fresh_minutes")
-    factor_at = case.facts.factor_at
-    sso = case.facts.sso
-    if sso and sso.factor == "provider" and logged_sso(case) is None:
+    minutes = context.state.rules.number("factor.fresh_minutes")
+    factor_at = context.facts.factor_at
+    sso = context.facts.sso
+    if sso and sso.factor == "provider" and logged_sso(context) is None:
         factor_at = None  # the entry would read as a factor checked here
-    if factor_at is None or case.now - factor_at > timedelta(minutes=minutes):
+    if factor_at is None or context.now - factor_at > timedelta(minutes=minutes):
         raise Unlawful("factor_stale", minutes=minutes)
 
 
-def logged_sso(case: CommandContext) -> events.SingleSignOn | None:
+def logged_sso(context: CommandContext) -> events.SingleSignOn | None:
     """Returns the single sign-on details to log; None before procedure version 2 added them."""
-    return case.facts.sso if case.state.convened.under_law(2) else None
+    return context.facts.sso if context.state.convened.under_law(2) else None
 
 
 def with_sign_in(
-    case: CommandContext, event: events.CheckedIn | events.DeviceCertified
+    context: CommandContext, event: events.CheckedIn | events.DeviceCertified
 ) -> events.Event:
     """Adds how the device signed in. Raises Unlawful if the session's law cannot record that."""
-    if case.facts.passkey_alone and not case.state.convened.under_law(3):
+    if context.facts.passkey_alone and not context.state.convened.under_law(3):
         raise Unlawful("password_needed")
-    return replace(event, sso=logged_sso(case), passkey_alone=case.facts.passkey_alone)
+    return replace(event, sso=logged_sso(context), passkey_alone=context.facts.passkey_alone)
 
 
-def ready_with_room(case: CommandContext) -> None:
-    if not case.state.convened.has_room:
+def ready_with_room(context: CommandContext) -> None:
+    if not context.state.convened.has_room:
         raise Unlawful("no_meeting_room")
 
 
-def check_in_by_code(case: CommandContext) -> Events:
-    _body: CheckInByCode = case.body
-    member = member_of(case.state, case.actor)
+def check_in_by_code(context: CommandContext) -> Events:
+    _body: CheckInByCode = context.body
+    member = member_of(context.state, context.actor)
     if member.present and member.place is Place.IN_ROOM:
         return []
-    if not case.facts.code_good:
+    if not context.facts.code_good:
         raise Unlawful("room_code_wrong")
-    require_factor(case, member)
-    return [with_sign_in(case, events.CheckedIn(case.actor, "in_room", "code"))]
+    require_factor(context, member)
+    return [with_sign_in(context, events.CheckedIn(context.actor, "in_room", "code"))]
 
 
-def mark_in_room(case: CommandContext) -> Events:
-    body: MarkInRoom = case.body
-    member = member_of(case.state, body.person)
+def mark_in_room(context: CommandContext) -> Events:
+    body: MarkInRoom = context.body
+    member = member_of(context.state, body.person)
     require_may_attend(member)
     if member.attendance is Attendance.REMOVED:
         raise Unlawful("person_removed", name=member.line.name)
     marked = member.attendance in (Attendance.ABSENT, Attendance.ABSENT_REASON)
-    if body.all_along and (case.state.roll_at is None or not marked or member.attended):
+    if body.all_along and (context.state.roll_at is None or not marked or member.attended):
         raise Unlawful("not_marked_absent", name=member.line.name)
     if member.present:
         if member.place is Place.IN_ROOM:
@@ -227,12 +227,12 @@ def mark_in_room(case: CommandContext) -> Events:
     return [events.CheckedIn(body.person, "in_room", "secretary", all_along=body.all_along)]
 
 
-def mark_absent(case: CommandContext) -> Events:
-    body: MarkAbsent = case.body
-    member = member_of(case.state, body.person)
+def mark_absent(context: CommandContext) -> Events:
+    body: MarkAbsent = context.body
+    member = member_of(context.state, body.person)
     name = member.line.name
-    if body.person == case.state.chair:
-        seconds = case.state.rules.number("chair.takeover_seconds")
+    if body.person == context.state.chair:
+        seconds = context.state.rules.number("chair.takeover_seconds")
         raise Unlawful("chair_not_absent", name=name, seconds=seconds)
     if body.with_reason and not body.reason.strip():
         raise Unlawful("absence_reason_missing", name=name)
@@ -249,10 +249,10 @@ def mark_absent(case: CommandContext) -> Events:
             return [events.MarkedAbsent(body.person, body.with_reason, body.reason.strip())]
 
 
-def strike_check_in(case: CommandContext) -> Events:
+def strike_check_in(context: CommandContext) -> Events:
     """Undoes a mistaken check-in of a member who is not in the meeting room."""
-    body: PersonCommand = case.body
-    state = case.state
+    body: PersonCommand = context.body
+    state = context.state
     member = member_of(state, body.person)
     if member.unmarked is None or not member.present:
         raise Unlawful("not_entered_in_room", name=member.line.name)
@@ -270,7 +270,7 @@ def strike_check_in(case: CommandContext) -> Events:
     struck = events.CheckInStruck(body.person)
     if state.stage is Stage.ROLL_CALL or member.unmarked.attendance is not Attendance.EXPECTED:
         return [struck]
-    return [struck, _absence(member, case.facts.excuses.get(body.person, ""))]
+    return [struck, _absence(member, context.facts.excuses.get(body.person, ""))]
 
 
 def _struck_from_roll(state: State) -> set[str]:
@@ -302,13 +302,13 @@ def _require_idle_since(state: State, member: Member) -> None:
         raise Unlawful("entered_and_spoke", name=member.line.name)
 
 
-def vouch(case: CommandContext) -> Events:
-    body: PersonCommand = case.body
-    state = case.state
+def vouch(context: CommandContext) -> Events:
+    body: PersonCommand = context.body
+    state = context.state
     member = member_of(state, body.person)
     require_may_attend(member)
     name = member.line.name
-    if body.person == case.actor:
+    if body.person == context.actor:
         raise Unlawful("vouch_for_oneself")
     if member.checked_in and not member.checked_in_by_telephone:
         return []
@@ -316,16 +316,16 @@ def vouch(case: CommandContext) -> Events:
         raise Unlawful("person_removed", name=name)
     if not member.connected:
         raise Unlawful("vouch_unseen", name=name)
-    if case.actor in member.vouched_by:
+    if context.actor in member.vouched_by:
         return []
-    vouched = events.Vouched(body.person, "chair" if case.actor == state.chair else "secretary")
-    if {*member.vouched_by, case.actor} >= {state.chair, state.secretary}:
+    vouched = events.Vouched(body.person, "chair" if context.actor == state.chair else "secretary")
+    if {*member.vouched_by, context.actor} >= {state.chair, state.secretary}:
         return [vouched, events.CheckedIn(body.person, "remote", "vouch")]
     return [vouched]
 
 
-def ready_to_finish_roll_call(case: CommandContext) -> None:
-    state = case.state
+def ready_to_finish_roll_call(context: CommandContext) -> None:
+    state = context.state
     waiting = [
         m.line.name
         for m in state.members.values()
@@ -345,10 +345,10 @@ def abbreviate_names(names: list[str]) -> str:
     return say("session.names.others", names=", ".join(first), count=len(names) - len(first))
 
 
-def finish_roll_call(case: CommandContext) -> Events:
-    state = case.state
+def finish_roll_call(context: CommandContext) -> Events:
+    state = context.state
     absent: Events = [
-        _absence(m, case.facts.excuses.get(person, ""))
+        _absence(m, context.facts.excuses.get(person, ""))
         for person, m in state.members.items()
         if m.attendance is Attendance.EXPECTED
     ]
@@ -365,18 +365,18 @@ def _absence(member: Member, excuse: str) -> events.MarkedAbsent:
     return events.MarkedAbsent(member.line.id, bool(excuse), excuse)
 
 
-def leave(case: CommandContext) -> Events:
-    member = member_of(case.state, case.actor)
+def leave(context: CommandContext) -> Events:
+    member = member_of(context.state, context.actor)
     if not member.checked_in:
         return []
-    if case.actor == case.state.chair:
+    if context.actor == context.state.chair:
         raise Unlawful("chair_may_not_leave")
-    return [events.Left(case.actor, "")]
+    return [events.Left(context.actor, "")]
 
 
-def approve_agenda(case: CommandContext) -> Events:
+def approve_agenda(context: CommandContext) -> Events:
     return [events.AgendaApproved()]
 
 
-def ready_to_approve_agenda(case: CommandContext) -> None:
-    require_no_pending_vote(case.state)
+def ready_to_approve_agenda(context: CommandContext) -> None:
+    require_no_pending_vote(context.state)

@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from server.base.model import Model
-from server.session.law.case import CommandContext, Events, motion_of
+from server.session.law.context import CommandContext, Events, motion_of
 from server.session.law.devices import require_not_revoked
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import MotionCommand
@@ -94,40 +94,40 @@ def require_board(state: State, motion: Motion) -> None:
         raise Unlawful("board_without_devices", needed=CONFIRMATIONS, names=", ".join(without))
 
 
-def may_count(case: CommandContext) -> bool:
-    motion = case.state.pending
+def may_count(context: CommandContext) -> bool:
+    motion = context.state.pending
     closed = motion is not None and motion.on_paper and motion.stage is MotionStage.CLOSED
     board = motion.counting.board if motion and closed else ()
-    return case.actor in board and case.actor in in_room(case.state)
+    return context.actor in board and context.actor in in_room(context.state)
 
 
-def _counted(case: CommandContext) -> tuple[Motion, Slip]:
+def _counted(context: CommandContext) -> tuple[Motion, Slip]:
     """Returns the motion and ballot that the actor is counting on paper. Raises Unlawful."""
-    motion = motion_of(case.state, case.body.motion)
+    motion = motion_of(context.state, context.body.motion)
     if motion.slip is None or motion.box or motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_count")
-    if not may_count(case):
+    if not may_count(context):
         raise Unlawful("not_board")
     return motion, motion.slip
 
 
-def enter_count(case: CommandContext) -> Events:
-    body: EnterCount = case.body
-    motion, slip = _counted(case)
+def enter_count(context: CommandContext) -> Events:
+    body: EnterCount = context.body
+    motion, slip = _counted(context)
     sheet = body.sheet.counted()
     if wrong := next(mismatches(slip, sheet, len(motion.counting.voters)), None):
-        name = "" if wrong.row is None else case.state.name(slip.names[wrong.row])
+        name = "" if wrong.row is None else context.state.name(slip.names[wrong.row])
         raise Unlawful(f"count_{wrong.code}", found=wrong.found, limit=wrong.limit, name=name)
     return [] if sheet == motion.counting.sheet else [events.CountEntered(motion.id, sheet)]
 
 
-def photograph_sheet(case: CommandContext) -> Events:
-    body: PhotographSheet = case.body
-    motion, _ = _counted(case)
+def photograph_sheet(context: CommandContext) -> Events:
+    body: PhotographSheet = context.body
+    motion, _ = _counted(context)
     digest = hashlib.sha256(_picture(body.jpeg)).hexdigest()
     if digest == motion.counting.photo:
         return []
-    countings = [vote.counting for vote in case.state.motions.values()]
+    countings = [vote.counting for vote in context.state.motions.values()]
     if any(count.photo == digest for count in countings):
         raise Unlawful("photo_of_another")
     if motion.counting.photos >= MAX_PHOTO_TAKES or sum(c.photos for c in countings) >= MAX_PHOTOS:
@@ -153,11 +153,11 @@ def _picture(text: str) -> bytes:
     return data
 
 
-def confirm_count(case: CommandContext) -> Events:
-    body: ConfirmCount = case.body
-    state = case.state
+def confirm_count(context: CommandContext) -> Events:
+    body: ConfirmCount = context.body
+    state = context.state
     statement = body.statement
-    motion, slip = _counted(case)
+    motion, slip = _counted(context)
     counting = motion.counting
     _require_entered(motion)
     about = (statement.installation, statement.session, statement.motion, tuple(statement.names))
@@ -167,19 +167,19 @@ def confirm_count(case: CommandContext) -> Events:
         or statement.seen_seq < counting.changed_seq
     ):
         raise Unlawful("count_changed")
-    certificate = state.members[case.actor].certificate(statement.device)
-    if statement.member != case.actor or certificate is None:
+    certificate = state.members[context.actor].certificate(statement.device)
+    if statement.member != context.actor or certificate is None:
         raise Unlawful("device_not_certified")
     require_not_revoked(certificate)
     if state.ledger.head_hash(statement.seen_seq) != statement.seen_head:
         raise Unlawful("history_differs")
     if not PublicKey(certificate.spki).verify(statement.model_dump(), body.signature):
         raise Unlawful("count_signature_invalid")
-    if case.actor in counting.confirmed:
+    if context.actor in counting.confirmed:
         return []
     if statement.device in counting.confirmed.values():
         raise Unlawful("count_same_device")
-    return [events.CountConfirmed(motion.id, case.actor, statement.model_dump(), body.signature)]
+    return [events.CountConfirmed(motion.id, context.actor, statement.model_dump(), body.signature)]
 
 
 def _require_entered(motion: Motion) -> None:

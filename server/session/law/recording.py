@@ -6,8 +6,8 @@ from datetime import datetime, timedelta
 
 from server.base.texts import say
 from server.base.times import to_text
-from server.session.law.case import ROOM, CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.checkpoint import Checkpoint
+from server.session.law.context import ROOM, CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.refusal import Unlawful
 from server.session.log.events import Checkpointed, Medium, RecorderChanged, RecordingGap
 from server.session.log.stages import RUNNING
@@ -20,19 +20,19 @@ CHECKPOINT_EVERY = timedelta(seconds=60)  # at most so far apart in the log
 MIN_DISK_FREE = 256 * 1024 * 1024  # bytes; about an hour of one camera and all microphones
 
 
-def require_recording(case: CommandContext) -> RecorderFacts | None:
+def require_recording(context: CommandContext) -> RecorderFacts | None:
     """Returns the recorder's status if it confirms the recording, else raises Unlawful.
 
     The recorder must be in the room and able to write. Every camera that is on must be freshly
     written to disk, as must the unmuted microphone of the speaker (else the chair). Returns None if
     the rules require no recording.
     """
-    if not case.state.rules.flag("recording.required"):
+    if not context.state.rules.flag("recording.required"):
         return None
-    refusal = recording_obstacle(case.state, case.facts, case.now)
+    refusal = recording_obstacle(context.state, context.facts, context.now)
     if refusal is not None:
         raise refusal
-    return case.facts.recorder
+    return context.facts.recorder
 
 
 def recording_obstacle(state: State, facts: ExternalFacts, now: datetime) -> Unlawful | None:

@@ -19,8 +19,8 @@ from server.base.texts import in_wording
 from server.base.times import VIETNAM, from_text
 from server.session.law import box_entries, guests, sheets, telephone
 from server.session.law.box_follow_up import follow_up_events
-from server.session.law.case import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.commands import LAWS, decide
+from server.session.law.context import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.convened import amend_summons, require_convenable, require_fit_month
 from server.session.law.draft_commands import about_drafts, unlawful_circulation
 from server.session.law.draft_comments import logged_comments
@@ -76,12 +76,12 @@ def _findings(log: bytes) -> Iterator[Finding]:
         entries = parse_log_entries(log)
         if not all(entry.body for entry in entries):
             return
-        lines = [entry.logged() for entry in entries]
-        first = lines[0].event
+        logged = [entry.logged() for entry in entries]
+        first = logged[0].event
         certain = isinstance(first, log_events.Convened) and _is_conclusive(first)
         key = "law_replay.breach" if certain else "law_replay.other_version"
         lawful = True
-        for breach in islice(find_breaches(entries[0].session, lines), MAX_NAMED):
+        for breach in islice(find_breaches(entries[0].session, logged), MAX_NAMED):
             lawful = False
             yield finding(key, breach.seq, line=breach.seq, type=breach.type, why=breach.why)
     except DATA_ERRORS:
@@ -101,23 +101,23 @@ def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
     state = initial_state(session, log[0])
     if why := _refusal(require_convenable, state.convened, log[0].time) or _miscounted(state):
         yield Breach(log[0].seq, log[0].event.TYPE, why)
-    for _, lines in groupby(log[1:], lambda line: (line.actor, line.command or line.seq)):
-        together = tuple(lines)
+    for _, entries in groupby(log[1:], lambda entry: (entry.actor, entry.command or entry.seq)):
+        together = tuple(entries)
         if why := _breach(state, together):
             yield Breach(together[-1].seq, together[-1].event.TYPE, why)
-        for line in together:
-            if isinstance(line.event, log_events.SummonsAmended) and (
-                why := _refusal(amend_summons, state, line.actor, line.event)
+        for entry in together:
+            if isinstance(entry.event, log_events.SummonsAmended) and (
+                why := _refusal(amend_summons, state, entry.actor, entry.event)
             ):
-                yield Breach(line.seq, line.event.TYPE, why)
-            if why := unlawful_circulation(state, line):
-                yield Breach(line.seq, line.event.TYPE, why)
-            state = apply(state, line)
-            if isinstance(line.event, log_events.Rescheduled) and (
+                yield Breach(entry.seq, entry.event.TYPE, why)
+            if why := unlawful_circulation(state, entry):
+                yield Breach(entry.seq, entry.event.TYPE, why)
+            state = apply(state, entry)
+            if isinstance(entry.event, log_events.Rescheduled) and (
                 why := _miscounted(state)
                 or _refusal(require_fit_month, state.convened.month, state.starts_at)
             ):
-                yield Breach(line.seq, line.event.TYPE, why)
+                yield Breach(entry.seq, entry.event.TYPE, why)
 
 
 def _refusal(check: Callable[P, object], *args: P.args, **kwargs: P.kwargs) -> str:
@@ -148,9 +148,9 @@ def _miscounted(state: State) -> str:
     return phrase("law_replay.miscounted", **params, said=logged_eligibility.needed)
 
 
-def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
-    first = lines[0]
-    events = [line.event for line in lines]
+def _breach(state: State, entries: Sequence[LoggedEvent]) -> str:
+    first = entries[0]
+    events = [entry.event for entry in entries]
     try:
         telephone.require_lawful_entry(state, first)
         for events_due in (box_events_due, guests.events_due):
@@ -173,12 +173,12 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
                 if isinstance(values.get(field), str):
                     values[field] = values[field].ljust(least)
         body = LAWS[name].carries.model_validate({"command_id": "00000000", **values})
-        case = CommandContext(state, body, first.actor, first.time, _facts(first.time, events))
-        expected = decide(name, case)
+        context = CommandContext(state, body, first.actor, first.time, _facts(first.time, events))
+        expected = decide(name, context)
         for version in state.convened.accepted_wordings[1:]:
             if name == "read-minutes" and expected != events:
                 with in_wording(version):
-                    expected = decide(name, case)
+                    expected = decide(name, context)
     except Unlawful as refused:
         return refused.reason
     except (ValidationError, Malformed):
@@ -361,21 +361,21 @@ def _about_the_course(
             return None
 
 
-def box_events_due(state: State, line: LoggedEvent) -> Events | None:
+def box_events_due(state: State, entry: LoggedEvent) -> Events | None:
     """Recomputes the expected events of a ballot box entry; None for others. Raises Unlawful."""
-    by_system = line.actor == log_events.SYSTEM
-    match line.event:
+    by_system = entry.actor == log_events.SYSTEM
+    match entry.event:
         case log_events.BoxBallot(_, statement, signature, _, credential):
             sent = (statement, signature, credential)
-            return box_entries.ballot_events(state, line.actor, *sent, line.time)
+            return box_entries.ballot_events(state, entry.actor, *sent, entry.time)
         case log_events.BoxShare(trustee=trustee) as share:
             author = trustee if trustee in state.members else log_events.SYSTEM
-            return box_entries.share_events(state, share) if line.actor == author else []
+            return box_entries.share_events(state, share) if entry.actor == author else []
         case log_events.BoxKeyed() as keyed:
             return box_entries.keyed_events(state, keyed) if by_system else []
         case log_events.BoxCounted() as counted:
             return box_entries.counted_events(state, counted) if by_system else []
         case log_events.BoxRequested() | log_events.VoteOpened(box=str()) if by_system:
-            return follow_up_events(state, line.time)
+            return follow_up_events(state, entry.time)
         case _:
             return None

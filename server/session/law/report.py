@@ -2,7 +2,7 @@
 
 import re
 
-from server.session.law.case import CommandContext, Events
+from server.session.law.context import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import CorrectReport
 from server.session.log import events
@@ -30,15 +30,15 @@ def open_return(state: State) -> events.ReportReviewed | None:
     return review
 
 
-def ready_to_correct(case: CommandContext) -> None:
-    if open_return(case.state) is None:
+def ready_to_correct(context: CommandContext) -> None:
+    if open_return(context.state) is None:
         raise Unlawful("report_not_returned")
 
 
-def correct_report(case: CommandContext) -> Events:
+def correct_report(context: CommandContext) -> Events:
     """Logs an addendum to a report that the committee sent back; the worker then reissues it."""
-    body: CorrectReport = case.body
-    review = open_return(case.state)
+    body: CorrectReport = context.body
+    review = open_return(context.state)
     text = body.text.strip()
     if review is None:
         raise Unlawful("report_not_returned")
@@ -46,7 +46,7 @@ def correct_report(case: CommandContext) -> Events:
         raise Unlawful("text_missing")
     if body.by_section and (left := unanswered_parts(review.note, text)):
         raise Unlawful("section_unanswered", section=left[0])
-    return [events.ReportCorrected(len(case.state.corrections) + 2, review.sha256, text)]
+    return [events.ReportCorrected(len(context.state.corrections) + 2, review.sha256, text)]
 
 
 def numbering_events(state: State, event: events.DocumentsNumbered) -> Events:

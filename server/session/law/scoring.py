@@ -8,7 +8,7 @@ from pydantic import Field
 from server.base.revisions import Edit, require_revision, revision_of
 from server.base.texts import say
 from server.base.times import VIETNAM, from_text
-from server.session.law.case import CommandContext, Events, require_no_pending_vote
+from server.session.law.context import CommandContext, Events, require_no_pending_vote
 from server.session.law.convened import needs_late_reason
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
@@ -87,9 +87,9 @@ def measured_tasks(state: State) -> dict[str, bool]:
     return {task: task in done for task in done | due}
 
 
-def require_votes_over(case: CommandContext) -> None:
+def require_votes_over(context: CommandContext) -> None:
     """Raises Unlawful if votes remain on the agenda, as scoring comes after them."""
-    state = case.state
+    state = context.state
     if state.stage is not Stage.ITEMS:
         return
     ahead = (ItemStage.WAITING, ItemStage.CURRENT)
@@ -99,9 +99,9 @@ def require_votes_over(case: CommandContext) -> None:
     require_no_pending_vote(state)
 
 
-def ready_to_score(case: CommandContext) -> None:
-    require_votes_over(case)
-    if case.state.convened.kind not in MONTHLY:
+def ready_to_score(context: CommandContext) -> None:
+    require_votes_over(context)
+    if context.state.convened.kind not in MONTHLY:
         raise Unlawful("kind_not_scored")
 
 
@@ -110,9 +110,9 @@ def score_revision(state: State) -> str:
     return revision_of(score and dict(score.points))
 
 
-def claim_score(case: CommandContext) -> Events:
-    body: ClaimScore = case.body
-    lines = score_sheet(case.state, case.now, body.points)
+def claim_score(context: CommandContext) -> Events:
+    body: ClaimScore = context.body
+    lines = score_sheet(context.state, context.now, body.points)
     judged = [line for line in lines if not line.whole]
     if body.points.keys() - {line.key for line in judged}:
         raise Unlawful("score_is_measured")
@@ -120,39 +120,39 @@ def claim_score(case: CommandContext) -> Events:
         if not 0 <= body.points.get(line.key, -1) <= line.most:
             raise Unlawful("points_unfit", label=line.label, most=line.most)
     total = sum(line.points for line in lines)
-    claim = ScoreClaimed(lines, total, grade(total, case.state.rules))
-    if claim == case.state.work.score:
+    claim = ScoreClaimed(lines, total, grade(total, context.state.rules))
+    if claim == context.state.work.score:
         return []
-    require_revision(body.revision, score_revision(case.state))
+    require_revision(body.revision, score_revision(context.state))
     return [claim]
 
 
-def score_to_agree(case: CommandContext) -> bool:
-    return case.state.work.score is not None and not case.state.work.score_agreed
+def score_to_agree(context: CommandContext) -> bool:
+    return context.state.work.score is not None and not context.state.work.score_agreed
 
 
-def score_outdated(case: CommandContext) -> bool:
+def score_outdated(context: CommandContext) -> bool:
     """Whether the session's measured quality points changed since its score was proposed.
 
     The time that passes after its approval does not count.
     """
-    score = case.state.work.score
+    score = context.state.work.score
     if score is None:
         return False
-    now = score_sheet(case.state, case.now, score.points)
+    now = score_sheet(context.state, context.now, score.points)
     changed = {
         new.key for new, old in zip(now, score.lines, strict=True) if new.points != old.points
     }
-    return bool(changed - {"length"} if case.state.work.score_agreed else changed)
+    return bool(changed - {"length"} if context.state.work.score_agreed else changed)
 
 
-def agree_score(case: CommandContext) -> Events:
-    body: AgreeScore = case.body
-    work = case.state.work
+def agree_score(context: CommandContext) -> Events:
+    body: AgreeScore = context.body
+    work = context.state.work
     if work.score is None or work.score.total != body.total:
         raise Unlawful("score_changed")
     if work.score_agreed:
         return []
-    if score_outdated(case):
+    if score_outdated(context):
         raise Unlawful("score_changed")
     return [ScoreAgreed(body.total)]

@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Literal
 
 from server.session.law import matters
-from server.session.law.case import (
+from server.session.law.context import (
     CommandContext,
     Events,
     ExternalFacts,
@@ -73,11 +73,11 @@ def trustees_of_board(state: State, motion: Motion) -> tuple[str, ...]:
     return tuple(person for person in board_of(state) if person in free)
 
 
-def request_box(case: CommandContext) -> Events:
-    body: RequestBox = case.body
-    motion = motion_of(case.state, body.motion)
-    require_requestable(case.state, motion)
-    return [request(case.state, motion, body.without)]
+def request_box(context: CommandContext) -> Events:
+    body: RequestBox = context.body
+    motion = motion_of(context.state, body.motion)
+    require_requestable(context.state, motion)
+    return [request(context.state, motion, body.without)]
 
 
 def require_requestable(state: State, motion: Motion) -> None:
@@ -149,13 +149,13 @@ def trustees_without_part(box: Box, facts: ExternalFacts) -> list[str]:
     return [p for p in box.board if (box.id, p) in facts.without_part and p not in box.opened_by]
 
 
-def require_parts(case: CommandContext, motion: Motion) -> None:
+def require_parts(context: CommandContext, motion: Motion) -> None:
     """Raises Unlawful if lost key parts leave too few trustees to make the key or decrypt."""
-    state = case.state
+    state = context.state
     box = motion.box
     if box is None or box.stage in (BoxStage.COUNTING, BoxStage.COUNTED):
         return
-    lost = trustees_without_part(box, case.facts)
+    lost = trustees_without_part(box, context.facts)
     unable = {*lost, *trustees_away(state, box)}
     needed = len(box.board) if box.stage is BoxStage.KEYING else box.threshold
     if lost and len(box.board) - len(unable) < needed:
@@ -213,40 +213,44 @@ def open_box(state: State) -> Box | None:
     return motion.box if motion and motion.stage is MotionStage.OPEN else None
 
 
-def may_mark(case: CommandContext) -> bool:
-    motion = case.state.pending
-    counted = motion is not None and motion.base is not None and case.actor in motion.base
-    return counted and bool(open_box(case.state)) and case.state.members[case.actor].checked_in
+def may_mark(context: CommandContext) -> bool:
+    motion = context.state.pending
+    counted = motion is not None and motion.base is not None and context.actor in motion.base
+    return (
+        counted
+        and bool(open_box(context.state))
+        and context.state.members[context.actor].checked_in
+    )
 
 
-def is_marking(case: CommandContext) -> bool:
-    box = open_box(case.state)
-    return box is not None and case.actor in box.marking
+def is_marking(context: CommandContext) -> bool:
+    box = open_box(context.state)
+    return box is not None and context.actor in box.marking
 
 
-def show_slip(case: CommandContext) -> Events:
+def show_slip(context: CommandContext) -> Events:
     """Logs that a voter's screen is showing the secret ballot. Ignored after the vote closes."""
-    body: MotionCommand = case.body
-    motion = motion_of(case.state, body.motion)
+    body: MotionCommand = context.body
+    motion = motion_of(context.state, body.motion)
     if motion.box is None or motion.base is None:
         raise Unlawful("vote_not_open")
-    if motion.stage is not MotionStage.OPEN or case.actor in motion.box.marking:
+    if motion.stage is not MotionStage.OPEN or context.actor in motion.box.marking:
         return []
-    present_member(case.state, case.actor)
-    if case.actor not in motion.base:
+    present_member(context.state, context.actor)
+    if context.actor not in motion.base:
         raise Unlawful("ballot_not_in_base")
-    return [SlipShown(motion.id, case.actor)]
+    return [SlipShown(motion.id, context.actor)]
 
 
-def hide_slip(case: CommandContext) -> Events:
-    body: MotionCommand = case.body
-    motion = motion_of(case.state, body.motion)
-    shown = motion.box is not None and case.actor in motion.box.marking
-    return [SlipHidden(motion.id, case.actor)] if shown else []
+def hide_slip(context: CommandContext) -> Events:
+    body: MotionCommand = context.body
+    motion = motion_of(context.state, body.motion)
+    shown = motion.box is not None and context.actor in motion.box.marking
+    return [SlipHidden(motion.id, context.actor)] if shown else []
 
 
-def may_request(case: CommandContext) -> bool:
-    state = case.state
+def may_request(context: CommandContext) -> bool:
+    state = context.state
     return state.pending is None and any(
         motion.slip
         and motion.stage is MotionStage.PROPOSED

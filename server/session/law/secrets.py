@@ -7,7 +7,7 @@ the cell's own book, on paper (Law 117/2025/QH15).
 from dataclasses import replace
 
 from server.base.texts import say
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.law.refusal import Unlawful
 from server.session.log.events import AgendaLine
 from server.session.log.state import State
@@ -23,15 +23,15 @@ def secret_item_of(state: State, item: str | None) -> AgendaLine | None:
     return next((entry.line for entry in about if entry and entry.line.secret), None)
 
 
-def redact_secret_text(command: str, case: CommandContext) -> CommandContext:
+def redact_secret_text(command: str, context: CommandContext) -> CommandContext:
     """The command with its text about a secret item redacted.
 
     Raises Unlawful for commands that would be meaningless without the text.
     """
-    body = case.body
-    secret = secret_item_of(case.state, getattr(body, "item", None))
+    body = context.body
+    secret = secret_item_of(context.state, getattr(body, "item", None))
     if secret is None or not any(getattr(body, name, "") for name in _WORDS):
-        return case
+        return context
     if command not in _RIGHTS:
         raise Unlawful("secret_words", number=secret.number)
-    return replace(case, body=body.model_copy(update={"text": say("course.secret.words")}))
+    return replace(context, body=body.model_copy(update={"text": say("course.secret.words")}))

@@ -12,7 +12,7 @@ from pydantic import Field
 
 from server.base.model import Model
 from server.session.law import opening, votes
-from server.session.law.case import CommandContext, Events, member_of, motion_of
+from server.session.law.context import CommandContext, Events, member_of, motion_of
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command, EnterHand, MarkInRoom, MotionCommand
 from server.session.log.events import CheckedIn, Choice, Event, HandEntered, HandStruck
@@ -34,32 +34,32 @@ class EnterHands(MotionCommand):
     hands: list[HandLine] = Field(min_length=1, max_length=MAX_NAMES)
 
 
-def ready_for_sheet(case: CommandContext) -> None:
+def ready_for_sheet(context: CommandContext) -> None:
     """Refuses bulk entry if there is no meeting room or the procedure version is below 2."""
-    opening.ready_with_room(case)
-    if not case.state.convened.under_law(2):
+    opening.ready_with_room(context)
+    if not context.state.convened.under_law(2):
         raise Unlawful("sheet_before_law")
 
 
-def mark_all_in_room(case: CommandContext) -> Events:
+def mark_all_in_room(context: CommandContext) -> Events:
     """Checks in several members in the meeting room, skipping those already present."""
-    body: MarkAllInRoom = case.body
-    _require_distinct(case, body.people)
+    body: MarkAllInRoom = context.body
+    _require_distinct(context, body.people)
     events: Events = []
     for person in body.people:
-        if not member_of(case.state, person).present:
+        if not member_of(context.state, person).present:
             single = MarkInRoom(command_id=body.command_id, person=person)
-            events += opening.mark_in_room(replace(case, body=single))
+            events += opening.mark_in_room(replace(context, body=single))
     return events
 
 
-def enter_hands(case: CommandContext) -> Events:
+def enter_hands(context: CommandContext) -> Events:
     """Records a show of hands for several members, skipping those who voted on a device."""
-    body: EnterHands = case.body
-    motion = motion_of(case.state, body.motion)
+    body: EnterHands = context.body
+    motion = motion_of(context.state, body.motion)
     if motion.stage is not MotionStage.OPEN:
         raise Unlawful("hand_motion_closed")
-    _require_distinct(case, [line.person for line in body.hands])
+    _require_distinct(context, [line.person for line in body.hands])
     events: Events = []
     for line in body.hands:
         if line.person in motion.ballots:
@@ -68,7 +68,7 @@ def enter_hands(case: CommandContext) -> Events:
             single = EnterHand(
                 command_id=body.command_id, motion=motion.id, person=line.person, choice=line.choice
             )
-            events += votes.enter_hand(replace(case, body=single))
+            events += votes.enter_hand(replace(context, body=single))
         elif line.person in motion.hands:
             events.append(HandStruck(motion.id, line.person))
     return events
@@ -84,10 +84,10 @@ def command_behind(events: Sequence[Event]) -> tuple[str, dict[str, Any]] | None
     return ("mark-all-in-room", {"people": people}) if len(people) > 1 else None
 
 
-def _require_distinct(case: CommandContext, people: list[str]) -> None:
+def _require_distinct(context: CommandContext, people: list[str]) -> None:
     seen: set[str] = set()
     for person in people:
-        name = member_of(case.state, person).line.name
+        name = member_of(context.state, person).line.name
         if person in seen:
             raise Unlawful("sheet_name_twice", name=name)
         seen.add(person)

@@ -4,7 +4,7 @@ from itertools import islice
 
 from pydantic import Field
 
-from server.session.law.case import CommandContext, Events
+from server.session.law.context import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
 from server.session.log.events import AgendaLine, PaperPutAway, PaperShown
@@ -24,17 +24,17 @@ class ShowPaper(Command):
     mark: str = Field(default="", pattern=r"^([0-9a-f]{4})?$")
 
 
-def has_papers(case: CommandContext) -> bool:
-    return bool(case.state.documents)
+def has_papers(context: CommandContext) -> bool:
+    return bool(context.state.documents)
 
 
-def is_showing(case: CommandContext) -> bool:
-    return case.state.shown is not None
+def is_showing(context: CommandContext) -> bool:
+    return context.state.shown is not None
 
 
-def show_paper(case: CommandContext) -> Events:
-    body: ShowPaper = case.body
-    state = case.state
+def show_paper(context: CommandContext) -> Events:
+    body: ShowPaper = context.body
+    state = context.state
     paper = state.document(body.document)
     if paper is None:
         raise Unlawful("shown_paper_unknown")
@@ -50,8 +50,8 @@ def show_paper(case: CommandContext) -> Events:
     return [place]
 
 
-def put_paper_away(case: CommandContext) -> Events:
-    return [PaperPutAway()] if is_showing(case) else []
+def put_paper_away(context: CommandContext) -> Events:
+    return [PaperPutAway()] if is_showing(context) else []
 
 
 def opening_paper(state: State, item: AgendaLine) -> Events:

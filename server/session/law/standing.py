@@ -4,7 +4,7 @@ Changes to the cell's roster are not in the log, and a recount must know who cou
 """
 
 from server.base.times import VIETNAM
-from server.session.law.case import CommandContext, Events, member_of
+from server.session.law.context import CommandContext, Events, member_of
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import NoteStanding
 from server.session.log.events import StandingNoted
@@ -13,21 +13,21 @@ from voting.electorate import can_decide, official_members
 from voting.eligibility import Circumstance, Eligibility, MemberCircumstance, eligibility
 
 
-def ready_to_note_standing(case: CommandContext) -> None:
+def ready_to_note_standing(context: CommandContext) -> None:
     """Refuses a change of a member's status during a vote, as the electorate must stay fixed."""
-    if motion := case.state.pending:
-        raise Unlawful("standing_during_vote", number=case.state.items[motion.item].label)
+    if motion := context.state.pending:
+        raise Unlawful("standing_during_vote", number=context.state.items[motion.item].label)
 
 
-def note_standing(case: CommandContext) -> Events:
-    body: NoteStanding = case.body
-    member = member_of(case.state, body.person)
-    if body.person == case.state.chair:
+def note_standing(context: CommandContext) -> Events:
+    body: NoteStanding = context.body
+    member = member_of(context.state, body.person)
+    if body.person == context.state.chair:
         raise Unlawful("standing_of_chair", name=member.line.name)
     if body.standing == "as_convened":
         event = StandingNoted(body.person, body.standing, None, body.document.strip())
         return [event] if member.noted else []
-    if body.since is None or body.since > case.now.astimezone(VIETNAM).date():
+    if body.since is None or body.since > context.now.astimezone(VIETNAM).date():
         raise Unlawful("standing_since_when", name=member.line.name)
     since = body.since.isoformat()
     event = StandingNoted(body.person, body.standing, since, body.document.strip())

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 
 from server.base.times import to_text
 from server.session.law import box_entries, report
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.law.opening import day_has_passed, waiting_opens_at
 from server.session.law.recording import recorder_timeout_events as silence
 from server.session.law.refusal import Unlawful

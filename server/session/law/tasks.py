@@ -8,7 +8,7 @@ from server.base.revisions import Edit, require_revision, revision_of
 from server.base.times import VIETNAM
 from server.base.user_text import Paragraphs
 from server.session.law.agenda import end_turn
-from server.session.law.case import (
+from server.session.law.context import (
     CommandContext,
     Events,
     item_of,
@@ -62,13 +62,13 @@ class CorrectNote(Command, Edit):
     text: Paragraphs = Field(max_length=4000)
 
 
-def give_task(case: CommandContext) -> Events:
-    body: GiveTask = case.body
-    state = case.state
-    work = case.state.work
+def give_task(context: CommandContext) -> Events:
+    body: GiveTask = context.body
+    state = context.state
+    work = context.state.work
     require_may_attend(member_of(state, body.person))
     text = _words(body.text, work.tasks_given)
-    due = _deadline(case, body.due)
+    due = _deadline(context, body.due)
     if body.motion is not None:
         motion = motion_of(state, body.motion)
         if motion.result is None or not motion.result.passed:
@@ -95,18 +95,18 @@ def deadline_fits(due: date, now: datetime) -> bool:
     return today <= due <= today + MAX_DEADLINE_AHEAD
 
 
-def _deadline(case: CommandContext, due: date) -> str:
-    if not deadline_fits(due, case.now):
+def _deadline(context: CommandContext, due: date) -> str:
+    if not deadline_fits(due, context.now):
         raise Unlawful("deadline_unfit", day=f"{due:%d/%m/%Y}")
     return due.isoformat()
 
 
-def withdraw_task(case: CommandContext) -> Events:
-    body: TaskCommand = case.body
-    if body.task not in case.state.work.tasks:
+def withdraw_task(context: CommandContext) -> Events:
+    body: TaskCommand = context.body
+    if body.task not in context.state.work.tasks:
         raise Unlawful("entry_unknown")
-    motion = case.state.work.tasks[body.task].motion
-    if motion is not None and case.state.motions[motion].draft is not None:
+    motion = context.state.work.tasks[body.task].motion
+    if motion is not None and context.state.motions[motion].draft is not None:
         raise Unlawful("task_of_adopted_draft")
     return [events.TaskWithdrawn(body.task)]
 
@@ -116,53 +116,55 @@ def review_revision(state: State, task: str) -> str:
     return revision_of(review and (review.outcome, review.result, review.due))
 
 
-def may_show_task(case: CommandContext) -> bool:
-    return case.state.convened.under_law(4) and bool(case.state.convened.tasks)
+def may_show_task(context: CommandContext) -> bool:
+    return context.state.convened.under_law(4) and bool(context.state.convened.tasks)
 
 
-def show_task(case: CommandContext) -> Events:
-    body: TaskCommand = case.body
-    if not may_show_task(case) or all(line.id != body.task for line in case.state.convened.tasks):
+def show_task(context: CommandContext) -> Events:
+    body: TaskCommand = context.body
+    if not may_show_task(context) or all(
+        line.id != body.task for line in context.state.convened.tasks
+    ):
         raise Unlawful("entry_unknown")
     shown = events.TaskShown(body.task)
-    return [] if case.state.history.steps[-1].event == shown else [shown]
+    return [] if context.state.history.steps[-1].event == shown else [shown]
 
 
-def review_task(case: CommandContext) -> Events:
-    body: ReviewTask = case.body
-    if all(line.id != body.task for line in case.state.convened.tasks):
+def review_task(context: CommandContext) -> Events:
+    body: ReviewTask = context.body
+    if all(line.id != body.task for line in context.state.convened.tasks):
         raise Unlawful("entry_unknown")
     if body.outcome == "dropped" and not body.result.strip():
         raise Unlawful("reason_missing")
-    due = _deadline(case, body.due) if body.due and body.outcome == "ongoing" else None
+    due = _deadline(context, body.due) if body.due and body.outcome == "ongoing" else None
     review = events.TaskReviewed(body.task, body.outcome, body.result.strip(), due)
-    if case.state.work.reviews.get(body.task) == review:
+    if context.state.work.reviews.get(body.task) == review:
         return []
-    require_revision(body.revision, review_revision(case.state, body.task))
+    require_revision(body.revision, review_revision(context.state, body.task))
     return [review]
 
 
-def make_petition(case: CommandContext) -> Events:
-    body: MakePetition = case.body
-    work = case.state.work
+def make_petition(context: CommandContext) -> Events:
+    body: MakePetition = context.body
+    work = context.state.work
     if body.person is not None:
-        member_of(case.state, body.person)
+        member_of(context.state, body.person)
     text = _words(body.text, work.petitions_made)
     if any((old.person, old.text) == (body.person, text) for old in work.petitions.values()):
         return []
     return [events.PetitionMade(f"k{work.petitions_made + 1}", body.person, text)]
 
 
-def withdraw_petition(case: CommandContext) -> Events:
-    body: PetitionCommand = case.body
-    if body.petition not in case.state.work.petitions:
+def withdraw_petition(context: CommandContext) -> Events:
+    body: PetitionCommand = context.body
+    if body.petition not in context.state.work.petitions:
         raise Unlawful("entry_unknown")
     return [events.PetitionWithdrawn(body.petition)]
 
 
-def begin_step(case: CommandContext) -> Events:
-    body: BeginStep = case.body
-    state = case.state
+def begin_step(context: CommandContext) -> Events:
+    body: BeginStep = context.body
+    state = context.state
     if state.current != body.item:
         raise Unlawful("item_not_current", number=item_of(state, body.item).label)
     require_no_pending_vote(state)
@@ -175,9 +177,9 @@ def note_revision(note: Note) -> str:
     return revision_of(note.text)
 
 
-def correct_note(case: CommandContext) -> Events:
-    body: CorrectNote = case.body
-    state = case.state
+def correct_note(context: CommandContext) -> Events:
+    body: CorrectNote = context.body
+    state = context.state
     text = body.text.strip()
     note = next((note for note in state.notes if note.id == body.note), None)
     if note is None:

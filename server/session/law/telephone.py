@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 
 from server.base.texts import say
 from server.base.times import clock_vi, date_vi
-from server.session.law.case import Events, motion_of
+from server.session.law.context import Events, motion_of
 from server.session.law.opening import waiting_opens_at
 from server.session.law.refusal import Unlawful
 from server.session.log import events
@@ -129,11 +129,11 @@ def ballot_events(
     return [events.TelephoneBallot(person, hash_call_id(call_id), motion_id, choice)]
 
 
-def require_lawful_entry(state: State, line: events.LoggedEvent) -> None:
+def require_lawful_entry(state: State, entry: events.LoggedEvent) -> None:
     """Raises Unlawful for a caller's entry that the functions above would have refused."""
-    match line.event:
+    match entry.event:
         case events.CallArrived() as arrived:
-            _require_arrival(state, arrived, line.time)
+            _require_arrival(state, arrived, entry.time)
         case events.TelephoneBallot(person, call, motion):
             _require_votable(state, person, call, motion)
         case events.CallEnded(person, call) | events.CallInterrupted(person, call):

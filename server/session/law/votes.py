@@ -8,7 +8,7 @@ from typing import Any
 from server.base.times import to_text
 from server.session.law import drafts, matters, motions, paper_ballots, recording, secret_ballots
 from server.session.law.agenda import proposal
-from server.session.law.case import (
+from server.session.law.context import (
     CommandContext,
     Events,
     item_of,
@@ -52,9 +52,9 @@ from voting.signing import PublicKey
 from voting.threshold import Threshold
 
 
-def propose_motion(case: CommandContext) -> Events:
-    body: ProposeMotion = case.body
-    state = case.state
+def propose_motion(context: CommandContext) -> Events:
+    body: ProposeMotion = context.body
+    state = context.state
     item = item_of(state, body.item)
     if state.current != body.item:
         raise Unlawful("item_not_current", number=item.label)
@@ -83,47 +83,47 @@ def unexplained_wording_warning(state: State, motion: Motion) -> Unlawful | None
     return motions.wording_warning(state, motion.item, motion.text, motion.kind)
 
 
-def open_vote(case: CommandContext) -> Events:
-    body: OpenVote = case.body
-    motion = motion_of(case.state, body.motion)
+def open_vote(context: CommandContext) -> Events:
+    body: OpenVote = context.body
+    motion = motion_of(context.state, body.motion)
     if motion.stage is not MotionStage.PROPOSED:
         raise Unlawful("motion_not_proposed")
     if motion.repeated_by:
         raise Unlawful("motion_replaced")
-    if _on_devices(case, motion):
-        require_openable(case, motion, on_devices=True)
-        _require_seen_without_device(case, motion)
+    if _on_devices(context, motion):
+        require_openable(context, motion, on_devices=True)
+        _require_seen_without_device(context, motion)
     else:
         motion = replace(motion, box=None)
-        require_openable(case, motion)
-    return [opening(case, motion, motion.id)]
+        require_openable(context, motion)
+    return [opening(context, motion, motion.id)]
 
 
-def _on_devices(case: CommandContext, motion: Motion) -> bool:
-    body: OpenVote = case.body
+def _on_devices(context: CommandContext, motion: Motion) -> bool:
+    body: OpenVote = context.body
     if body.on_devices is not None:
         return body.on_devices
-    return motion.slip is not None and secret_ballots.method_for(case.state, motion) == "devices"
+    return motion.slip is not None and secret_ballots.method_for(context.state, motion) == "devices"
 
 
-def _require_seen_without_device(case: CommandContext, motion: Motion) -> None:
-    body: OpenVote = case.body
-    names = ", ".join(map(case.state.name, secret_ballots.without_device(case.state, motion)))
+def _require_seen_without_device(context: CommandContext, motion: Motion) -> None:
+    body: OpenVote = context.body
+    names = ", ".join(map(context.state.name, secret_ballots.without_device(context.state, motion)))
     if names and not body.despite_without_device:
         raise Unlawful("box_without_device", names=names)
 
 
-def require_openable(case: CommandContext, motion: Motion, on_devices: bool = False) -> None:
+def require_openable(context: CommandContext, motion: Motion, on_devices: bool = False) -> None:
     """Raises Unlawful unless a vote on this motion may be opened or repeated now."""
-    require_puttable(case.state, motion, case.now, on_devices)
+    require_puttable(context.state, motion, context.now, on_devices)
     if on_devices and motion.stage is MotionStage.VOID:
-        secret_ballots.request(case.state, motion)
+        secret_ballots.request(context.state, motion)
     elif on_devices:
-        secret_ballots.require_parts(case, motion)
-        secret_ballots.require_ready(case.state, motion)
+        secret_ballots.require_parts(context, motion)
+        secret_ballots.require_ready(context.state, motion)
     elif motion.slip is not None:
-        paper_ballots.require_board(case.state, motion)
-    recording.require_recording(case)
+        paper_ballots.require_board(context.state, motion)
+    recording.require_recording(context)
 
 
 def require_puttable(state: State, motion: Motion, now: datetime, on_devices: bool) -> None:
@@ -182,12 +182,12 @@ def _too_few(motion: Motion, count: Quorum) -> Unlawful:
     return Unlawful(code, missing=missing, present=count.present, base=count.base, needed=needed)
 
 
-def opening(case: CommandContext, motion: Motion, motion_id: str) -> events.VoteOpened:
-    body: VoteOpening = case.body
+def opening(context: CommandContext, motion: Motion, motion_id: str) -> events.VoteOpened:
+    body: VoteOpening = context.body
     # No client that knows drafts is too old to give a reason.
     why_ordinary = (body.why_ordinary or "") if motion.draft else body.why_ordinary
-    base = base_now(case.state, motion.rule.base)
-    board = paper_ballots.counters(case.state, motion) if motion.on_paper else ()
+    base = base_now(context.state, motion.rule.base)
+    board = paper_ballots.counters(context.state, motion) if motion.on_paper else ()
     return events.VoteOpened(
         motion_id,
         motion.rule.rule_version,
@@ -195,43 +195,43 @@ def opening(case: CommandContext, motion: Motion, motion_id: str) -> events.Vote
         base.members,
         tuple((person, why.value) for person, why in base.excluded),
         motion.rule.threshold.needed(base.size),
-        len(voters_now(case.state, motion)),
-        to_text(case.now + timedelta(seconds=body.seconds)),
+        len(voters_now(context.state, motion)),
+        to_text(context.now + timedelta(seconds=body.seconds)),
         base.if_voting,
         motion.slip,
         motion.box.board if motion.box else board,
         motions.wording_override_reason(
-            unexplained_wording_warning(case.state, motion), why_ordinary
+            unexplained_wording_warning(context.state, motion), why_ordinary
         ),
-        motions.queue_override_reason(case.state, body.why_unheard),
+        motions.queue_override_reason(context.state, body.why_unheard),
         motion.box.id if motion.box else None,
     )
 
 
-def repeat_vote(case: CommandContext) -> Events:
-    body: OpenVote = case.body
-    state = case.state
+def repeat_vote(context: CommandContext) -> Events:
+    body: OpenVote = context.body
+    state = context.state
     void = motion_of(state, body.motion)
     if void.stage is not MotionStage.VOID or void.repeated_by is not None:
         raise Unlawful("motion_not_void")
-    on_devices = _on_devices(case, void)
-    require_openable(case, void, on_devices)
+    on_devices = _on_devices(context, void)
+    require_openable(context, void, on_devices)
     again = proposal(state, void.item, void.text, void.kind.value, void.attempt + 1, void.id)
     again = replace(again, matter=void.matter, why_ordinary=void.why_ordinary)
     again = replace(again, hash=void.hash, draft=void.draft)
     fresh = replace(void, id=again.motion, box=None, boxes_requested=0)
-    opened = opening(case, fresh, again.motion)  # also refuses an order without its reasons
+    opened = opening(context, fresh, again.motion)  # also refuses an order without its reasons
     if not on_devices:
         return [again, opened]
-    _require_seen_without_device(case, void)
+    _require_seen_without_device(context, void)
     order = events.OpeningOrder(body.seconds, body.why_ordinary, body.why_unheard)
     return [again, replace(secret_ballots.request(state, fresh), opens=order)]
 
 
-def extend_vote(case: CommandContext) -> Events:
-    body: ExtendVote = case.body
-    motion = _open(case.state, body.motion)
-    until = max(case.now, motion.closes_at or case.now) + timedelta(seconds=body.seconds)
+def extend_vote(context: CommandContext) -> Events:
+    body: ExtendVote = context.body
+    motion = _open(context.state, body.motion)
+    until = max(context.now, motion.closes_at or context.now) + timedelta(seconds=body.seconds)
     return [events.VoteExtended(motion.id, to_text(until))]
 
 
@@ -289,13 +289,15 @@ def read_ballot(
     return SignedBallot(ballot, signature), motion, key
 
 
-def cast_ballot(case: CommandContext) -> Events:
-    body: CastBallot = case.body
-    state = case.state
-    signed, motion, key = read_ballot(state, case.actor, body.ballot.model_dump(), body.signature)
-    verdict = accept(signed, state.ledger, _as_opened_by_name(state, motion), key, case.now)
+def cast_ballot(context: CommandContext) -> Events:
+    body: CastBallot = context.body
+    state = context.state
+    signed, motion, key = read_ballot(
+        state, context.actor, body.ballot.model_dump(), body.signature
+    )
+    verdict = accept(signed, state.ledger, _as_opened_by_name(state, motion), key, context.now)
     match verdict:
-        case Accepted(repeated=True) if motion.ballots[case.actor].by_telephone:
+        case Accepted(repeated=True) if motion.ballots[context.actor].by_telephone:
             raise Unlawful("ballot_superseded")
         case Accepted(repeated=True):
             return []
@@ -307,9 +309,9 @@ def cast_ballot(case: CommandContext) -> Events:
             raise Unlawful(f"ballot_{verdict.code.value}")
 
 
-def enter_hand(case: CommandContext) -> Events:
-    body: EnterHand = case.body
-    state = case.state
+def enter_hand(context: CommandContext) -> Events:
+    body: EnterHand = context.body
+    state = context.state
     motion = motion_of(state, body.motion)
     present_member(state, body.person)
     in_room = [p for p, m in state.members.items() if m.present and m.place is Place.IN_ROOM]
@@ -325,37 +327,37 @@ def enter_hand(case: CommandContext) -> Events:
     return [events.HandEntered(motion.id, body.person, body.choice)]
 
 
-def close_vote(case: CommandContext) -> Events:
-    body: CloseVote = case.body
-    motion = _open(case.state, body.motion)
+def close_vote(context: CommandContext) -> Events:
+    body: CloseVote = context.body
+    motion = _open(context.state, body.motion)
     if box := motion.box:
-        secret_ballots.require_closable(case.state, motion, box)
-    gone = not_voted_and_dropped(case.state, motion)
+        secret_ballots.require_closable(context.state, motion, box)
+    gone = not_voted_and_dropped(context.state, motion)
     if gone and not body.despite_disconnected:
-        names = ", ".join(case.state.name(person) for person in gone)
+        names = ", ".join(context.state.name(person) for person in gone)
         raise Unlawful("voters_disconnected", count=len(gone), names=names)
     closed = events.VoteClosed(motion.id, gone)
     return [closed, events.BoxClosed(motion.id, box.id, box.counted)] if box else [closed]
 
 
-def object_to_vote(case: CommandContext) -> Events:
-    body: Objection = case.body
-    motion = motion_of(case.state, body.motion)
-    present_member(case.state, case.actor)
+def object_to_vote(context: CommandContext) -> Events:
+    body: Objection = context.body
+    motion = motion_of(context.state, body.motion)
+    present_member(context.state, context.actor)
     if not motion.pending:
         raise Unlawful("objection_too_late")
     if not body.text.strip():
         raise Unlawful("text_missing")
-    return [events.ObjectionRaised(motion.id, case.actor, body.text.strip())]
+    return [events.ObjectionRaised(motion.id, context.actor, body.text.strip())]
 
 
-def announce(case: CommandContext) -> Events:
-    body: MotionCommand = case.body
-    motion = motion_of(case.state, body.motion)
-    require_announceable(case, motion)
+def announce(context: CommandContext) -> Events:
+    body: MotionCommand = context.body
+    motion = motion_of(context.state, body.motion)
+    require_announceable(context, motion)
     if motion.slip is not None:
-        counted = paper_ballots.announcement(case.state, motion)
-        return [counted, *drafts.result_events(case.state, motion, counted.passed)]
+        counted = paper_ballots.announcement(context.state, motion)
+        return [counted, *drafts.result_events(context.state, motion, counted.passed)]
     count = tally_of(motion)
     return [
         events.VoteAnnounced(
@@ -369,27 +371,27 @@ def announce(case: CommandContext) -> Events:
             count.passed,
             count.sentence_vi,
         ),
-        *(matters.consequence_events(case.state, motion) if count.passed else ()),
-        *drafts.result_events(case.state, motion, count.passed),
+        *(matters.consequence_events(context.state, motion) if count.passed else ()),
+        *drafts.result_events(context.state, motion, count.passed),
     ]
 
 
-def require_announceable(case: CommandContext, motion: Motion) -> None:
+def require_announceable(context: CommandContext, motion: Motion) -> None:
     if motion.stage is MotionStage.OPEN:
         raise Unlawful("vote_not_closed")
     if motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_announce")
     if motion.box is not None:
-        secret_ballots.require_parts(case, motion)
-        secret_ballots.require_counted(case.state, motion.box)
+        secret_ballots.require_parts(context, motion)
+        secret_ballots.require_counted(context.state, motion.box)
     elif motion.slip is not None:
-        paper_ballots.require_confirmed(case.state, motion)
-    recording.require_recording(case)
+        paper_ballots.require_confirmed(context.state, motion)
+    recording.require_recording(context)
 
 
-def void_vote(case: CommandContext) -> Events:
-    body: VoidVote = case.body
-    motion = motion_of(case.state, body.motion)
+def void_vote(context: CommandContext) -> Events:
+    body: VoidVote = context.body
+    motion = motion_of(context.state, body.motion)
     if motion.stage is MotionStage.ANNOUNCED:
         raise Unlawful("vote_already_announced")
     if not motion.pending:

@@ -72,5 +72,5 @@ def make_entry(
     """The log entry of an event. `salt` is 32 random bytes, so a hash reveals no short text."""
     body = canonical_bytes({"command": command, "data": to_data(event)}).decode()
     payload_hash = hash_payload(salt.hex(), body)
-    line = Entry(session, seq, prev, event.TYPE, time, actor, payload_hash, "", salt.hex(), body)
-    return replace(line, hash=statement_hash(line.header()))
+    entry = Entry(session, seq, prev, event.TYPE, time, actor, payload_hash, "", salt.hex(), body)
+    return replace(entry, hash=statement_hash(entry.header()))

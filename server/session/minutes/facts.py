@@ -245,21 +245,21 @@ def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
     state = initial_state(session, log[0])
     read: State | None = None
     ended = None
-    course = log
+    entries = log
     for index, logged in enumerate(log[1:], 2):
         if isinstance(logged.event, events.MinutesRead) and ended is None:
             read = state if logged.event.verbatim else None
         state = apply(state, logged)
         if isinstance(logged.event, ENDS) and ended is None:
             ended = state
-            course = log[:index]
+            entries = log[:index]
     if ended is None or ended.opened_at is None:
         raise NotEnded("the session has not ended, or was never opened")
-    at = course[-1].time
+    at = entries[-1].time
     agreed = read is not None and ended.stage is Stage.CLOSED
     with in_wording(state.convened.wording):
         return FoldedLog(
-            replace(session_facts(ended, at, course), numbers=state.numbers),
+            replace(session_facts(ended, at, entries), numbers=state.numbers),
             session_facts(read, at) if read is not None and agreed else None,
             state,
         )

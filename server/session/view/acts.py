@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.law.refusal import Unlawful
 from server.session.log.state import State
 from server.session.view.models import Act, NextStep, Refusal
@@ -24,12 +24,12 @@ def as_refusal(refused: Unlawful) -> Refusal:
 
 
 def checked_step(
-    case: CommandContext, shown: Act, others: list[Act], obstacle: Callable[[], None]
+    context: CommandContext, shown: Act, others: list[Act], obstacle: Callable[[], None]
 ) -> NextStep:
     try:
         obstacle()
     except Unlawful as refused:
-        remedies = _switching_off(case.state, refused)
+        remedies = _switching_off(context.state, refused)
         return NextStep(act=shown, blocked=as_refusal(refused), others=[*remedies, *others])
     return NextStep(act=shown, blocked=None, others=others)
 

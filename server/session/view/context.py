@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal
 
-from server.session.law.case import ExternalFacts, RecorderFacts
+from server.session.law.context import ExternalFacts, RecorderFacts
 from voting.translatable import Language
 
 ConnectionQuality = Literal["good", "fair", "poor", "none"]

@@ -30,14 +30,14 @@ class ViewVersion:
     """One version of a session's views for all viewers; `cost` is its CPU time in seconds."""
 
     def __init__(
-        self, number: int, parts: SharedViewParts, lines: EntryReader, cost: float = 0.0
+        self, number: int, parts: SharedViewParts, read_entries: EntryReader, cost: float = 0.0
     ) -> None:
         self.number = number
         self.state = parts.state
         self.cost = cost
         self._parts = parts
         self._fields = set(parts.shared_fields)  # those that are the same for all
-        self._lines = lines
+        self._read_entries = read_entries
         self._alike: dict[Language, dict[str, Any]] = {}
         self._views: dict[Viewer, dict[str, Any]] = {}
         self._headers: dict[int, list[dict[str, Any]]] = {}  # of the entries after that one
@@ -96,8 +96,8 @@ class ViewVersion:
 
     def _headers_after(self, seq: int) -> list[dict[str, Any]]:
         if seq not in self._headers:
-            lines = self._lines(seq, self.state.seq)
-            self._headers[seq] = [header_of(line).model_dump() for line in lines]
+            entries = self._read_entries(seq, self.state.seq)
+            self._headers[seq] = [header_of(entry).model_dump() for entry in entries]
         return self._headers[seq]
 
 

@@ -3,7 +3,7 @@
 from datetime import datetime
 from enum import Enum, auto
 
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.log.attendance import base_now, not_voted_and_dropped, tally_of
 from server.session.log.decided import overtaken_by_draft
 from server.session.log.state import Motion, MotionStage, State
@@ -107,10 +107,10 @@ def still_to_vote(motion: Motion) -> list[str]:
     return [person for person in motion.base.members if not motion.has_voted(person)]
 
 
-def with_own_ballot(case: CommandContext, motion: Motion, shown: models.Motion) -> models.Motion:
-    own = _own_ballot(motion, case.actor)
-    if shown.box and case.actor:
-        own["box"] = own_box_view(case, motion, shown.box)
+def with_own_ballot(context: CommandContext, motion: Motion, shown: models.Motion) -> models.Motion:
+    own = _own_ballot(motion, context.actor)
+    if shown.box and context.actor:
+        own["box"] = own_box_view(context, motion, shown.box)
     return shown.model_copy(update=own)
 
 

@@ -32,8 +32,8 @@ from typing import Any
 from server.base.texts import say
 from server.session.law import draft_votes, matters, motions, secret_ballots
 from server.session.law.agenda import next_item
-from server.session.law.case import CommandContext, check_preconditions
 from server.session.law.commands import LAWS
+from server.session.law.context import CommandContext, check_preconditions
 from server.session.law.drafts import require_revisable
 from server.session.law.leaderless import closes_without_chair
 from server.session.law.missing_draft import lacks_its_draft
@@ -64,16 +64,16 @@ from voting.paper import Slip
 MAX_OFFERED = 3  # items that were put off, as second buttons; the agenda has them all
 
 
-def next_step(case: CommandContext) -> NextStep:
+def next_step(context: CommandContext) -> NextStep:
     """Returns the chair's next action, or what another member may do or must wait for."""
-    state = case.state
+    state = context.state
     if state.stage in ENDED:
         return NextStep(act=None, blocked=None, others=[])
-    if case.actor == state.chair:
-        step = _chair(case)
+    if context.actor == state.chair:
+        step = _chair(context)
         successor = [make_act("name_secretary", "name-secretary")] if _nobody_writes(state) else []
         return step.model_copy(update={"others": [*step.others, *successor, *_ways_out(state)]})
-    return _other(case)
+    return _other(context)
 
 
 def _ways_out(state: State) -> list[Act]:
@@ -110,66 +110,70 @@ def waiting_for(code: str, **params: str | int) -> Refusal:
     )
 
 
-def _plain(case: CommandContext, code: str, command: str, *others: Act, **body: Any) -> NextStep:
+def _plain(context: CommandContext, code: str, command: str, *others: Act, **body: Any) -> NextStep:
     shown = make_act(code, command, body)
-    return checked_step(case, shown, list(others), lambda: check_preconditions(LAWS[command], case))
+    return checked_step(
+        context, shown, list(others), lambda: check_preconditions(LAWS[command], context)
+    )
 
 
-def _chair(case: CommandContext) -> NextStep:
-    state = case.state
+def _chair(context: CommandContext) -> NextStep:
+    state = context.state
     match state.stage:
         case Stage.CONVENED | Stage.WAITING:
-            return _plain(case, "open", "open")
+            return _plain(context, "open", "open")
         case Stage.OPEN if state.secretary is None:
-            return _plain(case, "name_secretary", "name-secretary")
+            return _plain(context, "name_secretary", "name-secretary")
         case Stage.OPEN:
-            return _plain(case, "start_roll_call", "start-roll-call")
+            return _plain(context, "start_roll_call", "start-roll-call")
         case Stage.ROLL_CALL:
             return _plain(
-                case, "finish_roll_call", "finish-roll-call", make_act("adjourn", "adjourn")
+                context, "finish_roll_call", "finish-roll-call", make_act("adjourn", "adjourn")
             )
         case Stage.AGENDA:
-            return _plain(case, "approve_agenda", "approve-agenda", make_act("adjourn", "adjourn"))
+            return _plain(
+                context, "approve_agenda", "approve-agenda", make_act("adjourn", "adjourn")
+            )
         case Stage.ITEMS:
-            return _item_step(case)
+            return _item_step(context)
         case Stage.CONCLUDING:
-            return _plain(case, "read_minutes", "read-minutes")
+            return _plain(context, "read_minutes", "read-minutes")
         case Stage.MINUTES:
-            return _minutes_step(case)
+            return _minutes_step(context)
         case Stage.RECESS:
-            return _plain(case, "resume", "resume")
+            return _plain(context, "resume", "resume")
         case _:
             return NextStep(act=None, blocked=None, others=[])
 
 
-def _minutes_step(case: CommandContext) -> NextStep:
-    state = case.state
+def _minutes_step(context: CommandContext) -> NextStep:
+    state = context.state
     if must_read_again(state):
-        return _plain(case, "read_minutes", "read-minutes")
+        return _plain(context, "read_minutes", "read-minutes")
     if not state.minutes_agreed:
-        return _plain(case, "agree_minutes", "agree-minutes", minutes_hash=state.minutes_hash)
-    return _plain(case, "close", "close")
+        return _plain(context, "agree_minutes", "agree-minutes", minutes_hash=state.minutes_hash)
+    return _plain(context, "close", "close")
 
 
-def _item_step(case: CommandContext) -> NextStep:
-    state = case.state
+def _item_step(context: CommandContext) -> NextStep:
+    state = context.state
     recess = make_act("recess", "recess")
     if state.pending is not None:
-        return pending_step(case, state.pending)
+        return pending_step(context, state.pending)
     if state.current is not None:
-        return _current_step(case, state.items[state.current])
+        return _current_step(context, state.items[state.current])
     item = next_item(state)
     if item is None:
-        return _last_step(case, recess)
+        return _last_step(context, recess)
     return checked_step(
-        case, _start(item), [recess], lambda: check_preconditions(LAWS["start-item"], case)
+        context, _start(item), [recess], lambda: check_preconditions(LAWS["start-item"], context)
     )
 
 
-def _last_step(case: CommandContext, recess: Act) -> NextStep:
+def _last_step(context: CommandContext, recess: Act) -> NextStep:
     """Offers to conclude the session, naming any postponed items that remain."""
-    later = [i for i in case.state.items.values() if i.stage is ItemStage.POSTPONED]
-    step = _plain(case, "conclude", "conclude", *map(_start, later[:MAX_OFFERED]), recess)
+    later = [i for i in context.state.items.values() if i.stage is ItemStage.POSTPONED]
+    step = _plain(context, "conclude", "conclude", *map(_start, later[:MAX_OFFERED]), recess)
     if step.act is not None and later:
         step.act.params["postponed"] = ", ".join(str(i.label) for i in later)
     return step
@@ -179,20 +183,20 @@ def _start(item: Item) -> Act:
     return make_act("start_item", "start-item", {"item": item.line.id}, number=item.label)
 
 
-def _current_step(case: CommandContext, item: Item) -> NextStep:
-    state = case.state
+def _current_step(context: CommandContext, item: Item) -> NextStep:
+    state = context.state
     line = item.line
     due = line.kind == "vote" and not item_decided(state, line.id)
     postpone = make_act("postpone_item", "postpone-item", {"item": line.id}, number=item.label)
     others = [*_floor_acts(state), postpone]
     finish = make_act("finish_item", "finish-item", {"item": line.id}, number=item.label)
     if offers := draft_offers(state):
-        return _draft_step(case, offers, others if due else [*others, finish])
+        return _draft_step(context, offers, others if due else [*others, finish])
     others = [*editing_acts(state), *others]
     motion = matters.next_to_put(state)
     if motion and (due or not lacks_its_draft(state, motion)):
         bound = due or pending_election_round(state, line.id)
-        return vote_step(case, motion, others if bound else [*others, finish])
+        return vote_step(context, motion, others if bound else [*others, finish])
     if again := matters.round_to_ask(state):
         shown = matter_act(state, Purpose.SECOND_ROUND, of=again.id)
         return NextStep(act=shown, blocked=None, others=[*others, finish])
@@ -212,7 +216,7 @@ def _current_step(case: CommandContext, item: Item) -> NextStep:
             number=item.label,
         )
         return checked_step(
-            case, shown, others, lambda: check_preconditions(LAWS["propose-motion"], case)
+            context, shown, others, lambda: check_preconditions(LAWS["propose-motion"], context)
         )
     return NextStep(act=finish, blocked=None, others=others)
 
@@ -238,16 +242,16 @@ class Offer:
     motion: Motion | None = None
 
 
-def _draft_step(case: CommandContext, offers: list[Offer], others: list[Act]) -> NextStep:
+def _draft_step(context: CommandContext, offers: list[Offer], others: list[Act]) -> NextStep:
     for offer in offers:
         if offer.motion:
-            offer.act.params.update(opening_questions(case.state, offer.motion))
+            offer.act.params.update(opening_questions(context.state, offer.motion))
     shown = offers[0].act
     motion = offers[0].motion
     others = [*(offer.act for offer in offers[1:]), *others]
     if motion is None:
         return NextStep(act=shown, blocked=None, others=others)
-    return checked_step(case, shown, others, lambda: require_ready_to_vote(case, motion))
+    return checked_step(context, shown, others, lambda: require_ready_to_vote(context, motion))
 
 
 def _floor_acts(state: State) -> list[Act]:
@@ -258,24 +262,24 @@ def _floor_acts(state: State) -> list[Act]:
     return []
 
 
-def _other(case: CommandContext) -> NextStep:
-    state = case.state
-    member = state.members[case.actor]
-    take = _if_lawful(case, make_act("take_chair", "take-chair", name=state.name(state.chair)))
+def _other(context: CommandContext) -> NextStep:
+    state = context.state
+    member = state.members[context.actor]
+    take = _if_lawful(context, make_act("take_chair", "take-chair", name=state.name(state.chair)))
     # The session secretary's, once nobody entitled to the chair has been here long enough.
-    end = _if_lawful(case, _end_leaderless(state))
+    end = _if_lawful(context, _end_leaderless(state))
     others = [*take, *end]
     may_check_in = state.roll_seq > 0 and (not member.checked_in or member.checked_in_by_telephone)
     if may_check_in and not member.is_excluded:
         return NextStep(act=make_act("check_in", "check-in"), blocked=None, others=others)
     motion = state.pending
-    if motion is not None and motion.base and case.actor in motion.base:
+    if motion is not None and motion.base and context.actor in motion.base:
         if motion.stage is MotionStage.OPEN and motion.slip is None:
-            code = "cast_ballot" if motion.cast_of(case.actor) is None else "change_ballot"
+            code = "cast_ballot" if motion.cast_of(context.actor) is None else "change_ballot"
             shown = make_act(code, "cast-ballot", {"motion": motion.id})
             return NextStep(act=shown, blocked=None, others=others)
-        if secret_ballots.may_mark(case):
-            code = "change_slip" if motion.has_voted(case.actor) else "mark_slip"
+        if secret_ballots.may_mark(context):
+            code = "change_slip" if motion.has_voted(context.actor) else "mark_slip"
             shown = make_act(code, "show-slip", {"motion": motion.id})
             return NextStep(act=shown, blocked=None, others=others)
         in_room = motion.on_paper and motion.stage is MotionStage.OPEN
@@ -295,9 +299,9 @@ def _end_leaderless(state: State) -> Act:
     return make_act("close_leaderless", "end-leaderless", body)
 
 
-def _if_lawful(case: CommandContext, shown: Act) -> list[Act]:
+def _if_lawful(context: CommandContext, shown: Act) -> list[Act]:
     try:
-        check_preconditions(LAWS[shown.command], case)
+        check_preconditions(LAWS[shown.command], context)
     except Unlawful:
         return []
     return [shown]

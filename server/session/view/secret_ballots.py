@@ -5,7 +5,7 @@ from datetime import datetime
 from server.base.texts import say
 from server.session.law import secret_ballots
 from server.session.law.box_follow_up import order_holds
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.log.box_state import BoxStage
 from server.session.log.state import Motion, MotionStage, State
 from server.session.view.box_models import BoxVote
@@ -34,15 +34,15 @@ def box_view(state: State, motion: Motion, names: bool, now: datetime) -> BoxVot
     )
 
 
-def own_box_view(case: CommandContext, motion: Motion, shown: BoxVote) -> BoxVote:
-    state = case.state
-    me = case.actor
+def own_box_view(context: CommandContext, motion: Motion, shown: BoxVote) -> BoxVote:
+    state = context.state
+    me = context.actor
     box = motion.box
     mine = box.ballots.get(me) if box else None
     presides = me in (state.chair, state.secretary)
     own = {
         "my_ballot": mine.ballot if mine else None,
-        "without_part": secret_ballots.trustees_without_part(box, case.facts) if box else [],
+        "without_part": secret_ballots.trustees_without_part(box, context.facts) if box else [],
         "my_slip_shown": me in shown.marking,
         "exposure_warning": exposure_warning(state, motion) if presides else "",
     }

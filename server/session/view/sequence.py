@@ -9,8 +9,8 @@ from dataclasses import replace
 
 from server.session.law import applicable, secret_ballots
 from server.session.law.agenda import next_item
-from server.session.law.case import CommandContext, check_preconditions
 from server.session.law.commands import LAWS, allowed_commands
+from server.session.law.context import CommandContext, check_preconditions
 from server.session.law.corrections import previous_item
 from server.session.law.refusal import Unlawful
 from server.session.law.scoring import score_outdated
@@ -31,29 +31,29 @@ from server.session.view.telephone import with_call_steps
 from voting.kinds import MONTHLY
 
 
-def step_in_sequence(case: CommandContext) -> NextStep:
-    return with_call_steps(case, _agenda_step(case))
+def step_in_sequence(context: CommandContext) -> NextStep:
+    return with_call_steps(context, _agenda_step(context))
 
 
-def _agenda_step(case: CommandContext) -> NextStep:
-    step = next_step(case)
-    if step.act is None or case.actor != case.state.chair:
+def _agenda_step(context: CommandContext) -> NextStep:
+    step = next_step(context)
+    if step.act is None or context.actor != context.state.chair:
         return step
-    first = _first(case, step)
-    others = [_joined(case.state, act) for act in step.others] + _way_back(case)
-    if first and first.command == "review-task" and (scoring := _scoring(case)):
+    first = _first(context, step)
+    others = [_joined(context.state, act) for act in step.others] + _way_back(context)
+    if first and first.command == "review-task" and (scoring := _scoring(context)):
         others.insert(0, scoring)
-    act = _joined(case.state, step.act)
+    act = _joined(context.state, step.act)
     joined = NextStep(act=act, blocked=step.blocked, others=others, first=first)
-    return with_resolution_stated(case.state, joined)
+    return with_resolution_stated(context.state, joined)
 
 
-def _way_back(case: CommandContext) -> list[Act]:
+def _way_back(context: CommandContext) -> list[Act]:
     """Offers the previous item, passing over one that only stands for reading the minutes."""
-    state = case.state
+    state = context.state
     held = {key: item for key, item in state.items.items() if not is_only_minutes(item.line)}
     item = previous_item(replace(state, items=held))
-    if item is None or not allowed_commands(case, ["reopen-item"]):
+    if item is None or not allowed_commands(context, ["reopen-item"]):
         return []
     line = item.line
     return [make_act("previous_item", "reopen-item", {"item": line.id}, number=item.label)]
@@ -98,57 +98,59 @@ def _unscored(state: State) -> bool:
     return state.convened.kind in MONTHLY and not state.work.score_agreed
 
 
-def _first(case: CommandContext, step: NextStep) -> Act | None:
-    state = case.state
-    if state.stage in COUNTED and not state.members[case.actor].checked_in:
-        return _own_check_in(case)
+def _first(context: CommandContext, step: NextStep) -> Act | None:
+    state = context.state
+    if state.stage in COUNTED and not state.members[context.actor].checked_in:
+        return _own_check_in(context)
     if motion := state.pending:
-        return _own_ballot(case, motion) or (None if step.blocked else _floor_in_vote(case, motion))
+        return _own_ballot(context, motion) or (
+            None if step.blocked else _floor_in_vote(context, motion)
+        )
     if step.blocked and step.blocked.code != "floor_held":
         return None
-    if speaker := _next_speaker(case):
+    if speaker := _next_speaker(context):
         return speaker
     end_floor = next((act for act in step.others if act.command == "end-floor"), None)
     if step.blocked or (end_floor and step.act and step.act.command == "finish-item"):
         return end_floor
-    return _task_review(case) or _scoring(case)
+    return _task_review(context) or _scoring(context)
 
 
-def _own_ballot(case: CommandContext, motion: Motion) -> Act | None:
-    if secret_ballots.may_mark(case):
-        voted = motion.has_voted(case.actor)
+def _own_ballot(context: CommandContext, motion: Motion) -> Act | None:
+    if secret_ballots.may_mark(context):
+        voted = motion.has_voted(context.actor)
         return None if voted else make_act("mark_slip", "show-slip", {"motion": motion.id})
-    due = applicable.may_cast(case) and motion.cast_of(case.actor) is None
+    due = applicable.may_cast(context) and motion.cast_of(context.actor) is None
     return make_act("cast_ballot", "cast-ballot", {"motion": motion.id}) if due else None
 
 
-def _floor_in_vote(case: CommandContext, motion: Motion) -> Act | None:
+def _floor_in_vote(context: CommandContext, motion: Motion) -> Act | None:
     """Lets a member who may want to object speak before the vote is closed or announced."""
-    floor = case.state.floor
+    floor = context.state.floor
     if floor and motion.opened_at and floor.began_at >= motion.opened_at:
         return make_act("end_floor", "end-floor")
-    return _next_speaker(case, passed_over=motion.unheard)
+    return _next_speaker(context, passed_over=motion.unheard)
 
 
-def _own_check_in(case: CommandContext) -> Act:
-    if case.state.convened.one_room:
-        return make_act("own_check_in", "mark-in-room", {"person": case.actor})
+def _own_check_in(context: CommandContext) -> Act:
+    if context.state.convened.one_room:
+        return make_act("own_check_in", "mark-in-room", {"person": context.actor})
     return make_act("own_check_in", "check-in")
 
 
-def _next_speaker(case: CommandContext, passed_over: tuple[str, ...] = ()) -> Act | None:
-    state = case.state
+def _next_speaker(context: CommandContext, passed_over: tuple[str, ...] = ()) -> Act | None:
+    state = context.state
     waiting = (member for member in state.queue if member not in passed_over)
     person = next(filter(state.can_speak, waiting), None)
-    if person is None or not allowed_commands(case, ["give-floor"]):
+    if person is None or not allowed_commands(context, ["give-floor"]):
         return None
     return make_act("give_floor", "give-floor", {"person": person}, name=state.name(person))
 
 
-def _task_review(case: CommandContext) -> Act | None:
+def _task_review(context: CommandContext) -> Act | None:
     """Returns the review of the next task that an earlier session left open."""
-    waiting = tasks_to_review(case.state)
-    if not waiting or not allowed_commands(case, ["review-task"]):
+    waiting = tasks_to_review(context.state)
+    if not waiting or not allowed_commands(context, ["review-task"]):
         return None
     task = waiting[0]
     return make_act(
@@ -156,19 +158,19 @@ def _task_review(case: CommandContext) -> Act | None:
     )
 
 
-def _scoring(case: CommandContext) -> Act | None:
-    state = case.state
-    score = case.state.work.score
-    if not (time_to_score(state) and allowed_commands(case, ["claim-score"])):
+def _scoring(context: CommandContext) -> Act | None:
+    state = context.state
+    score = context.state.work.score
+    if not (time_to_score(state) and allowed_commands(context, ["claim-score"])):
         return None
     if state.work.score_agreed and state.minutes_agreed:
         return None
-    if score is None or score_outdated(case):
+    if score is None or score_outdated(context):
         return make_act("claim_score" if score is None else "claim_score_again", "claim-score")
     if state.work.score_agreed:
         return None
     try:
-        check_preconditions(LAWS["agree-score"], case)
+        check_preconditions(LAWS["agree-score"], context)
     except Unlawful:  # without the quorum, the session goes on with its score unapproved
         return None
     return make_act("agree_score", "agree-score", {"total": score.total}, total=score.total)

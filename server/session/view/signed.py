@@ -23,32 +23,32 @@ def sign_head(keys: Keyring, state: State) -> Head:
     )
 
 
-def header_of(line: Entry) -> EventHeader:
+def header_of(entry: Entry) -> EventHeader:
     return EventHeader(
-        seq=line.seq,
-        prev=line.prev,
-        type=line.type,
-        time=line.time,
-        actor=line.actor,
-        payload_hash=line.payload_hash,
-        hash=line.hash,
+        seq=entry.seq,
+        prev=entry.prev,
+        type=entry.type,
+        time=entry.time,
+        actor=entry.actor,
+        payload_hash=entry.payload_hash,
+        hash=entry.hash,
     )
 
 
-def sign_ack(keys: Keyring, line: Entry, subject: str) -> Ack:
+def sign_ack(keys: Keyring, entry: Entry, subject: str) -> Ack:
     """Signs the acknowledgement of a log entry. Call it only once the entry is durable."""
     statement: dict[str, Any] = {
         "purpose": "ack",
-        "session": line.session,
-        "seq": line.seq,
-        "hash": line.hash,
-        "time": line.time,
+        "session": entry.session,
+        "seq": entry.seq,
+        "hash": entry.hash,
+        "time": entry.time,
         "subject": subject,
     }
     return Ack(
-        seq=line.seq,
-        hash=line.hash,
-        time=from_text(line.time),
+        seq=entry.seq,
+        hash=entry.hash,
+        time=from_text(entry.time),
         key_id=keys.seal.key_id,
         signature=keys.seal.sign(statement),
         subject=subject,

@@ -2,8 +2,8 @@
 
 from datetime import datetime, timedelta
 
-from server.session.law.case import CommandContext
 from server.session.law.commands import allowed_commands
+from server.session.law.context import CommandContext
 from server.session.law.tasks import note_revision
 from server.session.log.stages import ENDED
 from server.session.log.state import Note, State
@@ -32,16 +32,17 @@ def view(
 def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
     """Builds one viewer's session view from the parts that all viewers share."""
     state = parts.state
-    context = parts.context
+    view_context = parts.context
     me = viewer.person if viewer.person in state.members else None
     presides = me is not None and me in (state.chair, state.secretary)
     text = _minutes(parts, presides)
     named = parts.named if state.convened.under_law(4) else state
-    case = CommandContext(named, None, me or "", parts.now, context.facts(viewer.factor_at))
+    context = CommandContext(named, None, me or "", parts.now, view_context.facts(viewer.factor_at))
     shown = [
-        with_own_ballot(case, motion, parts.motion(motion, visibility_for(motion, me, presides)))
+        with_own_ballot(context, motion, parts.motion(motion, visibility_for(motion, me, presides)))
         for motion in state.motions.values()
     ]
+    no_step = models.NextStep(act=None, blocked=None, others=[])
     return models.SessionView(
         **parts.shared_fields,
         me=me,
@@ -49,19 +50,19 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
         motion=next((s for s in shown if s.id == current_motion_id(state)), None),
         motions=shown,
         notes=[_note(state, n) for n in state.notes if presides or (me and n.person == me)],
-        documents=_documents(context, state.members[me].line.member_id if me else None),
-        room_code=context.room_code if presides else None,
+        documents=_documents(view_context, state.members[me].line.member_id if me else None),
+        room_code=view_context.room_code if presides else None,
         check=parts.check if presides else None,
         minutes_draft=text,
         minutes_hash=text_hash(text) if text else "",
-        next=step_in_sequence(case) if me else models.NextStep(act=None, blocked=None, others=[]),
-        may=allowed_commands(case) if me else [],
+        next=step_in_sequence(context) if me else no_step,
+        may=allowed_commands(context) if me else [],
         my_mutes={source: seq for (person, source), seq in state.muted.items() if person == me},
         my_counter=_my_counter(state, me),
         my_last_ballot=_my_last_ballot(state, me),
-        reminded_at=_reminded_at(state, me, context),
+        reminded_at=_reminded_at(state, me, view_context),
         factor_fresh_until=_fresh_until(state, viewer),
-        device_certified=_certified(state, me, viewer, context),
+        device_certified=_certified(state, me, viewer, view_context),
         my_keys=_my_keys(state, me),
     )
 

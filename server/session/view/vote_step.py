@@ -2,7 +2,7 @@
 
 from server.session.law import motions, secret_ballots
 from server.session.law import votes as decide_votes
-from server.session.law.case import CommandContext, require_quorum
+from server.session.law.context import CommandContext, require_quorum
 from server.session.law.opening import abbreviate_names
 from server.session.log.attendance import not_voted_and_dropped
 from server.session.log.decided import board_of, with_device
@@ -21,15 +21,15 @@ _REMEDIES = {
 _DURATIONS = (120, 180, 300, 600)  # seconds; among those that the console lists
 
 
-def pending_step(case: CommandContext, motion: Motion) -> NextStep:
-    state = case.state
+def pending_step(context: CommandContext, motion: Motion) -> NextStep:
+    state = context.state
     body = {"motion": motion.id}
     void = make_act("void_vote", "void-vote", body)
     if motion.stage is MotionStage.CLOSED:
         code = "announce_box" if motion.box else "announce_paper" if motion.slip else "announce"
         shown = make_act(code, "announce", body, objections=len(motion.objections))
         return checked_step(
-            case, shown, [void], lambda: decide_votes.require_announceable(case, motion)
+            context, shown, [void], lambda: decide_votes.require_announceable(context, motion)
         )
     if motion.on_paper:
         return NextStep(
@@ -56,28 +56,30 @@ def pending_step(case: CommandContext, motion: Motion) -> NextStep:
     if warning := exposure_warning(state, motion):
         shown.params["exposure"] = warning
     return checked_step(
-        case, shown, [extend, void], lambda: secret_ballots.require_closable(state, motion, box)
+        context, shown, [extend, void], lambda: secret_ballots.require_closable(state, motion, box)
     )
 
 
-def require_ready_to_vote(case: CommandContext, motion: Motion, on_devices: bool = False) -> None:
+def require_ready_to_vote(
+    context: CommandContext, motion: Motion, on_devices: bool = False
+) -> None:
     """Also requires the session's quorum, which an election's smaller base does not imply."""
-    decide_votes.require_openable(case, motion, on_devices)
-    require_quorum(case.state)
+    decide_votes.require_openable(context, motion, on_devices)
+    require_quorum(context.state)
 
 
-def vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
+def vote_step(context: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
     """Returns the chair's button to start a vote, offering paper and devices if both work."""
-    state = case.state
+    state = context.state
     if motion.slip is None or not motions.devices_allowed(state, motion.kind, motion.item):
-        return _opening_step(case, motion, others)
+        return _opening_step(context, motion, others)
     if not secret_ballots.paper_possible(state, motion):
-        return _box_step(case, motion, others)
+        return _box_step(context, motion, others)
     method = secret_ballots.method_for(state, motion)
     afar = any(
         state.members[p].place is Place.REMOTE for p in secret_ballots.present_voters(state, motion)
     )
-    ways = [_box_step(case, motion, others), _opening_step(case, motion, others)]
+    ways = [_box_step(context, motion, others), _opening_step(context, motion, others)]
     step, other = ways if method == "devices" or (method == "either" and afar) else ways[::-1]
     if other.act and other.blocked is None and other.act.command != "propose-matter":
         step.others.insert(0, other.act)
@@ -94,12 +96,12 @@ def _board_for(state: State, way: NextStep, on_devices: bool) -> Act | None:
     return make_act(f"board_for_{'devices' if on_devices else 'paper'}", board.command, board.body)
 
 
-def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
-    state = case.state
+def _box_step(context: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
+    state = context.state
     body = {"motion": motion.id}
     if motion.stage is MotionStage.PROPOSED and motion.box is None:
         shown = make_act("request_box", "request-box", body)
-        step = checked_step(case, shown, others, lambda: _require_key(state, motion))
+        step = checked_step(context, shown, others, lambda: _require_key(state, motion))
         return _with_remedy(state, step)
     verb = "repeat" if motion.stage is MotionStage.VOID else "open"
     borrowers = secret_ballots.without_device(state, motion)
@@ -108,7 +110,9 @@ def _box_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextSt
     chosen["seconds"] = _seconds_for(motion.slip.rows if motion.slip else 1, len(borrowers))
     number = state.items[motion.item].label
     shown = make_act(f"{verb}_box", f"{verb}-vote", chosen, number=number)
-    step = checked_step(case, shown, others, lambda: require_ready_to_vote(case, motion, True))
+    step = checked_step(
+        context, shown, others, lambda: require_ready_to_vote(context, motion, True)
+    )
     if step.blocked is None:
         prompts = {"without_device": without, "exposure": exposure_warning(state, motion)}
         prompts = opening_questions(state, motion) | prompts | {"recount": ""}
@@ -149,10 +153,10 @@ def _with_remedy(state: State, step: NextStep) -> NextStep:
     return step
 
 
-def _opening_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
+def _opening_step(context: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
     """Returns the step that opens or repeats a public vote or a paper ballot."""
-    state = case.state
-    number = case.state.items[motion.item].label
+    state = context.state
+    number = context.state.items[motion.item].label
     verb = "repeat" if motion.stage is MotionStage.VOID else "open"
     code = f"{verb}_paper" if motion.slip else f"{verb}_vote"
     shown = make_act(code, f"{verb}-vote", {"motion": motion.id}, number=number)
@@ -160,7 +164,7 @@ def _opening_step(case: CommandContext, motion: Motion, others: list[Act]) -> Ne
         shown.body["on_devices"] = False
         if warning := exposure_warning(state, motion):
             shown.params["exposure"] = warning
-    step = checked_step(case, shown, others, lambda: require_ready_to_vote(case, motion))
+    step = checked_step(context, shown, others, lambda: require_ready_to_vote(context, motion))
     if step.blocked is None:
         shown.params.update(opening_questions(state, motion))
     return _with_remedy(state, step)

@@ -76,7 +76,7 @@ def _entry(row: Row[Any]) -> Entry:
 def append(
     conn: Connection,
     session_id: str,
-    lines: Sequence[Entry],
+    entries: Sequence[Entry],
     stage: str,
     opened_at: datetime | None,
     closed_at: datetime | None,
@@ -89,22 +89,22 @@ def append(
     Two writers who read the same head both reach the insert; the unique (session, seq) lets one
     through and the other starts over.
     """
-    before = (lines[0].seq - 1, "" if lines[0].prev == GENESIS else lines[0].prev)
+    before = (entries[0].seq - 1, "" if entries[0].prev == GENESIS else entries[0].prev)
     if head(conn, session_id) != before:
         raise HeadMoved
     try:
-        conn.execute(_ADD_HEADERS, [_header_row(entry) for entry in lines])
-        conn.execute(_ADD_PAYLOADS, [_payload_row(entry) for entry in lines])
+        conn.execute(_ADD_HEADERS, [_header_row(entry) for entry in entries])
+        conn.execute(_ADD_PAYLOADS, [_payload_row(entry) for entry in entries])
         columns = {
-            "head_seq": lines[-1].seq,
-            "head_hash": lines[-1].hash,
+            "head_seq": entries[-1].seq,
+            "head_hash": entries[-1].hash,
             "stage": stage,
             "opened_at": opened_at,
             "closed_at": closed_at,
             **(appointed or {}),
         }
         conn.execute(_MOVE_HEAD, {"session": session_id, **columns})
-        notifications.notify_appended(conn, session_id, lines[-1].seq)
+        notifications.notify_appended(conn, session_id, entries[-1].seq)
     except IntegrityError:
         raise HeadMoved from None
     except OperationalError as error:
@@ -113,16 +113,16 @@ def append(
         raise
 
 
-def _header_row(line: Entry) -> dict[str, Any]:
-    return {**_header_columns(line), "session_id": line.session, "hash": line.hash}
+def _header_row(entry: Entry) -> dict[str, Any]:
+    return {**_header_columns(entry), "session_id": entry.session, "hash": entry.hash}
 
 
-def _header_columns(line: Entry) -> dict[str, Any]:
-    return {name: value for name, value in line.header().items() if name != "session"}
+def _header_columns(entry: Entry) -> dict[str, Any]:
+    return {name: value for name, value in entry.header().items() if name != "session"}
 
 
-def _payload_row(line: Entry) -> dict[str, Any]:
-    return {"session_id": line.session, "seq": line.seq, "salt": line.salt, "body": line.body}
+def _payload_row(entry: Entry) -> dict[str, Any]:
+    return {"session_id": entry.session, "seq": entry.seq, "salt": entry.salt, "body": entry.body}
 
 
 def set_countersigned(conn: Connection, session_id: str, seq: int) -> None:

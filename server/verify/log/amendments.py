@@ -66,16 +66,16 @@ def listed_names(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     }
 
 
-def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> Finding:
+def amendment_note(entry: VerifiedEntry, before: Row, starts_at: datetime) -> Finding:
     """Describes how an amendment changed the previous summons, and its stated reason."""
-    data = line.data or {}
+    data = entry.data or {}
     then, now = ({row["id"]: row for row in summons["roster"]} for summons in (before, data))
     both = [(then[person], row) for person, row in now.items() if person in then]
 
     def differing(*fields: str) -> list[str]:
         return [new["name"] for old, new in both if any(old[f] != new[f] for f in fields)]
 
-    hours = int((starts_at - line.time).total_seconds() // 3600)
+    hours = int((starts_at - entry.time).total_seconds() // 3600)
     notice = (
         phrase("summons.hours_before", hours=hours) if hours > 0 else phrase("summons.at_the_start")
     )
@@ -107,7 +107,7 @@ def amendment_note(line: VerifiedEntry, before: Row, starts_at: datetime) -> Fin
     shares = phrase("summons.shares", old=old, new=new) if old != new else ""
     reason = str(data["reason"]).rstrip(". ")
     return finding(
-        "summons.amended", line.seq, seq=line.seq, changes=changes, reason=reason, shares=shares
+        "summons.amended", entry.seq, seq=entry.seq, changes=changes, reason=reason, shares=shares
     )
 
 

@@ -70,12 +70,12 @@ class BoxVoteChecker:
             return phrase("box_votes.wrong_threshold")
         return ""
 
-    def read(self, line: VerifiedEntry, data: Data) -> str:
-        before, after = _STEPS.get(line.type, ("", self.stage))
+    def read(self, entry: VerifiedEntry, data: Data) -> str:
+        before, after = _STEPS.get(entry.type, ("", self.stage))
         if self.stage != before or data.get("box", self.box.id) != self.box.id:
             return phrase("box_votes.out_of_order")
         self.stage = after
-        match line.type:
+        match entry.type:
             case "box-keyed":
                 return self._keyed(data)
             case "vote-opened":
@@ -87,7 +87,7 @@ class BoxVoteChecker:
             case "box-closed":
                 return self._closed(data)
             case "box-share":
-                return self._share(line, data)
+                return self._share(entry, data)
             case "box-counted":
                 return self._counted(data)
             case "count-announced":
@@ -136,7 +136,7 @@ class BoxVoteChecker:
             return phrase("box_votes.other_ballots", people=names)
         return "" if len(counted) == len(listed) else phrase("box_votes.counted_twice")
 
-    def _share(self, line: VerifiedEntry, data: Data) -> str:
+    def _share(self, entry: VerifiedEntry, data: Data) -> str:
         trustee = data["trustee"]
         opened = self.opened
         if opened is None or trustee not in self.box.trustees or trustee in self.shares:
@@ -146,7 +146,7 @@ class BoxVoteChecker:
             return phrase("box_votes.too_few", count=len(self.last))
         if trustee in self.box.board:
             statement = self.box.share_statement(data)
-            if line.actor != trustee or not self._signed(statement, data["signature"]):
+            if entry.actor != trustee or not self._signed(statement, data["signature"]):
                 return phrase("box_votes.share_signature", person=self._name(trustee))
         return ""
 

@@ -91,15 +91,15 @@ class DraftChecker:
         """Whether the draft checks need the content of an entry of this type."""
         return kind in DRAFT_ENTRY_TYPES or (kind == "motion-proposed" and bool(self.versions))
 
-    def contradiction(self, line: VerifiedEntry, data: Data) -> str:
+    def contradiction(self, entry: VerifiedEntry, data: Data) -> str:
         """How the entry contradicts the entries before it; empty if it does not."""
-        if line.type != "task-given" and self.tasks_owed:
+        if entry.type != "task-given" and self.tasks_owed:
             return phrase("drafts.tasks_owed")
-        if self.result and not self._carried_out(self.result, line, data):
-            return join([phrase("drafts.against_vote"), self._where(line, data)], "")
-        if line.type in DRAFT_ENTRY_TYPES:
-            return self._about_draft(line, data)
-        match line.type:
+        if self.result and not self._carried_out(self.result, entry, data):
+            return join([phrase("drafts.against_vote"), self._where(entry, data)], "")
+        if entry.type in DRAFT_ENTRY_TYPES:
+            return self._about_draft(entry, data)
+        match entry.type:
             case "motion-proposed" if data.get("draft"):
                 return self._unaskable(data)
             case "vote-opened" if motion := self.motions.get(data["motion"]):
@@ -114,14 +114,14 @@ class DraftChecker:
             case _:
                 return ""
 
-    def _carried_out(self, result: _PartResult, line: VerifiedEntry, data: Data) -> bool:
-        by_vote = line.type == "draft-revised" and data["cause"] == "voted"
+    def _carried_out(self, result: _PartResult, entry: VerifiedEntry, data: Data) -> bool:
+        by_vote = entry.type == "draft-revised" and data["cause"] == "voted"
         version = self._revised(data) if by_vote else self.versions[result.item]
         if changed_besides(self.versions[result.item].text["parts"], version.text, result.part):
             return False
         return (version.words(result.part, result.cell) == result.words) == result.has_them
 
-    def _about_draft(self, line: VerifiedEntry, data: Data) -> str:
+    def _about_draft(self, entry: VerifiedEntry, data: Data) -> str:
         name = data.get("amendment")
         if name is not None and name not in self.amendments:
             return phrase("drafts.amendment_unknown")
@@ -130,15 +130,15 @@ class DraftChecker:
         if item not in self.items:
             return phrase("drafts.not_allowed")
         if item in self.adopted or item == self.voting:
-            return join([phrase("drafts.frozen"), self._where(line, data)], "")
+            return join([phrase("drafts.frozen"), self._where(entry, data)], "")
         if data.get("comment") is not None and self.comments.get(data["comment"]) != item:
             return phrase("drafts.comment_unknown")
         number = self.versions[item].number if item in self.versions else 0
-        match line.type:
+        match entry.type:
             case "draft-revised" if data["version"] != number + 1:
                 return phrase("drafts.version_number")
             case "draft-revised" if statement_hash(self._revised(data).text) != data["hash"]:
-                return join([phrase("drafts.wrong_hash"), self._where(line, data)], "")
+                return join([phrase("drafts.wrong_hash"), self._where(entry, data)], "")
             case "draft-revised" if not is_well_formed(self._revised(data).text["parts"]):
                 return phrase("drafts.malformed")
             case "draft-revised" if data["cause"] == "voted" and self.result is None:
@@ -158,9 +158,9 @@ class DraftChecker:
             case _:
                 return ""
 
-    def _where(self, line: VerifiedEntry, data: Data) -> str:
+    def _where(self, entry: VerifiedEntry, data: Data) -> str:
         """Names the parts that a draft revision changes, for a fault message."""
-        if line.type != "draft-revised" or data["item"] not in self.versions:
+        if entry.type != "draft-revised" or data["item"] not in self.versions:
             return ""
         before = self.versions[data["item"]]
         changed = _changed_places(before.text, self._revised(data).text)
@@ -189,11 +189,11 @@ class DraftChecker:
         }
         return Version(data["item"], data["version"], data["hash"], text)
 
-    def follow(self, line: VerifiedEntry, data: Data) -> None:
+    def follow(self, entry: VerifiedEntry, data: Data) -> None:
         owed = self.tasks_owed
         self.tasks_owed = []
         self.result = None
-        match line.type:
+        match entry.type:
             case "item-added":
                 self.items.add(data["item"])
             case "draft-revised":
@@ -218,7 +218,7 @@ class DraftChecker:
                 self.voting = None
             case kind if kind in _RESULTS and data["motion"] in self.motions:
                 self.voting = None
-                self._announced(line.seq, self.motions[data["motion"]], data["passed"])
+                self._announced(entry.seq, self.motions[data["motion"]], data["passed"])
             case "task-given" if owed:
                 self.tasks.add(data["id"])
                 self.tasks_owed = owed[1:]

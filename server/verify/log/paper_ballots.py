@@ -54,31 +54,31 @@ class PaperVoteChecker:
         in_room = [name for name, person in self.roll.people.items() if person.in_room]
         self.voters.update(self.method.voters(self.motion.base, self.roll.present, in_room))
 
-    def read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
+    def read(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> str:
         if not self.counting:
             return phrase("paper_ballots.not_counting")
-        if line.type == "count-announced":
+        if entry.type == "count-announced":
             return self._announced(data)
-        if line.actor not in self.board:
+        if entry.actor not in self.board:
             return phrase("paper_ballots.not_the_board")
-        if line.type == "count-confirmed":
-            return self._confirmed(line, data)
-        self.changed = line.seq
+        if entry.type == "count-confirmed":
+            return self._confirmed(entry, data)
+        self.changed = entry.seq
         self.confirmed = {}
-        if line.type == "sheet-photographed":
+        if entry.type == "sheet-photographed":
             self.photo = hashlib.sha256(base64.b64decode(data["jpeg"])).hexdigest()
             return "" if self.photo == data["sha256"] else phrase("paper_ballots.photo_altered")
         self.figures = data["sheet"]
         wrong = any(mismatches(self.method.slip, sheet_of(data["sheet"]), len(self.voters)))
         return phrase("counting.wrong_sum") if wrong else ""
 
-    def _confirmed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
+    def _confirmed(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> str:
         statement = data["statement"]
         seen = data["statement"]["seen_seq"]
-        key = self.roll.people[line.actor].keys.get(statement["device"])
+        key = self.roll.people[entry.actor].keys.get(statement["device"])
         if key is None or not key.verify(statement, data["signature"]):
             return phrase("paper_ballots.wrong_signature")
-        if not 0 < self.changed <= seen < line.seq:
+        if not 0 < self.changed <= seen < entry.seq:
             return phrase("paper_ballots.unseen")
         expected = {
             "purpose": "count",
@@ -88,14 +88,14 @@ class PaperVoteChecker:
             "names": list(self.method.slip.names),
             "sheet": self.figures,
             "photo": self.photo,
-            "member": line.actor,
+            "member": entry.actor,
             "device": key.key_id,
             "seen_seq": seen,
             "seen_head": self.heads[seen - 1],
         }
         if statement != expected:
             return phrase("paper_ballots.signed_other")
-        self.confirmed[line.actor] = key.key_id
+        self.confirmed[entry.actor] = key.key_id
         return ""
 
     def _announced(self, data: Mapping[str, Any]) -> str:

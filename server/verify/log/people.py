@@ -93,11 +93,13 @@ class AttendanceChecker:
         """The members who are present only through a telephone call."""
         return frozenset(name for name in self.telephones.counted if self.people[name].needs_call)
 
-    def read(self, line: VerifiedEntry, heads: list[str]) -> None:
-        self._read(line, heads)
+    def read(self, entry: VerifiedEntry, heads: list[str]) -> None:
+        self._read(entry, heads)
         before = self.telephones.counted
-        if fault := self.telephones.read(line):
-            self.faults.append(finding("check_ins.call_invalid", line.seq, seq=line.seq, why=fault))
+        if fault := self.telephones.read(entry):
+            self.faults.append(
+                finding("check_ins.call_invalid", entry.seq, seq=entry.seq, why=fault)
+            )
         for name in before ^ self.telephones.counted:
             person = self.people[name]
             if name not in before and person.dropped:
@@ -106,23 +108,23 @@ class AttendanceChecker:
             elif name in before and person.here and person.needs_call:
                 person.here = False
                 person.dropped = True
-                if line.actor == "system":
-                    person.call_lost = line.seq
+                if entry.actor == "system":
+                    person.call_lost = entry.seq
         if self.telephones.turned_away:
             self.telephones.turned_away.difference_update(self.present)
 
-    def _read(self, line: VerifiedEntry, heads: list[str]) -> None:
-        data = line.data or {}
+    def _read(self, entry: VerifiedEntry, heads: list[str]) -> None:
+        data = entry.data or {}
         person = self.people.get(str(data.get("person", "")))
-        match line.type:
+        match entry.type:
             case "roll-call-started":
-                self.roll_seq = line.seq
+                self.roll_seq = entry.seq
             case "summons-amended":
-                self._amended(line, data)
+                self._amended(entry, data)
             case "device-certified" if person:
-                self._certified(line, person, data)
+                self._certified(entry, person, data)
             case "device-key-revoked" if person:
-                self._revoked(line, person, data)
+                self._revoked(entry, person, data)
             case "connected" if person:
                 person.connected = True
                 if person.dropped and not person.by_telephone:
@@ -130,32 +132,32 @@ class AttendanceChecker:
                     person.dropped = False
             case "disconnected" if person:
                 person.connected = False
-                person.cut_off = line.time
+                person.cut_off = entry.time
                 calling = data["person"] in self.telephones.counted
                 if person.here and not person.in_room and not calling:
                     person.here = False
                     person.dropped = True
             case "checked-in" if person:
-                self._checked_in(line, person, data, heads)
+                self._checked_in(entry, person, data, heads)
             case "check-in-struck" if person:
-                self._struck(line, person)
+                self._struck(entry, person)
             case "standing-noted" if person:
                 self._noted(person, data)
             case "marked-absent" if person:
                 person.excused = bool(data["with_reason"])
             case "readmitted" if person:
-                self._readmitted(line, person)
+                self._readmitted(entry, person)
             case "left" | "removed" if person:
                 person.was_checked_in = person.here or person.dropped
                 person.here = person.dropped = False
                 person.gone = True
-                person.removed = line.type == "removed"
+                person.removed = entry.type == "removed"
             case _:
                 pass
 
-    def _readmitted(self, line: VerifiedEntry, person: Person) -> None:
+    def _readmitted(self, entry: VerifiedEntry, person: Person) -> None:
         if not person.removed or person.barred:
-            self.faults.append(finding("check_ins.readmitted", line.seq, seq=line.seq))
+            self.faults.append(finding("check_ins.readmitted", entry.seq, seq=entry.seq))
             return
         person.removed = person.connected = False
         if person.was_checked_in:
@@ -163,13 +165,13 @@ class AttendanceChecker:
             person.dropped = not person.in_room
             person.gone = False
 
-    def _amended(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _amended(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         rows = data["roster"]
         listed = {row["id"]: row["member_id"] for row in rows}
         ids = listed | self.member_ids
         once = len(listed) == len(rows) and len(set(ids.values())) == len(ids)
         if not once or not listed.items() <= ids.items():
-            self.faults.append(finding("check_ins.roster_invalid", line.seq, seq=line.seq))
+            self.faults.append(finding("check_ins.roster_invalid", entry.seq, seq=entry.seq))
         known = self.former | self.people
         self.member_ids = ids
         self.people = Known()
@@ -199,39 +201,41 @@ class AttendanceChecker:
             person.here = person.dropped = person.connected = False
             person.gone = True
 
-    def _certified(self, line: VerifiedEntry, person: Person, data: Mapping[str, Any]) -> None:
+    def _certified(self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any]) -> None:
         try:
             key = PublicKey.from_text(data["spki"])
         except VotingError:
-            self.faults.append(finding("check_ins.key_unusable", line.seq, seq=line.seq))
+            self.faults.append(finding("check_ins.key_unusable", entry.seq, seq=entry.seq))
             return
-        if key.key_id != data["key_id"] or line.actor != data["person"]:
-            self.faults.append(finding("check_ins.certificate_invalid", line.seq, seq=line.seq))
+        if key.key_id != data["key_id"] or entry.actor != data["person"]:
+            self.faults.append(finding("check_ins.certificate_invalid", entry.seq, seq=entry.seq))
             return
         if key.key_id in person.revoked:
-            self.faults.append(finding("check_ins.certified_again", line.seq, seq=line.seq))
+            self.faults.append(finding("check_ins.certified_again", entry.seq, seq=entry.seq))
             return
         person.keys[key.key_id] = key
         self.certificates += 1
 
-    def _revoked(self, line: VerifiedEntry, person: Person, data: Mapping[str, Any]) -> None:
+    def _revoked(self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any]) -> None:
         by = data["person"] if data["by"] == "member" else "system"
-        if line.actor != by or person.keys.pop(data["key_id"], None) is None:
-            self.faults.append(finding("check_ins.revocation_invalid", line.seq, seq=line.seq))
+        if entry.actor != by or person.keys.pop(data["key_id"], None) is None:
+            self.faults.append(finding("check_ins.revocation_invalid", entry.seq, seq=entry.seq))
             return
-        person.revoked[data["key_id"]] = line.seq
+        person.revoked[data["key_id"]] = entry.seq
         self.revocations += 1
 
     def _checked_in(
-        self, line: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
+        self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
     ) -> None:
         if person.barred:
-            self.faults.append(finding("check_ins.barred", line.seq, seq=line.seq))
+            self.faults.append(finding("check_ins.barred", entry.seq, seq=entry.seq))
             return
         if data["how"] == "device":
-            fault = self._signed(line, person, data, heads)
+            fault = self._signed(entry, person, data, heads)
             if fault:
-                self.faults.append(finding("check_ins.invalid", line.seq, seq=line.seq, why=fault))
+                self.faults.append(
+                    finding("check_ins.invalid", entry.seq, seq=entry.seq, why=fault)
+                )
                 return
             self.signed_check_ins += 1
         person.unmarked = replace(person, unmarked=None) if data["how"] == "secretary" else None
@@ -240,10 +244,10 @@ class AttendanceChecker:
         person.in_room = data["place"] == "in_room"
         person.by_telephone = data["how"] == "telephone"
 
-    def _struck(self, line: VerifiedEntry, person: Person) -> None:
+    def _struck(self, entry: VerifiedEntry, person: Person) -> None:
         before = person.unmarked
         if before is None or not person.here:
-            self.faults.append(finding("check_ins.struck", line.seq, seq=line.seq))
+            self.faults.append(finding("check_ins.struck", entry.seq, seq=entry.seq))
             return
         cut_off = before.dropped and (before.by_telephone or not person.connected)
         person.by_telephone = before.by_telephone
@@ -255,7 +259,7 @@ class AttendanceChecker:
         person.unmarked = None
 
     def _signed(
-        self, line: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
+        self, entry: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
     ) -> str:
         statement = data["statement"] or {}
         key = person.keys.get(statement.get("device", ""))
@@ -267,10 +271,10 @@ class AttendanceChecker:
             return phrase("check_ins.not_certified")
         if not key.verify(statement, data["signature"] or ""):
             return phrase("check_ins.wrong_signature")
-        if statement["session"] != line.session or statement["installation"] != self.installation:
+        if statement["session"] != entry.session or statement["installation"] != self.installation:
             return phrase("check_ins.other_session")
         seen = statement["seen_seq"]
-        if not self.roll_seq <= seen < line.seq or heads[seen - 1] != statement["seen_head"]:
+        if not self.roll_seq <= seen < entry.seq or heads[seen - 1] != statement["seen_head"]:
             return phrase("check_ins.other_log")
         if statement["counter"] <= person.check_ins.get(key.key_id, 0):
             return phrase("check_ins.replayed")
@@ -294,16 +298,16 @@ def _person(row: Mapping[str, Any]) -> Person:
 def report_single_sign_on(log: Sequence[VerifiedEntry], findings: Findings) -> None:
     """Reports who checked in after single sign-on, and who checked their second factor."""
     ways: dict[tuple[str, str], dict[str, None]] = {}
-    for line in log:
-        data = line.data or {}
-        if line.type != "checked-in" or (sso := data.get("sso")) is None:
+    for entry in log:
+        data = entry.data or {}
+        if entry.type != "checked-in" or (sso := data.get("sso")) is None:
             continue
         allowed = (log[0].data or {}).get("law", 2) >= 2 and data["how"] in ("device", "code")
         if allowed and isinstance(sso, dict) and str(sso.get("factor")) in _FACTORS:
             issuer = str(sso.get("issuer"))[:LONGEST_ISSUER]
             ways.setdefault((issuer, sso["factor"]), {})[str(data["person"])] = None
         else:
-            findings.add("check_ins.sign_in_invalid", line.seq, seq=line.seq)
+            findings.add("check_ins.sign_in_invalid", entry.seq, seq=entry.seq)
     names = names_of(log) if ways else {}
     for (issuer, factor), people in ways.items():
         listed = ", ".join(names.get(person, person) for person in people)
@@ -317,15 +321,15 @@ def report_single_sign_on(log: Sequence[VerifiedEntry], findings: Findings) -> N
 def report_passkey_alone(log: Sequence[VerifiedEntry], findings: Findings) -> None:
     """Reports who checked in after signing in with a passkey and no password."""
     people: dict[str, None] = {}
-    for line in log:
-        data = line.data or {}
-        if line.type != "checked-in" or "passkey_alone" not in data:
+    for entry in log:
+        data = entry.data or {}
+        if entry.type != "checked-in" or "passkey_alone" not in data:
             continue
         allowed = (log[0].data or {}).get("law", 2) >= 3 and data["how"] in ("device", "code")
         if allowed and data["passkey_alone"] is True and "sso" not in data:
             people[str(data["person"])] = None
         else:
-            findings.add("check_ins.sign_in_invalid", line.seq, seq=line.seq)
+            findings.add("check_ins.sign_in_invalid", entry.seq, seq=entry.seq)
     if people:
         names = names_of(log)
         listed = ", ".join(names.get(person, person) for person in people)

@@ -13,9 +13,9 @@ from server.verify.findings import Finding, Findings, Level, finding, fingerprin
 from server.verify.guard import checking, not_checked
 from server.verify.log import tasks
 from server.verify.log.amendments import AMENDED, amendment_note
-from server.verify.log.course import ProcedureChecker
 from server.verify.log.drafts import DRAFT_ENTRY_TYPES
 from server.verify.log.people import AttendanceChecker, report_passkey_alone, report_single_sign_on
+from server.verify.log.procedure import ProcedureChecker
 from server.verify.log.rules import note_decision_mismatches, note_rule_differences
 from server.verify.log.telephone import HOLD_ENTRY_TYPES
 from server.verify.log.votes import VoteChecker
@@ -89,7 +89,7 @@ def _recompute(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSe
     uncounted = uncounted_types(log)
     for entry in log:
         if entry.data is None:
-            reader.course.note_erased(entry.type)
+            reader.procedure.note_erased(entry.type)
             if entry.type not in uncounted:
                 reader.note_erased(entry)
             continue
@@ -116,7 +116,7 @@ class SessionChecker:
         self.heads = [entry.hash for entry in log]
         self.roll = AttendanceChecker(first)
         self.count = VoteChecker(rules, self.roll, log[0].session, self.heads)
-        self.course = ProcedureChecker(first, self.roll)
+        self.procedure = ProcedureChecker(first, self.roll)
         self.minutes_hash = ""
         self.minutes_agreed = False
         self.end: VerifiedEntry | None = None
@@ -131,21 +131,21 @@ class SessionChecker:
         self.erased: list[int] = []  # entries that count, and whose content was destroyed
         self.faults_before: dict[int, int] = {}  # each fault list's length at the first erasure
 
-    def read(self, line: VerifiedEntry) -> None:
-        data = line.data or {}
-        if self.end is not None and line.type not in AFTER_END:
-            self.faults.append(finding("log.after_end", line.seq, seq=line.seq))
+    def read(self, entry: VerifiedEntry) -> None:
+        data = entry.data or {}
+        if self.end is not None and entry.type not in AFTER_END:
+            self.faults.append(finding("log.after_end", entry.seq, seq=entry.seq))
         try:
             # An amendment's chair is looked up on its own roster.
-            if line.type == AMENDED:
-                self.roll.read(line, self.heads)
-            self.course.read(line)
-            if line.type != AMENDED:
-                self.roll.read(line, self.heads)
-            self.count.read(line)
-            self._read(line, data)
+            if entry.type == AMENDED:
+                self.roll.read(entry, self.heads)
+            self.procedure.read(entry)
+            if entry.type != AMENDED:
+                self.roll.read(entry, self.heads)
+            self.count.read(entry)
+            self._read(entry, data)
         except REFUSALS:
-            self.faults.append(finding("log.malformed", line.seq, seq=line.seq))
+            self.faults.append(finding("log.malformed", entry.seq, seq=entry.seq))
 
     def report_interruption(self, error: Exception, findings: Findings) -> None:
         """Reports the faults that were found before a checker raised, and that it stopped."""
@@ -154,16 +154,16 @@ class SessionChecker:
         explained = bool(self.erased) or any(self._faults())
         findings.found.append(not_checked("session", error, explained))
 
-    def note_erased(self, line: VerifiedEntry) -> None:
+    def note_erased(self, entry: VerifiedEntry) -> None:
         """Notes an erased entry, so that later mismatches are not reported as tampering."""
         if not self.erased:
             self.faults_before = {id(faults): len(faults) for faults in self._faults()}
-        self.erased.append(line.seq)
-        if line.type in ENDS:
-            self.end = line
+        self.erased.append(entry.seq)
+        if entry.type in ENDS:
+            self.end = entry
 
     def _faults(self) -> tuple[list[Finding], ...]:
-        return self.roll.faults, self.count.faults, self.faults, self.course.faults
+        return self.roll.faults, self.count.faults, self.faults, self.procedure.faults
 
     def _verdict(self, findings: Findings, faults: list[Finding], fine: Finding) -> None:
         self._report_faults(findings, faults)
@@ -176,18 +176,20 @@ class SessionChecker:
         for fault in faults[certain:]:
             findings.add("log.after_erasure", fault.moment, seq=self.erased[0], what=fault.sentence)
 
-    def _read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        match line.type:
+    def _read(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        match entry.type:
             case "rescheduled" if data.get("rules") is not None:
-                self._ruled(line, data)
+                self._ruled(entry, data)
             case "summons-amended":
-                self.noted.append(amendment_note(line, self.summons, self.course.vacancy.starts_at))
+                self.noted.append(
+                    amendment_note(entry, self.summons, self.procedure.vacancy.starts_at)
+                )
                 self.summons = data
             case "roll-call-finished":
-                self._roll_finished(line, data)
+                self._roll_finished(entry, data)
             case "minutes-read":
                 if hashlib.sha256(data["text"].encode()).hexdigest() != data["hash"]:
-                    self.faults.append(finding("log.minutes_hash", line.seq, seq=line.seq))
+                    self.faults.append(finding("log.minutes_hash", entry.seq, seq=entry.seq))
                 self.minutes_hash = data["hash"]
                 self.minutes_agreed = False
             case "item-reopened":
@@ -196,46 +198,48 @@ class SessionChecker:
             case "minutes-agreed":
                 self.minutes_agreed = data["hash"] == self.minutes_hash
                 if data["hash"] != self.minutes_hash:
-                    self.faults.append(finding("log.other_minutes_agreed", line.seq, seq=line.seq))
+                    self.faults.append(
+                        finding("log.other_minutes_agreed", entry.seq, seq=entry.seq)
+                    )
             case "standing-noted":
-                self._noted(line, data)
+                self._noted(entry, data)
             case "opened":
                 self.recording = data["recorder"] == "recording"
-                self._must_record(line, phrase("log.opening"))
+                self._must_record(entry, phrase("log.opening"))
             case "recorder-changed":
                 self.gaps += data["state"] == "stopped"
                 self.recording = data["state"] == "recording"
             case "vote-opened":
-                self._must_record(line, phrase("log.voting"))
+                self._must_record(entry, phrase("log.voting"))
             case "vote-announced" | "count-announced":
-                self._must_record(line, phrase("log.announcing"))
+                self._must_record(entry, phrase("log.announcing"))
             case "head-witnessed":
-                earlier = 1 <= data["seq"] < line.seq
+                earlier = 1 <= data["seq"] < entry.seq
                 if not earlier or self.heads[data["seq"] - 1] != data["head"]:
-                    self.faults.append(finding("log.other_head", line.seq, seq=line.seq))
+                    self.faults.append(finding("log.other_head", entry.seq, seq=entry.seq))
             case "report-sealed":
                 self.sealed.append(data["sha256"])
             case "report-reviewed":
                 if data["sha256"] not in self.sealed:
-                    self.faults.append(finding("log.review_unknown", line.seq, seq=line.seq))
+                    self.faults.append(finding("log.review_unknown", entry.seq, seq=entry.seq))
                 self.returned = data["sha256"] if data["state"] == "returned" else ""
             case "report-corrected":
-                self._corrected(line, data)
+                self._corrected(entry, data)
             case kind if kind in ENDS:
-                self.end = line
+                self.end = entry
                 if kind == "closed":
-                    self._closed(line, data)
+                    self._closed(entry, data)
             case _:
                 pass
 
-    def _noted(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _noted(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """Notes a member's suspension or reinstatement; people must check the cited document."""
         person = data["person"]
         document = data["document"]
         name = self.roll.people[person].name
         if data["standing"] == "as_convened":
             self.noted.append(
-                finding("log.reinstated", line.seq, seq=line.seq, person=name, document=document)
+                finding("log.reinstated", entry.seq, seq=entry.seq, person=name, document=document)
             )
             return
         if data["since"] is None:
@@ -249,8 +253,8 @@ class SessionChecker:
         self.noted.append(
             finding(
                 "log.barred",
-                line.seq,
-                seq=line.seq,
+                entry.seq,
+                seq=entry.seq,
                 person=name,
                 standing=_BARRED[data["standing"]],
                 day=f"{since:%d/%m/%Y}",
@@ -259,65 +263,65 @@ class SessionChecker:
             )
         )
 
-    def _ruled(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _ruled(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """Switches to the rules that a rescheduling brought, after checking their version."""
         rules = rules_of_log(data["rules"])
         if rules.version != data["rule_version"]:
-            self.faults.append(finding("log.new_rules_version", line.seq, seq=line.seq))
+            self.faults.append(finding("log.new_rules_version", entry.seq, seq=entry.seq))
         self.written_rules = rules
         rules = held_under(rules, self.kind, self.mode)
-        self.rules = self.count.rules = self.course.vacancy.rules = rules
+        self.rules = self.count.rules = self.procedure.vacancy.rules = rules
 
-    def _corrected(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _corrected(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """Checks that a correction is to the latest report, which was sent back, and its number."""
         self.corrections += 1
         newest = self.sealed[-1] if self.sealed else ""
         if data["version"] != self.corrections + 1:
-            self.faults.append(finding("log.correction_number", line.seq, seq=line.seq))
+            self.faults.append(finding("log.correction_number", entry.seq, seq=entry.seq))
         if not self.returned or not data["corrects"] == self.returned == newest:
-            self.faults.append(finding("log.correction_unasked", line.seq, seq=line.seq))
+            self.faults.append(finding("log.correction_unasked", entry.seq, seq=entry.seq))
 
-    def _must_record(self, line: VerifiedEntry, act: str) -> None:
+    def _must_record(self, entry: VerifiedEntry, act: str) -> None:
         if self.rules.flag("recording.required") and not self.recording:
-            self.faults.append(finding("log.unrecorded", line.seq, act=act, seq=line.seq))
+            self.faults.append(finding("log.unrecorded", entry.seq, act=act, seq=entry.seq))
 
-    def _roll_finished(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _roll_finished(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         standings = [person.standing for person in self.roll.people.values()]
         here = self.roll.present
         base = voting_base(standings, here, self.rules, came=self.roll.came)
         count = quorum(base, here, self.rules)
         present = count.present
         if self.rules.share("quorum.of_summoned") and not count.floor_met:
-            self.faults.append(finding("log.no_quorum", line.seq, seq=line.seq))
+            self.faults.append(finding("log.no_quorum", entry.seq, seq=entry.seq))
         if data["present"] != present:
             self.faults.append(
                 finding(
                     "log.wrong_present",
-                    line.seq,
-                    seq=line.seq,
+                    entry.seq,
+                    seq=entry.seq,
                     stated=data["present"],
                     actual=present,
                 )
             )
 
-    def _closed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _closed(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         counts = self._counts()
         for name, number in counts.items():
             if data[name] != number:
                 self.faults.append(
                     finding(
                         "log.wrong_figure",
-                        line.seq,
-                        seq=line.seq,
+                        entry.seq,
+                        seq=entry.seq,
                         figure=_NAMES[name],
                         stated=data[name],
                         actual=number,
                     )
                 )
         if data["minutes_hash"] != self.minutes_hash:
-            self.faults.append(finding("log.other_minutes_closed", line.seq))
+            self.faults.append(finding("log.other_minutes_closed", entry.seq))
         if not self.minutes_agreed:
-            self.faults.append(finding("log.minutes_not_agreed", line.seq))
+            self.faults.append(finding("log.minutes_not_agreed", entry.seq))
 
     def _counts(self) -> dict[str, int]:
         people = self.roll.people.values()
@@ -343,19 +347,19 @@ class SessionChecker:
         roll = self.roll
         count = self.count
         if self.erased:
-            lines = ", ".join(map(str, self.erased))
-            findings.add("log.erased", self.erased[0], entries=lines)
+            numbers = ", ".join(map(str, self.erased))
+            findings.add("log.erased", self.erased[0], entries=numbers)
         self._verdict(findings, roll.faults, _signed(roll.certificates, roll.signed_check_ins))
         report_single_sign_on(self.log, findings)
         report_passkey_alone(self.log, findings)
         self._verdict(findings, count.faults, _recounted(count.ballots, count.announced))
         fine = finding("log.recomputed", guests=self._guests())
         self._verdict(findings, self.faults, fine)
-        fine = finding("log.in_order", count=self.course.read_lines)
-        self._verdict(findings, self.course.faults, fine)
-        if self.course.blind:
+        fine = finding("log.in_order", count=self.procedure.entries_read)
+        self._verdict(findings, self.procedure.faults, fine)
+        if self.procedure.blind:
             findings.add("log.order_unchecked")
-        day = self.course.vacancy.starts_at.astimezone(VIETNAM).date()
+        day = self.procedure.vacancy.starts_at.astimezone(VIETNAM).date()
         first = self.log[0].data or {}
         note_rule_differences(self.written_rules, day, findings, first.get("law", 0))
         if self.mode == ONE_ROOM:
@@ -446,8 +450,8 @@ def check_witness(
     elif used:
         findings.add("log.committee_key", fingerprint=", ".join(used.values()))
     if strange and unknown == "broken":
-        lines = ", ".join(map(str, strange))
-        findings.add("log.countersignature_forged", strange[0], entries=lines)
+        numbers = ", ".join(map(str, strange))
+        findings.add("log.countersignature_forged", strange[0], entries=numbers)
     elif strange:
         findings.add(
             "log.key_unknown" if unknown == "note" else "log.key_absent",
@@ -458,7 +462,7 @@ def check_witness(
         findings.gap("log.not_countersigned")
 
 
-def _upper_statement(line: VerifiedEntry) -> dict[str, Any] | None:
+def _upper_statement(entry: VerifiedEntry) -> dict[str, Any] | None:
     """Returns the statement that the committee signed, if this entry holds its signature."""
     names = {
         "head-witnessed": ("countersignature", ("seq", "head", "received_at")),
@@ -467,12 +471,12 @@ def _upper_statement(line: VerifiedEntry) -> dict[str, Any] | None:
             "report-receipt",
             ("sha256", "number", "committee", "received_at"),
         ),
-    }.get(line.type)
-    if names is None or line.data is None:
+    }.get(entry.type)
+    if names is None or entry.data is None:
         return None
     purpose, fields = names
-    signed_fields = {name: line.data[name] for name in fields}
-    return {"purpose": purpose, "session": line.session, **signed_fields}
+    signed_fields = {name: entry.data[name] for name in fields}
+    return {"purpose": purpose, "session": entry.session, **signed_fields}
 
 
 def _signed(keys: int, check_ins: int) -> Finding:

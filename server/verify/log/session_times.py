@@ -41,7 +41,7 @@ class SessionTimeline:
     working: list[Span] = field(default_factory=list)  # without the breaks
     stops: list[Span] = field(default_factory=list)  # the log says that nothing was recorded
     heads: list[float] = field(default_factory=list)  # the recorder reported its manifest's end
-    lines: list[float] = field(default_factory=list)  # what others wrote from the opening on
+    entries: list[float] = field(default_factory=list)  # what others wrote from the opening on
     gaps: dict[int, tuple[str, int, int]] = field(default_factory=dict)  # track, from, to in ms
     turns: list[FloorTurn] = field(default_factory=list)
     pauses: dict[str, list[Span]] = field(default_factory=dict)  # by person: their slip was open
@@ -107,7 +107,7 @@ def _record(times: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
                 earlier = data.get("since")
                 since = datetime.fromisoformat(earlier).timestamp() if earlier else at
         if times.opened < at <= times.ended and entry.actor not in _NOT_BY_PEOPLE:
-            times.lines.append(at)
+            times.entries.append(at)
     stops += [(since, times.ended)] if since is not None and since < times.ended else []
     times.stops = merge_spans(stops)
 

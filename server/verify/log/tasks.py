@@ -44,37 +44,37 @@ class WorkChecker:
         self.summoned_at: datetime | None = None  # from law 4 on, no paper counts as sent earlier
         self.total: int | None = None
 
-    def contradiction(self, line: VerifiedEntry, data: Data, current: str | None) -> str:
+    def contradiction(self, entry: VerifiedEntry, data: Data, current: str | None) -> str:
         """Returns how an entry on a task, petition, note or score contradicts the log, or ""."""
-        letter = _LETTERS.get(line.type)
-        if letter and data["id"] != f"{letter}{self.entered[line.type] + 1}":
+        letter = _LETTERS.get(entry.type)
+        if letter and data["id"] != f"{letter}{self.entered[entry.type] + 1}":
             return phrase("drafts.number")
-        match line.type:
+        match entry.type:
             case "task-given" if data["motion"] not in (None, *self.passed):
                 return phrase("course.task_not_passed")
             case "task-given" if data["motion"] in self.drafted:
                 return ""  # a deadline may pass between the opening of the vote and its result
-            case "task-given" | "task-reviewed" if _past(data["due"], line):
+            case "task-given" | "task-reviewed" if _past(data["due"], entry):
                 return phrase("course.due_in_past")
             case "task-shown" | "task-reviewed" if data["task"] not in self.brought:
                 return phrase("course.task_unknown")
             case "task-withdrawn" | "petition-withdrawn" | "note-corrected":
                 return (
-                    "" if _about(line, data) in self.standing else phrase("course.not_correctable")
+                    "" if _about(entry, data) in self.standing else phrase("course.not_correctable")
                 )
             case "step-begun" if data["item"] != current:
                 return phrase("course.step_elsewhere")
-            case "score-claimed" if not self._adds_up(line, data):
+            case "score-claimed" if not self._adds_up(entry, data):
                 return phrase("course.wrong_score")
             case "score-agreed" if data["total"] != self.total:
                 return phrase("course.other_score")
             case _:
                 return ""
 
-    def _adds_up(self, line: VerifiedEntry, data: Data) -> bool:
+    def _adds_up(self, entry: VerifiedEntry, data: Data) -> bool:
         rules = self.vacancy.rules
         claimed = {row["key"]: row["points"] for row in data["lines"]}
-        lines = list(score_lines(rules, self._measures(line), claimed))
+        lines = list(score_lines(rules, self._measures(entry), claimed))
         total = sum(row.points for row in lines)
         expected = [
             {**asdict(row), "label": ""} for row in lines
@@ -85,7 +85,7 @@ class WorkChecker:
             and (data["total"], data["grade"]) == (total, grade(total, rules))
         )
 
-    def _measures(self, line: VerifiedEntry) -> dict[str, Measure]:
+    def _measures(self, entry: VerifiedEntry) -> dict[str, Measure]:
         rules = self.vacancy.rules
         starts_at = self.vacancy.starts_at
         people = self.roll.people
@@ -99,7 +99,7 @@ class WorkChecker:
         day = starts_at.astimezone(VIETNAM).date().isoformat()
         done = [task for task, outcome in self.outcomes.items() if outcome == "done"]
         owed = [task for task, due in self.brought.items() if due <= day or task in done]
-        minutes = self.time.until(line.time) // timedelta(minutes=1)
+        minutes = self.time.until(entry.time) // timedelta(minutes=1)
         timely = sum(parse_log_time(at) <= latest for at in self.papers.values())
         if self.summoned_at and self.summoned_at > latest:
             timely = 0
@@ -111,11 +111,11 @@ class WorkChecker:
             "tasks": Measure(len(done), len(owed)),
         }
 
-    def follow(self, line: VerifiedEntry, data: Data) -> None:
-        self.time.follow(line, self.roll.people)
-        match line.type:
+    def follow(self, entry: VerifiedEntry, data: Data) -> None:
+        self.time.follow(entry, self.roll.people)
+        match entry.type:
             case "convened" if self.law >= 4:
-                self.summoned_at = line.time
+                self.summoned_at = entry.time
             case "document-added":
                 self.papers[data["document"]["id"]] = data["document"]["uploaded_at"]
             case "document-withdrawn":
@@ -129,14 +129,14 @@ class WorkChecker:
             case "note-added":
                 if data["kind"] not in ("task", "conclusion"):
                     self.speakers[data["id"]] = data["person"]
-                if (data["kind"], data["person"]) != ("reserved", line.actor):
+                if (data["kind"], data["person"]) != ("reserved", entry.actor):
                     self.standing.add(data["id"])
             case "task-given" | "petition-made":
-                self.entered[line.type] += 1
+                self.entered[entry.type] += 1
                 self.standing.add(data["id"])
             case "task-withdrawn" | "petition-withdrawn" | "note-corrected" if not data.get("text"):
-                self.standing.discard(_about(line, data))
-                self.speakers.pop(_about(line, data), None)
+                self.standing.discard(_about(entry, data))
+                self.speakers.pop(_about(entry, data), None)
             case "task-reviewed":
                 self.outcomes[data["task"]] = data["outcome"]
             case "score-claimed":
@@ -145,10 +145,10 @@ class WorkChecker:
                 pass
 
 
-def _about(line: VerifiedEntry, data: Data) -> str:
+def _about(entry: VerifiedEntry, data: Data) -> str:
     """Returns the id of the task, petition or note that a log entry withdraws or corrects."""
-    return str(data[line.type.partition("-")[0]])
+    return str(data[entry.type.partition("-")[0]])
 
 
-def _past(due: str | None, line: VerifiedEntry) -> bool:
-    return due is not None and date.fromisoformat(due) < line.time.astimezone(VIETNAM).date()
+def _past(due: str | None, entry: VerifiedEntry) -> bool:
+    return due is not None and date.fromisoformat(due) < entry.time.astimezone(VIETNAM).date()

@@ -102,12 +102,12 @@ class CallChecker:
         self.turned_away: set[str] = set()  # ended by the chair or unidentified, and not back
         self.unidentified = 0  # calls that were admitted and never identified
 
-    def read(self, line: VerifiedEntry) -> str:
+    def read(self, entry: VerifiedEntry) -> str:
         """Follows an entry of any type, and returns its fault or ""."""
-        data = line.data or {}
-        self.matters.read(line.type, data)
-        self._follow_summons(line.type, data)
-        fault = self._follow(line, data, str(data.get("person", "")))
+        data = entry.data or {}
+        self.matters.read(entry.type, data)
+        self._follow_summons(entry.type, data)
+        fault = self._follow(entry, data, str(data.get("person", "")))
         self.held = bool(self.calls) and (self.held_by_chair or self.matters.barred(self.rules))
         self.counted = {
             person
@@ -124,8 +124,8 @@ class CallChecker:
             self.calls = {who: call for who, call in self.calls.items() if who in listed}
             self.turned_away &= listed
 
-    def _follow(self, line: VerifiedEntry, data: Data, person: str) -> str:
-        match line.type:
+    def _follow(self, entry: VerifiedEntry, data: Data, person: str) -> str:
+        match entry.type:
             case "call-arrived":
                 self.calls[person] = Call(data["call"])
                 return "" if self._allowed() else phrase("check_ins.calls_not_allowed")
@@ -135,7 +135,7 @@ class CallChecker:
                 call = self.calls.get(person)
                 if call is None or call.id != data["call"]:
                     return phrase("check_ins.call_unknown")
-                return self._change(line, data, person, call)
+                return self._change(entry, data, person, call)
             case kind if kind == "telephone-ballot" or data.get("how") == "telephone":
                 if person not in self.counted:
                     return phrase("check_ins.call_not_counted")
@@ -155,22 +155,22 @@ class CallChecker:
         ruled = rule.value is True and rule.confidence is Confidence.DECIDED
         return ruled and not barred and self.first["mode"] != ONE_ROOM
 
-    def _change(self, line: VerifiedEntry, data: Data, person: str, call: Call) -> str:
-        if line.type == "call-ended":
+    def _change(self, entry: VerifiedEntry, data: Data, person: str, call: Call) -> str:
+        if entry.type == "call-ended":
             del self.calls[person]
-            if line.actor != "system" or (call.admitted and not call.identified):
+            if entry.actor != "system" or (call.admitted and not call.identified):
                 self.turned_away.add(person)
-        elif line.type == "call-interrupted":
+        elif entry.type == "call-interrupted":
             call.interrupted = bool(data["interrupted"])
         elif self.held:
             return phrase("check_ins.call_on_hold")
-        elif line.type == "call-admitted":
+        elif entry.type == "call-admitted":
             call.admitted = True
             self.unidentified += 1
         elif not call.admitted or call.interrupted:
             return phrase("check_ins.call_unheard")
         else:
-            call.vouchers.add(line.actor)
+            call.vouchers.add(entry.actor)
             if data["identified"] and not call.identified:
                 call.identified = True
                 self.unidentified -= 1

@@ -33,25 +33,25 @@ class ChairVacancyChecker:
         self.asked_at: datetime | None = None  # when the still inactive chair was asked
         self.heard: set[str] = set()  # the others who have acted since
 
-    def read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        match line.type:
+    def read(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        match entry.type:
             case "waiting-opened":
-                self.waiting_at = line.time
+                self.waiting_at = entry.time
             case "rescheduled":
                 self.starts_at = parse_log_time(data["starts_at"])
             case "summons-amended":
                 self._amended(data)
             case "chair-taken" | "chair-handed":
                 self.chair = data["person"]
-                self.passed_at = line.time
+                self.passed_at = entry.time
                 self.asked_at = None
             case "chair-asked":
-                self.asked_at = line.time
+                self.asked_at = entry.time
                 self.heard = set()
             case _:
                 pass
-        self.heard.add(line.actor)
-        if line.actor == self.chair:
+        self.heard.add(entry.actor)
+        if entry.actor == self.chair:
             self.asked_at = None
 
     def _amended(self, data: Mapping[str, Any]) -> None:
@@ -80,13 +80,13 @@ class ChairVacancyChecker:
         times = [time for time in (chair.cut_off, self.passed_at) if time is not None]
         return max(times or (self.waiting_at, self.starts_at))
 
-    def may_take_chair(self, line: VerifiedEntry, stage: str) -> bool:
+    def may_take_chair(self, entry: VerifiedEntry, stage: str) -> bool:
         """Whether the chair had been away or unresponsive long enough for a takeover."""
         absent_since = self._away()
         unanswered = self._unanswered(stage)
         takeover = timedelta(seconds=self.rules.number("chair.takeover_seconds"))
         times = (absent_since and absent_since + takeover, unanswered)
-        return any(time is not None and time <= line.time for time in times)
+        return any(time is not None and time <= entry.time for time in times)
 
     def leaderless_since(self, stage: str) -> datetime | None:
         """Returns since when nobody entitled to chair has been present, or None."""
@@ -102,16 +102,16 @@ class ChairVacancyChecker:
         times = [absent_since, hour, unanswered if idle else None, *cut_off]
         return max(time for time in times if time is not None)
 
-    def may_end_session(self, line: VerifiedEntry, stage: str, secretary: str | None) -> bool:
+    def may_end_session(self, entry: VerifiedEntry, stage: str, secretary: str | None) -> bool:
         """Whether this entry's author may end the session for having been leaderless too long."""
         since = self.leaderless_since(stage)
         if since is None:
             return False
         pause = "recess_" if stage == "recess" else ""
-        if line.actor == SYSTEM:
+        if entry.actor == SYSTEM:
             who = "end"
             pause = "waiting_" if stage in BEFORE_OPENING else pause
-        elif line.actor == secretary and stage not in BEFORE_OPENING:
+        elif entry.actor == secretary and stage not in BEFORE_OPENING:
             who = "secretary"
         else:
             return False
@@ -119,4 +119,4 @@ class ChairVacancyChecker:
             minutes = self.rules.number(f"leaderless.{who}_{pause}minutes")
         except RuleMissing:
             return False
-        return line.time - since >= timedelta(minutes=minutes)
+        return entry.time - since >= timedelta(minutes=minutes)

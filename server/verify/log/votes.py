@@ -91,9 +91,9 @@ class VoteChecker:
         self.board: list[str] = []  # as elected last
         self.notes: list[Finding] = []
 
-    def read(self, line: VerifiedEntry) -> None:
-        data = line.data or {}
-        match line.type:
+    def read(self, entry: VerifiedEntry) -> None:
+        data = entry.data or {}
+        match entry.type:
             case "convened":
                 self.mode = data["mode"]
                 self.congress = ("congress",) if data.get("kind") == "congress" else ()
@@ -102,33 +102,33 @@ class VoteChecker:
             case "item-added":
                 self.contents[data["item"]] = (*data.get("contents", ()), *self.congress)
             case "box-requested":
-                self._requested(line, data)
+                self._requested(entry, data)
             case "motion-proposed":
-                self._proposed(line, data)
+                self._proposed(entry, data)
             case "vote-opened":
-                self._opened(line, data)
+                self._opened(entry, data)
             case "ballot-cast" | "box-ballot":
-                self._cast(line, data)
+                self._cast(entry, data)
             case "telephone-ballot":
-                self._by_telephone(line, data)
+                self._by_telephone(entry, data)
             case "hand-entered":
-                self._hand(line, data)
+                self._hand(entry, data)
             case "hand-struck":
-                self._struck(line, data)
+                self._struck(entry, data)
             case "vote-closed" | "vote-voided":
-                self._closed(line, data)
+                self._closed(entry, data)
             case "count-announced" if self.motions[data["motion"]].box:
-                self._of_box(line, data)
+                self._of_box(entry, data)
             case kind if kind in BOX_ENTRY_TYPES:
-                self._of_box(line, data)
+                self._of_box(entry, data)
             case kind if kind in PAPER_ENTRY_TYPES:
-                self._counted(line, data)
+                self._counted(entry, data)
             case "vote-announced":
-                self._announced(line, data)
+                self._announced(entry, data)
             case _:
                 pass
         if why := data.get("why_ordinary"):
-            self.notes.append(finding("ballots.other_matter", line.seq, seq=line.seq, reason=why))
+            self.notes.append(finding("ballots.other_matter", entry.seq, seq=entry.seq, reason=why))
 
     def end(self) -> None:
         """Checks, after the last entry, that each member's chain of ballots is unbroken."""
@@ -136,34 +136,34 @@ class VoteChecker:
             name = self.roll.people[link.member].name
             self.faults.append(finding("ballots.chain_broken", person=name, ballot=link.at[:16]))
 
-    def _proposed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _proposed(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         covered = f"{data['text']}\n{data['draft']['hash']}" if data.get("draft") else data["text"]
         if hashlib.sha256(covered.encode()).hexdigest() != data["hash"]:
-            self.faults.append(finding("ballots.motion_hash", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.motion_hash", entry.seq, seq=entry.seq))
         self.motions[data["motion"]] = MotionState(
             data["hash"], data["decision"], data.get("matter") or {}, data["item"]
         )
 
-    def _requested(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _requested(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
         attempt = put.box.box.request["attempt"] if put.box else 0
         logged = LoggedBox(self.roll.installation, self.session, put.text_hash, data)
         put.box = BoxVoteChecker(logged, self.rules, self.roll)
         late = phrase("ballots.box_late") if put.opened else ""
-        self._box_fault(line, late or put.box.requested(attempt, self.board))
+        self._box_fault(entry, late or put.box.requested(attempt, self.board))
 
-    def _of_box(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _of_box(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
-        self._box_fault(line, put.box.read(line, data) if put.box else phrase("ballots.no_box"))
+        self._box_fault(entry, put.box.read(entry, data) if put.box else phrase("ballots.no_box"))
         if put.box and put.box.result and not put.result:
             put.result = put.box.result
             self.announced += 1
 
-    def _box_fault(self, line: VerifiedEntry, fault: str) -> None:
+    def _box_fault(self, entry: VerifiedEntry, fault: str) -> None:
         if fault:
-            self.faults.append(finding("ballots.box_invalid", line.seq, seq=line.seq, why=fault))
+            self.faults.append(finding("ballots.box_invalid", entry.seq, seq=entry.seq, why=fault))
 
-    def _opened(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _opened(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
         kind = DecisionKind(put.decision)
         rule = decision_rule(kind, self.rules)
@@ -173,18 +173,18 @@ class VoteChecker:
         base = voting_base(standings, here, self.rules, rule.base, roll.excused, roll.came)
         logged_base = Base(tuple(data["base"]), (), base.if_voting)
         if logged_base.members != base.members:
-            self.faults.append(finding("ballots.wrong_base", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.wrong_base", entry.seq, seq=entry.seq))
         needed = rule.threshold.needed(base.size)
         if (data["needed"], data["threshold"]) != (needed, rule.threshold.value):
-            self.faults.append(finding("ballots.wrong_majority", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.wrong_majority", entry.seq, seq=entry.seq))
         if not quorum(base, here, self.rules).can_pass(rule.threshold):
-            self.faults.append(finding("ballots.no_quorum", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.no_quorum", entry.seq, seq=entry.seq))
         secret = rule.ballot is BallotForm.SECRET
         if data.get("box"):
             if device_bars(kind, [*map(Content, self.contents.get(put.item, ()))], self.rules):
-                self._box_fault(line, phrase("ballots.box_not_allowed"))
+                self._box_fault(entry, phrase("ballots.box_not_allowed"))
         elif bars_in(self.mode, kind, (), self.rules) or (secret and not data.get("slip")):
-            self.faults.append(finding("ballots.not_online", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.not_online", entry.seq, seq=entry.seq))
         put.opened = Motion(
             self.roll.installation,
             self.session,
@@ -194,11 +194,11 @@ class VoteChecker:
             kind,
             rule.threshold,
             logged_base,
-            line.seq,
+            entry.seq,
         )
         put.box = put.box if data.get("box") else None
         if data.get("box"):
-            self._of_box(line, data)
+            self._of_box(entry, data)
             if put.box:
                 put.box.opened = put.opened
         elif slip := data.get("slip"):
@@ -206,60 +206,62 @@ class VoteChecker:
             put.paper = PaperVoteChecker(method, put.opened, data["board"], roll, self.ledger.heads)
             put.paper.note_voters_in_room()
             if len(put.paper.voters) < needed:
-                self.faults.append(finding("ballots.no_quorum_in_room", line.seq, seq=line.seq))
+                self.faults.append(finding("ballots.no_quorum_in_room", entry.seq, seq=entry.seq))
             if not set(data["board"]) <= set(self.board):
-                self.faults.append(finding("ballots.board_not_elected", line.seq, seq=line.seq))
+                self.faults.append(finding("ballots.board_not_elected", entry.seq, seq=entry.seq))
         put.open = put.paper is None
 
-    def _closed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _closed(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
-        to_count = line.type == "vote-closed"
+        to_count = entry.type == "vote-closed"
         put.open = False
         if put.paper:
             put.paper.note_voters_in_room()
             put.paper.counting = to_count
         elif put.box and to_count:
-            self._of_box(line, data)
+            self._of_box(entry, data)
         elif put.box:
             put.box.stage = "over"
 
-    def _counted(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _counted(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
-        if fault := put.paper.read(line, data) if put.paper else phrase("ballots.not_on_paper"):
-            self.faults.append(finding("ballots.count_invalid", line.seq, seq=line.seq, why=fault))
+        if fault := put.paper.read(entry, data) if put.paper else phrase("ballots.not_on_paper"):
+            self.faults.append(
+                finding("ballots.count_invalid", entry.seq, seq=entry.seq, why=fault)
+            )
         elif put.paper and put.paper.result:
             put.result = put.paper.result
             self.announced += 1
-            self.notes.append(finding("ballots.paper_count", line.seq, seq=line.seq))
+            self.notes.append(finding("ballots.paper_count", entry.seq, seq=entry.seq))
 
-    def _cast(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _cast(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         try:
             ballot = Ballot.from_statement(data["ballot"])
         except VotingError:
-            self.faults.append(finding("ballots.malformed", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.malformed", entry.seq, seq=entry.seq))
             return
         put = self.motions.get(ballot.motion)
         person = self.roll.people.get(ballot.member)
         if put is None or put.opened is None or not put.open or person is None:
-            self.faults.append(finding("ballots.outside_vote", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.outside_vote", entry.seq, seq=entry.seq))
             return
-        if (line.type == "box-ballot") != bool(put.box):
-            self.faults.append(finding("ballots.wrong_form", line.seq, seq=line.seq))
+        if (entry.type == "box-ballot") != bool(put.box):
+            self.faults.append(finding("ballots.wrong_form", entry.seq, seq=entry.seq))
             return
         if data.get("motion", ballot.motion) != ballot.motion:
-            self.faults.append(finding("ballots.other_motion", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.other_motion", entry.seq, seq=entry.seq))
             return
-        if line.actor != ballot.member or ballot.ballot_hash != data["hash"]:
-            self.faults.append(finding("ballots.wrong_hash", line.seq, seq=line.seq))
+        if entry.actor != ballot.member or ballot.ballot_hash != data["hash"]:
+            self.faults.append(finding("ballots.wrong_hash", entry.seq, seq=entry.seq))
             return
         if ballot.device in person.revoked:
             revoked = person.revoked[ballot.device]
             self.faults.append(
-                finding("ballots.key_revoked", line.seq, seq=line.seq, revoked=revoked)
+                finding("ballots.key_revoked", entry.seq, seq=entry.seq, revoked=revoked)
             )
             return
         if person.by_telephone:
-            self.faults.append(finding("ballots.signed_by_caller", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.signed_by_caller", entry.seq, seq=entry.seq))
             return
         key = person.keys.get(ballot.device)
         verdict = (accept_encrypted if put.box else accept)(
@@ -267,7 +269,7 @@ class VoteChecker:
             self.ledger,
             put.opened,
             DeviceKey(ballot.member, key) if key else None,
-            line.time,
+            entry.time,
         )
         if isinstance(verdict, Rejected) or verdict.repeated:
             why = (
@@ -277,11 +279,11 @@ class VoteChecker:
             )
             whose = phrase("ballots.whose", person=person.name) if put.box else ""
             self.faults.append(
-                finding("ballots.refused", line.seq, whose=whose, seq=line.seq, why=why)
+                finding("ballots.refused", entry.seq, whose=whose, seq=entry.seq, why=why)
             )
             return
         if put.box:
-            self._box_fault(line, put.box.cast(ballot, data["credential"]))
+            self._box_fault(entry, put.box.cast(ballot, data["credential"]))
         else:
             put.ballots[ballot.member] = device_vote(ballot)
         self.ballots += 1
@@ -289,36 +291,36 @@ class VoteChecker:
         self.ledger.last[ballot.member] = ballot
         self.ledger.counting[ballot.motion, ballot.member] = ballot
 
-    def _by_telephone(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _by_telephone(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
         person = data["person"]
         if put.box or put.paper:
-            self.faults.append(finding("ballots.call_in_secret_vote", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.call_in_secret_vote", entry.seq, seq=entry.seq))
         elif put.opened is None or not put.open or person not in put.opened.base:
-            self.faults.append(finding("ballots.call_invalid", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.call_invalid", entry.seq, seq=entry.seq))
         else:
-            put.ballots[person] = Vote(person, Choice(data["choice"]), Origin.TELEPHONE, line.seq)
+            put.ballots[person] = Vote(person, Choice(data["choice"]), Origin.TELEPHONE, entry.seq)
 
-    def _hand(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _hand(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions.get(data["motion"])
         person = self.roll.people.get(data["person"])
         in_room = person is not None and person.here and person.in_room
         if put is None or not put.open or put.box or not in_room:
-            self.faults.append(finding("ballots.hand_invalid", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.hand_invalid", entry.seq, seq=entry.seq))
             return
-        vote = Vote(data["person"], Choice(data["choice"]), Origin.HAND, line.seq)
+        vote = Vote(data["person"], Choice(data["choice"]), Origin.HAND, entry.seq)
         put.hands[data["person"]] = vote
 
-    def _struck(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _struck(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions.get(data["motion"])
         if put is None or not put.open or put.hands.pop(data["person"], None) is None:
-            self.faults.append(finding("ballots.strike_invalid", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.strike_invalid", entry.seq, seq=entry.seq))
 
-    def _announced(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
+    def _announced(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
         motion = data["motion"]
         put = self.motions.get(motion)
         if put is None or put.opened is None or put.open or put.paper or put.box:
-            self.faults.append(finding("ballots.announced_early", line.seq, seq=line.seq))
+            self.faults.append(finding("ballots.announced_early", entry.seq, seq=entry.seq))
             return
         count = tally(
             put.opened.base, [*put.ballots.values(), *put.hands.values()], put.opened.threshold
@@ -338,8 +340,8 @@ class VoteChecker:
             self.faults.append(
                 finding(
                     "ballots.wrong_result",
-                    line.seq,
-                    seq=line.seq,
+                    entry.seq,
+                    seq=entry.seq,
                     stated=data.get("sentence"),
                     actual=count.sentence_vi,
                 )

@@ -181,7 +181,7 @@ def _unreported_heads(times: SessionTimeline, whole: Sequence[Span]) -> Iterator
     until = min(times.ended, times.stopped_for_good)
     heads = sorted({times.opened, *(at for at in times.heads if at <= until + BACK_WITHIN)})
     hidden = []
-    for at in times.lines:
+    for at in times.entries:
         place = bisect_right(heads, at)
         # An application that is back may end the session before the recorder has found it again.
         before = heads[place - 1]

@@ -165,7 +165,7 @@ def check_recording(
     if isinstance(manifest, int):
         findings.add("manifest.altered", line=manifest)
         return None
-    logged = [(phrase("manifest.logged", seq=line.seq), head) for line, head in wanted]
+    logged = [(phrase("manifest.logged", seq=entry.seq), head) for entry, head in wanted]
     logged += [(phrase("manifest.signed", number=number), head) for number, head in signed]
     for where, head in logged:
         if head not in manifest.heads:

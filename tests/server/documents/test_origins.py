@@ -79,12 +79,12 @@ SECOND_USES = {
 
 
 def pages_of(m: Meeting) -> Iterator[tuple[str, str]]:
-    course = fold_history(m.entries)
-    for name in issuable_names(course):
+    history = fold_history(m.entries)
+    for name in issuable_names(history):
         if name in IN_SEALED_REPORT:
-            document = sealed_document(name, course)
+            document = sealed_document(name, history)
         else:
-            document = draft_document(course, version_of(course, {}, name))
+            document = draft_document(history, version_of(history, {}, name))
         yield kind_of(name), unescape(render_html(document).decode())
 
 

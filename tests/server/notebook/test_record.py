@@ -142,7 +142,7 @@ async def decided(desk: Desk, meeting: hall.Hall, *members: int) -> list[list[st
     await services.database.write(enter, {p: p for p in meeting.state.members}, desk.now)
     first = replace(meeting.state.convened, installation=services.keys.installation_id)
     await services.session.convene(SESSION, first, "p01", desk.now)
-    logged = [line.logged().event for line in meeting.entries[1:]]
+    logged = [entry.logged().event for entry in meeting.entries[1:]]
     await services.session.log.append(SESSION, "p01", None, meeting.now, lambda *_: logged)
     rows = [await services.database.read(people.member_by_id, f"member{n}") for n in members]
     per_member = [await services.database.read(session_decisions, row) for row in rows]

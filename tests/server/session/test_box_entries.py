@@ -86,7 +86,7 @@ def test_last_ballot_counts_and_retry_changes_nothing():
     assert m.view("p01").motion.box.my_ballot == choice
     assert refused(m, lambda: m.send("p04", m.encrypted(APPROVE))) == "ballot_motion_closed"
     assert m.counted().motion.counting.sheet.marks == ((2, 1, 0),)
-    assert fold("s1", (line.logged() for line in m.entries)) == m.state
+    assert fold("s1", (entry.logged() for entry in m.entries)) == m.state
 
 
 def test_copied_ballot_is_refused_even_if_original_was_superseded():
@@ -308,5 +308,5 @@ def opened_unasked() -> BoxHall:
 )
 def test_replay_detects_forged_ballot_box_entries(forged):
     m = forged()
-    breaches = find_breaches("s1", [line.logged() for line in m.entries])
+    breaches = find_breaches("s1", [entry.logged() for entry in m.entries])
     assert [breach.seq for breach in breaches] == [m.state.seq]

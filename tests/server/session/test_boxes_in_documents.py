@@ -60,8 +60,8 @@ def test_voided_count_remains_in_documents(sealed, name):
 
 
 def test_vote_annex_says_ballot_was_on_devices(sealed):
-    course = fold_history(sealed[0].entries)
-    annex = repr(draft_document(course, version_of(course, {}, "tally")).blocks)
+    history = fold_history(sealed[0].entries)
+    annex = repr(draft_document(history, version_of(history, {}, "tally")).blocks)
     assert "bỏ phiếu kín trên máy lần 2" in annex
     assert not OF_PAPER.search(annex)
 

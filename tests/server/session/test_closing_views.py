@@ -2,7 +2,7 @@
 
 import pytest
 
-from server.session.law.case import TrackFact
+from server.session.law.context import TrackFact
 from server.session.view.projection import for_audience
 from tests.server.session.law.scripted import after, clock
 from tests.support.meeting import Meeting

@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from server.documents.reports.bundle import build_signed_report, pack_report, report_contents
-from server.session.law.case import RequiredRole, Undo
 from server.session.law.commands import LAWS
+from server.session.law.context import RequiredRole, Undo
 from server.session.law.corrections import MAX_ADDED_ITEMS, previous_item
 from server.session.log import events
 from server.session.log.attendance import base_now

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from server.session.law.case import RecorderFacts, TrackFact
+from server.session.law.context import RecorderFacts, TrackFact
 from server.session.log.stages import ENDED, TRANSITIONS, Stage
 from server.session.log.state import Attendance, ItemStage
 from server.session.view.context import ViewContext

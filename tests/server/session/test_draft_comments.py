@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from server.session.law.case import CommentFact
+from server.session.law.context import CommentFact
 from server.session.log import events
 from tests.support.drafting import LABOUR, adopt, circulated, holds, seen, words
 from tests.support.meeting import Meeting

@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
 
 from server.base.times import to_text
-from server.session.law.case import CommandContext
 from server.session.law.commands import LAWS, allowed_commands
+from server.session.law.context import CommandContext
 from server.session.law.draft_commands import DRAFT_LAWS
 from server.session.law.leaderless import leaderless_timeout_events
 from server.session.law.refusal import Unlawful
@@ -313,7 +313,7 @@ class Sessions(RuleBasedStateMachine):
         assert stage is before.stage or stage in _reachable(before.stage)
         if refusal is not None:
             assert refusal.reason
-            since = (line.actor for line in self.m.entries[before.seq :])
+            since = (entry.actor for entry in self.m.entries[before.seq :])
             assert self.m.state is before or (dies is not None and set(since) <= {events.SYSTEM})
 
     @invariant()

@@ -187,7 +187,7 @@ def test_paper_vote_appears_in_minutes_report_and_recount(tmp_path, capsys):
 def changed(kind: str, change: dict[str, Any] | None) -> list[Any]:
     """Returns a forged log whose last entry of that kind is altered, or removed if None."""
     entries = classified().entries
-    last = max(line.seq for line in entries if line.type == kind)
+    last = max(entry.seq for entry in entries if entry.type == kind)
 
     def forge(old: Any, data: dict[str, Any]) -> bool:
         for name, value in (change or {}).items() if old.seq == last else ():

@@ -62,7 +62,7 @@ def test_random_commands_leave_valid_log_and_closable_session(kind: str, seed: i
     close(m)
     m.holds()
     decided_once(m)
-    assert fold("s1", (line.logged() for line in m.entries)) == m.state
+    assert fold("s1", (entry.logged() for entry in m.entries)) == m.state
     assert faults(m.entries[: random.Random(seed).randint(1, len(m.entries))]) == []
 
 
@@ -80,4 +80,4 @@ def test_random_commands_with_device_ballots_leave_valid_log(mode: str, seed: in
     close(m)
     m.holds()
     decided_once(m)
-    assert fold("s1", (line.logged() for line in m.entries)) == m.state
+    assert fold("s1", (entry.logged() for entry in m.entries)) == m.state

@@ -42,7 +42,7 @@ def followed(m: Meeting) -> list[str]:
         act = red(m)
         pressed.append(f"{m.state.current or ''} {act.code}".strip())
         press(m, act)
-    assert list(find_breaches("s1", [line.logged() for line in m.entries])) == []
+    assert list(find_breaches("s1", [entry.logged() for entry in m.entries])) == []
     return pressed
 
 

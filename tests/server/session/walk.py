@@ -149,7 +149,7 @@ class Walk:
 
 def decided_once(m: Meeting) -> None:
     """Asserts that no result or seat is awarded twice and that a recount agrees."""
-    state, log = m.state, [line.logged() for line in m.entries]
+    state, log = m.state, [entry.logged() for entry in m.entries]
     assert all(recounted(m))
     ids = [
         x.event.motion

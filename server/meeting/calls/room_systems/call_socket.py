@@ -15,7 +15,7 @@ from server.meeting.calls.room_systems.content import UNMUTE_KEY, waiting_screen
 from server.meeting.calls.room_systems.display import Display
 from server.meeting.calls.room_systems.status import WAIT_LIMIT, System
 from server.meeting.live.media import is_pairing_valid, member_token
-from server.session.law.case import ROOM
+from server.session.law.context import ROOM
 from server.session.log.state import State
 from server.store.database import Connection
 from signaling.shared.sockets import close

@@ -21,7 +21,7 @@ from server.meeting.live.media import member_token
 from server.meeting.live.service import session_service
 from server.meeting.live.telephones import device_of_call_id
 from server.session.law import commands, telephone
-from server.session.law.case import CommandContext, Events
+from server.session.law.context import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command
 from server.session.log.events import SYSTEM

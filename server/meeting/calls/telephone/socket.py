@@ -17,7 +17,7 @@ from server.meeting.calls.telephone.prompter import Prompter
 from server.meeting.live.service import session_service
 from server.meeting.live.telephones import device_of_call, device_of_call_id
 from server.session.law import telephone
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.law.refusal import Unlawful
 from server.session.log.events import SYSTEM, CallEnded
 from server.session.log.stages import ENDED

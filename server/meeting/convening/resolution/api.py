@@ -20,7 +20,7 @@ from server.meeting.convening.resolution.views import (
 )
 from server.meeting.rounds.groups import shared_text
 from server.meeting.rounds.waiting import lock_draft_groups, waiting_groups
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.law.draft_text import require_fit_size, require_fit_text
 from server.session.log.resolution import EMPTY, ResolutionText
 from server.session.log.resolution_nesting import nested

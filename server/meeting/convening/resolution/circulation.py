@@ -11,7 +11,7 @@ from server.base.errors import Conflict
 from server.base.texts import say
 from server.meeting.convening.preparation import Preparation
 from server.meeting.convening.queries import drafts
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.law.drafts import circulate
 from server.session.log.resolution import ResolutionText
 from server.session.log.state import State

@@ -11,7 +11,7 @@ from server.meeting.convening.queries.drafts import NamedComment
 from server.meeting.convening.resolution import models
 from server.meeting.convening.resolution.agenda_tie import resolution_items
 from server.meeting.convening.resolution.circulation import logged_texts
-from server.session.law.case import CommentFact
+from server.session.law.context import CommentFact
 from server.session.log.resolution import ResolutionText, labels, text_data
 from server.session.log.stages import GATHERING
 from server.session.log.state import State

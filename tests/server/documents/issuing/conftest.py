@@ -23,9 +23,9 @@ def own(authorities) -> CertificateAuthority:
 @pytest.fixture(scope="module")
 def desk(authorities, own):
     """An unsigned PDF of minutes, its signature expectations and a timestamp source."""
-    course = fold_history(at_vote().voted(p01="approve").to_close().entries)
-    unsigned = render_pdf(minutes_document(course.ended, course.read), NOW)
+    history = fold_history(at_vote().voted(p01="approve").to_close().entries)
+    unsigned = render_pdf(minutes_document(history.ended, history.read), NOW)
     trust = authorities.trusted(authorities.folder / "trust")
-    signers = signers_of(course, "minutes", ())
+    signers = signers_of(history, "minutes", ())
     expected = SignatureExpectations(len(unsigned), signers, NOW, trust, (own.certificate,))
     return unsigned, expected, own.timestamp_source(f"{authorities.url}/tsa", NOW)

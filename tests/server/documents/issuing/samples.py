@@ -79,18 +79,18 @@ def empty() -> Meeting:
 
 
 def documents(m: Meeting) -> Iterator[tuple[Document, tuple[Signer, ...]]]:
-    for course in (fold_history(m.entries[:1]), fold_history(m.entries)):
-        for name in issuable_names(course):
-            signers = signers_of(course, name, ("p01", "p02"))
-            yield _document(course, name, signers), signers
+    for history in (fold_history(m.entries[:1]), fold_history(m.entries)):
+        for name in issuable_names(history):
+            signers = signers_of(history, name, ("p01", "p02"))
+            yield _document(history, name, signers), signers
 
 
-def _document(course: SessionHistory, name: str, signers: tuple[Signer, ...]) -> Document:
+def _document(history: SessionHistory, name: str, signers: tuple[Signer, ...]) -> Document:
     if name in IN_SEALED_REPORT:
         return (
-            minutes_document(course.ended, course.read)
+            minutes_document(history.ended, history.read)
             if name == "minutes"
-            else report_document(course.ended)
+            else report_document(history.ended)
         )
-    texts = {field.key: field.proposed or WRITTEN for field in editable_texts(course, name)}
-    return draft_document(course, VersionInput(name, 1, 5, START, signers, texts))
+    texts = {field.key: field.proposed or WRITTEN for field in editable_texts(history, name)}
+    return draft_document(history, VersionInput(name, 1, 5, START, signers, texts))

@@ -67,8 +67,8 @@ async def test_committee_sees_declared_resolution_correction_and_flags_hidden_on
         [""],
     )
 
-    def with_levy(course, issue):
-        honest, voted = draft_document(course, issue), paragraph(LABOUR, "2.")
+    def with_levy(history, issue):
+        honest, voted = draft_document(history, issue), paragraph(LABOUR, "2.")
         blocks = (paragraph(LEVY, "2.") if block == voted else block for block in honest.blocks)
         return replace(honest, blocks=tuple(blocks))
 

@@ -62,7 +62,7 @@ def held() -> Meeting:
 
 
 @pytest.fixture(scope="module")
-def course(held):
+def history(held):
     return fold_history(held.entries)
 
 
@@ -79,26 +79,27 @@ def word_text(document) -> str:
     return spaced(" ".join(paragraph.text for paragraph in body.xpath(".//w:p")))
 
 
-def test_pdf_and_docx_print_adopted_text_verbatim(held, course):
-    issue = version_of(course, {})
-    record, pdf = issued(course, issue)
-    for printed in (" ".join(pages_of(pdf)), word_text(draft_document(course, issue))):
+def test_pdf_and_docx_print_adopted_text_verbatim(held, history):
+    issue = version_of(history, {})
+    record, pdf = issued(history, issue)
+    for printed in (" ".join(pages_of(pdf)), word_text(draft_document(history, issue))):
         assert spaced(VOTED) in printed
         assert ("500.000" in printed, FRAME in printed) == (False, False)
     finding = compare_with_log(record, pdf, lines(held.entries))
     assert (finding.level, finding.sentence) == ("ok", phrase("issuing.verbatim"))
 
 
-def test_unreadable_log_is_not_blamed_on_a_difference_of_releases(held, course):
-    record, pdf = issued(course, version_of(course, {}))
+def test_unreadable_log_is_not_blamed_on_a_difference_of_releases(held, history):
+    record, pdf = issued(history, version_of(history, {}))
     finding = compare_with_log(record, pdf, lines(held.entries[:12]) + b"{}\n")
     assert finding.sentence == phrase("issuing.unreadable_source")
 
 
-def test_amendment_vote_yields_no_decision_document_or_notice_entry(course):
-    assert [name for name in issuable_names(course) if name.startswith("decision")] == []
+def test_amendment_vote_yields_no_decision_document_or_notice_entry(history):
+    assert [name for name in issuable_names(history) if name.startswith("decision")] == []
     assert (
-        LABOUR not in render_html(draft_document(course, version_of(course, {}, "notice"))).decode()
+        LABOUR
+        not in render_html(draft_document(history, version_of(history, {}, "notice"))).decode()
     )
 
 
@@ -107,8 +108,8 @@ def test_additional_resolution_is_printed_with_own_vote_result():
     m.append(circulate(m.state, "p01", "i2", SECTIONED), "p01")
     adopt(m.gather().open().roll_call().to_items().to_vote())
     m.give("p01", "propose-motion", item="i2", text="Trồng cây", decision="resolution")
-    course = fold_history(decide(m.open_vote("m2"), passes=True).to_close().entries)
-    printed = word_text(draft_document(course, version_of(course, {})))
+    history = fold_history(decide(m.open_vote("m2"), passes=True).to_close().entries)
+    printed = word_text(draft_document(history, version_of(history, {})))
     assert "Nghị quyết tháng 12 I. ĐÁNH GIÁ" in printed
     assert "-BB/CB). Trồng cây. Hội nghị biểu quyết thông qua với 3/5" in printed
 
@@ -121,9 +122,9 @@ def test_unvoted_tasks_are_printed_apart_from_adopted_tasks():
     decide(m.open_vote("m2"), passes=True)
     m.give("p01", "give-task", person="p02", text=LEVY, due="2026-12-20")
     m.give("p01", "give-task", person="p03", text="Thu tiền", due="2026-12-20", motion="m2")
-    course = fold_history(m.to_close().entries)
-    notice = draft_document(course, version_of(course, {}, "notice"))
-    for document in (notice, sealed_document("report", course)):
+    history = fold_history(m.to_close().entries)
+    notice = draft_document(history, version_of(history, {}, "notice"))
+    for document in (notice, sealed_document("report", history)):
         tables = (block for block in document.blocks if isinstance(block, Table))
         tasks = {table.head[0]: [row[0] for row in table.rows] for table in tables}
         adopted = tasks.get("Việc trong nghị quyết đã thông qua")
@@ -131,14 +132,14 @@ def test_unvoted_tasks_are_printed_apart_from_adopted_tasks():
         assert tasks["Việc giao kỳ này, không qua biểu quyết"] == [
             f"“{task}” (chủ trì ghi)" for task in (LEVY, "Thu tiền")
         ]
-    minutes = word_text(sealed_document("minutes", course))
+    minutes = word_text(sealed_document("minutes", history))
     assert "Thời hạn Mua ống nước Đảng viên 04 20/12/2026" in minutes
     assert "không qua biểu quyết: “Thu tiền”, hạn ngày 20/12/2026." in minutes
 
 
-def test_verification_finding_quotes_text_typed_in_recipients_field(held, course):
+def test_verification_finding_quotes_text_typed_in_recipients_field(held, history):
     recipients = "Ban công tác Mặt trận và các đoàn thể của bản\n" * 6 + LEVY
-    record, pdf = issued(course, version_of(course, {"recipients": recipients}))
+    record, pdf = issued(history, version_of(history, {"recipients": recipients}))
     assert LEVY in compare_with_log(record, pdf, lines(held.entries)).sentence
 
 
@@ -151,11 +152,13 @@ def without_draft(wording: int) -> Meeting:
 def test_text_added_after_session_is_printed_only_inside_frame(held):
     kinds = set()
     for m in (held, without_draft(1), without_draft(events.WORDING), classified().closed()):
-        course = fold_history(m.entries)
-        for name in set(issuable_names(course)) - {"minutes", "report"}:
-            places = [text.key for text in editable_texts(course, name) if text.key != "recipients"]
-            issue = version_of(course, dict.fromkeys(places, IMITATION), name, version=2)
-            document = draft_document(course, replace(issue, reason=LEVY))
+        history = fold_history(m.entries)
+        for name in set(issuable_names(history)) - {"minutes", "report"}:
+            places = [
+                text.key for text in editable_texts(history, name) if text.key != "recipients"
+            ]
+            issue = version_of(history, dict.fromkeys(places, IMITATION), name, version=2)
+            document = draft_document(history, replace(issue, reason=LEVY))
             inside = [block for block in document.blocks if isinstance(block, Aside)]
             outside = replace(document, blocks=tuple(set(document.blocks) - set(inside)))
             assert LEVY not in " ".join(lines_of(outside)), name
@@ -166,13 +169,13 @@ def test_text_added_after_session_is_printed_only_inside_frame(held):
 
 def test_added_text_frame_repeats_heading_on_every_page():
     m = without_draft(1)
-    course = fold_history(m.entries)
-    issue = version_of(course, {"plan": f"{IMITATION}\n" * 12})
-    record, pdf = issued(course, issue)
+    history = fold_history(m.entries)
+    issue = version_of(history, {"plan": f"{IMITATION}\n" * 12})
+    record, pdf = issued(history, issue)
     with_levy = [page for page in pages_of(pdf) if LEVY in page]
     assert len(with_levy) > 1
     assert all(LEVY not in page.partition(FRAME)[0] for page in with_levy)
-    document = draft_document(course, issue)
+    document = draft_document(history, issue)
     assert LEVY not in word_text(document).partition(FRAME)[0]
     assert f'<section class="later"><h2>{FRAME}' in render_html(document).decode()
     finding = compare_with_log(record, pdf, lines(m.entries))
@@ -181,17 +184,17 @@ def test_added_text_frame_repeats_heading_on_every_page():
 
 def test_added_text_is_printed_without_frame_only_for_legacy_sessions():
     old, new = (fold_history(without_draft(n).entries) for n in (1, events.WORDING))
-    for course, framed in ((old, False), (new, True)):
-        issue = replace(version_of(course, {"plan": LEVY}), set_apart=False)
-        assert (FRAME in repr(draft_document(course, issue))) == framed
+    for history, framed in ((old, False), (new, True)):
+        issue = replace(version_of(history, {"plan": LEVY}), set_apart=False)
+        assert (FRAME in repr(draft_document(history, issue))) == framed
 
 
 def test_legacy_resolution_with_silently_replaced_text_fails_verification():
     m = without_draft(1)
-    course = fold_history(m.entries)
-    issue = replace(version_of(course, {"decided.m1": LEVY}, version=2), set_apart=False)
-    pages = swapped(draft_document(course, issue), "Thông qua Nghị quyết tháng 12", LEVY)
-    assert compare_with_log(*issued(course, issue, pages), lines(m.entries)).level == "broken"
+    history = fold_history(m.entries)
+    issue = replace(version_of(history, {"decided.m1": LEVY}, version=2), set_apart=False)
+    pages = swapped(draft_document(history, issue), "Thông qua Nghị quyết tháng 12", LEVY)
+    assert compare_with_log(*issued(history, issue, pages), lines(m.entries)).level == "broken"
 
 
 def test_release_0_2_0_resolution_is_reproduced_byte_for_byte():
@@ -204,10 +207,10 @@ def test_release_0_2_0_resolution_is_reproduced_byte_for_byte():
     assert pdf == (release / "documents/resolution-v1.pdf").read_bytes()[: record.unsigned_size]
 
 
-def test_declared_correction_is_printed_and_verifies_with_note(held, course):
-    issue = version_of(course, {THIRD_POINT: CANAL.replace("Mên", "Mến")}, version=2)
-    record, pdf = issued(course, issue)
-    for printed in (" ".join(pages_of(pdf)), word_text(draft_document(course, issue))):
+def test_declared_correction_is_printed_and_verifies_with_note(held, history):
+    issue = version_of(history, {THIRD_POINT: CANAL.replace("Mên", "Mến")}, version=2)
+    record, pdf = issued(history, issue)
+    for printed in (" ".join(pages_of(pdf)), word_text(draft_document(history, issue))):
         body, _, frame = printed.partition(FRAME)
         assert "Hà Thị Mến sửa chưa xong trong ba tuần. [đã sửa sau hội nghị]" in body
         assert "Sửa hình thức ở điểm 3 phần II: “Mên” thành “Mến”." in frame
@@ -222,9 +225,9 @@ def test_declared_correction_is_printed_and_verifies_with_note(held, course):
     [(CANAL.replace("ba", "sáu"), 2, "con số"), (CANAL.replace("Mên", "Mến"), 1, "bản mới")],
 )
 def test_correction_of_number_or_in_first_version_fails_verification(
-    held, course, words, version, why
+    held, history, words, version, why
 ):
-    sent = issued(course, version_of(course, {THIRD_POINT: words}, version=version))
+    sent = issued(history, version_of(history, {THIRD_POINT: words}, version=version))
     finding = compare_with_log(*sent, lines(held.entries))
     assert (finding.level, "điểm 3 phần II" in finding.sentence) == ("broken", True)
     assert why in finding.sentence
@@ -258,10 +261,10 @@ def swapped(document, before: str, after: str):
     ],
 )
 def test_pdf_differing_from_vote_fails_verification_with_location(
-    held, course, name, before, after, named
+    held, history, name, before, after, named
 ):
-    issue = version_of(course, {}, name)
-    sent = issued(course, issue, swapped(draft_document(course, issue), before, after))
+    issue = version_of(history, {}, name)
+    sent = issued(history, issue, swapped(draft_document(history, issue), before, after))
     finding = compare_with_log(*sent, lines(held.entries))
     assert (finding.level, named in finding.sentence) == ("broken", True), finding.sentence
 
@@ -273,26 +276,26 @@ def test_honest_pdf_with_unusual_characters_is_not_judged_altered():
         meeting(),
         replace(odd, tasks=tuple(replace(long, id=f"t{n}", person=None) for n in range(4))),
     )
-    course = fold_history(m.entries)
-    finding = compare_with_log(*issued(course, version_of(course, {})), lines(m.entries))
+    history = fold_history(m.entries)
+    finding = compare_with_log(*issued(history, version_of(history, {})), lines(m.entries))
     assert finding.level in ("ok", "unchecked")
 
 
 def test_sub_items_and_merged_cells_are_printed_and_checked():
     m = adopted(meeting(), VILLAGE)
-    course = fold_history(m.entries)
-    issue = version_of(course, {})
-    document = draft_document(course, issue)
+    history = fold_history(m.entries)
+    issue = version_of(history, {})
+    document = draft_document(history, issue)
     page = render_html(document).decode()
     assert "<p>b) Thả rông trâu[2].</p>" in page
     assert '<td colspan="2" rowspan="1">Năm 2026</td>' in page
-    annex = render_html(minutes_document(course.ended)).decode()
+    annex = render_html(minutes_document(history.ended)).decode()
     assert '<td colspan="2" rowspan="1">Năm 2026</td>' in annex
     years = opened(io.BytesIO(render_docx(document, START))).tables[1].rows[1].cells
     assert [cell.text for cell in years] == ["Chỉ tiêu", "Kế hoạch", "Kết quả", "Năm 2027"]
-    assert compare_with_log(*issued(course, issue), lines(m.entries)).level == "ok"
-    altered = draft_document(course, version_of(course, {"decided.m2.part.table.3.4": "15"}))
-    assert compare_with_log(*issued(course, issue, altered), lines(m.entries)).level == "broken"
+    assert compare_with_log(*issued(history, issue), lines(m.entries)).level == "ok"
+    altered = draft_document(history, version_of(history, {"decided.m2.part.table.3.4": "15"}))
+    assert compare_with_log(*issued(history, issue, altered), lines(m.entries)).level == "broken"
 
 
 def test_draft_altered_in_log_after_vote_is_detected(held):

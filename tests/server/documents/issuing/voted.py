@@ -42,22 +42,22 @@ def adopted(m: Meeting, text: ResolutionText = SECTIONED) -> Meeting:
 
 
 def version_of(
-    course: SessionHistory, texts: dict[str, str], name: str = "resolution", version: int = 1
+    history: SessionHistory, texts: dict[str, str], name: str = "resolution", version: int = 1
 ) -> VersionInput:
-    signers, reason = signers_of(course, name, ("p01",)), "Sai chính tả" * (version > 1)
+    signers, reason = signers_of(history, name, ("p01",)), "Sai chính tả" * (version > 1)
     return VersionInput(name, version, 5, START, signers, texts, reason)
 
 
 def issued(
-    course: SessionHistory, issue: VersionInput, printed: Document | None = None
+    history: SessionHistory, issue: VersionInput, printed: Document | None = None
 ) -> tuple[Record, bytes]:
     """Returns a document's record and PDF as a cell sends them; `printed` forges the pages."""
     pdf, (seq, head) = (
-        render_pdf(printed or draft_document(course, issue), issue.at),
-        source_log_head(course),
+        render_pdf(printed or draft_document(history, issue), issue.at),
+        source_log_head(history),
     )
     record = Record(
-        session=course.state.session,
+        session=history.state.session,
         name=issue.name,
         version=issue.version,
         title=title_of(issue.name),

@@ -16,8 +16,8 @@ from hypothesis import settings
 
 from server.meeting.live.service import SessionService
 from server.session.law import system
-from server.session.law.case import CommandContext
 from server.session.law.commands import LAWS
+from server.session.law.context import CommandContext
 from server.session.law.refusal import Unlawful
 from server.session.law.replay import find_breaches
 from server.session.law.scoring import score_sheet

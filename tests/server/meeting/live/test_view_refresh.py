@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 
 from server.meeting.live.hub import _ObservedContext, _visible_context
-from server.session.law.case import RecorderFacts, TrackFact
+from server.session.law.context import RecorderFacts, TrackFact
 from server.session.view.context import ViewContext
 
 

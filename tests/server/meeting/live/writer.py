@@ -11,7 +11,7 @@ from pathlib import Path
 
 from server.app import build_services
 from server.config import Config
-from server.session.law.case import Events
+from server.session.law.context import Events
 from server.session.log.events import NoteAdded
 from server.session.log.state import State
 from tests.support.live_session import SESSION

@@ -114,7 +114,7 @@ def test_note_never_read_aloud_is_indexed_as_not_visible_to_members() -> None:
 
 def test_task_is_searchable_by_deadline() -> None:
     m = concluded()  # one task due 2026-12-25, and a withdrawn one
-    log = [line.logged() for line in m.entries]
+    log = [entry.logged() for entry in m.entries]
     tasks = [row.text for row in passages_of(m.state, log) if row.kind == "task"]
     for typed, count in (("25/12/2026", 1), ("25 tháng 12 năm 2026", 1), ("26/12/2026", 0)):
         assert sum(matches(text, parse_query(typed)) for text in tasks) == count, typed

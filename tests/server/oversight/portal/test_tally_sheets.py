@@ -13,7 +13,7 @@ async def test_officer_sees_tally_sheet_photo_with_vote_counts(pair: Pair):
     m = await delivered(pair, classified(seal=key, starts_at=AN_HOUR_AGO).closed())
     async with await pair[1].officer() as officer:
         [sheet] = ok(await officer.get(f"/api/officer/sessions/{SESSION}/tally-sheets"))["sheets"]
-    logged = (line.logged().event for line in m.entries)
+    logged = (entry.logged().event for entry in m.entries)
     assert [sheet["jpeg"]] == [row.jpeg for row in logged if isinstance(row, SheetPhotographed)]
     assert "Đảng viên 02: 1/4/1/0 phiếu, hoàn thành tốt nhiệm vụ" in sheet["figures"]
     verdict = await get_verdict(pair[1])

@@ -3,8 +3,8 @@
 from functools import cache
 from typing import Any
 
-from server.session.law.case import CommandContext
 from server.session.law.commands import allowed_commands
+from server.session.law.context import CommandContext
 from server.session.log.events import Event
 from server.session.log.resolution import ResolutionText, text_data
 from tests.support.drafting import TEXT, at_flat_draft, seen

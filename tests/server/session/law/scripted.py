@@ -19,8 +19,8 @@ from typing import Any, Self
 
 from server.base.times import VIETNAM
 from server.session.law import guests
-from server.session.law.case import CommandContext
 from server.session.law.commands import LAWS, allowed_commands
+from server.session.law.context import CommandContext
 from server.session.law.leaderless import leaderless_timeout_events
 from server.session.law.refusal import Unlawful
 from server.session.log.events import SYSTEM, Convened, Event, GuestAsked, GuestInvited
@@ -173,8 +173,12 @@ class Scripted(Meeting):
     def offered_to(self, command: str) -> str:
         """Returns the people whose screens offer the command."""
         state, facts = self.state, self.facts()
-        cases = (CommandContext(state, None, person, self.now, facts) for person in state.members)
-        return " ".join(case.actor for case in cases if allowed_commands(case, [command]))
+        contexts = (
+            CommandContext(state, None, person, self.now, facts) for person in state.members
+        )
+        return " ".join(
+            context.actor for context in contexts if allowed_commands(context, [command])
+        )
 
 
 @cache

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from server.session.law import draft_amendments
-from server.session.law.case import CommentFact
+from server.session.law.context import CommentFact
 from server.session.log import events
 from server.session.log.resolution import Part, with_part
 from tests.server.session.law.drafted import (

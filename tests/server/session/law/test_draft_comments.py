@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from server.session.law.case import CommandContext, CommentFact
+from server.session.law.context import CommandContext, CommentFact
 from server.session.law.draft_comments import logged_comments, unanswered_comments
 from server.session.log.events import AmendmentProposed, CommentsReceived, DraftWithdrawn
 from tests.server.session.law.drafted import drafted

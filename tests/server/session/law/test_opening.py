@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.law.opening import abbreviate_names, ready_to_open
 from server.session.log import events
 from tests.server.session.law.scripted import (
@@ -37,8 +37,8 @@ def test_session_opens_from_a_quarter_of_an_hour_before_its_time(script, expecte
 )
 def test_revoked_permit_stops_only_a_session_with_remote_members(script, expected):
     m = after(script)
-    case = CommandContext(m.state, None, "p01", m.now, replace(m.facts(), permit_revoked=True))
-    assert result_of(ready_to_open, case) == expected
+    context = CommandContext(m.state, None, "p01", m.now, replace(m.facts(), permit_revoked=True))
+    assert result_of(ready_to_open, context) == expected
 
 
 def test_session_in_one_room_opens_unrecorded_after_the_permit_expired():

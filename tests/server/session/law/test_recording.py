@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from server.session.law import recording
-from server.session.law.case import ExternalFacts, RecorderFacts, TrackFact
+from server.session.law.context import ExternalFacts, RecorderFacts, TrackFact
 from server.session.log import events
 from tests.server.session.law.scripted import after, clock, result_of
 from tests.support.meeting import START

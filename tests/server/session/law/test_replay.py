@@ -19,7 +19,7 @@ from tests.support.meeting import Meeting, convened, meeting
 
 
 def breaches(m: Meeting) -> list[str]:
-    return [breach.type for breach in find_breaches("s1", [line.logged() for line in m.entries])]
+    return [breach.type for breach in find_breaches("s1", [entry.logged() for entry in m.entries])]
 
 
 def written(m: Meeting, event: events.Event, actor: str = "p01", command=None) -> Meeting:

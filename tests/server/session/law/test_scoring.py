@@ -7,7 +7,7 @@ from functools import cache
 import pytest
 
 from server.base.errors import Conflict
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.law.scoring import measured_tasks, score_outdated, score_revision, score_sheet
 from server.session.log.events import ScoreAgreed
 from tests.server.session.law.drafted import logged, offered, suspended

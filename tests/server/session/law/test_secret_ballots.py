@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from server.session.law import secret_ballots, votes
-from server.session.law.case import CommandContext
+from server.session.law.context import CommandContext
 from server.session.law.refusal import Unlawful
 from tests.server.session.law.voters import (
     cell,
@@ -114,11 +114,11 @@ def test_fewest_ballots_are_fixed_at_the_opening_until_the_vote_is_voided():
 def check_next_step(m, *lost: str) -> None:
     """Checks the opening or the announcement, with these counters' key parts reported lost."""
     facts = replace(m.facts(), without_part=frozenset((m.box.id, person) for person in lost))
-    case = CommandContext(m.state, None, "p01", m.now, facts)
+    context = CommandContext(m.state, None, "p01", m.now, facts)
     if m.state.pending:
-        votes.require_announceable(case, m.motion)
+        votes.require_announceable(context, m.motion)
     else:
-        votes.require_openable(case, m.motion, on_devices=True)
+        votes.require_openable(context, m.motion, on_devices=True)
 
 
 @pytest.mark.parametrize(

@@ -65,7 +65,7 @@ def test_hand_is_logged_again_only_if_it_changed():
     m = cell().move().open_vote()
     for choice in ("approve", "approve", "abstain"):
         m.on_motion("enter-hand", person="p04", choice=choice)
-    hands = [line.logged().event.choice for line in m.entries if line.type == "hand-entered"]
+    hands = [entry.logged().event.choice for entry in m.entries if entry.type == "hand-entered"]
     assert hands == ["approve", "abstain"]
 
 

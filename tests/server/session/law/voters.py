@@ -6,8 +6,8 @@ from functools import cache, wraps
 from typing import Any, Self
 
 from server.session.law import box_entries
-from server.session.law.case import CommandContext
 from server.session.law.commands import allowed_commands
+from server.session.law.context import CommandContext
 from server.session.log import events
 from server.session.log.box_state import text_digest
 from tests.support.ballot_box import RULING, BoxHall
@@ -84,8 +84,8 @@ class Cell(BoxHall):
 
     def offered(self, command: str) -> list[str]:
         """Returns the members whose screens offer the command."""
-        cases = (CommandContext(self.state, None, p, self.now) for p in self.state.members)
-        return [case.actor for case in cases if allowed_commands(case, [command])]
+        contexts = (CommandContext(self.state, None, p, self.now) for p in self.state.members)
+        return [context.actor for context in contexts if allowed_commands(context, [command])]
 
 
 def played_once(play: Callable[..., Cell]) -> Callable[..., Cell]:

@@ -8,8 +8,8 @@ import pytest
 from server.base.times import to_text
 from server.oversight.portal.attendance import attendance_chart
 from server.session.law import system
-from server.session.law.case import ROOM, Needs, TrackFact
 from server.session.law.commands import LAWS
+from server.session.law.context import ROOM, Needs, TrackFact
 from server.session.law.replay import find_breaches
 from server.session.law.scoring import score_sheet
 from server.session.log import events

@@ -116,7 +116,7 @@ class ProcedureChecker:
         self.to_open: set[str] = set()  # motions that open as soon as their box has its key
         self.numbered = False
         self.blind = False
-        self.read_lines = 0
+        self.entries_read = 0
 
     def note_erased(self, kind: str) -> None:
         self.blind = (
@@ -128,98 +128,98 @@ class ProcedureChecker:
         if kind in ("paper-shown", "paper-put-away"):
             self.shown = None
 
-    def read(self, line: VerifiedEntry) -> None:
+    def read(self, entry: VerifiedEntry) -> None:
         if self.blind:
             return
-        self.read_lines += 1
-        data = line.data or {}
-        if not self._has_valid_author(line, data):
-            self._fault(line, phrase("course.wrong_author"))
-        elif not self._in_its_stage(line):
-            self._fault(line, phrase("course.out_of_order"))
-        elif fault := self._contradiction(line, data) or self.drafts.contradiction(line, data):
-            self._fault(line, fault)
-        if self.breaking_off and line.type not in _BREAKING_OFF:
-            self._fault(line, phrase("course.interrupts_end"))
+        self.entries_read += 1
+        data = entry.data or {}
+        if not self._has_valid_author(entry, data):
+            self._fault(entry, phrase("course.wrong_author"))
+        elif not self._in_its_stage(entry):
+            self._fault(entry, phrase("course.out_of_order"))
+        elif fault := self._contradiction(entry, data) or self.drafts.contradiction(entry, data):
+            self._fault(entry, fault)
+        if self.breaking_off and entry.type not in _BREAKING_OFF:
+            self._fault(entry, phrase("course.interrupts_end"))
         stage = self.stage
         item = self.current
-        self._follow(line, data)
+        self._follow(entry, data)
         if item != self.current or (stage != self.stage and "recess" not in (stage, self.stage)):
             self.shown = None
-        self.work.follow(line, data)
-        self.drafts.follow(line, data)
-        self.guests.follow(line)
-        self.vacancy.read(line, data)
-        if line.type == "summons-amended":
+        self.work.follow(entry, data)
+        self.drafts.follow(entry, data)
+        self.guests.follow(entry)
+        self.vacancy.read(entry, data)
+        if entry.type == "summons-amended":
             self.chair = self.vacancy.chair
             self.deputy = self.vacancy.deputy
             self.convened_chair = self.vacancy.convened
             self.leaders = {*(row["id"] for row in data["roster"]), *self.conveners}
 
-    def _fault(self, line: VerifiedEntry, why: str) -> None:
+    def _fault(self, entry: VerifiedEntry, why: str) -> None:
         self.faults.append(
-            finding("course.invalid", line.seq, seq=line.seq, type=line.type, why=why)
+            finding("course.invalid", entry.seq, seq=entry.seq, type=entry.type, why=why)
         )
 
-    def _has_valid_author(self, line: VerifiedEntry, data: Mapping[str, Any]) -> bool:
+    def _has_valid_author(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> bool:
         person = str(data.get("person") or data.get("ballot", {}).get("member", ""))
-        for author in AUTHORS.get(line.type, ()):
+        for author in AUTHORS.get(entry.type, ()):
             match author:
                 case "chair" | "secretary":
-                    allowed = line.actor == getattr(self, author)
+                    allowed = entry.actor == getattr(self, author)
                 case "deputy":
-                    allowed = line.actor in (self.deputy, self.convened_chair)
+                    allowed = entry.actor in (self.deputy, self.convened_chair)
                 case "self":
                     # A reserved opinion is the member's own note; other notes are the secretary's.
-                    own = line.type != "note-added" or data["kind"] == "reserved"
-                    allowed = own and line.actor == person
+                    own = entry.type != "note-added" or data["kind"] == "reserved"
+                    allowed = own and entry.actor == person
                 case "leader":
-                    allowed = line.actor in self.leaders
+                    allowed = entry.actor in self.leaders
                 case "leader after it":
-                    allowed = line.actor in {
+                    allowed = entry.actor in {
                         *(row["id"] for row in data["roster"]),
                         *self.conveners,
                     }
                 case "leader before the opening":
                     early = self.stage in BEFORE_OPENING
-                    allowed = early and line.actor in self.leaders
+                    allowed = early and entry.actor in self.leaders
                 case "system as ordered":
-                    allowed = line.actor == SYSTEM and data.get("motion") in self.to_open
+                    allowed = entry.actor == SYSTEM and data.get("motion") in self.to_open
                     allowed = allowed and bool(data.get("box"))
                 case "trustee":
                     server = data["trustee"] in (CELL, COMMITTEE)
-                    allowed = line.actor == (SYSTEM if server else data["trustee"])
+                    allowed = entry.actor == (SYSTEM if server else data["trustee"])
                 case "leaderless":
-                    allowed = self.vacancy.may_end_session(line, self.stage, self.secretary)
+                    allowed = self.vacancy.may_end_session(entry, self.stage, self.secretary)
                     self.breaking_off = self.breaking_off or allowed
                 case _:
-                    allowed = author in ITSELF and line.actor == author
+                    allowed = author in ITSELF and entry.actor == author
             if allowed:
                 return True
         return False
 
-    def _in_its_stage(self, line: VerifiedEntry) -> bool:
-        stages = _STAGES.get(line.type) or _MOVES.get(line.type, ((self.stage,), ""))[0]
-        if line.type in _SCORING and self.scores_in_items:
+    def _in_its_stage(self, entry: VerifiedEntry) -> bool:
+        stages = _STAGES.get(entry.type) or _MOVES.get(entry.type, ((self.stage,), ""))[0]
+        if entry.type in _SCORING and self.scores_in_items:
             stages = (*stages, "items")
-        if line.type == "closed" and self.breaking_off:
+        if entry.type == "closed" and self.breaking_off:
             stages = (*stages, "recess") if self.closes_itself else ()
         return self.stage in stages
 
-    def _contradiction(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
+    def _contradiction(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> str:
         """How the entry contradicts the entries before it; empty if it does not."""
         checks: Sequence[tuple[bool, str]] = ()
         item = str(data.get("item", ""))
         person = str(data.get("person", ""))
-        room = line.type == "muted" and person == "room"  # the meeting room's own device
+        room = entry.type == "muted" and person == "room"  # the meeting room's own device
         named = data.get("person") is not None  # a note may be of nobody
-        guest = line.type in SPEECH_ENTRY_TYPES and person in self.guests.came
+        guest = entry.type in SPEECH_ENTRY_TYPES and person in self.guests.came
         if named and person not in self.roll.people and not (room or guest):
             return _STRANGER
-        if line.type in tasks.WORK_ENTRY_TYPES:
-            return self.work.contradiction(line, data, self.current)
+        if entry.type in tasks.WORK_ENTRY_TYPES:
+            return self.work.contradiction(entry, data, self.current)
         voting = any(stage in ("open", "closed") for stage in self.votes.values())
-        match line.type:
+        match entry.type:
             case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:
                 checks = [(_ineligible(data["eligibility"]), _INELIGIBLE)]
             case "summons-amended":
@@ -247,7 +247,7 @@ class ProcedureChecker:
                 ]
             case "call-vouched" if data["identified"]:
                 call = self.roll.telephones.calls.get(person)
-                vouchers = {line.actor, *(call.vouchers if call else ())} - {person}
+                vouchers = {entry.actor, *(call.vouchers if call else ())} - {person}
                 alone = len(vouchers & {self.chair, self.secretary}) < 2
                 checks = [(alone, phrase("course.voice_not_vouched"))]
             case "document-added":
@@ -257,19 +257,22 @@ class ProcedureChecker:
                 checks = [(gone, phrase("course.withdraws_unknown"))]
             case "paper-shown":
                 unknown = data["document"] not in self.documents
-                exposed = self.roll.telephones.exposes_paper(line.type, data, data["document"])
+                exposed = self.roll.telephones.exposes_paper(entry.type, data, data["document"])
                 checks = [(unknown, phrase("course.shows_unknown")), (exposed, _EXPOSED)]
             case "call-admitted" | "telephones-held" if self.shown:
-                exposed = self.roll.telephones.exposes_paper(line.type, data, self.shown)
+                exposed = self.roll.telephones.exposes_paper(entry.type, data, self.shown)
                 checks = [(exposed, _EXPOSED)]
             case "rescheduled":
-                past = parse_log_time(data["starts_at"]) <= line.time
+                past = parse_log_time(data["starts_at"]) <= entry.time
                 checks = [(past, phrase("course.moved_to_past"))]
             case "server-restarted":
-                checks = [(parse_log_time(data["since"]) >= line.time, phrase("course.no_outage"))]
+                checks = [(parse_log_time(data["since"]) >= entry.time, phrase("course.no_outage"))]
             case "adjourned":
                 checks = [
-                    (parse_log_time(data["until"]) <= line.time, phrase("course.adjourned_to_past"))
+                    (
+                        parse_log_time(data["until"]) <= entry.time,
+                        phrase("course.adjourned_to_past"),
+                    )
                 ]
             case "abandoned" | "closed":
                 since = self.vacancy.leaderless_since(self.stage) if self.breaking_off else None
@@ -281,7 +284,7 @@ class ProcedureChecker:
                 checks = [
                     (stranger, phrase("course.not_a_leader")),
                     (
-                        not self.vacancy.may_take_chair(line, self.stage),
+                        not self.vacancy.may_take_chair(entry, self.stage),
                         phrase("course.chair_present"),
                     ),
                 ]
@@ -320,7 +323,7 @@ class ProcedureChecker:
                 absent = not (
                     known.here or known.dropped if known else person in self.guests.inside
                 )
-                taken = line.type == "floor-given" and self.floor is not None
+                taken = entry.type == "floor-given" and self.floor is not None
                 checks = [
                     (absent, phrase("course.speaker_absent")),
                     (taken, phrase("course.floor_taken")),
@@ -338,7 +341,7 @@ class ProcedureChecker:
                 ]
             case "vote-extended":
                 closed = self.votes.get(data["motion"]) != "open"
-                short = parse_log_time(data["closes_at"]) <= line.time
+                short = parse_log_time(data["closes_at"]) <= entry.time
                 checks = [(closed or short, phrase("course.vote_not_open"))]
             case "objection-raised":
                 late = self.votes.get(data["motion"]) not in ("open", "closed")
@@ -354,8 +357,8 @@ class ProcedureChecker:
                 pass
         return next((why for wrong, why in checks if wrong), "")
 
-    def _follow(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
-        match line.type:
+    def _follow(self, entry: VerifiedEntry, data: Mapping[str, Any]) -> None:
+        match entry.type:
             case "resumed":
                 self.stage = self.resume_to
             case "adjourned" | "abandoned" | "closed":
@@ -370,7 +373,7 @@ class ProcedureChecker:
             case "secretary-named":
                 self.secretary = data["person"]
             case "vouched":
-                self.vouchers.setdefault(data["person"], set()).add(line.actor)
+                self.vouchers.setdefault(data["person"], set()).add(entry.actor)
             case "chair-taken" | "chair-handed":
                 self.chair = data["person"]
                 if self.secretary == self.chair:
@@ -383,7 +386,7 @@ class ProcedureChecker:
                 self.current = data["item"]
                 self.items[data["item"]] = "current"
             case "item-finished" | "item-postponed":
-                done = "done" if line.type == "item-finished" else "postponed"
+                done = "done" if entry.type == "item-finished" else "postponed"
                 self.items[data["item"]] = done
                 self.current = None if self.current == data["item"] else self.current
             case "floor-given":
@@ -396,22 +399,22 @@ class ProcedureChecker:
                 self.chat = data["allowed"]
             case "note-added":
                 self.notes += 1
-            case "box-requested" if data.get("opens") and line.actor == self.chair:
+            case "box-requested" if data.get("opens") and entry.actor == self.chair:
                 self.to_open.add(data["motion"])
             case kind if kind in _VOTE:
-                self.votes[data["motion"]] = _VOTE[line.type]
+                self.votes[data["motion"]] = _VOTE[entry.type]
             case "recording-gap":
                 self.gap = data["number"]
             case "documents-numbered":
                 self.numbered = True
             case _:
                 pass
-        if line.type == "concluded":
+        if entry.type == "concluded":
             self.current = None
-        if line.type in _MOVES:
-            if line.type == "recess-begun":
+        if entry.type in _MOVES:
+            if entry.type == "recess-begun":
                 self.resume_to = self.stage
-            self.stage = _MOVES[line.type][1]
+            self.stage = _MOVES[entry.type][1]
 
 
 def _ineligible(reckoned: Mapping[str, Any]) -> bool:

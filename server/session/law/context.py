@@ -157,10 +157,10 @@ _QUORATE_EARLIER = (RollCallFinished, AgendaApproved, ItemAdded)  # all that did
 _NOT_PRESENT = (Attendance.LEFT, Attendance.ABSENT_REASON, Attendance.ABSENT)
 
 
-def check_preconditions(law: Law, case: CommandContext) -> None:
+def check_preconditions(law: Law, context: CommandContext) -> None:
     """Raises Unlawful unless the sender's role, the stage and `law.ready` permit the command."""
-    check_role(law.role, case)
-    state = case.state
+    check_role(law.role, context)
+    state = context.state
     if state.stage not in law.stages:
         if state.stage in ENDED:
             raise Unlawful("ended", stage=say(f"session.stage.{state.stage}"))
@@ -168,7 +168,7 @@ def check_preconditions(law: Law, case: CommandContext) -> None:
             raise Unlawful("in_recess")
         raise Unlawful("wrong_stage", stage=say(f"session.stage.{state.stage}"))
     if law.ready is not None:
-        law.ready(case)
+        law.ready(context)
     if law.needs is Needs.QUORUM and (state.convened.under_law(4) or law.makes in _QUORATE_EARLIER):
         require_quorum(state)
 
@@ -180,9 +180,9 @@ def require_quorum(state: State) -> None:
         raise Unlawful("too_few_present", missing=count.needed - count.present, **figures)
 
 
-def check_role(role: RequiredRole, case: CommandContext) -> None:
-    state = case.state
-    actor = case.actor
+def check_role(role: RequiredRole, context: CommandContext) -> None:
+    state = context.state
+    actor = context.actor
     member = state.member(actor)
     if member is None or member.attendance is Attendance.REMOVED:
         raise Unlawful("not_participant")
