@@ -24,7 +24,7 @@ PYTHON ?= $(shell /usr/bin/python3 -c '$(FIT)' 2>/dev/null && echo /usr/bin/pyth
 MINUTES ?= 30
 BIN := .venv/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
-SOURCES := server signaling recording voting tests web/src/verifier
+SOURCES := server signaling recording voting tests web/src/verifier docs/site
 WEB_SOURCES := $(shell find web/src web/public web/scripts web/index.html web/vite.config.ts docs/guide \
 	-type f ! -name schema.ts 2>/dev/null | tr ' ' '?')
 LIVEKIT_VERSION := v1.13.5
@@ -58,6 +58,7 @@ help:
 	echo '  make check      linters, type checkers and checks of the docs'
 	echo '  make test-all   both, and databases, PostgreSQL, browsers, LiveKit, proxies, S3 and faults'
 	echo '  make docs       generate the tables of commands, settings and log entries'
+	echo '  make site       build the manual with search, into build/site'
 	echo
 	echo 'Longer tests:'
 	echo '  make long       wide matrices and real-time waits; SLICE=n runs one of $(words $(SLICES)) slices'
@@ -243,6 +244,26 @@ ahead-40 ahead-395: ahead-%: tools setup sip
 docs: .venv/installed-dev
 	$(BIN)/python -m tests.support.doc_tables
 
+# The manual as a static site. A link that Sphinx cannot resolve fails the build.
+.PHONY: site
+site: .venv/installed build/site-tools/installed
+	echo 'Building the site...'
+	rm -rf build/site build/site-sources
+	$(BIN)/chibo openapi | $(BIN)/python -m docs.site.sources build/site-sources
+	build/site-tools/bin/python -m sphinx --quiet --fail-on-warning --jobs auto --conf-dir docs/site \
+		--doctree-dir build/site-sources/.doctrees build/site-sources build/site
+	cp build/site-tools/node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js build/site/_static/
+	build/site-tools/bin/python -m docs.site.search_index build/site
+	echo 'To read it at http://localhost:8080, run: python3 -m http.server -b localhost -d build/site 8080'
+
+build/site-tools/installed: docs/site/requirements.txt docs/site/package-lock.json | .venv/bin/python
+	echo 'Installing the site generator...'
+	$(BIN)/python -m venv --clear $(@D)
+	$(@D)/bin/pip --disable-pip-version-check --quiet install --no-deps --require-hashes -r $<
+	cp docs/site/package.json docs/site/package-lock.json $(@D)
+	npm ci --prefix $(@D) --no-audit --no-fund --loglevel=error > /dev/null
+	touch $@
+
 # The guide's pictures, from the real screens.
 .PHONY: guide picture
 guide: system setup
@@ -321,6 +342,8 @@ lock: .venv/installed-dev
 		--extra viet-asr -c requirements-dev.txt pyproject.toml \
 		$$(grep -oP '^[\w.-]+(?===)' requirements.txt | sed 's/^/--no-emit-package=/') \
 		--no-annotate -o server/packaging/requirements-viet-asr.txt
+	$(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
+		--group site -o docs/site/requirements.txt
 	printf '%s\n' $$(grep -o 'sippy==[0-9.]*' pyproject.toml) elperiodic pycryptodome |
 		$(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
 			--no-deps - -o server/packaging/requirements-sip.txt

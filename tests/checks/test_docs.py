@@ -7,13 +7,15 @@ from pathlib import Path
 
 import pytest
 
+from docs.site import http_reference
+from docs.site.sources import read_roles
 from server.http.openapi import document
 from server.routes import ROUTES
 from tests.support.doc_tables import generated_pages
 from tests.support.manual import anchor_of
 
 ROOT = Path(__file__).parents[2]
-READMES = ("README.md", "README.vi.md", "web/README.md")
+READMES = ("README.md", "README.vi.md", "web/README.md", "tests/README.md")
 PAGES = sorted(
     [*ROOT.glob("docs/**/*.md"), *ROOT.glob("bench/*.md"), *(ROOT / name for name in READMES)]
 )
@@ -51,6 +53,21 @@ def test_links_lead_to_a_heading(page: Path) -> None:
     assert not wrong
 
 
+def test_each_page_has_one_place_in_the_navigation_of_the_site() -> None:
+    listed = [page for role in read_roles() for page in role.pages if page != "http/index"]
+    assert sorted(ROOT / f"{page}.md" for page in listed) == PAGES
+
+
+def test_http_reference_has_every_route_and_every_model_that_it_links_to() -> None:
+    openapi = json.dumps(document(ROUTES, "chibo", "1"))
+    text = "\n".join(http_reference.pages(openapi).values())
+    headings = re.findall(r"^## `(\w+) (/.*)`$", text, re.M)
+    assert set(headings) == {(route.method, route.path) for route in ROUTES}
+    linked = set(re.findall(r"\]\(#(model-[^)]+)\)", text))
+    assert linked
+    assert linked <= set(re.findall(r"^\((model-.+)\)=$", text, re.M))
+
+
 def test_generated_tables_are_up_to_date() -> None:
     stale = [page for page, text in generated_pages() if page.read_text("utf-8") != text]
     assert not stale, "run: make docs"
@@ -67,11 +84,14 @@ def test_federation_spec_lists_exactly_the_peer_api_routes() -> None:
 
 
 def test_dependencies_page_lists_every_direct_dependency() -> None:
-    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    pyproject = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
+    project = pyproject["project"]
     python = project["dependencies"] + project["optional-dependencies"]["dev"]
+    python += pyproject["dependency-groups"]["site"]
+    site = json.loads((ROOT / "docs/site/package.json").read_text("utf-8"))
     web = json.loads((ROOT / "web/package.json").read_text("utf-8"))
     names = {re.split(r"[^\w-]", requirement)[0] for requirement in python}
-    names |= {*web["dependencies"], *web["devDependencies"]}
+    names |= {*web["dependencies"], *web["devDependencies"], *site["dependencies"]}
     page = (ROOT / "docs/development/dependencies.md").read_text("utf-8")
     first_column = " ".join(re.findall(r"^\|([^|]+)", page, re.M))
     assert not names - set(re.findall(r"[\w@/-]+", first_column))
