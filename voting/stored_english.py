@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import cache
 
-from voting.translatable import Translatable
+from voting.translatable import Translatable, choose_plurals
 
 Template = tuple[str, str]  # Vietnamese and English, with the same {parameters}
 
@@ -60,7 +60,7 @@ def _first_sentence(
         name: _english(value, templates, ()) if name in nested else value
         for name, value in zip(_PARAMETER.findall(vi), match.groups(), strict=True)
     }
-    return _PARAMETER.sub(lambda field: params[field[1]], en), match
+    return _PARAMETER.sub(lambda field: params[field[1]], choose_plurals(en, params)), match
 
 
 @cache

@@ -4,7 +4,7 @@ Logs hold the results, exclusions and measures, and verifiers compare them: neve
 """
 
 from voting.stored_english import recognise
-from voting.translatable import with_english
+from voting.translatable import choose_plurals, with_english
 
 TEXTS = {
     "choice.approve": ("tán thành", "for"),
@@ -220,4 +220,5 @@ def logged_text(table: str, text: str) -> str:
 
 def text_of(code: str, /, **params: object) -> str:
     vietnamese, english = TEXTS[code]
+    english = choose_plurals(english, params)
     return with_english(vietnamese.format_map(params), english.format_map(params))

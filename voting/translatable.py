@@ -4,10 +4,13 @@ The value is always Vietnamese, so nothing that is stored, signed or sent depend
 Only `translate`, called where text leaves for one reader, gives the English.
 """
 
+import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import Literal, Self
 
 Language = Literal["vi", "en"]
+
+_PLURAL = re.compile(r"\{(\w+)\|([^{|}]*)\|([^{|}]*)\}")
 
 
 class Translatable(str):
@@ -42,6 +45,19 @@ def translate(text: str, language: Language) -> str:
 
 def english_params(params: Mapping[str, object]) -> dict[str, object]:
     return {name: v.english if isinstance(v, Translatable) else v for name, v in params.items()}
+
+
+def choose_plurals(template: str, params: Mapping[str, object]) -> str:
+    """Replaces each `{n|day|days}` of an English template by the form that fits the parameter `n`.
+
+    The count may be a number or its digits. Raises KeyError for a missing parameter.
+    """
+
+    def form(choice: re.Match[str]) -> str:
+        name, singular, plural = choice.groups()
+        return singular if str(params[name]) == "1" else plural
+
+    return _PLURAL.sub(form, template)
 
 
 def join(parts: Iterable[str], separator: str = " ") -> str:

@@ -30,7 +30,7 @@ const firstNeeded = [
     `node_modules/svelte/(?!.*(${SELDOM}))`,
     'node_modules/(clsx|esm-env)/',
     'src/(App|main|pages)\\.',
-    'src/lib/(api|i18n)/(?!backoff|canonical|characters|files|health|routes|search|written)',
+    'src/lib/(api|i18n)/(?!backoff|canonical|characters|files|health|plurals|routes|search|written)',
     'src/lib/state/(action|clock|me|remembered)\\.svelte\\.ts',
     'src/lib/browser/(lazy-load|router|text-guard)\\.',
     'src/(app|fonts/first)\\.css',

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from voting.stored_english import Template, recognise
-from voting.translatable import Translatable, english_params
+from voting.translatable import Translatable, choose_plurals, english_params
 
 _STOPS = (".", "!", "?", "…")
 _SUPERSEDED = re.compile(r"(.+)\.wording(\d+)\.([^.]+)")
@@ -39,7 +39,7 @@ def say(code: str, /, **params: Any) -> str:
 
     def english() -> str:
         try:
-            return fill(english_catalogue()[code], english_params(params))
+            return fill(choose_plurals(english_catalogue()[code], params), english_params(params))
         except KeyError:  # a sentence of the record, or of an earlier wording
             return text
 

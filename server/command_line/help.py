@@ -13,7 +13,7 @@ from shutil import get_terminal_size
 from typing import Any
 
 from server.base.texts import english_file
-from voting.translatable import Language
+from voting.translatable import Language, choose_plurals
 
 GROUPS = {
     "start": ("demo", "setup", "serve", "check"),
@@ -48,7 +48,7 @@ def add_help(top: ArgumentParser, language: Language, **params: object) -> None:
                 for listed in action._choices_actions:
                     listed.help = table[listed.dest]["about"]
             if text := table.get(action.dest) or words["common"].get(action.dest):
-                action.help = text.format_map(params)
+                action.help = choose_plurals(text, params).format_map(params)
 
     describe(top, words)
     top.formatter_class = RawDescriptionHelpFormatter

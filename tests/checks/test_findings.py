@@ -22,7 +22,8 @@ MORE_IN_ENGLISH = {
 
 
 def placeholders(template: str) -> set[str]:
-    return {name for _, name, _, _ in Formatter().parse(template) if name is not None}
+    names = (name for _, name, _, _ in Formatter().parse(template) if name is not None)
+    return {name.partition("|")[0] for name in names}  # a plural is written {n|day|days}
 
 
 def test_every_row_has_valid_values_and_the_same_placeholders_in_both_languages() -> None:

@@ -17,6 +17,7 @@ TEMPLATES = [
     ("Do {name} ký.", "Signed by {name}."),
     ("Là {role}.", "Is {role}."),
     ("bí thư", "secretary"),
+    ("Còn {n} ngày.", "{n} {n|day remains|days remain}."),
 ]
 
 
@@ -47,6 +48,8 @@ def test_every_sentence_is_recognised_with_the_same_parameters_in_english() -> N
         ("Do An ký. Là bí thư.", "Signed by An. Is secretary."),
         ("Do bí thư ký.", "Signed by bí thư."),
         ("Do {role} \\1 ký.", "Signed by {role} \\1."),
+        ("Còn 1 ngày. Còn 11 ngày.", "1 day remains. 11 days remain."),
+        ("Do {n|a|b} ký.", "Signed by {n|a|b}."),
         ("Là TS. An.", "Is TS. An."),
         ("Do An ký. Câu lạ.", "Do An ký. Câu lạ."),
     ],

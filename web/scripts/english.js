@@ -1,9 +1,11 @@
 // Builds the English catalogues into one classic script, which sets `globalThis.english` before any
 // module runs, and makes each Vietnamese catalogue end in `...globalThis.english?.[n]`.
+// The script also carries the code that chooses plurals.
 // No module imports English, so it changes no chunk, and only those who chose it download it.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { minifySync, parseSync } from 'vite';
+import { choosePlurals } from '../src/lib/i18n/plurals.ts';
 
 const FOLDER = new URL('../src/texts/en/', import.meta.url);
 /** Their pages import both languages. */
@@ -38,6 +40,7 @@ const readCatalogues = () =>
 
 export function englishScript(catalogues = readCatalogues()) {
   const source = `globalThis.english = [${catalogues.map(({ code }) => code)}];
+    globalThis.english.plurals = ${choosePlurals};
     document.documentElement.lang = 'en';
     document.currentScript.remove(); // frame/upgrade.svelte.ts would take it for another build`;
   return minifySync('english.js', source).code;

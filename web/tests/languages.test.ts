@@ -54,6 +54,17 @@ test.each(namesIn('en'))('%s has the same keys and parameters in both languages'
   expect(parameters(english)).toEqual(parameters(vietnamese));
 });
 
+/** Labels that stand beside their number, which the page passes as `n`. */
+const BESIDE_A_NUMBER = /^\/(onboarding\/count\.|confirm\/column\.)/;
+
+test.each(namesIn('en'))('each plural of %s depends on a parameter of its text', async (name) => {
+  for (const [key, text] of flatten({ ...(await load('en', name)) })) {
+    const counts = [...text.matchAll(/\{(\w+)\|/g)].map(([, count]) => `{${count}}`);
+    const known = BESIDE_A_NUMBER.test(key) ? '{n}' : text;
+    for (const count of counts) expect(known, key).toContain(count);
+  }
+});
+
 test('English reaches every catalogue and leaves the texts for the record alone', async () => {
   const recordTexts = async () => {
     const all = [];
@@ -86,4 +97,14 @@ test('weekdays, numbers and durations follow the language', async () => {
   expect(named({ title: 'Minutes', number: 'Số 01-BB/CB' })).toBe('Minutes no. 01-BB/CB');
   expect(number(1234.5, 1)).toBe('1,234.5');
   expect(until(night, Date.parse('2026-12-02T16:30:00Z'))).toBe('1 h 30 min');
+});
+
+test('the English script chooses plurals, and leaves typed text alone', async () => {
+  chooseEnglish();
+  const { interpolate } = await vi.importActual<typeof import('$lib/i18n')>('$lib/i18n');
+  const left = (n: number | string) => interpolate('{n} {n|day remains|days remain}.', { n });
+
+  expect([1, '1'].map(left)).toEqual(['1 day remains.', '1 day remains.']);
+  expect([0, 21].map(left)).toEqual(['0 days remain.', '21 days remain.']);
+  expect(interpolate('{typed}', { typed: '{n|a|b}', n: 1 })).toBe('{n|a|b}');
 });

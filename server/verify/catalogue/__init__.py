@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import Path
 from typing import Literal
 
-from voting.translatable import Translatable, english_params
+from voting.translatable import Translatable, choose_plurals, english_params
 
 Question = Literal["lawful", "intact", "witnesses"]
 Level = Literal["ok", "note", "unchecked", "erased", "broken"]
@@ -73,7 +73,11 @@ def _rows(file: str) -> dict[str, Row]:
 def phrase(key: str, /, **params: object) -> Text:
     """Fills a row's words. A translatable parameter is translated along with them."""
     row = row_of(key)
-    text = Text.of(_fill(row.vi, params), lambda: _fill(row.en, english_params(params)))
+
+    def english() -> str:
+        return _fill(choose_plurals(row.en, params), english_params(params))
+
+    text = Text.of(_fill(row.vi, params), english)
     text.key = key
     text.params = {name: v if type(v) is int else str(v) for name, v in params.items()}
     return text

@@ -24,7 +24,9 @@ ABSENT = "không có mặt"
 
 
 def parameters(text: str) -> set[tuple[str | None, ...]]:
-    return {part[1:] for part in Formatter().parse(text) if part[1] is not None}
+    """Returns each parameter with its format. A plural such as `{n|day|days}` counts as `{n}`."""
+    fields = (part[1:] for part in Formatter().parse(text))
+    return {(name.partition("|")[0], spec, conversion) for name, spec, conversion in fields if name}
 
 
 def test_every_text_is_translated_or_declared_as_record_only() -> None:
@@ -43,6 +45,12 @@ def test_no_vietnamese_text_is_copied_into_an_english_catalogue() -> None:
 def test_both_languages_have_the_same_parameters() -> None:
     english = english_catalogue().items()
     assert not [code for code, text in english if parameters(text) != parameters(catalogue()[code])]
+
+
+def test_a_count_chooses_the_english_plural() -> None:
+    texts = [say("rule_number.box.fewest_ballots", n=n) for n in (0, 1, "1", 21)]
+    english = [translate(text, "en") for text in texts]
+    assert english == ["0 ballots", "1 ballot", "1 ballot", "21 ballots"]
 
 
 def test_nested_sentences_are_translated_and_the_same_words_typed_are_not() -> None:

@@ -13,7 +13,7 @@ from server.documents.issuing.stored_findings import stored_finding
 from server.notebook.notices.wording import notice_text
 from server.verify import catalogue
 from voting.stored_english import Template, recognise
-from voting.translatable import translate
+from voting.translatable import choose_plurals, translate
 
 Reader = tuple[Callable[[str], str], list[Template]]
 PARAMETER = re.compile(r"\{(\w+)[^}]*\}")
@@ -61,11 +61,11 @@ READERS: dict[str, Reader] = {
 
 def filled(text: str, value: str) -> str:
     params = {name: value.replace("#", name) for name in PARAMETER.findall(text)}
-    return fill(PARAMETER.sub(r"{\1}", text), params)
+    return fill(PARAMETER.sub(r"{\1}", choose_plurals(text, params)), params)
 
 
 @pytest.mark.parametrize("reader", READERS)
-@pytest.mark.parametrize("value", ["TS. Lê # {x}", "# bí thư"])
+@pytest.mark.parametrize("value", ["TS. Lê # {x}", "# bí thư", "1"])
 def test_every_template_keeps_its_english_and_its_parameters(reader: str, value: str) -> None:
     read, known = READERS[reader]
     never_stored = template("refused.dues_changed")  # only a space separates its parameters

@@ -78,6 +78,12 @@ def test_altered_minutes_are_named(tmp_path: Path):
     assert translate(fault.sentence, "en") == f"Minutes: {file} is not the file that was sealed."
 
 
+@pytest.mark.parametrize(("count", "start"), [(1, "1 entry written"), (2, "2 entries written")])
+def test_a_count_chooses_the_plural_of_a_finding(count: int, start: str):
+    closing = finding("committee_arrivals.closing", count=count, at="21:00")
+    assert translate(closing.sentence, "en").startswith(start)
+
+
 def test_signed_document_is_named_in_english():
     sentence = of_document("Biên bản", 1, finding("bag.document_altered", file="x", document="y"))
     assert translate(sentence.sentence, "en").startswith("Minutes, version 1: ")

@@ -2,6 +2,7 @@
 import type { DemoChange, DemoPerson, DemoTour } from '$lib/api/types';
 import { interpolate, type Value } from '$lib/i18n';
 import type { Language } from '$lib/i18n/language';
+import { choosePlurals } from '$lib/i18n/plurals';
 import { demo as en } from '$texts/en/demo';
 import { demo as vi } from '$texts/vi/demo';
 import { START_PAGE } from './current-tour';
@@ -18,7 +19,7 @@ export const language: Language = (asked ?? chosen ?? navigator.language).starts
   : 'en';
 
 export const t = (key: TextKey, params?: Record<string, Value>) =>
-  interpolate((language === 'vi' ? vi : en)[key], params);
+  interpolate(language === 'vi' ? vi[key] : choosePlurals(en[key], params), params);
 
 /** The parameters of an alteration's sentences. A ballot's choices are translated. */
 export const wordsOf = ({ kind, name, before, after }: DemoChange) =>

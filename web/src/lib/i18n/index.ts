@@ -1,4 +1,10 @@
 /** Typed message catalogues: one object of sentences per area, parameters written `{name}`. */
+import type { choosePlurals } from './plurals';
+
+declare global {
+  /** Set by scripts/english.js, only for a reader who chose English. */
+  var english: { plurals: typeof choosePlurals } | undefined;
+}
 
 type ParamsOf<S extends string> = S extends `${string}{${infer P}}${infer Rest}`
   ? P | ParamsOf<Rest>
@@ -21,7 +27,8 @@ type Texts<C extends Catalogue> = <K extends keyof C & string>(
  * that ends a sentence itself, as what somebody typed may, gets no second stop.
  */
 export function interpolate(sentence: string, params: Record<string, Value> = {}): string {
-  return sentence.replace(/\{(\w+)\}(\.?)/g, (whole, name: string, stop: string) => {
+  const template = globalThis.english?.plurals(sentence, params) ?? sentence;
+  return template.replace(/\{(\w+)\}(\.?)/g, (whole, name: string, stop: string) => {
     if (!(name in params)) return whole;
     const words = String(params[name]);
     return /[.!?…]$/.test(words) ? words : words + stop;

@@ -45,7 +45,7 @@ export const answers = {
   'votes.rejected': 'Not adopted',
   'votes.secret': 'secret ballot',
   'box.method': 'secret ballot on devices',
-  'box.voted': '{n}/{base} members voted.',
+  'box.voted': '{n}/{base} {base|member|members} voted.',
   'box.invalid': 'Slips with all names struck out: {n}.',
   'box.figures': 'View counts',
   'box.opened': 'Ballot box opened by: {names}.',

@@ -7,7 +7,7 @@ export const t = {
   lowest: 'Lowest {present}/{base}',
   lowestOutside: 'Lowest {present}/{base} outside the outage',
   needed: '{needed} needed',
-  count: '{present}/{base} official members present, {needed} needed',
+  count: '{present}/{base} official {base|member|members} present, {needed} needed',
   uncounted: 'Roll call not finished',
   noQuorum: 'No quorum',
   hall: 'Meeting room',

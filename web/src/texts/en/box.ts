@@ -1,6 +1,6 @@
 export const box = {
   received: 'Received',
-  turnout: '{n}/{of} ballots',
+  turnout: '{n}/{of} {of|ballot|ballots}',
   later: 'There is a result only after the counting board opens the ballot box.',
   keying: 'Preparing the ballot box',
   ready: 'The ballot box is ready',
@@ -27,7 +27,7 @@ export const box = {
   'ask.help': 'If so, please void this vote and repeat it.',
   'void.counted':
     'The ballot box has been opened, so the counts still go in the minutes. Voting again with different participants may reveal choices.',
-  opening: 'Opening the ballot box needs {needed} of {of} counting board members',
+  opening: 'Opening the ballot box needs {needed} of {of} counting board {of|member|members}',
   opened: '{name}: opened',
   unopened: '{name}: not opened yet',
   'unopened.lost': '{name}: device cannot open it',

@@ -11,7 +11,7 @@ export const chairPeople = {
   'quorum.two_thirds.short': 'Matters needing 2/3: {n} short',
   'quorum.needs': ', {n} needed',
   'quorum.floor.short': 'Below the minimum attendance set by the body, {n} needed',
-  'quorum.meter': '{present} of {base} members entitled to vote present',
+  'quorum.meter': '{present} of {base} {base|member|members} entitled to vote present',
   'group.dropped': 'Disconnected, not back yet: {n}',
   'group.not_voted': 'Present, not voted yet: {n}',
   'group.voted': 'Voted: {n}',

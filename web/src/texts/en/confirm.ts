@@ -40,7 +40,7 @@ export const confirm = {
   'column.approve': 'for',
   'column.disapprove': 'against',
   'column.abstain': 'abstaining',
-  'column.votes': 'vote(s)',
+  'column.votes': '{n|vote|votes}',
   'column.agree': 'agreeing',
   'column.disagree': 'disagreeing',
   untitled: 'Vote at {time}',

@@ -6,7 +6,7 @@ export const firstSteps = {
   'way.committee':
     'Press “Create pairing code”, then read the address {address} and the code to the administrator of the cell’s server. When they have paired, reopen this page and read your fingerprints to each other.',
   invite: 'Invite the members to sign in',
-  'invite.help': '{n} of {of} members are in.',
+  'invite.help': '{n} of {of} {of|member|members} {n|is|are} in.',
   'invite.do': 'Invite members',
   'invite.show': 'Who can get in?',
   reasons: 'Enter why members cannot meet in one place',

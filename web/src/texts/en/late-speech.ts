@@ -42,7 +42,7 @@ export const t = {
   chairNowMuted: 'This turn was muted, so it cannot be sent later.',
   chairPast: 'The meeting did not hear {name} for {length}, from {time}.',
   chairPastMany:
-    'The meeting did not hear {name} on {count} occasions, {length} in all, from {time}.',
+    'The meeting did not hear {name} on {count} {count|occasion|occasions}, {length} in all, from {time}.',
   chairNotKept: 'The audio just lost cannot be sent later.',
   chairSent: '{length} sent to the recording.',
   chairOffline: 'They are not back online yet.',

@@ -1,7 +1,7 @@
 export const month = {
   place: 'This month',
   title: 'Month {month}/{year}',
-  progress: '{cell}: {done}/{all} steps done',
+  progress: '{cell}: {done}/{all} {all|step|steps} done',
   tasks: 'The month’s steps',
   'group.before': 'Before the session',
   'group.during': 'Session',

@@ -61,7 +61,7 @@ export const notices = {
     'Who has read it is reported by the cell’s server; the upper committee cannot verify this.',
   'committee.reminded': 'Reminder sent to the cells.',
   'body.sums':
-    'Received by {received}/{cells} cells; read by {read}/{recipients} members, according to the cells that have reported',
+    'Received by {received}/{cells} {cells|cell|cells}; read by {read}/{recipients} {recipients|member|members}, according to the cells that have reported',
   'cell.reported': 'The cell reported at {time}, {day}: {count}',
   'cell.waiting': 'The cell’s server has not received it yet.',
   'cell.silent': 'The cell’s server has received it, but not yet reported who has read it.',

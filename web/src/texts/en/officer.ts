@@ -1,7 +1,7 @@
 export const t = {
   month: 'Month {month}',
   'month.choose': 'Choose a month',
-  'month.sum': '{committee}: {n}/{of} cells reported',
+  'month.sum': '{committee}: {n}/{of} {of|cell|cells} reported',
   calendar: 'Calendar',
   urgent: 'See first',
   'filter.all': 'All',
@@ -14,7 +14,7 @@ export const t = {
   cell: 'Cell',
   session: 'Session',
   day: 'Date',
-  presentNow: '{present}/{base} official members present',
+  presentNow: '{present}/{base} official {base|member|members} present',
   attendance: 'Present',
   'attendance.low': 'low',
   score: 'Score',

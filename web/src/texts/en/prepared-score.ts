@@ -6,7 +6,7 @@ export const t = {
   most: 'at most {most}',
   'if.papers': 'This score is used if the session has no attachments.',
   'if.tasks': 'This score is used if no tasks are due.',
-  sum: 'Self-assessed part: {total}/{most} points',
+  sum: 'Self-assessed part: {total}/{most} {most|point|points}',
   save: 'Save proposed score',
   saved: 'Saved. In the session, the score sheet will open with these scores.',
   home: 'Back to This month',

@@ -3,7 +3,7 @@ export const projector = {
   fullScreen: 'Full screen',
   item: 'Item {number}. {title}',
   speaking: 'Has the floor:',
-  present: '{present}/{base} official members present',
+  present: '{present}/{base} official {base|member|members} present',
   recess: 'In recess',
   recessRecorded: 'Audio and video that are on are still recorded.',
   vote: 'Vote',

@@ -1,5 +1,5 @@
 export const refusedCalls = {
-  title: 'Calls and sign-ins refused in {days} days',
+  title: 'Calls and sign-ins refused in {days} {days|day|days}',
   count: 'Times: {count}, last at {time}',
   'cause.certificate': 'The caller does not trust the server’s certificate',
   'remedy.certificate':

@@ -20,7 +20,7 @@ export const t = {
   over: 'The rehearsal has ended',
   'over.kept': 'The results will be deleted automatically.',
   results: 'Rehearsal results',
-  'results.joined': '{joined}/{all} members joined.',
+  'results.joined': '{joined}/{all} {all|member|members} joined.',
   'results.how':
     'Video and audio: the device reports having sent them. Ask each person to speak, to know whether they are heard clearly.',
   'results.absent': 'Not joined: {names}.',

@@ -1,5 +1,5 @@
 export const t = {
-  progress: '{n}/{groups} groups reported.',
+  progress: '{n}/{groups} {groups|group|groups} reported.',
   met: 'The cell has held its session for month {month}.',
   unmet: 'This round does not yet count as the session for month {month}.',
   groups: 'Groups',

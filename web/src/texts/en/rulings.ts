@@ -26,7 +26,7 @@ export const rulings = {
   'question.none': 'none',
   'question.decided': 'The committee decides',
   'question.done': 'Done',
-  'questions.document': 'One document for all {n} questions',
+  'questions.document': 'One document for all {n} {n|question|questions}',
   'questions.fixed': 'Fixed rules that are confirmed too: {n}',
   'questions.issuer': 'Issued by {body}',
   'questions.once': 'Binds every cell. You answer once; later changes need the administrator.',

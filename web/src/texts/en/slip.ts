@@ -36,7 +36,7 @@ export const slip = {
   'hint.invalid': 'This slip will be invalid.',
   'hint.fewer': 'You are voting for {marked} of them',
   'hint.most': 'You may vote for at most {seats}.',
-  'hint.rows': 'Marked for {marked}/{rows} people',
+  'hint.rows': 'Marked for {marked}/{rows} {rows|person|people}',
   'hint.left': 'Still unmarked: {empty}.',
   'hint.complete': 'The slip is complete',
   'hint.review': 'Review it, then send.',

@@ -5,7 +5,7 @@
   import { get, post } from '$lib/api/client';
   import { upload } from '$lib/api/files';
   import type { ListCounts, ListFinding } from '$lib/api/types';
-  import { texts } from '$lib/i18n';
+  import { interpolate, texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { bytes, number } from '$lib/i18n/written';
   import { self } from '$lib/state/me.svelte';
@@ -148,7 +148,12 @@
     {/if}
     {#if !summary.errors}
       <ListedCells cells={summary.cells ?? []} />
-      <Counts counts={counts.map(([name, n]) => ({ n, label: t(`count.${name}`) }))} />
+      <Counts
+        counts={counts.map(([name, n]) => ({
+          n,
+          label: interpolate(onboarding[`count.${name}`], { n }),
+        }))}
+      />
     {/if}
     {#if summary.notes.length}
       <ul class="notes">

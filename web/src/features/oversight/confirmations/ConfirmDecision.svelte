@@ -12,7 +12,7 @@
 
   function figure(n: number, column: number) {
     const name = vote.count?.columns[column] ?? '';
-    return `${n} ${lookUp(confirm, `column.${name}`) ?? lookUp(confirm, `result.${name}`) ?? name}`;
+    return `${n} ${lookUp(confirm, `column.${name}`, { n }) ?? lookUp(confirm, `result.${name}`) ?? name}`;
   }
 </script>
 
