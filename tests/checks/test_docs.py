@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from docs.site import http_reference
-from docs.site.sources import read_roles
+from docs.site.sources import COPIED, read_roles
 from server.http.openapi import document
 from server.routes import ROUTES
 from tests.support.doc_tables import generated_pages
@@ -51,6 +51,18 @@ def test_links_lead_to_a_heading(page: Path) -> None:
         if anchor and target.suffix == ".md" and anchor not in _anchors(target):
             wrong.append(f"{path}#{anchor}")
     assert not wrong
+
+
+@each_page
+def test_links_stay_within_what_the_site_copies(page: Path) -> None:
+    targets = {(page.parent / path).resolve() for path, _ in LINK.findall(_without_code(page))}
+    copied = [(ROOT / name).resolve() for name in COPIED]
+    outside = [
+        target
+        for target in targets - {page.parent.resolve()}
+        if not any(target.is_relative_to(folder) for folder in copied)
+    ]
+    assert not outside, "name a source file in backticks, without a link"
 
 
 def test_each_page_has_one_place_in_the_navigation_of_the_site() -> None:
