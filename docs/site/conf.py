@@ -28,9 +28,10 @@ LANGUAGES = {page: role.language for role in read_roles() for page in (role.name
 
 
 def identify_headings(app: Sphinx, document: nodes.document, page: str) -> None:
-    """Gives each heading an id besides its section's: Pagefind links only to a heading's own."""
+    """Gives each subheading an id besides its section's, because Pagefind links only to those."""
     for section in document.findall(nodes.section):
-        section[0]["ids"].append(f"{section['ids'][0]}-heading")
+        if section.parent is not document:  # the page's title is a result already
+            section[0]["ids"].append(f"{section['ids'][0]}-heading")
 
 
 def describe_page(

@@ -2,7 +2,7 @@
 const blocks = document.querySelectorAll('.highlight-mermaid');
 
 async function draw() {
-  mermaid.initialize({ startOnLoad: false, theme: 'neutral', flowchart: { useMaxWidth: false } });
+  mermaid.initialize({ startOnLoad: false, theme: 'neutral' });
   for (const [index, block] of blocks.entries()) {
     const { svg } = await mermaid.render(`diagram-${index}`, block.textContent);
     block.className = 'diagram';
