@@ -137,7 +137,7 @@ async def record_filing(call: Call[FilingBody]) -> Archived:
         raise BadInput("filing_without_reference")
     if len(before.filings) >= MAX_FILINGS:
         raise Conflict("filings_too_many", most=MAX_FILINGS)
-    by = await call.services.database.read(name_of, call.principal.account_id or "")
+    by = await call.services.database.read(name_of, call.account_id)
     values = {"place": call.body.place, "reference": reference[:300], "by": by, "at": call.now}
     await call.services.database.write(queries.add_filing, call.path["session_id"], values)
     return await show_archive_status(call)
@@ -165,7 +165,7 @@ async def download_transfer_list(call: Call) -> Response:
         if "cell_id" in call.path:
             stored = queries.sessions_of_cell(conn, call.path["cell_id"])
         else:
-            me = call.principal.account_id or ""
+            me = call.account_id
             scope = assignments.access_scope(conn, me, call.actor.today)
             stored = queries.received_sessions(conn, scope)
         stored = sorted(stored, key=lambda session: title_order(session.cell_name))

@@ -24,7 +24,7 @@ async def show_holdings(call: Call) -> Holdings:
     """
     holdings = await restores.list_holdings(call)
     read = call.services.database.read
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     if session_id := call.request.query_params.get(BALLOTS_OF):
         rules = await read(rules_of_session, session_id, call.actor.today, peer_id)
         holdings = holdings.model_copy(update={"ballot_periods": required_periods(rules)})

@@ -151,13 +151,13 @@ def _decrypt(services: CoreServices, record: DestructionRecord, context: str) ->
 async def show_record(call: Call) -> DestructionRecord:
     services = call.services
     session_id = call.path["session_id"]
-    await require_reported(services, call.principal.peer_id or "", session_id)
+    await require_reported(services, call.peer_id, session_id)
     return await services.database.read(_load, services, session_id, call.path["name"])
 
 
 async def receive_record(call: Call[DestructionRecord]) -> Done:
     services = call.services
-    session = (call.principal.peer_id or "", call.path["session_id"])
+    session = (call.peer_id, call.path["session_id"])
     await require_reported(services, *session)
     await services.database.write(_store, services, *session, call.path["name"], call.body)
     return Done()

@@ -11,7 +11,7 @@ from server.base.keys import Keyring, token_hash
 from server.base.times import VIETNAM
 from server.config import Config
 from server.http.idle_lock import lock_if_idle
-from server.http.routing import PEERS, Route, Who
+from server.http.routing import PEERS, SERVICES, Route, Who
 from server.store.accounts import permissions, sign_ins
 from server.store.accounts.permissions import ActiveSignIn
 from server.store.accounts.rulings import rules_on
@@ -22,7 +22,7 @@ from server.store.database import Connection
 SEEN_EVERY = timedelta(minutes=5)  # how often "last seen" is written
 ANONYMOUS = Principal("anonymous")
 SAFE = ("GET", "HEAD", "OPTIONS")
-WITHOUT_COOKIE = (Who.RECORDER, Who.GATEWAY, Who.WORKER, *PEERS, Who.METRICS)
+WITHOUT_COOKIE = (*SERVICES, *PEERS)
 BEFORE_SIGN_IN = (Who.ANYONE, Who.PASSWORD_GIVEN)  # there is no Me yet to take the token from
 
 

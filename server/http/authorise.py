@@ -122,7 +122,7 @@ async def paper_reader(
     core: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
     principal = await signed_in(core, path, principal, now)
-    lookup = principal.account_id or "", path["paper_id"]
+    lookup = principal.required_account_id, path["paper_id"]
     if not await core.database.read(paper_access.readable, *lookup):
         raise NotFound("paper_gone")
     return principal
@@ -132,7 +132,7 @@ async def counting_board(
     core: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
     principal = await participant(core, path, principal, now)
-    lookup = path["session_id"], path["box"], principal.account_id or ""
+    lookup = path["session_id"], path["box"], principal.required_account_id
     on_board = await core.database.read(permissions.is_on_board, *lookup)
     if on_board is None:
         raise NotFound("box_unknown")
@@ -145,7 +145,7 @@ async def signer(core: CoreServices, path: Path, principal: Principal, now: date
     try:
         return await participant(core, path, principal, now)
     except NotFound:
-        lookup = path["session_id"], principal.account_id or ""
+        lookup = path["session_id"], principal.required_account_id
         if not await core.database.read(permissions.is_former_signer, *lookup):
             raise
     return replace(principal, member_id=None, cell_id=None)
@@ -243,7 +243,7 @@ async def body_officer(
 def _is_own_body(conn: Connection, principal: Principal, body_id: str, now: datetime) -> bool:
     """Returns True for the caller's own Party body, False for one below; else raises NotFound."""
     tree = tree_on(conn, now.astimezone(VIETNAM).date())
-    own, below = scopes.bodies_overseen(conn, tree, principal.account_id or "")
+    own, below = scopes.bodies_overseen(conn, tree, principal.required_account_id)
     if body_id not in own | below:
         raise NotFound
     return body_id in own
@@ -257,7 +257,7 @@ def _officer_of_cell(may: Callable[[AccessScope, Cell], bool], otherwise: str) -
         cell = (path["peer_id"], path["cell_id"])
         today = now.astimezone(VIETNAM).date()
         scope = await core.database.read(
-            scopes.access_scope, principal.account_id or "", today, cell
+            scopes.access_scope, principal.required_account_id, today, cell
         )
         _require_access(may(scope, cell) if scope.knows_cell(cell) else None, otherwise)
         return principal
@@ -274,7 +274,7 @@ def _reader(in_body: bool) -> Check:
         core: CoreServices, path: Path, principal: Principal, now: datetime
     ) -> Principal:
         principal = await officer(core, path, principal, now)
-        lookup = principal.account_id or "", path["session_id"], now.astimezone(VIETNAM).date()
+        lookup = principal.required_account_id, path["session_id"], now.astimezone(VIETNAM).date()
         if (access := await core.database.read(assignments.session_access, *lookup)) is None:
             raise NotFound
         _require_access(access.readable, "dossier_of_others")
@@ -291,7 +291,7 @@ async def granter(core: CoreServices, path: Path, principal: Principal, now: dat
     principal = await signed_in(core, path, principal, now)
     if not is_any_administrator(principal):
         principal = await officer(core, path, principal, now)
-    lookup = principal.account_id or "", path["grant_id"], now.astimezone(VIETNAM).date()
+    lookup = principal.required_account_id, path["grant_id"], now.astimezone(VIETNAM).date()
     _require_access(await core.database.read(assignments.may_grant, *lookup), "grant_of_others")
     return principal
 
@@ -337,7 +337,7 @@ def _administrator_of(manages: administrators.Manages) -> Check:
 async def _administers(
     manages: administrators.Manages, core: CoreServices, path: Path, who: Principal, now: datetime
 ) -> bool:
-    lookup = who.account_id or "", path, now.astimezone(VIETNAM).date()
+    lookup = who.required_account_id, path, now.astimezone(VIETNAM).date()
     return is_any_administrator(who) and await core.database.read(manages, *lookup)
 
 
@@ -420,8 +420,8 @@ def is_any_administrator(principal: Principal) -> bool:
 
 
 async def _in_cell(core: CoreServices, cell_id: str, principal: Principal) -> Principal:
-    assert principal.account_id is not None
-    member_id = await core.database.read(permissions.member_in, principal.account_id, cell_id)
+    account_id = principal.required_account_id
+    member_id = await core.database.read(permissions.member_in, account_id, cell_id)
     if member_id is None:
         raise NotFound
     return replace(principal, member_id=member_id, cell_id=cell_id)
@@ -431,10 +431,8 @@ async def _session_access(
     core: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> tuple[Principal, permissions.SessionRelation]:
     principal = await signed_in(core, path, principal, now)
-    assert principal.account_id is not None
-    relation = await core.database.read_batched(
-        permissions.session_relations, (path["session_id"], principal.account_id, principal.roles)
-    )
+    lookup = path["session_id"], principal.required_account_id, principal.roles
+    relation = await core.database.read_batched(permissions.session_relations, lookup)
     if relation is None:
         raise NotFound
     return principal, relation

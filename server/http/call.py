@@ -1,5 +1,6 @@
 """The context that a handler gets: caller, validated request body, time and services."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Generic
@@ -8,9 +9,9 @@ from starlette.requests import HTTPConnection
 from typing_extensions import TypeVar
 
 from server.http.client_addresses import client_address
-from server.http.routing import Route
+from server.http.routing import ACCOUNTS, MEMBERS, PEERS, Route, Who
 from server.http.services import Services
-from server.store.caller import Actor, Principal
+from server.store.caller import Actor, Principal, required
 
 Body_co = TypeVar("Body_co", covariant=True, default=object)
 
@@ -21,6 +22,9 @@ class Call(Generic[Body_co]):
 
     The raw `request` is only for streams, uploads, cookies and sockets. A handler with a request
     model takes `Call[TheModel]`; code that ignores the model takes a bare `Call`.
+
+    `account_id` and the like identify the caller. Each raises RuntimeError on a route whose `Who`
+    does not guarantee it, even if this caller has one. Such a route reads `principal` instead.
     """
 
     services: Services
@@ -30,6 +34,34 @@ class Call(Generic[Body_co]):
     body: Body_co  # an instance of route.body, already validated; None if the route has none
     now: datetime
     request: HTTPConnection
+
+    @property
+    def account_id(self) -> str:
+        return self._guaranteed(self.principal.account_id, "account", ACCOUNTS)
+
+    @property
+    def sign_in_id(self) -> str:
+        return self._guaranteed(self.principal.sign_in_id, "sign-in", ACCOUNTS)
+
+    @property
+    def member_id(self) -> str:
+        """The caller's own roster entry, not the `{member_id}` of the path."""
+        return self._guaranteed(self.principal.member_id, "membership", MEMBERS)
+
+    @property
+    def cell_id(self) -> str:
+        """The cell of that roster entry."""
+        return self._guaranteed(self.principal.cell_id, "cell", MEMBERS)
+
+    @property
+    def peer_id(self) -> str:
+        """The installation that signed the request, not the `{peer_id}` of the path."""
+        return self._guaranteed(self.principal.peer_id, "peer id", PEERS)
+
+    def _guaranteed(self, value: str | None, name: str, guaranteed_by: Collection[Who]) -> str:
+        if self.route.who not in guaranteed_by:
+            raise RuntimeError(f"{self.route.who} guarantees no {name}: {self.route.path}")
+        return required(value, name)
 
     @property
     def actor(self) -> Actor:

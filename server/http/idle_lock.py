@@ -41,7 +41,7 @@ async def lock_if_idle(services: CoreServices, principal: Principal, now: dateti
 
 
 def _lock(conn: Connection, principal: Principal, now: datetime) -> None:
-    if sign_ins.lock(conn, principal.sign_in_id or "", principal.active_at):
+    if sign_ins.lock(conn, principal.required_sign_in_id, principal.active_at):
         write_audit(conn, now, principal.account_id, "sign_in.lock")
 
 

@@ -66,6 +66,20 @@ class StepUp(Enum):
 
 
 PEERS = (Who.PEER, Who.LOWER_COMMITTEE, Who.PEER_BELOW, Who.OWN_COMMITTEE)  # they sign requests
+SERVICES = (Who.RECORDER, Who.GATEWAY, Who.WORKER, Who.METRICS)  # they present a key
+ACCOUNTS = frozenset(Who) - {Who.ANYONE, *PEERS, *SERVICES}  # they have signed in
+# Their check finds the caller's membership of the cell that the path leads to.
+MEMBERS = (
+    Who.CELL_MEMBER,
+    Who.CELL_LEADER,
+    Who.PARTICIPANT,
+    Who.COUNTING_BOARD,
+    Who.SESSION_LEADER,
+    Who.MINUTES_READER,
+    Who.GROUP_HEAD,
+    Who.LEADER_OF_MEMBER,
+    Who.SECRETARY_OF_MEMBER,
+)
 Handler = Callable[..., Awaitable[Any]]
 
 

@@ -28,7 +28,7 @@ async def wait_for_revocation(
     called with the current principal after each check that passes.
     """
     services = call.services
-    with services.revocations.watch(call.principal.sign_in_id or "") as changed:
+    with services.revocations.watch(call.sign_in_id) as changed:
         while True:
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(RECHECK_INTERVAL - time.monotonic() % RECHECK_STEP):

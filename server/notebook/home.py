@@ -78,7 +78,7 @@ async def show_confirming(call: Call) -> SessionConfirming:
 
 
 async def show_home(call: Call) -> MemberHome:
-    account_id = call.principal.account_id or ""
+    account_id = call.account_id
     database = call.services.database
     signers = [member for member, _ in await database.read(permissions.memberships, account_id)]
     signers += await database.read(permissions.former_signers, account_id)

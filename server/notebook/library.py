@@ -39,7 +39,7 @@ async def list_signed(call: Call) -> SignedDocuments:
     Leaders get all of their cell's. Members get those issued to everybody and those they signed.
     """
     reader = call.principal
-    account_id = call.principal.account_id or ""
+    account_id = call.account_id
     led = [cell for _, cell in reader.roles if cell is not None and leads(reader, cell)]
 
     def read(conn: Connection) -> SignedDocuments:

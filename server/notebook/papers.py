@@ -41,7 +41,7 @@ class LibraryBody(Model):
 
 async def list_papers(call: Call[LibraryBody]) -> LibraryPapers:
     """Lists the newest papers of a cell that the caller may read."""
-    me = call.principal.account_id or ""
+    me = call.account_id
     most = call.body.most
     rows = await call.services.database.read(
         paper_access.newest, me, call.path["cell_id"], most + 1
@@ -56,7 +56,7 @@ async def show_paper(call: Call) -> LibraryPaper:
 
 async def mark_read(call: Call[ReadBody]) -> Done:
     """Records how far the caller has read. A notice stays unread until it is opened itself."""
-    account_id = call.principal.account_id or ""
+    account_id = call.account_id
     page = call.body.page
 
     def write(conn: Connection) -> None:

@@ -53,7 +53,7 @@ async def peer_access_log(call: Call) -> ReadingRecord:
     """Returns our access log for a session that the calling installation reported."""
     read = call.services.database.read
     session_id = call.path["session_id"]
-    if await read(store.inbox_row, call.principal.peer_id or "", session_id) is None:
+    if await read(store.inbox_row, call.peer_id, session_id) is None:
         raise NotFound
     return await read(load_access_log, session_id)
 
@@ -72,7 +72,7 @@ async def show_access(call: Call) -> SessionAccess:
     )
     committee_log = await _committees_readings(call, committee) if committee else None
     row = await services.database.read(handovers.get_handover, session_id)
-    if row is None or not leads(call.principal, call.principal.cell_id or ""):
+    if row is None or not leads(call.principal, call.cell_id):
         return SessionAccess(cell=cell_log, committee=committee_log)
     errors = await services.database.read(outbox.errors, RECORDING, session_id)
     handover = _handover(row, errors.get(session_id, ""))

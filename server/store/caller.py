@@ -9,6 +9,13 @@ from server.store.accounts.security_log import write_audit
 from server.store.database import Connection
 
 
+def required(value: str | None, name: str) -> str:
+    """Returns an id that the caller must have here. Its absence is a fault in the program."""
+    if value is None:
+        raise RuntimeError(f"this caller has no {name}")
+    return value
+
+
 @dataclass(frozen=True, slots=True)
 class Principal:
     """The caller of a request.
@@ -33,17 +40,32 @@ class Principal:
     active_at: datetime | None = None  # the last activity that the pages reported
     locked: bool = False  # by the idle lock of staff
 
+    @property
+    def required_account_id(self) -> str:
+        """The account, for code that only a signed-in caller reaches."""
+        return required(self.account_id, "account")
+
+    @property
+    def required_sign_in_id(self) -> str:
+        """The sign-in, for code that only a signed-in caller reaches."""
+        return required(self.sign_in_id, "sign-in")
+
 
 @dataclass(frozen=True, slots=True)
 class Actor:
     """The account that makes a change, with the current time and an id generator."""
 
-    account_id: str | None
+    account_id: str | None  # None for a job, a command, a peer or a visitor
     now: datetime
     new_id: Callable[[], str]
     stepped_up_at: datetime | None = None
     address: str = ""  # of the request
     command: bool = False  # acts at the command line
+
+    @property
+    def required_account_id(self) -> str:
+        """The account, for a change that only a person with an account can make."""
+        return required(self.account_id, "account")
 
     @property
     def today(self) -> date:

@@ -1,5 +1,6 @@
 """Every request that overwrites a record names its revision, and a stale one changes nothing."""
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -8,7 +9,6 @@ from server.base.errors import Conflict
 from server.http.routing import PEERS, Who
 from server.routes import ROUTES
 from server.store.accounts import people
-from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.tables.federation import peer, told_cell
 from tests.support.desk import NOW, Desk
@@ -79,7 +79,8 @@ def test_every_request_that_overwrites_a_record_has_a_revision() -> None:
 
 
 async def test_cell_edit_with_stale_revision_is_refused(desk: Desk, cell_id: str) -> None:
-    desk.principal = Principal("account", roles=frozenset({("administrator", None)}))
+    await desk.administer()
+    desk.principal = replace(desk.principal, roles=frozenset({("administrator", None)}))
     (read,) = (await desk("GET", "/api/cells")).cells
     form = {"name": read.name, "committee": read.committee, "revision": read.revision}
     await desk("PUT", "/api/cells/{cell_id}", form | {"code": "07"}, cell_id=cell_id)

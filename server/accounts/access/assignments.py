@@ -45,7 +45,7 @@ async def list_followers(call: Call) -> Followers:
 
 def _followers(conn: Connection, actor: Actor) -> Followers:
     """Lists the cells and officers of the bodies that the actor administers."""
-    scope = store.administered(conn, actor.account_id or "", actor.today)
+    scope = store.administered(conn, actor.required_account_id, actor.today)
     tree = tree_on(conn, actor.today)
     staff = store.officers_by_body(conn, tree)
 
@@ -91,7 +91,7 @@ async def assign_followers(call: Call[FollowersBody]) -> Followers:
     actor = call.actor
 
     def write(conn: Connection) -> Followers:
-        scope = store.administered(conn, actor.account_id or "", actor.today, cell)
+        scope = store.administered(conn, actor.required_account_id, actor.today, cell)
         name = store.cell_name(conn, cell)
         if name is None or not scope.oversees(cell):
             raise NotFound
@@ -105,7 +105,8 @@ async def assign_followers(call: Call[FollowersBody]) -> Followers:
             raise BadInput("not_an_officer")
         change = {"cell": list(cell), "officers": chosen, "revision": current}
         gaining = set(chosen or known) - (assigned or known).keys()
-        own = min(gaining & second_person.people_behind(conn, actor.account_id or ""), default="")
+        behind_actor = second_person.people_behind(conn, actor.required_account_id)
+        own = min(gaining & behind_actor, default="")
         if own and second_person.deciders(conn, "", actor.account_id, own, body_id=body_id):
             names = ", ".join(known[officer] for officer in chosen) or say("approval.everybody")
             subject = say("approval.assignment", cell=name, names=names)
@@ -140,7 +141,7 @@ async def list_grants(call: Call) -> Grants:
 
 
 def _grants(conn: Connection, call: Call) -> Grants:
-    me = call.principal.account_id or ""
+    me = call.account_id
     today = call.actor.today
     officer = store.access_scope(conn, me, today)
     admin = store.administered(conn, me, today)
@@ -200,7 +201,7 @@ async def request_grant(call: Call[AskBody]) -> Grants:
     body = call.body
     actor = call.actor
     purpose = _require_purpose(call.body.purpose)
-    me = actor.account_id or ""
+    me = actor.required_account_id
 
     def write(conn: Connection) -> Grants:
         cell, starts_at = _requested(conn, body)
@@ -241,7 +242,7 @@ async def decide_grant(call: Call[DecisionBody]) -> Grants:
         max_days = _max_grant_days(conn, actor.today)
         if until and not actor.today <= until <= actor.today + timedelta(days=max_days):
             raise BadInput("grant_until", most=max_days)
-        if not store.decide_grant(conn, grant_id, actor.account_id or "", until, actor.now):
+        if not store.decide_grant(conn, grant_id, actor.required_account_id, until, actor.now):
             raise Conflict("grant_decided")
         about, requester, cell = store.grant_requester(conn, grant_id)
         subject = f"{requester}, {store.cell_name(conn, cell) or ''}"
@@ -284,6 +285,6 @@ async def stated_purpose(call: Call) -> str:
 
     def read(conn: Connection) -> str:
         since = call.now - playback_lifetime(conn, call.now)
-        return store.purpose(conn, call.path["session_id"], call.principal.account_id or "", since)
+        return store.purpose(conn, call.path["session_id"], call.account_id, since)
 
     return await call.services.database.read(read)

@@ -31,6 +31,7 @@ FIRST_PREV = "0" * 64
 # Seconds without an access, after which the same access is logged again.
 DEDUPLICATION_SECONDS = 30 * 60
 READER_CHAIN_PREFIX = "by-"  # plus an account id: a reader's own chain, never a session's id
+NO_ACCOUNT = ""  # in the entry for a reading by another installation
 MAX_ATTEMPTS = 5  # others may write at the same time
 _sittings: OrderedDict[tuple[str | None, ...], float] = OrderedDict()
 _locks: WeakValueDictionary[tuple[str | None, ...], asyncio.Lock] = WeakValueDictionary()
@@ -80,7 +81,7 @@ async def log_cross_session_access(
 
 def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[str, str]) -> None:
     last = queries.last_entry(conn, chain)
-    account_id = call.principal.account_id or ""
+    account_id = NO_ACCOUNT if call.principal.kind == "peer" else call.account_id
     seq, prev = (last.seq + 1, last.hash) if last else (1, FIRST_PREV)
     record = {
         "time": to_text(call.now),

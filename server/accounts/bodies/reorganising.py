@@ -116,7 +116,7 @@ def _own_gaining_account(conn: Connection, actor: Actor, gaining: Collection[str
     """
     if not approvals.has_reports(conn):
         return ""
-    behind = second_person.people_behind(conn, actor.account_id or "")
+    behind = second_person.people_behind(conn, actor.required_account_id)
     ordered = sorted(gaining, key=lambda id_: (id_ != actor.account_id, id_))
     return next((id_ for id_ in ordered if behind & second_person.people_behind(conn, id_)), "")
 

@@ -186,7 +186,7 @@ def prepare_grant(
         end(conn, account_id, grantor.now)
     params = {"by": accounts.name_of(conn, grantor.account_id), **words}
     notify_accounts(conn, f"given_{grant.name}", [account_id], params, grantor.now)
-    also = set(others) - {account_id, grantor.account_id or ""}
+    also = set(others) - {account_id, grantor.account_id}
     params["name"] = accounts.name_of(conn, account_id)
     notify_accounts(conn, f"others_{grant.name}", also, params, grantor.now)
 
@@ -196,7 +196,7 @@ def notify_administrators(
 ) -> None:
     """Notifies the other administrators of access granted to a system rather than a person."""
     params = {"by": accounts.name_of(conn, giver.account_id) or say("pair.command_line"), **words}
-    others = set(accounts.administrator_ids(conn)) - {giver.account_id or ""}
+    others = set(accounts.administrator_ids(conn)) - {giver.account_id}
     notify_accounts(conn, f"others_{grant.name}", others, params, giver.now)
 
 

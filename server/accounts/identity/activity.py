@@ -39,6 +39,6 @@ async def report_activity(call: Call[ActivityBody]) -> IdleState:
 
 
 async def _record(call: Call, at: datetime) -> Principal:
-    sign_in_id = call.principal.sign_in_id or ""
+    sign_in_id = call.sign_in_id
     await call.services.database.write(sign_ins.record_activity, sign_in_id, at)
     return replace(call.principal, active_at=at)

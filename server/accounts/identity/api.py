@@ -169,7 +169,7 @@ async def decline_recovery_codes(call: Call) -> Done:
 
 async def sign_out(call: Call) -> Annotated[Response, Done]:
     def write(conn: Connection) -> None:
-        sign_ins.end(conn, call.principal.sign_in_id or "", call.now)
+        sign_ins.end(conn, call.sign_in_id, call.now)
         call.actor.audit(conn, "sign_in.end")
 
     await call.services.database.write(write)
@@ -191,9 +191,7 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     body = call.body
     database = call.services.database
     account_id = account_of(call)
-    tries = [
-        throttling.key(call.services.keys, throttling.SIGN_IN, call.principal.sign_in_id or "")
-    ]
+    tries = [throttling.key(call.services.keys, throttling.SIGN_IN, call.sign_in_id)]
     await database.write(throttling.count_attempt, tries, call.now)
     account = await database.read(accounts.by_id, account_id)
     assert account is not None

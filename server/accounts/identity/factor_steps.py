@@ -29,7 +29,7 @@ def throttle_keys(call: Call) -> list[throttling.Key]:
     account_id = account_of(call)
     if call.principal.complete:
         # Counted apart from the password, or giving that would clear the count of wrong codes.
-        return [throttling.key(keys, throttling.SIGN_IN, call.principal.sign_in_id or "", "factor")]
+        return [throttling.key(keys, throttling.SIGN_IN, call.sign_in_id, "factor")]
     source = client_address(call.request)
     return [
         throttling.key(keys, throttling.SOURCE, source),
@@ -51,7 +51,7 @@ async def require_may_add_factor(call: Call) -> None:
 async def complete_sign_in(call: Call, factor: str, answer: Model | None = None) -> Response:
     """Completes the sign-in with a new token. Responds with `answer`, or else Me."""
     token = call.services.keys.token()
-    sign_in_id = call.principal.sign_in_id or ""
+    sign_in_id = call.sign_in_id
 
     def write(conn: Connection) -> None:
         sign_in.complete(conn, sign_in_id, token_hash(token), call.now)
@@ -65,7 +65,7 @@ async def complete_sign_in(call: Call, factor: str, answer: Model | None = None)
 
 
 async def complete_step_up(call: Call) -> models.Me:
-    sign_in_id = call.principal.sign_in_id or ""
+    sign_in_id = call.sign_in_id
 
     def write(conn: Connection) -> None:
         sign_ins.record_step_up(conn, sign_in_id, call.now)

@@ -50,12 +50,14 @@ class AccountFacts:
 
 
 def load_account_facts(conn: Connection, principal: Principal, now: datetime) -> AccountFacts:
-    account = accounts.by_id(conn, principal.account_id or "")
+    account = accounts.by_id(conn, principal.required_account_id)
     if account is None:
         raise NotSignedIn
-    wanted = {cell_id for _, cell_id in principal.roles if cell_id} | {principal.cell_id or ""}
+    wanted = {cell_id for _, cell_id in principal.roles if cell_id}
+    if principal.cell_id:
+        wanted.add(principal.cell_id)
     cells = {c: name for c in wanted if (name := accounts.cell_name(conn, c)) is not None}
-    cell_name = cells.get(principal.cell_id or "")
+    cell_name = cells.get(principal.cell_id) if principal.cell_id else None
     staff_roles = _staff_roles(conn, principal, now)
     allowed_anywhere = rulings.is_allowed_anywhere(conn, PASSKEY_ALONE)
     return AccountFacts(
@@ -93,7 +95,7 @@ def _staff_roles(conn: Connection, principal: Principal, now: datetime) -> list[
             | {"body_id": body_id, "body_name": administration.body_name(conn, body_id)}
             | {"bodies_below": bool(tree.children(tree.heir(body_id or tree.root)))}
         )
-        for role, body_id in administration.staff_roles(conn, principal.account_id or "")
+        for role, body_id in administration.staff_roles(conn, principal.required_account_id)
     ]
 
 
@@ -101,7 +103,7 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
     facts = await services.database.read(load_account_facts, principal, now)
     cell_roles: list[models.RoleHeld] = [
         models.RoleHeld.model_validate(
-            {"role": role, "cell_id": cell_id, "cell_name": facts.cells.get(cell_id or "")}
+            {"role": role, "cell_id": cell_id, "cell_name": facts.cells.get(cell_id)}
         )
         for role, cell_id in sorted(principal.roles, key=str)
         if cell_id
@@ -109,7 +111,7 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
     proven = principal.factor_at
     stepped_up = principal.stepped_up_at
     return models.Me(
-        account_id=principal.account_id or "",
+        account_id=principal.required_account_id,
         member_id=principal.member_id,
         name=facts.name,
         phone=facts.phone,
@@ -126,7 +128,7 @@ async def build_me(services: Services, principal: Principal, now: datetime) -> m
         has_password=facts.has_password,
         unlock_alone=facts.unlock_alone,
         secretary_phone=facts.secretary_phone,
-        csrf=csrf_token(services.keys, principal.sign_in_id or ""),
+        csrf=csrf_token(services.keys, principal.required_sign_in_id),
         installation=describe_installation(services, facts.witness, facts.passkey_alone),
     )
 

@@ -138,7 +138,7 @@ def _require_allowed(conn: Connection, call: Call[PasskeyAloneAnswer], account_i
 
 
 def _set_first_password(conn: Connection, owner: Actor, password_hash: str) -> None:
-    account_id = owner.account_id or ""
+    account_id = owner.required_account_id
     accounts.change_password(conn, account_id, password_hash, owner.now)
     notify_accounts(conn, "given_first_password", [account_id], {}, owner.now)
     owner.audit(conn, "password.change")

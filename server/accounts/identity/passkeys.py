@@ -75,7 +75,7 @@ def checked_creation(call: Call, credential: dict[str, Any], challenge: bytes) -
 
 
 def store_passkey(conn: Connection, owner: Actor, passkey: NewPasskey, label: str) -> None:
-    account_id = owner.account_id or ""
+    account_id = owner.required_account_id
     if factors.passkey_owner(conn, passkey.credential_id):
         raise Conflict("passkey_known")
     if len(factors.passkeys(conn, account_id)) >= MAX_PASSKEYS:
@@ -148,14 +148,14 @@ async def _challenge(call: Call) -> bytes:
     """Issues a WebAuthn challenge for this sign-in, replacing an older one."""
     challenge = call.services.keys.token()
     until = call.now + passkey_checks.LASTS
-    sign_in_id = call.principal.sign_in_id or ""
+    sign_in_id = call.sign_in_id
     await call.services.database.write(sign_ins.set_challenge, sign_in_id, challenge, until)
     return challenge.encode()
 
 
 async def _consume_challenge(call: Call) -> bytes:
     """Returns the pending challenge and deletes it. Raises Conflict if there is none."""
-    sign_in_id = call.principal.sign_in_id or ""
+    sign_in_id = call.sign_in_id
     challenge = await call.services.database.write(sign_ins.consume_challenge, sign_in_id, call.now)
     if challenge is None:
         raise Conflict("passkey_late")
@@ -169,6 +169,6 @@ def page_origin(call: Call) -> str:
 
 def _notify_and_audit(conn: Connection, owner: Actor, code: str, label: str) -> None:
     access_grants.notify_accounts(
-        conn, code, [owner.account_id or ""], {"device": label}, owner.now
+        conn, code, [owner.required_account_id], {"device": label}, owner.now
     )
     owner.audit(conn, f"factor.{code}", label)

@@ -118,7 +118,7 @@ async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
         reset_id = vouch_for_reset(conn, actor, account.id, reason)
         actor.audit(conn, "reset.request", account.name, account.id)
         words = {"name": account.name, "link": "/quan-tri?phan=resets", "request": reset_id}
-        to = approvers - {actor.account_id or ""}
+        to = approvers - {actor.account_id}
         access_grants.notify_accounts(conn, "reset_waits", to, words, actor.now)
         return reset_id
 
@@ -175,7 +175,7 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     if not rows:
         raise NotFound
     row = rows[0]
-    me = call.principal.account_id or ""
+    me = call.account_id
     if row.secretary_id == me or row.account_id == me:
         raise Forbidden("second_person_needed")
     control.lock(conn, row.account_id)

@@ -139,7 +139,7 @@ async def _request_with_code(
     database = call.services.database
     keys = call.services.keys
     code_hash = hash_of_code(keys, call.body.code)
-    attempt = throttling.key(keys, TYPING, call.actor.account_id or "")
+    attempt = throttling.key(keys, TYPING, call.account_id)
     await database.write(throttling.count_attempt, [attempt], call.now)
     row = await database.read(lambda conn: recoveries.find(conn, code_hash=code_hash))
     if row is None or row.state != "shown" or row.expires_at <= call.now:
@@ -294,7 +294,7 @@ def _refuse(conn: Connection, actor: Actor, request_id: str) -> None:
         raise Conflict("approval_over")
     name = accounts.name_of(conn, row.account_id)
     words = {"by": accounts.name_of(conn, actor.account_id), "name": name}
-    told = {row.verifier_id or "", row.account_id or ""} - {actor.account_id or ""}
+    told = {row.verifier_id or "", row.account_id or ""} - {actor.account_id}
     access_grants.notify_accounts(conn, "recovery_refused", told, words, actor.now)
     actor.audit(conn, "recovery.refuse", name, row.account_id)
 

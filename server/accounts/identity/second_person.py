@@ -41,7 +41,10 @@ def deciders(conn: Connection, cell_id: str, *concerned: str | None, body_id: st
 
 def role_needs_approval(conn: Connection, actor: Actor, account_id: str, cell_id: str) -> bool:
     """Returns whether granting a role needs a second person. Staff roles have no `cell_id`."""
-    acting = people_behind(conn, actor.account_id or "", cell_id)
+    if actor.account_id is None:  # the command line
+        acting = set[str]()
+    else:
+        acting = people_behind(conn, actor.account_id, cell_id)
     if account_id in acting:
         return bool(deciders(conn, cell_id, actor.account_id, account_id))
     if not cell_id and _password_came_from_cell(conn, account_id):
@@ -110,7 +113,7 @@ def ask(
     for earlier in approvals.find(conn, kind=kind, account_id=account_id, state="waiting"):
         if earlier.change == change:
             approvals.settle(conn, earlier.id, "replaced", None, actor.now)
-    by = actor.account_id or ""
+    by = actor.required_account_id
     row = ApprovalRow(
         actor.new_id(), kind, account_id, cell_id, change, subject, by, actor.now, body_id=body_id
     )
@@ -183,7 +186,7 @@ def tell_leaders(
     conn: Connection, actor: Actor, cell_id: str, code: str, about: str, **words: str
 ) -> None:
     """Notifies the cell's leaders, except the actor and the account that it is `about`."""
-    to = set(accounts.leaders_of(conn, cell_id)) - {actor.account_id or "", about}
+    to = set(accounts.leaders_of(conn, cell_id)) - {actor.account_id, about}
     words |= {"by": accounts.name_of(conn, actor.account_id), "name": accounts.name_of(conn, about)}
     words["cell"] = accounts.cell_name(conn, cell_id) or ""
     notify_accounts(conn, code, to, words, actor.now)

@@ -113,13 +113,13 @@ async def show_link(call: Call) -> SsoLink:
 
 async def begin_link(call: Call) -> Annotated[Response, SsoRedirect]:
     await require_step_up(call.services, call.principal, call.now)
-    return await _begin(call, link_to=call.principal.sign_in_id or "")
+    return await _begin(call, link_to=call.sign_in_id)
 
 
 async def finish_link(call: Call[SsoCallbackBody]) -> Annotated[Response, Done]:
     """Links the provider's identity to the account. Checks the step-up before using the code."""
     await require_step_up(call.services, call.principal, call.now)
-    attempt, identity = await _identify(call, link_to=call.principal.sign_in_id or "")
+    attempt, identity = await _identify(call, link_to=call.sign_in_id)
     settings = _provider(call).settings
     account_id = account_of(call)
     if flow.was_silent(attempt, identity):
@@ -151,7 +151,7 @@ async def remove_link(call: Call) -> Done:
         access_grants.notify_accounts(conn, "removed_outside_identity", [account_id], {}, call.now)
         call.actor.audit(conn, "sso.unlink", "")
         others = set(outside_identities.sign_ins_through(conn, account_id))
-        others.discard(call.principal.sign_in_id or "")
+        others.discard(call.sign_in_id)
         return [other for other in others if sign_ins.revoke(conn, account_id, other, call.now)]
 
     for ended in await call.services.database.write(unlink):

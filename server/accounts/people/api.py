@@ -41,7 +41,7 @@ async def list_cells(call: Call) -> models.Cells:
 
 
 def _cells(conn: Connection, principal: Principal, today: date) -> models.Cells:
-    account_id = principal.account_id or ""
+    account_id = principal.required_account_id
     placements = placements_on(conn, today)
     only: set[str] | None = None
     if not is_administrator(principal):

@@ -61,7 +61,7 @@ async def list_approvals(call: Call) -> Approvals:
 
 def _approvals(conn: Connection, actor: Actor) -> Approvals:
     shown = []
-    for row in queries.waiting_near(conn, actor.account_id or "", MOST_OWN):
+    for row in queries.waiting_near(conn, actor.required_account_id, MOST_OWN):
         approvers = _deciders(conn, row, actor)
         if actor.account_id in {row.asked_by, *approvers} and not has_lapsed(conn, row, actor.now):
             view = Approval.from_row(

@@ -497,9 +497,7 @@ def end_role(conn: Connection, actor: Actor, row: RoleRow, name: str, cell: str)
     by = accounts.name_of(conn, actor.account_id)
     role = say(f"role.{row.role}")
     words = {"by": by, "name": name, "role": role, "cell": cell}
-    access_grants.notify_accounts(
-        conn, "role_ended", to - {actor.account_id or ""}, words, actor.now
-    )
+    access_grants.notify_accounts(conn, "role_ended", to - {actor.account_id}, words, actor.now)
     store.end_role(conn, row.id, actor.now)
     actor.audit(conn, "role.end", _role_subject(row.role, name, cell), row.account_id)
 

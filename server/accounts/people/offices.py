@@ -65,7 +65,7 @@ def apply_change(conn: Connection, actor: Actor, change: OfficeChange) -> None:
     row = RosterChangeRow(
         id=actor.new_id(),
         cell_id=cell.id,
-        entered_by=actor.account_id or "",
+        entered_by=actor.required_account_id,
         entered_at=actor.now,
         **change.model_dump(exclude={"replaces"}),
     )

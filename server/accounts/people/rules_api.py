@@ -20,7 +20,7 @@ def _own_rules(conn: Connection, who: Principal, today: date) -> RulesInForce:
     """Returns the rules in force for the caller's cell, or else for the body of their role."""
     if who.cell_id:
         return rules_in_force(conn, today, body_of_cell(conn, ("", who.cell_id), today))
-    bodies = (body_id for _, body_id in staff_roles(conn, who.account_id or ""))
+    bodies = (body_id for _, body_id in staff_roles(conn, who.required_account_id))
     return rules_in_force(conn, today, next(bodies, None))
 
 

@@ -55,7 +55,7 @@ def record(conn: Connection, actor: Actor, tree: Tree, body_id: str, body: Rulin
             value=value,
             effective_from=since,
             **document,
-            account_id=actor.account_id or "",
+            account_id=actor.required_account_id,
             created_at=actor.now,
             body_id=body_id,
             binding=body.binding,

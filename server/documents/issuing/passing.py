@@ -50,7 +50,7 @@ async def pass_signature(
         body = IssueBody(revision=revision, version=record.version + 1, reason=why)
         await freeze_version(services, actor, folder, record.name, body)
         return
-    leader = await services.database.read(accounts.by_id, actor.account_id or "")
+    leader = await services.database.read(accounts.by_id, actor.required_account_id)
     by = leader.name if leader else ""
     at = actor.now.replace(microsecond=0)
     record = _passed(folder, record, PassedSignature(signer=signer, reason=reason, by=by, at=at))

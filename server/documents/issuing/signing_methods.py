@@ -40,7 +40,7 @@ async def signing_key(
         raise BadInput("sign_way")
     if way == "token" and not secret:  # the token would count it as a wrong PIN
         raise BadInput("sign_pin_missing")
-    tries = [throttling.key(services.keys, throttling.SIGN_IN, call.principal.sign_in_id or "")]
+    tries = [throttling.key(services.keys, throttling.SIGN_IN, call.sign_in_id)]
     await services.database.write(throttling.count_attempt, tries, call.now)
     key: SoftwareKey | Pkcs11Token = Pkcs11Token(services.config.signing.module, secret)
     if way == "server":
@@ -51,7 +51,7 @@ async def signing_key(
 
 async def _personal_key(call: Call, password: str, name: str) -> SoftwareKey:
     services = call.services
-    account = await services.database.read(accounts.by_id, call.principal.account_id or "")
+    account = await services.database.read(accounts.by_id, call.account_id)
     if account and account.password_hash == passwords.NO_PASSWORD:
         await require_step_up(services, call.principal, call.now)
         # No password could encrypt this key, so it is never stored.

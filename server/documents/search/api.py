@@ -46,7 +46,7 @@ def _sessions(found: SearchHits) -> list[str]:
 def _find(conn: Connection, call: Call[SearchBody], phrases: list[Phrase]) -> SearchHits:
     kind = call.body.kind
     skip = call.body.skip
-    me = call.principal.account_id or ""
+    me = call.account_id
     end = skip + PAGE + 1
     papers = paper_access.readable(conn, me) if kind in (None, "paper") else []
     hits = list(islice(find_in_papers(conn, papers, phrases), end))
@@ -65,7 +65,7 @@ def _find(conn: Connection, call: Call[SearchBody], phrases: list[Phrase]) -> Se
 
 
 def search_scope(conn: Connection, call: Call) -> queries.SearchScope:
-    me = call.principal.account_id or ""
+    me = call.account_id
     roles = call.principal.roles
     officer = any(role == "officer" for role, _ in roles)
     summoned = queries.summoned_to(conn, me)

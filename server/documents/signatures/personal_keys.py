@@ -30,7 +30,7 @@ async def unlock_personal_key(
     The key is replaced if the password does not decrypt it (after a change or reset), if it
     is about to expire, or if it bears another name.
     """
-    account_id = actor.account_id or ""
+    account_id = actor.required_account_id
     keys = services.keys
     row = await services.database.read(queries.key_of, account_id)
     context = f"signing/{account_id}"

@@ -257,7 +257,7 @@ async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
         if not rows or cell is None:
             raise NotFound
         require_reply_quota(conn, about, "answer")
-        by = access_log.name_of(conn, call.principal.account_id or "")
+        by = access_log.name_of(conn, call.account_id)
         fields = {"kind": "answer", "text": call.body.text, "issuer": cell.name, "by": by}
         reply = dispatch_envelopes.sign_reply(call.services.keys, call.now, rows[0], **fields)
         store.put(conn, dispatch_envelopes.parse_dispatch(reply).receiver, reply, call.now)

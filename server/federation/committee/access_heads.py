@@ -34,7 +34,7 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
     def compare(conn: Connection) -> tuple[dict[str, AccessHead], dict[str, own_records.Part]]:
         heads = dict[str, AccessHead]()
         lost = dict[str, own_records.Part]()
-        for row in own_records.reports_of(conn, call.principal.peer_id or "", held.keys()):
+        for row in own_records.reports_of(conn, call.peer_id, held.keys()):
             session_id = row.session_id
             remote = held[row.session_id]
             last = access_log.last_entry(conn, session_id)
@@ -47,7 +47,7 @@ async def exchange_heads(call: Call[HeldAccessHeads]) -> NewAccessHeads:
         return heads, lost
 
     def record(conn: Connection) -> None:
-        for row in own_records.reports_of(conn, call.principal.peer_id or "", lost.keys()):
+        for row in own_records.reports_of(conn, call.peer_id, lost.keys()):
             record_fault(conn, row, lost[row.session_id], call.now)
 
     heads, lost = await call.services.database.read(compare)

@@ -14,23 +14,18 @@ from server.http.call import Call
 
 
 async def receive_schedule(call: Call[ScheduleBody]) -> Done:
-    await inbox.store_schedule(call.services, _sender(call), call.body, call.now)
+    await inbox.store_schedule(call.services, call.peer_id, call.body, call.now)
     return Done()
 
 
 async def receive_live_status(call: Call[RunningBody]) -> Countersignature:
-    return await inbox.countersign_head(call.services, _sender(call), call.body, call.now)
+    return await inbox.countersign_head(call.services, call.peer_id, call.body, call.now)
 
 
 async def receive_report(call: Call) -> ReportReceipt:
     data = await read_upload(call)
-    return await inbox.store_report(call.services, _sender(call), data, call.now)
+    return await inbox.store_report(call.services, call.peer_id, data, call.now)
 
 
 async def show_report_status(call: Call) -> ReportStatus:
-    return await inbox.report_status(call.services, _sender(call), call.path["session_id"])
-
-
-def _sender(call: Call) -> str:
-    assert call.principal.peer_id is not None
-    return call.principal.peer_id
+    return await inbox.report_status(call.services, call.peer_id, call.path["session_id"])

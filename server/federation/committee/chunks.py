@@ -24,7 +24,7 @@ MAX_CHUNKS = 800
 def _upload_key(call: Call, digest: str) -> tuple[str, str]:
     if not re.fullmatch(r"[0-9a-f]{64}", digest):
         raise NotFound
-    return call.principal.peer_id or "", digest
+    return call.peer_id, digest
 
 
 async def list_chunks(call: Call) -> PiecesHeld:

@@ -23,7 +23,7 @@ async def answer_comparison(
     """
     database = call.services.database
     request = call.body
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
 
     def restart(conn: Connection) -> int:
         for shared in {replica.subjects for replica in replicas if replica.fetch}:
@@ -67,6 +67,6 @@ async def answer_comparison(
 
 
 async def list_reviews(call: Call[ReviewsAsked]) -> ReviewsListed:
-    sender = call.principal.peer_id or ""
+    sender = call.peer_id
     rows = await call.services.database.read(peers.inbox_rows, sender, call.body.sessions)
     return ReviewsListed(reports=[ReviewListed.from_row(row) for row in rows])

@@ -45,7 +45,7 @@ async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
     matches.
     """
     database = call.services.database
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     cells = call.body.cells if call.principal.peer_kind == "cell" else {}
     if await database.read(store.reported_cells, peer_id) != cells:
         await database.write(store.put_cells, peer_id, cells)
@@ -71,7 +71,7 @@ def _unknown_kinds(conn: Connection, peer_id: str) -> set[str]:
 async def download(call: Call) -> Response:
     """Serves a signed committee message or its PDF, for the path's cell or the calling peer."""
     owner = {key: call.path[key] for key in ("peer_id", "cell_id") if key in call.path}
-    owner = owner or {"peer_id": call.principal.peer_id or ""}
+    owner = owner or {"peer_id": call.peer_id}
     rows = await call.services.database.read(store.find, id=call.path["dispatch_id"], **owner)
     if not rows:
         raise NotFound
@@ -101,7 +101,7 @@ async def serve_dispatch(call: Call, envelope: Envelope) -> Response:
 
 async def receive_reply(call: Call[Envelope]) -> Done:
     """Stores a cell's signed reply to a committee message, or about one of its sessions."""
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     allowed = CELLS_REPLIES if call.principal.peer_kind == "cell" else ("receipt",)
 
     def write(conn: Connection) -> None:
@@ -123,7 +123,7 @@ async def restore_dispatch(call: Call) -> Done:
     The upload is one line of signed JSON, followed by any attached PDF.
     """
     services = call.services
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     line, _, enclosure = (await read_upload(call)).partition(b"\n")
     try:
         envelope = Envelope.model_validate_json(line)
@@ -152,7 +152,7 @@ async def restore_dispatch(call: Call) -> Done:
 
 def verify_reply(conn: Connection, call: Call[Envelope]) -> Dispatch:
     """Verifies that the calling peer signed the reply for us, and returns it. Raises BadInput."""
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     own_id = call.services.keys.installation_id
     try:
         keys = peer_keys.keys_of(conn, peer_id)

@@ -34,13 +34,13 @@ MAX_DAILY_ENTRIES = 500  # of one cell; further changes wait at the cell and the
 
 
 async def list_rosters(call: Call) -> RostersHeld:
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     cells = await call.services.database.read(register.cells, peer_id=peer_id)
     return RostersHeld(cells={cell.cell_id: RosterHeld.from_row(cell) for cell in cells})
 
 
 async def list_departures(call: Call) -> Departures:
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     return await call.services.database.read(_departures, peer_id, call.path["cell_id"])
 
 
@@ -88,7 +88,7 @@ def _note_forgotten(
 async def receive_roster(call: Call[RosterBody]) -> RosterHeld:
     """Records a cell's member list in the committee's membership register. Idempotent."""
     services = call.services
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     cell = await services.database.write(enter_roster, services, peer_id, call.body, call.now)
     return RosterHeld.from_row(cell)
 
@@ -161,7 +161,7 @@ def _update_members(
 
 
 async def list_offices(call: Call) -> OfficesHeld:
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     rows = await call.services.database.read(roster_queries.reported_offices, peer_id=peer_id)
     latest = {row.cell_id: row.body for row in rows}
     return OfficesHeld(
@@ -171,7 +171,7 @@ async def list_offices(call: Call) -> OfficesHeld:
 
 async def receive_offices(call: Call[CellOffices]) -> Done:
     """Records a cell's leaders if they changed. Its roster must have arrived first."""
-    where = {"peer_id": call.principal.peer_id or "", "cell_id": call.body.cell_id}
+    where = {"peer_id": call.peer_id, "cell_id": call.body.cell_id}
     body = call.body.model_dump_json()
 
     def write(conn: Connection) -> None:

@@ -40,7 +40,7 @@ MARGIN = timedelta(days=1)  # for the two clocks, and for the time that a backup
 
 async def receive_restores(call: Call[Restores]) -> HeldSinceBackup:
     """Stores a cell's signed restore notices and lists what it has sent since the backup."""
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     notices = call.body.restores
     try:
         since = min(from_text(entry.backup) for entry in notices) - MARGIN
@@ -108,7 +108,7 @@ def _held_session(conn: Connection, row: InboxRow) -> HeldSession:
 
 async def return_file(call: Call) -> Response:
     """Returns a report, document or attachment to the restored peer that once sent it."""
-    key = (call.principal.peer_id or "", call.path["session_id"])
+    key = (call.peer_id, call.path["session_id"])
     sha256 = call.path["sha256"]
     services = call.services
     read = call.services.database.read
@@ -136,7 +136,7 @@ async def return_file(call: Call) -> Response:
 
 async def list_holdings(call: Call) -> Holdings:
     read = call.services.database.read
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     documents = [row.sha256 for row in await read(issuing.delivered, peer_id)]
     paused, on_hold = await read(
         lambda conn: (gate.reasons(conn), disposals.on_hold(conn, peer_id))
@@ -176,7 +176,7 @@ async def restore_signed_statements(call: Call[OwnWords]) -> Done:
         require_ours(statements.review(*report, review.state, review.note, at), review.signature)
 
     def write(conn: Connection) -> None:
-        row = peers.inbox_row(conn, call.principal.peer_id or "", receipt.session_id, True)
+        row = peers.inbox_row(conn, call.peer_id, receipt.session_id, True)
         if row is None or row.sha256 != receipt.sha256:
             raise NotFound
         if receipt.received_at < row.received_at:

@@ -33,7 +33,7 @@ async def compare_tree(call: Call[tree_protocol.TreeQuestion]) -> tree_protocol.
     database = call.services.database
     keys = call.services.keys
     query = call.body
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     if query.claim is None:
         version = await database.read(_version, keys, peer_id, query.digest, call.actor.today)
         return tree_protocol.TreeAnswer(same=version == query.version)

@@ -125,7 +125,7 @@ async def change_address(call: Call[AddressBody]) -> Peer:
 async def receive_address(call: Call[OwnAddress]) -> Done:
     """Notes the address that a peer names for itself. A new one waits for an administrator."""
     url = pairing.validate_peer_url(call.body.url)
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     await call.services.database.write(addresses.record_announcement, peer_id, url, call.now)
     return Done()
 
@@ -246,6 +246,6 @@ async def refuse_key(call: Call) -> Peer:
 
 async def exchange_formats(call: Call[Formats]) -> Formats:
     """Stores the data formats that a peer supports, and returns ours."""
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     await call.services.database.write(remember_formats, peer_id, call.body, call.now)
     return own_formats()

@@ -108,7 +108,7 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
         actor.audit(conn, "peer.key.mistyped", str(row.name))
         return False
     key = PublicKey.from_text(proposal.spki)
-    account = accounts.by_id(conn, actor.account_id or "")
+    account = accounts.by_id(conn, actor.account_id) if actor.account_id else None
     statement = statements.key_acceptance(
         row.id, row.spki, proposal.spki, actor.now, str(account.name) if account else ""
     )

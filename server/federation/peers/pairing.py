@@ -317,7 +317,7 @@ def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
             "peer": peer.name,
             "reason": reason,
         }
-        others = set(accounts.administrator_ids(conn)) - {actor.account_id or ""}
+        others = set(accounts.administrator_ids(conn)) - {actor.account_id}
         access_grants.notify_accounts(conn, "others_peer_removed", others, params, actor.now)
         actor.audit(conn, "peer.remove", f"{peer.name}: {reason}")
 

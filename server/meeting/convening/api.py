@@ -63,19 +63,18 @@ async def list_sessions(call: Call) -> models.Sessions:
     """Lists the caller's sessions: upcoming ones soonest first, then ended ones newest first."""
     viewer = call.principal
     database = call.services.database
-    assert viewer.account_id is not None
     led = [cell for _, cell in viewer.roles if cell is not None and leads(viewer, cell)]
-    rows = await database.read(store.sessions_for, viewer.account_id, led)
+    rows = await database.read(store.sessions_for, call.account_id, led)
     receipts = await database.read(store.receipts, [row.id for row in rows])
     shown = [
         session_list_item(row, receipts.get(row.id, ("", None)), viewer, call.now) for row in rows
     ]
     current = [item.id for item in shown if item.stage in GATHERING | RUNNING]
-    removed = await database.read(permissions.removed_from, current, viewer.account_id)
+    removed = await database.read(permissions.removed_from, current, call.account_id)
     shown = [item.model_copy(update={"removed": item.id in removed}) for item in shown]
     over = [s for s in shown if s.stage in ("closed", "adjourned", "abandoned")]
     coming = [s for s in reversed(shown) if s not in over]
-    own = await database.read(store.summonses_of, viewer.account_id, [s.id for s in coming])
+    own = await database.read(store.summonses_of, call.account_id, [s.id for s in coming])
     replies = {
         row.session_id: {"reply": row.reply, "reply_reason": row.reason, "reply_answer": row.answer}
         for row in own
@@ -121,7 +120,7 @@ async def change_session(call: Call[models.SessionBody]) -> models.SessionDetail
         rules = rules_of_session(conn, session_id, day)
         items = validate_items(body, known, rules, call.services.new_id)
         attachments.require_none_secret(conn, session_id, items)
-        values["participants"] = validate_participants(conn, call.principal.cell_id or "", body)
+        values["participants"] = validate_participants(conn, call.cell_id, body)
         store.change_session(conn, session_id, values)
         store.put_agenda(conn, session_id, items)
         require_fit_choices(conn, session_id, before, known)
@@ -247,7 +246,7 @@ async def _convene(call: Call) -> None:
     prepared = await services.database.write(_begin_convening, call)
     if prepared is not None:
         first = convened_event(prepared, services.keys, services.web_bundle)
-        actor = prepared.pseudonyms.get(call.principal.member_id or "", CONVENER)
+        actor = prepared.pseudonyms.get(call.member_id, CONVENER)
 
         def beside(conn: Connection, state: State) -> None:
             reserve_capacity(
@@ -269,7 +268,7 @@ async def _convene(call: Call) -> None:
 async def reply(call: Call[models.ReplyBody]) -> Done:
     """Records whether the caller will attend; an absence needs a reason."""
     session_id = call.path["session_id"]
-    member_id = call.principal.member_id or ""
+    member_id = call.member_id
     await call.services.database.write(record_reply, session_id, member_id, call.body, call.now)
     return Done()
 

@@ -163,7 +163,7 @@ async def store_attachment(call: Call, upload: Upload) -> str:
         name=upload.name,
         **stored,
         uploaded_at=call.now,
-        uploaded_by=call.actor.account_id or "",
+        uploaded_by=call.account_id,
         late_reason=upload.late_reason,
         contents=upload.contents,
         stays=False,
@@ -311,7 +311,7 @@ async def find_paper(call: Call) -> DocumentRow | paper_access.ReadablePaper:
 
 
 async def find_readable(call: Call) -> paper_access.ReadablePaper:
-    lookup = call.principal.account_id or "", call.path["paper_id"]
+    lookup = call.account_id, call.path["paper_id"]
     if papers := await call.services.database.read(paper_access.readable, *lookup):
         return papers[0]
     raise NotFound("paper_gone")

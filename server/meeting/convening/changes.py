@@ -164,7 +164,7 @@ async def amend(call: Call[ReasonBody]) -> SessionDetail:
     reason = validate_reason(call.body.reason)
     services = call.services
     session_id = (await _state(call)).session
-    by = call.principal.member_id or ""
+    by = call.member_id
     state = await amendments.amend(
         services.session, services.database, call.actor, session_id, by, reason
     )

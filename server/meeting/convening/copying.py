@@ -54,7 +54,7 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
             session_id=new_id,
             item_id=item_ids.get(row.item_id or ""),
             uploaded_at=call.now,
-            uploaded_by=call.actor.account_id or "",
+            uploaded_by=call.account_id,
             late_reason=late,
         )
         for row in documents

@@ -50,7 +50,7 @@ async def list_calendars(call: Call) -> Calendars:
 
     def read(conn: Connection) -> list[CellDuties]:
         today = call.actor.today
-        scope = assignments.access_scope(conn, call.principal.account_id or "", today)
+        scope = assignments.access_scope(conn, call.account_id, today)
         book = RuleBook(conn)
         by_cell = defaultdict[Cell, list[CalendarSession]](list)
         for row in queries.followed_sessions(conn, scope, _since(call)):

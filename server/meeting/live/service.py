@@ -163,7 +163,8 @@ class SessionService:
         return self.hub.subscribe(session_id)
 
     async def viewer(self, session_id: str, caller: Principal) -> Viewer:
-        person = (await self.log.state(session_id)).person_of(caller.member_id or "")
+        state = await self.log.state(session_id)
+        person = state.person_of(caller.member_id) if caller.member_id else None
         return Viewer(person, caller.sign_in_id, caller.factor_at)
 
     # ---- commanding
@@ -209,7 +210,7 @@ class SessionService:
 
     @staticmethod
     def _person_in(state: State, caller: Principal) -> str:
-        person = state.person_of(caller.member_id or "")
+        person = state.person_of(caller.member_id) if caller.member_id else None
         if person is None:
             raise NotFound
         if state.members[person].is_excluded:
@@ -241,7 +242,7 @@ class SessionService:
     ) -> bool:
         """Whether `code` is the meeting room's current check-in code. Rate limited."""
         tries = [
-            throttling.key(self.keys, throttling.SIGN_IN, caller.sign_in_id or "", "room-code")
+            throttling.key(self.keys, throttling.SIGN_IN, caller.required_sign_in_id, "room-code")
         ]
         await self._database.write(throttling.count_attempt, tries, now)
         good = is_room_code_valid(self.keys, session_id, code, now)
@@ -380,7 +381,8 @@ class SessionService:
         """
         before = await self.log.state(session_id)
         outside = events.CONVENER if before.convened.kind == "group" else None
-        actor = before.person_of(member_id or "") or joins_as or outside
+        on_roster = before.person_of(member_id) if member_id else None
+        actor = on_roster or joins_as or outside
         if actor is None:
             raise NotFound
         done = await self.log.append(

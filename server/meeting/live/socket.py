@@ -65,6 +65,7 @@ class LiveConnection:
         self.socket = socket
         self.service = service
         self.viewer = viewer
+        self.sign_in_id = call.sign_in_id
         self.session = call.path["session_id"]
         self.heard = DeviceHeartbeat(time.monotonic())
         self.shown: ViewVersion | None = None
@@ -72,7 +73,7 @@ class LiveConnection:
         self.sending = asyncio.Lock()  # heartbeats and updates share one socket
 
     async def run(self) -> None:
-        device = device_id_of(self.viewer.sign_in_id or "")
+        device = device_id_of(self.sign_in_id)
         hub = self.service.hub
         person = self.viewer.person
         parts = (

@@ -40,7 +40,7 @@ async def show_offer(call: Call) -> models.AppOffer:
 async def choose(call: Call[models.AppChoiceBody]) -> Done:
     body = call.body
     account_id = account_of(call)
-    sign_in_id = call.principal.sign_in_id or ""
+    sign_in_id = call.sign_in_id
     device_id = token_hash(body.key)
     if body.push:
         _require_usable(call.services.config, body.push)

@@ -69,7 +69,7 @@ async def enter_reply(call: Call[models.PhonedReplyBody]) -> models.Absences:
 
     def enter(conn: Connection) -> None:
         session = _lock_session(conn, call)
-        leader = access_log.name_of(conn, call.principal.account_id or "")
+        leader = access_log.name_of(conn, call.account_id)
         record_reply(conn, session.id, body.member_id, body, call.now, leader)
         code = "entered_coming" if body.coming else "entered_absent"
         _notify(conn, call, session, [body.member_id], code)
@@ -124,7 +124,7 @@ def _notify(
     params = {
         "session": session.id,
         "when": hour_vi(session.starts_at),
-        "by": access_log.name_of(conn, call.principal.account_id or ""),
+        "by": access_log.name_of(conn, call.account_id),
         "link": f"/phien/{session.id}",
     }
     notice = {"code": code, "params": params, "created_at": call.now}

@@ -101,7 +101,7 @@ def _record(conn: Connection, actor: Actor, cell_id: str, year: int, body: DuesB
         elif change.month > line.last_month:
             raise BadInput("dues_left", name=line.name, month=change.month)
         else:
-            by = actor.account_id or ""
+            by = actor.required_account_id
             queries.put_mark(conn, DuesMarkRow(line.id, month, change.state, by, actor.now))
     return _year(conn, actor, cell_id, year)
 

@@ -79,7 +79,7 @@ async def send(call: Call[models.NoticeBody]) -> models.SentNotices:
             raise Conflict("notices_too_many", most=MAX_PER_DAY)
         cell = people.cell_by_id(conn, cell_id)
         assert cell is not None
-        author = access_log.name_of(conn, call.principal.account_id or "")
+        author = access_log.name_of(conn, call.account_id)
         fields = cell.name, author, body.title, body.text, call.now
         row = CellNoticeRow(call.services.new_id(), cell_id, "", *fields)
         names = files.chosen_names(conn, call)
@@ -96,7 +96,7 @@ def _recipients(conn: Connection, call: Call[models.NoticeBody]) -> set[str]:
     chosen = present if call.body.members is None else set(call.body.members)
     if chosen - present:
         raise BadInput("notice_stranger")
-    if not (others := chosen - {call.principal.member_id or ""}):
+    if not (others := chosen - {call.member_id}):
         raise BadInput("notice_to_nobody")
     return others
 
@@ -158,7 +158,7 @@ async def list_all(call: Call) -> models.Notices:
 
 
 def _inbox(conn: Connection, call: Call, unread: bool) -> list[models.Notice]:
-    account_id = call.principal.account_id or ""
+    account_id = call.account_id
     rows = list(accounts.unseen_notices(conn, account_id))
     rows += [] if unread else accounts.seen_notices(conn, account_id, MAX_RECEIVED)
     headings = group_headings(rows)
@@ -189,7 +189,7 @@ def _inbox(conn: Connection, call: Call, unread: bool) -> list[models.Notice]:
 
 async def mark_seen(call: Call[models.SeenBody]) -> Done:
     """Marks system notices as read. A notice from a person is marked when it is opened."""
-    account_id = call.principal.account_id or ""
+    account_id = call.account_id
     await call.services.database.write(
         accounts.mark_notices_seen, account_id, call.body.ids, call.now
     )
@@ -203,7 +203,7 @@ async def open_notice(call: Call) -> models.OpenedNotice:
         row = notices.get(conn, call.path["notice_id"])
         if row is None:
             raise NotFound
-        member_id = permissions.member_in(conn, call.principal.account_id or "", row.cell_id)
+        member_id = permissions.member_in(conn, call.account_id, row.cell_id)
         if member_id is None or all(
             reader.member_id != member_id for reader in notices.recipients(conn, [row.id])
         ):

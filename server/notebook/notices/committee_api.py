@@ -176,7 +176,7 @@ def _follow_up(
 async def receive_report(call: Call[NoticeReport]) -> Done:
     """Stores a cell's read receipts. Ignores a notice never sent there or lost in a restore."""
     body = call.body
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
 
     def write(conn: Connection) -> None:
         if queries.dispatched(conn, id=body.dispatch_id, peer_id=peer_id):

@@ -54,4 +54,4 @@ def chosen_names(conn: Connection, call: Call[models.NoticeBody]) -> dict[str, s
 
 
 def _unsent(conn: Connection, call: Call) -> dict[str, NoticeFileRow]:
-    return queries.unsent_files(conn, call.principal.member_id or "", call.now - UNSENT_LIFETIME)
+    return queries.unsent_files(conn, call.member_id, call.now - UNSENT_LIFETIME)

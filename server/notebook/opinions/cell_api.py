@@ -17,7 +17,7 @@ async def list_own(call: Call) -> models.OwnOpinions:
 
 
 def _own(conn: Connection, call: Call) -> models.OwnOpinions:
-    rows = queries.at_cell(conn, call.path["cell_id"], member_id=call.principal.member_id or "")
+    rows = queries.at_cell(conn, call.path["cell_id"], member_id=call.member_id)
     committee = routing.committee_of_cell(conn, call.path["cell_id"], call.actor.today)
     return models.OwnOpinions(
         opinions=[models.Opinion.from_row(row) for row in rows],
@@ -27,7 +27,7 @@ def _own(conn: Connection, call: Call) -> models.OwnOpinions:
 
 async def send(call: Call[models.OpinionBody]) -> models.OwnOpinions:
     cell_id = call.path["cell_id"]
-    member_id = call.principal.member_id or ""
+    member_id = call.member_id
 
     def write(conn: Connection) -> models.OwnOpinions:
         people.lock_cell(conn, cell_id)

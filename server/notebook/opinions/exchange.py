@@ -44,7 +44,7 @@ def record_answer(conn: Connection, call: Call[OpinionAnswerBody], row: CellOpin
         raise BadInput("opinion_empty")
     if row.answer == call.body.text:
         return False
-    by = access_log.name_of(conn, call.principal.account_id or "")
+    by = access_log.name_of(conn, call.account_id)
     if not queries.put_answer(conn, row, call.body.text, by, call.now):
         raise Conflict("opinion_answered")
     return True

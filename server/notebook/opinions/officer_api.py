@@ -18,7 +18,7 @@ async def list_tasks(call: Call) -> models.OpinionTasks:
     """
 
     def read(conn: Connection) -> models.OpinionTasks:
-        scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+        scope = assignments.access_scope(conn, call.account_id, call.actor.today)
         rows = queries.of_cells(conn, scope)
         cells = {(row.peer_id, row.cell_id) for row in rows}
         names = {cell: entry.name for cell in cells if (entry := register.cell(conn, *cell))}

@@ -57,7 +57,7 @@ async def list_not_shown(call: Call) -> models.NoticeNotShown:
 
 def _own_notices(conn: Connection, call: Call) -> dict[str, models.CellPrivacyNotice]:
     """Returns a notice for each present membership, or else for the last one, by member id."""
-    ids = memberships(conn, call.principal.account_id or "")
+    ids = memberships(conn, call.account_id)
     members = [require_member(conn, member_id) for member_id in ids]
     notices = {}
     for member in [member for member in members if member.left_at is None] or members[:1]:

@@ -38,7 +38,7 @@ async def download_own_data(call: Call) -> Response:
 
 
 def _collect(conn: Connection, actor: Actor) -> OwnData:
-    account_id = actor.account_id or ""
+    account_id = actor.required_account_id
     account = {
         copied.table: queries.copy_rows(conn, copied, account_id)
         for copied in COPIED
@@ -82,7 +82,7 @@ def _own_writing(conn: Connection, member: MemberRow, actor: Actor) -> Sections:
     """Returns what the member wrote in the cell. The routes give a former member none of it."""
     if member.left_at is not None:
         return {}
-    account_id = actor.account_id or ""
+    account_id = actor.required_account_id
     session_ids = queries.summoned_to(conn, member.id)
     roles = permissions.roles_held(conn, account_id)
     relations = permissions.session_relations(conn, [(s, account_id, roles) for s in session_ids])

@@ -23,7 +23,7 @@ OWN_PAGE = "/ho-so-cua-toi"
 
 
 async def show_own_records(call: Call) -> models.OwnRecords:
-    ids = await call.services.database.read(queries.memberships, call.principal.account_id or "")
+    ids = await call.services.database.read(queries.memberships, call.account_id)
     return models.OwnRecords(records=await _logged_and_read(call, ids))
 
 
@@ -36,9 +36,7 @@ async def _logged_and_read(call: Call, member_ids: Sequence[str]) -> list[models
     """Returns member records after committing the access log, so no read goes unlogged."""
     database = call.services.database
     for member_id in member_ids:
-        await database.write(
-            queries.log_reading, member_id, call.principal.account_id or "", call.now
-        )
+        await database.write(queries.log_reading, member_id, call.account_id, call.now)
     return [await database.read(read_record, member_id, call.actor) for member_id in member_ids]
 
 
@@ -60,7 +58,7 @@ async def request_correction(call: Call[models.RecordRequestBody]) -> Done:
     text = _required(call.body.text)
 
     def write(conn: Connection) -> None:
-        if member_id not in queries.memberships(conn, call.principal.account_id or ""):
+        if member_id not in queries.memberships(conn, call.account_id):
             raise NotFound
         people.lock_cell(conn, require_member(conn, member_id).cell_id)
         waiting = [row.text for row in queries.requests(conn, member_id) if not row.answered_at]

@@ -24,7 +24,7 @@ async def start_rehearsal(call: Call) -> LatestRehearsal:
     services = call.services
     if prepared := await services.database.write(_prepare, call):
         first = convened_event(prepared, services.keys, services.web_bundle)
-        me = prepared.pseudonyms[call.principal.member_id or ""]
+        me = prepared.pseudonyms[call.member_id]
         if me != first.chair:
             first = replace(first, chair=me, deputy=first.chair)
         try:
@@ -90,7 +90,7 @@ async def show_rehearsal(call: Call) -> LatestRehearsal:
     if session_id is None:
         return LatestRehearsal(rehearsal=None)
     state = await call.services.session.state(session_id)
-    me = state.person_of(call.principal.member_id or "")
+    me = state.person_of(call.member_id)
     everybody = leads(call.principal, call.path["cell_id"])
     shown = [
         member

@@ -130,7 +130,7 @@ async def read_assessment(call: Call) -> models.HandedAssessment:
             raise NotFound
         if not row.handed:
             raise NotFound("assessment_erased")
-        log_reading(conn, member.id, call.principal.account_id or "", call.now)
+        log_reading(conn, member.id, call.account_id, call.now)
         text = models.AssessmentText.model_validate(row.handed)
         return models.HandedAssessment(name=member.name, handed_at=row.handed_at, text=text)
 

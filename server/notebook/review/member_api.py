@@ -17,7 +17,7 @@ async def show_own(call: Call) -> MyReview:
 
 def _own(conn: Connection, call: Call) -> OwnAssessment | None:
     review = queries.latest_review(conn, call.path["cell_id"])
-    member = people.member_by_id(conn, call.principal.member_id or "")
+    member = people.member_by_id(conn, call.member_id)
     if review is None or member is None or review.due_on < call.actor.today - assessments.RETENTION:
         return None
     today = call.actor.today
@@ -55,7 +55,7 @@ async def save_own(call: Call[AssessmentBody]) -> MyReview:
             raise Conflict("assessment_closed")
         require_revision(body.revision, own.revision)
         text = body.text
-        row = queries.assessment(conn, call.principal.member_id or "", own.year)
+        row = queries.assessment(conn, call.member_id, own.year)
         row = replace(row, draft=text.model_dump())
         if body.hand_in:
             if not (text.strengths and text.shortcomings and text.level):

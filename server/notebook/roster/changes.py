@@ -162,7 +162,7 @@ def _record(
         proposal=proposal.id,
         kind=proposal.kind,
         member_id=member_id,
-        entered_by=call.principal.account_id or "",
+        entered_by=call.account_id,
         entered_at=call.now,
         **answer,
     )

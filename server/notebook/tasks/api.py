@@ -14,7 +14,7 @@ from server.store.meeting import convening
 
 
 async def list_my_tasks(call: Call) -> MyTasks:
-    account_id = call.principal.account_id or ""
+    account_id = call.account_id
     database = call.services.database
     tasks = await database.read(own_open_tasks, account_id, call.actor.today)
     signatures = []
@@ -25,7 +25,7 @@ async def list_my_tasks(call: Call) -> MyTasks:
 
 async def report_progress(call: Call[TaskReportBody]) -> Done:
     body = call.body
-    member_id = call.principal.member_id or ""
+    member_id = call.member_id
     if not body.text and body.state != "done":
         raise BadInput("task_report_empty")
 

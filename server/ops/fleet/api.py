@@ -8,7 +8,7 @@ from server.ops.queries import health
 
 
 async def receive_health(call: Call[HealthReport]) -> Done:
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     report = call.body.model_dump(mode="json")
     await call.services.database.write(health.record_report, peer_id, report, call.now)
     return Done()

@@ -68,7 +68,7 @@ async def upload_list(call: Call) -> models.LatestList:
     }
 
     def create(conn: Connection) -> None:
-        if not list_imports.remove(conn, _account(call)):
+        if not list_imports.remove(conn, call.account_id):
             raise Conflict("list_importing")
         list_imports.create(conn, {**values, **_own_list(call), "changed_at": call.now})
 
@@ -137,13 +137,9 @@ async def download_cards(call: Call) -> Response:
     return _download(say("invitations.cards_name"), "pdf", data)
 
 
-def _account(call: Call) -> str:
-    return call.principal.account_id or ""
-
-
 def _own_list(call: Call) -> dict[str, str]:
     """Identifies the caller's list: as the leader of the path's cell, else as an administrator."""
-    return {"account_id": _account(call), "cell_id": call.path.get("cell_id", "")}
+    return {"account_id": call.account_id, "cell_id": call.path.get("cell_id", "")}
 
 
 def _download(title: str, form: str, data: bytes) -> Response:

@@ -31,7 +31,7 @@ async def latest_cards(services: CoreServices, actor: Actor) -> bytes:
     today = actor.today
     now = actor.now
     managed = await read(managed_by, actor.account_id, today)
-    giver = actor.account_id or ""
+    giver = actor.required_account_id
     since = now - FETCHED_WITHIN
     people = await read(invitations.latest_cards, managed.bodies, today, now, giver, since)
     if not people:

@@ -43,7 +43,7 @@ def as_known_here(conn: Connection, cell_id: str, answer: EnrolledMembers) -> Ce
 
 async def list_enrolled(call: Call) -> EnrolledMembers:
     """Answers for a cell of the calling installation. A held device is not counted as enrolled."""
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     return await call.services.database.read(enrolled_members, peer_id, call.path["cell_id"])
 
 

@@ -39,7 +39,7 @@ def _state(conn: Connection, actor: Actor, config: Config) -> FirstStepsState | 
         return None
     bodies = tree_on(conn, actor.today).bodies.keys()
     leaders = invitations.leaders(conn, bodies, actor.today, actor.now, most=MOST_LEADERS + 1)
-    factors = sign_in.usable_factors(conn, actor.account_id or "")
+    factors = sign_in.usable_factors(conn, actor.required_account_id)
     confirmed = [peer for peer in peers.peers(conn) if peer.confirmed_at]
     is_paired = any(_has_confirmed_us(conn, peer.id) for peer in confirmed)
     return FirstStepsState(

@@ -179,7 +179,9 @@ def progress(
         people=stages.total(),
         stages=[models.StageCount(stage=stage, n=n) for stage, n in stages.most_common()],
         failures=[models.FailureCount(cause=cause, n=n) for cause, n in failures.most_common(10)],
-        awaiting_approval=invitations.count_awaiting_approval(conn, actor.account_id or "", since),
+        awaiting_approval=invitations.count_awaiting_approval(
+            conn, actor.required_account_id, since
+        ),
         ways=ways,
         reach=[
             _reach(tallies, *options) for options in product(ways, (False, True), (False, True))

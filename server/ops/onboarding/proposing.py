@@ -64,7 +64,7 @@ class Proposals:
         elif not (deciders := self._asked.deciders(cell.id, account_id)):
             outcome.add("skipped", source, "nobody_decides", subject=subject)
         else:
-            asker = actor.account_id or ""
+            asker = actor.required_account_id
             self._writes.proposals.append(
                 ApprovalRow(
                     actor.new_id(), "listed", account_id, cell.id, stored, subject, asker, actor.now

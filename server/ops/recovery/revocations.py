@@ -111,7 +111,7 @@ async def exchange_revocations(call: Call[MonthsRevocations]) -> MonthsRevocatio
     database = call.services.database
     keys = call.services.keys
     sent = call.body
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     if sent.records:
         await database.write(_take, keys, peer_id, sent, call.now)
     return await database.read(_offer, keys, peer_id, sent.month, sent.ids)
@@ -123,7 +123,7 @@ async def compare_revocations(call: Call[RevocationDigests]) -> RevocationDigest
     If they match the caller's, a restored installation stops waiting for the caller's records.
     """
     database = call.services.database
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     digests = await database.read(store.all_digests, peer_id)
     if digests == call.body.months:
         await database.write(restore_waits.record_answer, peer_id, call.now)

@@ -52,7 +52,7 @@ async def _exchange(services: CoreServices, client: PeerClient, to: Peer) -> Non
 
 async def exchange_heads(call: Call[SecurityLogHeads]) -> SecurityLogHeads:
     services = call.services
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     return await services.database.write(answer, services.keys, peer_id, call.body, call.now)
 
 

@@ -61,7 +61,7 @@ async def _change(
 def _follows_cell(conn: Connection, call: Call) -> bool:
     if (cell := assignments.cell_of(conn, call.path["session_id"])) is None:
         return False
-    me = call.principal.account_id or ""
+    me = call.account_id
     return assignments.access_scope(conn, me, call.actor.today, cell).assigned_to(cell)
 
 
@@ -191,7 +191,7 @@ async def remind(call: Call) -> models.Witnesses:
 
 
 def _officer(conn: Connection, call: Call) -> str:
-    return access_log.name_of(conn, call.principal.account_id or "")
+    return access_log.name_of(conn, call.account_id)
 
 
 async def enter_answer(call: Call[models.CallAnswerBody]) -> models.Witnesses:

@@ -56,7 +56,7 @@ async def _ask(client: PeerClient, committee: PeerRow) -> UnusualReadings | None
 async def peer_unusual_access(call: Call) -> UnusualReadings:
     """Tells a peer about unusual access to the sessions that it reported."""
     alerts, limits = await call.services.database.read(_load_unusual_access, call)
-    ids = await call.services.database.read(access_log.reported_by, call.principal.peer_id or "")
+    ids = await call.services.database.read(access_log.reported_by, call.peer_id)
     return _unusual_access_view([alert for alert in alerts if alert.sessions & ids], limits)
 
 

@@ -95,7 +95,7 @@ async def _sheet(call: Call, history: History, name: str) -> Response:
 def _cell_history(conn: Connection, call: Call, cell: Cell) -> History:
     if (name := assignments.cell_name(conn, cell)) is None:
         raise NotFound
-    scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today, cell)
+    scope = assignments.access_scope(conn, call.account_id, call.actor.today, cell)
     rows = queries.cell_summaries(conn, scope, cell)
     rules = RuleBook(conn).of_cell(cell, call.actor.today)
     return History(
@@ -113,7 +113,7 @@ def _period_history(conn: Connection, call: Call) -> History:
     last = int(match[2] or 12)
     begin = datetime(year, first, 1, tzinfo=VIETNAM)
     end = datetime(year + last // 12, last % 12 + 1, 1, tzinfo=VIETNAM)
-    scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+    scope = assignments.access_scope(conn, call.account_id, call.actor.today)
     bodies = _chosen_bodies(conn, call, scope)
     rows = queries.summaries_between(
         conn, scope, begin - BASELINE_PERIOD, end + HELD_LATE, MAX_SESSIONS + 1, bodies

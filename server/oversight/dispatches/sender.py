@@ -27,7 +27,7 @@ class Sender:
         self._conn = conn
         self.call = call
         today = call.actor.today
-        self.scope = assignments.access_scope(conn, call.principal.account_id or "", today, only)
+        self.scope = assignments.access_scope(conn, call.account_id, today, only)
         self.tree = tree_on(conn, today)
 
     def followed(self, cells: Collection[Cell]) -> dict[Cell, str]:
@@ -91,7 +91,7 @@ class Sender:
         `extra` has the fields that differ from cell to cell.
         """
         call = self.call
-        common["by"] = access_log.name_of(self._conn, call.principal.account_id or "")
+        common["by"] = access_log.name_of(self._conn, call.account_id)
         signed = {}
         for cell, body_id in to.items():
             fields = {"receiver": cell[0], "cell_id": cell[1], "issuer": self.name_of(body_id)}

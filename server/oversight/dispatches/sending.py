@@ -39,7 +39,7 @@ MOMENT_MARGIN = timedelta(days=1)  # a recording begins in the waiting room, and
 
 async def list_tasks(call: Call) -> dispatch_models.DeskTasks:
     def read(conn: Connection) -> dispatch_models.DeskTasks:
-        scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+        scope = assignments.access_scope(conn, call.account_id, call.actor.today)
         return dispatch_models.DeskTasks(
             tasks=[
                 dispatch_models.DeskTask.from_row(row) for row in store.awaiting_answer(conn, scope)
@@ -219,12 +219,12 @@ def queue_dispatch(conn: Connection, call: Call, cell: Cell, **fields: Any) -> b
 
 def _passkeys(conn: Connection, call: Call) -> list[AccountPasskey]:
     host = passkey_checks.host_of(page_origin(call))
-    passkeys = factors.passkeys(conn, call.principal.account_id or "")
+    passkeys = factors.passkeys(conn, call.account_id)
     return [passkey for passkey in passkeys if passkey.host == host]
 
 
 def _challenge(conn: Connection, call: Call, text: Mapping[str, Any]) -> bytes:
-    by = access_log.name_of(conn, call.principal.account_id or "")
+    by = access_log.name_of(conn, call.account_id)
     return challenge_of({**text, "by": by, "sender": call.services.keys.installation_id}, call.now)
 
 

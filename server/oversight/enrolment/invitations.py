@@ -69,7 +69,7 @@ def issue(
         member_id=member.id,
         way=way,
         code_hash=code_hash(call.services.keys, code),
-        issued_by=call.principal.account_id or "",
+        issued_by=call.account_id,
         issued_at=call.now,
         expires_at=call.now + LASTS[way],
     )

@@ -130,7 +130,7 @@ def store_contact(conn: Connection, call: Call[models.VerifiedContactBody]) -> b
         raise Conflict("enrolment_contact_taken", most=len(same))
     invitations.revoke_open(conn, [member.id], call.now, "contact")
     if typed:
-        by = call.principal.account_id or ""
+        by = call.account_id
         devices.put_contact(conn, VerifiedContactRow(member.id, email, phone, by, call.now))
     else:
         devices.delete_contact(conn, member.id, call.now)
@@ -294,7 +294,7 @@ def cell_enrolments(conn: Connection, call: Call) -> models.CellEnrolments:
             else None,
         )
 
-    scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+    scope = assignments.access_scope(conn, call.account_id, call.actor.today)
     return models.CellEnrolments.model_validate(
         {
             "cell_name": codes.cell_name(conn, *cell),

@@ -75,7 +75,7 @@ def _record_told(conn: Connection, peer_id: str, untold: _Untold, now: datetime)
 
 async def receive_recoveries(call: Call[CellRecoveries]) -> Done:
     """Holds the devices that were enrolled before their members' recoveries. Idempotent."""
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     await call.services.database.write(_hold_devices, peer_id, call.body, call.now)
     return Done()
 

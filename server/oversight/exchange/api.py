@@ -42,7 +42,7 @@ async def show_exchange(call: Call) -> models.Exchange:
 
 def _exchange(conn: Connection, call: Call) -> models.Exchange:
     tree = tree_on(conn, call.actor.today)
-    own, _ = scopes.bodies_overseen(conn, tree, call.principal.account_id or "")
+    own, _ = scopes.bodies_overseen(conn, tree, call.account_id)
     shown = []
     for row in dispatches_queries.open_or_answered_since(conn, call.now - ANSWERS_SHOWN):
         # The cell's own body follows it in the dossier, which not all its officers may read.
@@ -98,7 +98,7 @@ async def refer_petition(call: Call[models.ReferralBody]) -> Done:
             raise NotFound
         cell = (report.peer_id, session.cell_id)
         today = call.actor.today
-        scope = scopes.access_scope(conn, call.principal.account_id or "", today, only=cell)
+        scope = scopes.access_scope(conn, call.account_id, today, only=cell)
         if not scope.assigned_to(cell):
             raise Forbidden("referral_of_others")
         if dispatches.find(conn, session_id=session_id, kind="petition_answer", about=petition_id):
@@ -161,7 +161,7 @@ def _pending_referral(conn: Connection, tree: Tree, body_id: str, referral_id: s
 
 
 def _author(conn: Connection, call: Call) -> str:
-    return access_log.name_of(conn, call.principal.account_id or "")
+    return access_log.name_of(conn, call.account_id)
 
 
 def _step(

@@ -36,17 +36,17 @@ from server.store.bodies.tree import tree_on
 
 
 async def list_own_bodies(call: Call) -> OwnBodies:
-    args = call.principal.account_id or "", call.actor.today
+    args = call.account_id, call.actor.today
     return OwnBodies(bodies=await call.services.database.read(views.own_bodies, *args))
 
 
 async def list_due(call: Call) -> DueSummaries:
-    args = call.principal.account_id or "", call.actor.today
+    args = call.account_id, call.actor.today
     return DueSummaries(due=await call.services.database.read(views.due_summaries, *args))
 
 
 async def show_month(call: Call) -> BodyMonth:
-    args = call.principal.account_id or "", call.path["body_id"], _month(call), call.actor.today
+    args = call.account_id, call.path["body_id"], _month(call), call.actor.today
     return await call.services.database.read(views.body_month, *args)
 
 
@@ -59,7 +59,7 @@ async def show_cells(call: Call) -> ShownCells:
     """Lists the cells and sessions that make up one of a month's statistics."""
     if (figure := call.path["figure"]) not in FIGURES:
         raise NotFound
-    args = call.principal.account_id or "", call.path["body_id"], _month(call), call.actor.today
+    args = call.account_id, call.path["body_id"], _month(call), call.actor.today
     return ShownCells(cells=await call.services.database.read(views.cells_behind, *args, figure))
 
 
@@ -155,7 +155,7 @@ async def _draft(call: Call, shown: str | None = None) -> Draft:
     """Loads the draft monthly summary. Raises Conflict if its hash is no longer `shown`."""
     read = call.services.database.read
     month = _month(call)
-    signer = await read(name_of, call.principal.account_id or "")
+    signer = await read(name_of, call.account_id)
     draft = await read(drafting.load_draft, call.path["body_id"], month, call.actor.today, signer)
     if shown is not None and shown != draft.content.sha256:
         raise Conflict("summary_changed")

@@ -39,7 +39,7 @@ CLOCKS_DIFFER = timedelta(days=1)
 
 
 async def list_held(call: Call) -> SummariesHeld:
-    sender = call.principal.peer_id or ""
+    sender = call.peer_id
     rows = await call.services.database.read(lambda conn: queries.find(conn, peer_id=sender))
     return SummariesHeld(ids=[row.id for row in rows])
 
@@ -50,7 +50,7 @@ async def receive_summary(call: Call) -> SummaryReceipt:
     The upload is one line with the signed record, followed by the PDF.
     """
     services = call.services
-    sender = call.principal.peer_id or ""
+    sender = call.peer_id
     read = services.database.read
     sealed, _, pdf = (await read_upload(call)).partition(b"\n")
     keys = await read(peer_keys.keys_of, sender)

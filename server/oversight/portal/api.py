@@ -39,7 +39,7 @@ NOTE_MIN = 5  # characters; a return without a reason helps nobody
 
 
 async def show_board(call: Call) -> CellBoard:
-    return await current_board(call.services, call.principal.account_id or "")
+    return await current_board(call.services, call.account_id)
 
 
 async def board_socket(call: Call, socket: WebSocket) -> None:
@@ -48,7 +48,7 @@ async def board_socket(call: Call, socket: WebSocket) -> None:
 
 async def show_dossier(call: Call) -> Dossier:
     dossier = await dossiers.load_dossier(call.services, await dossiers.access_dossier(call))
-    args = call.principal.account_id or "", dossier.session_id, call.actor.today
+    args = call.account_id, dossier.session_id, call.actor.today
     access = await call.services.database.read(session_access, *args)
     return dossier.model_copy(update={"read_only": not (access and access.in_own_body)})
 
@@ -88,7 +88,7 @@ async def review(call: Call[ReviewBody]) -> Dossier:
         seen = call.body.open_disputes
         await call.services.database.read(require_disputes_seen, row.session_id, seen)
     state: audit_log.AccessAction = "accepted" if call.body.accept else "returned"
-    by = call.principal.account_id or ""
+    by = call.account_id
 
     def decide(conn: Connection) -> bool:
         if decided := store.review(conn, row, state, note, by, call.now):
@@ -148,19 +148,17 @@ async def export_dossier(call: Call) -> Response:
 
 
 async def list_requested_recordings(call: Call) -> RecordingsWanted:
-    return await handover.requested_recordings(
-        call.services, call.principal.peer_id or "", call.now
-    )
+    return await handover.requested_recordings(call.services, call.peer_id, call.now)
 
 
 async def receive_recording_offer(call: Call) -> WantedFiles:
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     session_id = call.path["session_id"]
     return await handover.next_files_to_transfer(call.services, peer_id, session_id, call.now)
 
 
 async def receive_recording_file(call: Call) -> Done:
     assert isinstance(call.request, Request)
-    key = call.principal.peer_id or "", call.path["session_id"], call.path["file"]
+    key = call.peer_id, call.path["session_id"], call.path["file"]
     await handover.accept_recording_file(call.services, *key, await call.request.body(), call.now)
     return Done()

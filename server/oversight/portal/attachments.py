@@ -44,16 +44,14 @@ class ReportedPapers(Model):
 
 async def list_stored_attachments(call: Call) -> PapersHeld:
     return PapersHeld(
-        papers=await call.services.database.read(
-            attachments.intact_attachments, call.principal.peer_id or ""
-        )
+        papers=await call.services.database.read(attachments.intact_attachments, call.peer_id)
     )
 
 
 async def receive_attachment(call: Call) -> Done:
     """Stores an attachment whose hash is in the reported log. It is never parsed here."""
     services = call.services
-    key = (call.principal.peer_id or "", call.path["session_id"])
+    key = (call.peer_id, call.path["session_id"])
     report = await services.database.read(peers.inbox_row, *key)
     if report is None:
         raise Conflict("issued_before_report")

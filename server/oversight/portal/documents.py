@@ -61,7 +61,7 @@ async def take_issued(call: Call) -> Done:
     The upload is one line with the signed record, then the PDF. A stored PDF may only be extended.
     """
     services = call.services
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     read = services.database.read
     signed_json, _, pdf = (await read_upload(call)).partition(b"\n")
     record = await in_thread_pool(
@@ -125,7 +125,7 @@ def _verify_record(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime
 async def _require_report(call: Call, record: Record) -> InboxRow:
     """Returns the report that a document is verified against. Raises Conflict until it arrives."""
     services = call.services
-    sender = call.principal.peer_id or ""
+    sender = call.peer_id
     report = await services.database.read(peers.inbox_row, sender, record.session)
     if report is None:
         raise Conflict("issued_before_report")

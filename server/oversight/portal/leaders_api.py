@@ -41,7 +41,7 @@ class LeadersAnswers(FirstAnswers):
 
 async def answer_peer(call: Call) -> FirstAnswers:
     """Tells a cell if its session was found lawful and unaltered. Raises NotFound until checked."""
-    session = (call.principal.peer_id or "", call.path["session_id"])
+    session = (call.peer_id, call.path["session_id"])
     answers = await call.services.database.read(verdicts.cell_answers, *session)
     if answers is None:
         raise NotFound
@@ -104,7 +104,7 @@ async def explain(call: Call[DispatchAnswerBody]) -> Threads:
             session_id=session_id,
             about=session_id,
             issuer=cell.name,
-            by=access_log.name_of(conn, call.principal.account_id or ""),
+            by=access_log.name_of(conn, call.account_id),
             title=session.title,
             text=call.body.text,
         )

@@ -115,7 +115,7 @@ async def _send(call: Call, socket: WebSocket) -> NoReturn:
     sent: CellBoard | None = None
     while True:
         began = time.monotonic()
-        newest = await current_board(call.services, call.principal.account_id or "")
+        newest = await current_board(call.services, call.account_id)
         if sent is None or newest.model_copy(update={"updated_at": sent.updated_at}) != sent:
             await socket.send_text(translate_model(newest, language_of(socket)).model_dump_json())
             sent = newest

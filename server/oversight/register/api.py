@@ -30,7 +30,7 @@ async def list_cells(call: Call) -> models.RegisterCells:
     """Lists the cells whose membership records the officer may read."""
 
     def read(conn: Connection) -> models.RegisterCells:
-        scope = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+        scope = assignments.access_scope(conn, call.account_id, call.actor.today)
         names = assignments.cells_where(
             conn, scope, lambda cell: scope.in_own_body(cell) or scope.covers_cell(cell)
         )

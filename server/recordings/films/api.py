@@ -58,7 +58,7 @@ async def request_film(call: Call) -> Films:
         raise NotFound
     await load_footage(call.services, session_id)
     await audit_log.log_access_once(call, "filmed", **await _purpose(call))
-    by = await database.read(name_of, call.principal.account_id or "")
+    by = await database.read(name_of, call.account_id)
     await database.write(queries.request_film, session_id, kind, by, call.now)
     return await list_films(call)
 

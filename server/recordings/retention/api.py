@@ -87,6 +87,4 @@ async def approve_cell_destruction(
 
 
 async def _reported_by_caller(call: Call) -> ReceivedReport:
-    return await require_reported(
-        call.services, call.principal.peer_id or "", call.path["session_id"]
-    )
+    return await require_reported(call.services, call.peer_id, call.path["session_id"])

@@ -83,7 +83,7 @@ def cancel_request(conn: Connection, session_id: str, what: holds.Holdable, now:
 
 
 def build_action_record(conn: Connection, actor: Actor, body: KeepingBody) -> ActionRecord:
-    account = actor.account_id or ""
+    account = actor.required_account_id
     name = access_log.name_of(conn, account)
     reason = one_line(body.reason)
     return {"account": account, "name": name, "time": to_text(actor.now), "reason": reason}
@@ -126,7 +126,7 @@ def build_retention_view(
     admin: bool,
     sentences: Iterator[str],
 ) -> Keeping:
-    account = actor.account_id or ""
+    account = actor.required_account_id
     states = {
         "destroyed": now.destroyed,
         "held": now.hold,

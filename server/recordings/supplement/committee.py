@@ -48,7 +48,7 @@ async def receive_supplement(call: Call) -> Done:
     """Stores a cell's append-only list of audio uploaded after dropouts. Idempotent."""
     assert isinstance(call.request, Request)
     services = call.services
-    key = (call.principal.peer_id or "", call.path["session_id"])
+    key = (call.peer_id, call.path["session_id"])
     row = await require_reported(services, *key)
     data = await call.request.body()
     if await services.database.read(retention.certificates, row.session_id):

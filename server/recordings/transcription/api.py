@@ -116,7 +116,7 @@ async def show_received_transcript(call: Call) -> models.SessionWords | Response
 async def correct_utterance(call: Call[models.MendBody]) -> models.SessionWords | Response:
     """Corrects one utterance. The recognised text and who changed it are kept beside it."""
     body = call.body
-    by = await call.services.database.read(name_of, call.principal.account_id or "")
+    by = await call.services.database.read(name_of, call.account_id)
 
     def correct(_row: TranscriptRow, text: models.Transcript) -> tuple[models.Transcript, Values]:
         utterance = _utterance(call, text)

@@ -228,7 +228,7 @@ def _removals(state: State, member: Member) -> list[Span]:
 
 def _require_in_room(call: Call, state: State) -> str:
     """Returns the caller's pseudonym. Raises Forbidden unless they are visibly present."""
-    person = state.person_of(call.principal.member_id or "") or ""
+    person = state.person_of(call.member_id) or ""
     member = state.member(person)
     if member is None or member.is_excluded or not member.connected or state.stage in ENDED:
         raise Forbidden("words_outside")

@@ -230,7 +230,7 @@ async def void(call: Call[protocol.BoxRequest]) -> Done:
 
 def _subject(call: Call[Any]) -> tuple[str, str, str]:
     """Returns the installation, the session and the box that a request is about."""
-    return call.principal.peer_id or "", call.body.session_id, call.path["box"]
+    return call.peer_id, call.body.session_id, call.path["box"]
 
 
 def _own_box(conn: Connection, call: Call[Any], lock: bool = False) -> CommitteeBox:

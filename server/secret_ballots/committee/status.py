@@ -39,7 +39,7 @@ class _ClosedBox:
 
 async def show_status(call: Call) -> protocol.TrusteeStatus:
     """Returns which secret votes are allowed and, unless `?ballots=0`, stored ballot counts."""
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     counts = call.request.query_params.get("ballots") != "0"
     return await call.services.database.read(_status, peer_id, call.now, counts)
 
@@ -68,7 +68,7 @@ async def restore_ballots(call: Call[protocol.SentBallots]) -> Done:
     """Stores counted ballots that a cell resends for its report, unless they were destroyed here
     or have expired. Retention runs from the vote.
     """
-    peer_id = call.principal.peer_id or ""
+    peer_id = call.peer_id
     session_id = call.body.session_id
     row = await call.services.database.read(peers.inbox_row, peer_id, session_id)
     if row is None:

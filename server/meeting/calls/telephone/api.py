@@ -40,7 +40,7 @@ async def show_access(call: Call) -> TelephoneAccess:
 
 async def issue_own_code(call: Call) -> TelephoneCode:
     """Replaces the caller's code, which ends a call made with the old one."""
-    return await _issue(call, call.principal.member_id or "")
+    return await _issue(call, call.member_id)
 
 
 async def issue_code_for_member(call: Call[TelephoneCodeFor]) -> TelephoneCode:

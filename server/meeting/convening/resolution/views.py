@@ -77,7 +77,7 @@ def prepared_drafts(
     session = find_session(conn, session_id)
     items = convening.agenda(conn, session_id)
     texts = logged_texts(state) if state else drafts.texts(conn, session_id)
-    person = state.person_of(viewer.member_id or "") if state else None
+    person = state.person_of(viewer.member_id) if state and viewer.member_id else None
     i_lead = leads(viewer, session.cell_id)
     sees_all = i_lead or bool(state and person and person in (state.chair, state.secretary))
     comments = [

@@ -89,6 +89,7 @@ async def test_permits_to_meet_online_list_newest_first_and_invalid_ones_are_ref
 
 
 async def test_rules_are_listed_in_vietnamese_with_sources(desk: Desk) -> None:
+    await desk.administer()
     listed = await desk("GET", "/api/rules")
     by_key = {rule.key: rule for rule in listed.rules}
     threshold = by_key["eligibility.threshold"]

@@ -64,7 +64,7 @@ async def test_member_of_two_cells_has_one_account(desk: Desk, cell_id: str, mem
 
 
 async def desk_of(desk: Desk, role: str) -> Any:
-    desk.principal = Principal("account", roles=frozenset({(role, None)}))
+    desk.principal = Principal("account", account_id="staff", roles=frozenset({(role, None)}))
     return await desk("GET", "/api/cells")
 
 
@@ -217,9 +217,9 @@ async def test_cell_names_are_unique_and_members_see_only_own_cell(desk: Desk, c
     renamed = await desk("PUT", "/api/cells/{cell_id}", body | {"code": "01"}, cell_id=cell_id)
     assert (renamed.name, renamed.code) == ("Chi bộ bản Phiêng Lót", "01")
     other = await desk("POST", "/api/cells", body | {"name": "Chi bộ khác"})
-    desk.principal = Principal("account", cell_id=other.id)
+    desk.principal = Principal("account", account_id="member", cell_id=other.id)
     assert [c.id for c in (await desk("GET", "/api/cells")).cells] == [other.id]
-    desk.principal = Principal("account")
+    desk.principal = Principal("account", account_id="stranger")
     assert (await desk("GET", "/api/cells")).cells == []
 
 

@@ -100,7 +100,11 @@ async def test_ruling_that_shortens_step_up_period_applies_to_current_sign_in(
     desk: Desk, people: list[Any]
 ) -> None:
     desk.principal = Principal(
-        "account", account_id=people[0].account_id, factor_at=desk.now, stepped_up_at=desk.now
+        "account",
+        account_id=people[0].account_id,
+        sign_in_id="phone",
+        factor_at=desk.now,
+        stepped_up_at=desk.now,
     )
     await desk("POST", RULINGS, ruling("factor.step_up_minutes", "3"))
     me = await desk("GET", "/api/me")
