@@ -2,8 +2,8 @@
 
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import datetime
-from typing import Any, TypeVar
+from datetime import date, datetime
+from typing import Any, TypeVar, assert_never
 
 from server.accounts.access.assignments import apply_assignment
 from server.accounts.bodies.reorganising import apply_approved
@@ -85,16 +85,21 @@ def _deciders(conn: Connection, row: ApprovalRow, actor: Actor) -> set[str]:
 
 
 def has_lapsed(conn: Connection, row: ApprovalRow, now: datetime) -> bool:
+    """Returns whether a request is too old, or its requester has lost the right to make it."""
     if row.kind in consent.STEPS:  # it waits as long as its roster entry
         return False
+    return now - row.asked_at > WAITS or not _may_still_ask(conn, row, vietnam_day(now))
+
+
+def _may_still_ask(conn: Connection, row: ApprovalRow, today: date) -> bool:
+    if row.kind == "invitation":  # the link checks its issuer's rights when it is used
+        return True
     if row.kind == "office":
-        may_still_ask = row.asked_by in accounts.leaders_of(conn, row.cell_id)
-    else:
-        managed = managed_by(conn, row.asked_by, vietnam_day(now))
-        cell = "", row.cell_id
-        in_reach = not row.cell_id or body_of_cell(conn, cell, vietnam_day(now)) in managed
-        may_still_ask = bool(managed.bodies) and in_reach
-    return now - row.asked_at > WAITS or not (may_still_ask or row.kind == "invitation")
+        return row.asked_by in accounts.leaders_of(conn, row.cell_id)
+    managed = managed_by(conn, row.asked_by, today)
+    if not managed.bodies:
+        return False
+    return not row.cell_id or body_of_cell(conn, ("", row.cell_id), today) in managed
 
 
 async def decide(call: Call[ApprovalBody]) -> Approvals:
@@ -104,44 +109,66 @@ async def decide(call: Call[ApprovalBody]) -> Approvals:
 
 
 def _decide(conn: Connection, actor: Actor, approval_id: str, approve: bool) -> None:
-    row = next(iter(queries.find(conn, id=approval_id)), None)
-    if row is None:
-        raise NotFound
-    if actor.account_id not in _deciders(conn, row, actor):
-        own = actor.account_id in (row.asked_by, row.account_id)
-        raise Forbidden("approval_own") if own else NotFound
+    """Records the decision, makes the change if approved, and tells the requester."""
+    row = _request_to_decide(conn, actor, approval_id)
     access_grants.require_recent_factor(conn, actor)
-    state: ApprovalState = "approved" if approve else "refused"
-    lapsed = has_lapsed(conn, row, actor.now)
-    if (approve and lapsed) or not queries.settle(conn, row.id, state, actor.account_id, actor.now):
+    if approve and has_lapsed(conn, row, actor.now):
         raise Conflict("approval_over")
-    actor.audit(
-        conn, "approval.give" if approve else "approval.refuse", row.subject, row.account_id
-    )
-    asker = replace(actor, account_id=row.asked_by, address="")  # the address is the approver's
-    if approve and row.kind in consent.STEPS:
-        consent.apply(conn, asker, row)
-    if approve and row.kind == "role":
-        apply_role(conn, asker, **row.change)
-    if approve and row.kind == "office":
-        apply_change(conn, asker, OfficeChange.model_validate(row.change))
-    if approve and row.kind == "listed":
-        apply_listed_change(conn, asker, ListedChange.model_validate(row.change))
-    if approve and row.kind == "return":
-        apply_return(conn, asker, row)
-    if approve and row.kind == "assignment":
-        apply_assignment(conn, asker, **row.change)
-    if approve and row.kind == "staff":
-        apply_staff_role(conn, asker, **row.change)
-    if approve and row.kind == "tree":
-        apply_approved(conn, asker, row.change)
-    if approve and row.kind == "reset":
-        apply_reset_request(conn, actor, row.account_id, **row.change)
-    if approve and row.kind == "listed":
-        return  # the requester would get hundreds of notices
+    state: ApprovalState = "approved" if approve else "refused"
+    if not queries.settle(conn, row.id, state, actor.account_id, actor.now):
+        raise Conflict("approval_over")
+    action = "approval.give" if approve else "approval.refuse"
+    actor.audit(conn, action, row.subject, row.account_id)
+    if approve:
+        _apply(conn, actor, row)
+        if row.kind == "listed":
+            return  # the requester would get hundreds of notices
     words = {"by": accounts.name_of(conn, actor.account_id), "subject": row.subject}
     recipients = {row.asked_by} - {actor.account_id}
     access_grants.notify_accounts(conn, f"approval_{state}", recipients, words, actor.now)
+
+
+def _request_to_decide(conn: Connection, actor: Actor, approval_id: str) -> ApprovalRow:
+    """Returns a request that the actor may decide.
+
+    Raises Forbidden if it is by or about the actor, and NotFound for any other.
+    """
+    row = next(iter(queries.find(conn, id=approval_id)), None)
+    if row is None:
+        raise NotFound
+    if actor.account_id in _deciders(conn, row, actor):
+        return row
+    if actor.account_id in (row.asked_by, row.account_id):
+        raise Forbidden("approval_own")
+    raise NotFound
+
+
+def _apply(conn: Connection, approver: Actor, row: ApprovalRow) -> None:
+    """Makes an approved change. Except for a reset, the requester is its author."""
+    asker = replace(approver, account_id=row.asked_by, address="")  # it is the approver's address
+    match row.kind:
+        case "consent" | "confirm":
+            consent.apply(conn, asker, row)
+        case "role":
+            apply_role(conn, asker, **row.change)
+        case "office":
+            apply_change(conn, asker, OfficeChange.model_validate(row.change))
+        case "listed":
+            apply_listed_change(conn, asker, ListedChange.model_validate(row.change))
+        case "return":
+            apply_return(conn, asker, row)
+        case "assignment":
+            apply_assignment(conn, asker, **row.change)
+        case "staff":
+            apply_staff_role(conn, asker, **row.change)
+        case "tree":
+            apply_approved(conn, asker, row.change)
+        case "reset":
+            apply_reset_request(conn, approver, row.account_id, **row.change)
+        case "invitation":
+            pass  # the link looks up its approval when it is used
+        case _:
+            assert_never(row.kind)
 
 
 async def write_or_ask(
