@@ -16,13 +16,14 @@ from server.http.call import Call
 from server.notebook.notices import models, queries
 from server.notebook.notices.models import NoticeReader, NoticeReport, keep_readings
 from server.notebook.notices.tables import NoticeReportRow
+from server.oversight.dispatches.content import Content, Reference
 from server.oversight.dispatches.sender import Sender
 from server.oversight.dispatches.sending import require_uploaded
 from server.store.accounts import assignments
 from server.store.database import Connection
 from server.store.federation import dispatches
 from server.store.federation.dispatch_envelopes import parse_dispatch
-from server.store.federation.dispatch_models import Dispatch
+from server.store.federation.dispatch_models import Dispatch, OnNotice
 
 MAX_LISTED = 100
 MAX_PER_DAY = 20  # to the cells of one officer
@@ -70,8 +71,10 @@ async def send(call: Call[models.CommitteeNoticeBody]) -> models.CommitteeNotice
         ages = [call.now - old.sent_at for old in _sent(conn, call).notices if not old.from_above]
         if not earlier and sum(age < timedelta(days=1) for age in ages) >= MAX_PER_DAY:
             raise Conflict("notices_too_many", most=MAX_PER_DAY)
-        fields = {"kind": "notice", "about": notice_id, "title": body.title, "text": body.text}
-        sender.send(to, **fields, **({"file": body.file} if body.file else {}))
+        content = Content(kind="notice", title=body.title, text=body.text, about=notice_id)
+        if body.file:
+            content["file"] = body.file
+        sender.send(to, content)
         return _sent(conn, call)
 
     return await call.services.database.write(write)
@@ -164,13 +167,14 @@ async def withdraw(call: Call) -> models.CommitteeNotices:
 
 
 def _follow_up(
-    conn: Connection, sender: Sender, copies: list[queries.NoticeDispatch], kind: str
+    conn: Connection, sender: Sender, copies: list[queries.NoticeDispatch], kind: OnNotice
 ) -> int:
     """Sends a notice's reminder or withdrawal to its cells; returns the number of new messages."""
     active = {(copy.peer_id, copy.cell_id): copy for copy in copies if not copy.withdrawn}
     to = {cell: sender.body_for(cell) for cell in active}
-    about = {cell: {"about": copy.id} for cell, copy in active.items()}
-    return len(sender.send(to, about, kind=kind, title=_dispatch(conn, copies[0]).title))
+    about = {cell: Reference(about=copy.id) for cell, copy in active.items()}
+    content = Content(kind=kind, title=_dispatch(conn, copies[0]).title)
+    return len(sender.send(to, content, about))
 
 
 async def receive_report(call: Call[NoticeReport]) -> Done:

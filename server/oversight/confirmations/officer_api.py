@@ -22,6 +22,7 @@ from server.oversight.confirmations.statement import MemberStatement
 from server.oversight.confirmations.tables import ConfirmationAnswerRow
 from server.oversight.confirmations.testimony import hold_of, is_abridged, is_current
 from server.oversight.confirmations.witnesses import AskedMember, Hearing, load_hearing, obstacles
+from server.oversight.dispatches.content import Content
 from server.oversight.dispatches.sending import queue_dispatch
 from server.oversight.enrolment.devices import devices_of
 from server.oversight.enrolment.models import CellEnrolments, VerifiedContactBody
@@ -243,9 +244,14 @@ async def release_dispute(call: Call[models.ReleaseDisputeBody]) -> models.Witne
         dispute = _dispute(conn, report.session_id, call.body.id)
         session = peers.followed_row(conn, report.peer_id, report.session_id)
         assert session is not None
-        about = {"session_id": report.session_id, "title": session.title, "report": report.sha256}
-        cell = report.peer_id, session.cell_id
-        queue_dispatch(conn, call, cell, kind="finding", text=call.body.text, **about)
+        content = Content(
+            kind="finding",
+            title=session.title,
+            text=call.body.text,
+            session_id=report.session_id,
+            report=report.sha256,
+        )
+        queue_dispatch(conn, call, (report.peer_id, session.cell_id), content)
         queries.change_answer(conn, dispute.id, {"released_at": dispute.released_at or call.now})
         call.actor.audit(conn, "dispute.release", _subject(dispute))
 

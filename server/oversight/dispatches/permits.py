@@ -1,12 +1,12 @@
 """Issues and revokes permits to meet online. A lower body cannot undo what a higher one did."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
-from typing import Any
 
 from server.base.errors import BadInput, Conflict, Forbidden
 from server.base.texts import say
 from server.base.tree import Cell
+from server.oversight.dispatches.content import Content, Reference
 from server.oversight.dispatches.sender import Addressed, Sender
 from server.store.accounts import assignments
 from server.store.database import Connection
@@ -16,9 +16,9 @@ from server.store.federation.permits import Permit, permits_by_cell, same_number
 REASON_MIN = 3  # characters
 
 
-def issue(conn: Connection, sender: Sender, to: Addressed, fields: Mapping[str, Any]) -> None:
+def issue(conn: Connection, sender: Sender, to: Addressed, content: Content) -> None:
     """Issues a permit to meet online. Raises Conflict if a revocation bars it for any cell."""
-    number = fields["number"]
+    number = content["number"]
     today = sender.call.actor.today
     for cell, earlier in permits_by_cell(conn, to).items():
         if any(permit.revoked and same_number(permit.issued.number, number) for permit in earlier):
@@ -30,7 +30,7 @@ def issue(conn: Connection, sender: Sender, to: Addressed, fields: Mapping[str, 
                 number=barring.issued.number,
                 cell=assignments.cell_name(conn, cell),
             )
-    _audit(conn, sender, "permit.issue", sender.send(to, **fields), number)
+    _audit(conn, sender, "permit.issue", sender.send(to, content), number)
     verdicts.mark_permit_doubts_stale(conn, to)
 
 
@@ -57,7 +57,7 @@ def require_reason(reason: str) -> None:
 def revoke(conn: Connection, sender: Sender, to: Addressed, number: str, reason: str) -> None:
     """Revokes the permit with this number at the addressed cells that hold it. Raises Refused."""
     require_reason(reason)
-    holders = {}
+    holders: dict[Cell, Reference] = {}
     for cell, issued in permits_by_cell(conn, to).items():
         for permit in issued:
             if not permit.revoked and same_number(permit.issued.number, number):
@@ -66,8 +66,9 @@ def revoke(conn: Connection, sender: Sender, to: Addressed, number: str, reason:
                 holders[cell] = {"about": permit.issued.id, "number": permit.issued.number}
     if not holders:
         raise Conflict("permit_not_held", number=number)
-    fields = {"kind": "revocation", "title": say("register.permit_title", number=number)}
-    new = sender.send({cell: to[cell] for cell in holders}, holders, text=reason, **fields)
+    title = say("register.permit_title", number=number)
+    content = Content(kind="revocation", title=title, text=reason)
+    new = sender.send({cell: to[cell] for cell in holders}, content, holders)
     verdicts.mark_undecided_stale_in(conn, holders)
     _audit(conn, sender, "permit.revoke", new, number)
 

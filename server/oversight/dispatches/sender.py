@@ -2,13 +2,13 @@
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from typing import Any
 
 from server.accounts.access import queries as access_log
 from server.base.errors import BadInput, Forbidden
 from server.base.names import title_order
 from server.base.tree import Cell
 from server.http.call import Call
+from server.oversight.dispatches.content import Content, Reference
 from server.store.accounts import assignments
 from server.store.bodies.tree import tree_on
 from server.store.database import Connection
@@ -84,19 +84,27 @@ class Sender:
         return self.call.services.config.name if is_root else self.tree.bodies[body_id].name
 
     def send(
-        self, to: Addressed, extra: Mapping[Cell, Mapping[str, Any]] | None = None, /, **common: Any
+        self, to: Addressed, content: Content, per_cell: Mapping[Cell, Reference] | None = None
     ) -> list[Cell]:
-        """Signs a dispatch for each cell to fetch, and returns the cells for which it is new.
-
-        `extra` has the fields that differ from cell to cell.
-        """
+        """Signs a dispatch for each cell to fetch, and returns the cells for which it is new."""
         call = self.call
-        common["by"] = access_log.name_of(self._conn, call.account_id)
+        author = access_log.name_of(self._conn, call.account_id)
         signed = {}
         for cell, body_id in to.items():
-            fields = {"receiver": cell[0], "cell_id": cell[1], "issuer": self.name_of(body_id)}
-            fields |= extra[cell] if extra else {}
-            signed[cell] = body_id, sign_dispatch(call.services.keys, call.now, **common | fields)
+            peer_id, cell_id = cell
+            for_cell = dict(content)
+            if per_cell:
+                for_cell.update(per_cell[cell])
+            envelope = sign_dispatch(
+                call.services.keys,
+                call.now,
+                receiver=peer_id,
+                cell_id=cell_id,
+                issuer=self.name_of(body_id),
+                by=author,
+                **for_cell,
+            )
+            signed[cell] = body_id, envelope
         return store.put_sent(self._conn, signed, call.now)
 
     def _reached(self) -> dict[Cell, str]:

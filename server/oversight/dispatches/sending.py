@@ -1,19 +1,12 @@
 """HTTP handlers with which officers send cells signed documents, permits and remarks."""
 
 import hashlib
-from collections.abc import Mapping
 from datetime import date, timedelta
-from typing import Any
 
 from starlette.requests import Request
 
-from server.accounts.access import queries as access_log
-from server.accounts.identity.passkeys import page_origin
-from server.accounts.identity.queries import factors
-from server.accounts.identity.queries.factors import AccountPasskey
-from server.base import passkey_checks
 from server.base.access_scope import Cell
-from server.base.errors import BadInput, Conflict, Forbidden, NotFound, TooLarge
+from server.base.errors import BadInput, Conflict, NotFound, TooLarge
 from server.base.model import Done
 from server.federation.committee import dossiers
 from server.http.authorise import require_step_up
@@ -21,6 +14,8 @@ from server.http.call import Call
 from server.meeting.convening.attachments import parse_upload, preview_upload, read_paper
 from server.meeting.convening.previews import Preview, destroy_confirmed
 from server.oversight.dispatches import permits
+from server.oversight.dispatches.content import Content
+from server.oversight.dispatches.personal_signatures import signing_question, verify_signature
 from server.oversight.dispatches.referrals import open_petitions
 from server.oversight.dispatches.sender import Sender
 from server.store.accounts import assignments
@@ -28,10 +23,7 @@ from server.store.blobs import BlobMissing
 from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, dispatch_models, peers
 from server.store.federation import dispatches as store
-from server.store.federation.dispatch_envelopes import challenge_of
-from server.store.federation.dispatch_models import PersonalSignature, SigningQuestion
 from server.store.tables.oversight import InboxRow
-from voting.signing import to_base64url
 
 MAX_ENCLOSURE_BYTES = 10 * 1024 * 1024  # bytes: a cell has two minutes to fetch it
 MOMENT_MARGIN = timedelta(days=1)  # a recording begins in the waiting room, and by another clock
@@ -100,22 +92,29 @@ async def send(call: Call[dispatch_models.SendBody]) -> Done:
     """Sends a dispatch, permit or revocation to all the chosen cells, atomically."""
     body = call.body
     await _require_complete(call, body)
-    fields = body.model_dump(exclude={"cells", "bodies", "signed_on"})
+    content = Content(
+        kind=body.kind,
+        title=body.title,
+        text=body.text,
+        number=body.number,
+        until=body.until,
+        file=body.file,
+    )
     if body.kind == "permit" and body.signed_on:
-        fields["signed_on"] = body.signed_on
+        content["signed_on"] = body.signed_on
 
     def write(conn: Connection) -> None:
         sender = Sender(conn, call)
-        on_permit = body.kind in ("permit", "revocation")
-        if on_permit and not all(cell.cell_id for cell in body.cells):
+        concerns_permit = body.kind in ("permit", "revocation")
+        if concerns_permit and not all(cell.cell_id for cell in body.cells):
             raise BadInput("dispatch_committee_permit")
-        to = sender.address(body.cells, body.bodies, committees=not on_permit)
+        to = sender.address(body.cells, body.bodies, committees=not concerns_permit)
         if body.kind == "permit":
-            permits.issue(conn, sender, to, fields)
+            permits.issue(conn, sender, to, content)
         elif body.kind == "revocation":
             permits.revoke(conn, sender, to, body.number, body.text)
         else:
-            sender.send(to, **fields)
+            sender.send(to, content)
 
     await call.services.database.write(write)
     return Done()
@@ -154,10 +153,10 @@ async def send_remark(call: Call[dispatch_models.RemarkBody]) -> dispatch_models
         await require_step_up(call.services, call.principal, call.now)
 
     def write(conn: Connection) -> dispatch_models.Threads:
-        fields = _remark(conn, row, body)
+        cell, content = _remark(conn, row, body)
         if body.kind == "conclusion" and body.credential is not None:
-            fields["personal"] = signature(conn, call, fields, body.credential)
-        queue_dispatch(conn, call, (row.peer_id, fields["cell_id"]), **fields)
+            content["personal"] = verify_signature(conn, call, cell, content, body.credential)
+        queue_dispatch(conn, call, cell, content)
         return _session_threads(conn, row, call.actor.today)
 
     return await call.services.database.write(write)
@@ -170,30 +169,41 @@ async def ask_signature(call: Call[dispatch_models.RemarkBody]) -> dispatch_mode
     def read(conn: Connection) -> dispatch_models.SigningQuestion:
         if call.body.kind != "conclusion":
             return dispatch_models.SigningQuestion(options=None)
-        return signing_question(conn, call, _remark(conn, row, call.body))
+        cell, content = _remark(conn, row, call.body)
+        return signing_question(conn, call, cell, content)
 
     return await call.services.database.read(read)
 
 
-def _remark(conn: Connection, row: InboxRow, body: dispatch_models.RemarkBody) -> dict[str, Any]:
-    """Validates an officer's remark on a session and returns the fields of its dispatch."""
+def _remark(
+    conn: Connection, row: InboxRow, body: dispatch_models.RemarkBody
+) -> tuple[Cell, Content]:
+    """Validates an officer's remark on a session. Returns the cell and what to send it."""
     if not body.text:
         raise BadInput("dispatch_empty")
-    session_id = row.session_id
-    session = peers.followed_row(conn, row.peer_id, session_id)
+    session = peers.followed_row(conn, row.peer_id, row.session_id)
     assert session is not None
-    first, last = session.starts_at - MOMENT_MARGIN, row.received_at + MOMENT_MARGIN
-    if body.moment and not first <= body.moment <= last:
+    earliest = session.starts_at - MOMENT_MARGIN
+    latest = row.received_at + MOMENT_MARGIN
+    if body.moment and not earliest <= body.moment <= latest:
         raise BadInput("dispatch_moment")
-    fields = body.model_dump(include={"kind", "text", "moment"}) | {"cell_id": session.cell_id}
-    fields |= {"session_id": session_id, "title": session.title, "report": row.sha256}
+    content = Content(
+        kind=body.kind,
+        title=session.title,
+        text=body.text,
+        moment=body.moment,
+        session_id=row.session_id,
+        report=row.sha256,
+    )
     if body.kind == "conclusion":
-        fields["rests_on"] = _grounds(conn, session_id, body.seen)
+        content["rests_on"] = _grounds(conn, row.session_id, body.seen)
     if body.kind == "petition_answer":
-        if (petition := store.petitions(conn, session_id).get(body.petition)) is None:
+        petition = store.petitions(conn, row.session_id).get(body.petition)
+        if petition is None:
             raise NotFound
-        fields |= {"about": body.petition, "title": petition}
-    return fields
+        content["about"] = body.petition
+        content["title"] = petition
+    return (row.peer_id, session.cell_id), content
 
 
 def _grounds(conn: Connection, session_id: str, seen: list[str]) -> dict[str, str]:
@@ -211,50 +221,7 @@ def _grounds(conn: Connection, session_id: str, seen: list[str]) -> dict[str, st
     return digests
 
 
-def queue_dispatch(conn: Connection, call: Call, cell: Cell, **fields: Any) -> bool:
-    """Queues a signed dispatch from the caller to one cell. Returns False if already sent."""
+def queue_dispatch(conn: Connection, call: Call, cell: Cell, content: Content) -> None:
+    """Queues a signed dispatch from the caller to one cell, unless it was sent today."""
     sender = Sender(conn, call, cell)
-    return bool(sender.send({cell: sender.body_for(cell)}, **fields))
-
-
-def _passkeys(conn: Connection, call: Call) -> list[AccountPasskey]:
-    host = passkey_checks.host_of(page_origin(call))
-    passkeys = factors.passkeys(conn, call.account_id)
-    return [passkey for passkey in passkeys if passkey.host == host]
-
-
-def _challenge(conn: Connection, call: Call, text: Mapping[str, Any]) -> bytes:
-    by = access_log.name_of(conn, call.account_id)
-    return challenge_of({**text, "by": by, "sender": call.services.keys.installation_id}, call.now)
-
-
-def signing_question(conn: Connection, call: Call, fields: Mapping[str, Any]) -> SigningQuestion:
-    if not (ids := [passkey.credential_id for passkey in _passkeys(conn, call)]):
-        return SigningQuestion(options=None)
-    challenge = _challenge(conn, call, fields)
-    return SigningQuestion(
-        options=passkey_checks.request_options(page_origin(call), challenge, ids)
-    )
-
-
-def signature(
-    conn: Connection, call: Call, fields: Mapping[str, Any], credential: dict[str, Any]
-) -> PersonalSignature:
-    """Verifies an officer's passkey signature over these fields, made today. Raises Forbidden."""
-    origin = page_origin(call)
-    challenge = _challenge(conn, call, fields)
-    for row in _passkeys(conn, call):
-        if row.credential_id != credential.get("id"):
-            continue
-        used = passkey_checks.check_assertion(
-            credential, challenge, origin, row.host, row.public_key
-        )
-        if used is not None and factors.advance_passkey_counter(conn, row.id, used):
-            own = factors.confirmed(conn, row.account_id)
-            return PersonalSignature(
-                public_key=to_base64url(row.public_key),
-                key_since=next(factor.created_at for factor in own if factor.id == row.id),
-                origin=origin,
-                credential=credential,
-            )
-    raise Forbidden("personal_signature")
+    sender.send({cell: sender.body_for(cell)}, content)

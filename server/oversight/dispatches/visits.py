@@ -28,6 +28,7 @@ from server.meeting.live.guest_invitations import (
 from server.meeting.live.guest_signalling import media_ticket
 from server.meeting.live.service import session_service
 from server.oversight.dispatches import sending
+from server.oversight.dispatches.content import Content
 from server.oversight.dispatches.sender import Sender
 from server.session.law import guests
 from server.session.log import events
@@ -93,8 +94,10 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
             raise Conflict("visit_not_running")
         if not store.reported_cells(conn, cell[0]):
             raise Conflict("visit_older_version")
-        fields = {"session_id": session_id, "title": session.title, "about": _guest(key)}
-        sending.queue_dispatch(conn, call, cell, kind="visit", **fields)
+        content = Content(
+            kind="visit", title=session.title, session_id=session_id, about=_guest(key)
+        )
+        sending.queue_dispatch(conn, call, cell, content)
         call.actor.audit(conn, "guest.visit", assignments.cell_name(conn, cell) or "")
         return VisitLink(url=f"{peer.url}/du-hop#{key}")
 

@@ -15,6 +15,7 @@ from server.federation.committee.dispatches import serve_dispatch
 from server.http.call import Call
 from server.oversight.dispatches import queries as dispatches_queries
 from server.oversight.dispatches import referrals
+from server.oversight.dispatches.content import Content
 from server.oversight.dispatches.sender import Sender
 from server.oversight.exchange import models, queries
 from server.store.accounts import scopes
@@ -192,15 +193,19 @@ async def forward_received(call: Call) -> Done:
         if not has_valid_signature(envelope):
             raise Conflict("forward_altered")
         source = parse_dispatch(envelope)
-        fields = source.model_dump(include={"kind", "title", "number", "file"})
-        fields["text"] = say(
-            "referral.forwarded", body=source.issuer, by=source.by, text=source.text
-        ).strip()
-        fields["rests_on"] = {source.id: digest([envelope.body])}
+        text = say("referral.forwarded", body=source.issuer, by=source.by, text=source.text)
+        content = Content(
+            kind=source.kind,
+            title=source.title,
+            text=text.strip(),
+            number=source.number,
+            file=source.file,
+            rests_on={source.id: digest([envelope.body])},
+        )
         sender = Sender(conn, call)
         to = sender.everybody()
         cells = queries.claim_forwarding(conn, source.id, set(to))
-        sender.send({cell: to[cell] for cell in cells}, **fields)
+        sender.send({cell: to[cell] for cell in cells}, content)
 
     await call.services.database.write(write)
     return Done()

@@ -13,6 +13,7 @@ ToCells = Literal["reminder", "permit", "paper", "notice"]
 OnNotice = Literal["notice_reminder", "notice_withdrawal"]  # about a notice to members
 # The kinds sent upwards. An explanation is about a session; a petition is from a lower committee.
 Reply = Literal["receipt", "answer", "explanation", "petition"]
+DispatchKind = Literal[OnDossier, ToCells, OnNotice, Reply, "visit", "revocation"]
 Ident = Annotated[str, Field(max_length=40)]
 DispatchId = Annotated[str, Field(pattern=r"^[0-9a-f]{32}$")]
 Digest = Annotated[str, Field(pattern=r"^([0-9a-f]{64})?$")]
@@ -43,7 +44,7 @@ class Dispatch(Model):
     """The signed content of a message between two installations, `sender` and `receiver`."""
 
     id: DispatchId
-    kind: Literal[OnDossier, ToCells, OnNotice, Reply, "visit", "revocation"]
+    kind: DispatchKind
     sender: str
     receiver: str
     cell_id: Ident
