@@ -69,7 +69,7 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
     """Builds the web application, which refuses to start on an old schema or wrong keys."""
     bundle = Bundle.load(config.web_dist)
     services = build_services(config, bundle.hash, clock)
-    monitor = Monitor(services, services.probes, speaks=True)
+    monitor = Monitor(services, services.probes, in_application=True)
 
     @asynccontextmanager
     async def lifespan(_app: Starlette) -> AsyncIterator[None]:

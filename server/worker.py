@@ -91,7 +91,9 @@ class Worker:
             for lane, kinds in lanes(services, self.client, self.app).items()
         }
         self.log_heads = LogHeadSender(services, self.app, self.client)
-        self.monitor = Monitor(services, ProbeState(), speaks=False, others=self._with_app)
+        self.monitor = Monitor(
+            services, ProbeState(), in_application=False, check_others=self._with_app
+        )
         self.scheduler = Scheduler(services, self._jobs())
 
     def _jobs(self) -> list[Job]:

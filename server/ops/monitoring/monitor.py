@@ -35,17 +35,21 @@ from server.store.database import Connection
 from signaling.shared.tasks import spawn
 
 EVERY = 10.0  # seconds
-LEASE = 30
+LEASE_NAME = "watchman"
+LEASE_SECONDS = 30
 CONTACTS_EVERY = timedelta(minutes=1)
 MAX_UNCONFIRMED = 3  # attempts to send an alert whose delivery is uncertain
 log = structlog.get_logger()
+
+AlertStates = dict[str, dict[str, AlertState]]  # by receiver, then by alarm code
 
 
 class Monitor:
     """Runs the health checks and sends the alerts.
 
-    `others` adds checks of other processes. `speaks` is true only for the application's monitor,
-    which sends the alerts while the lease is unavailable, and records that it is running.
+    `in_application` is false for the worker's monitor. The application's also records that it is
+    running, and sends the alerts until it has learnt who has the lease. `check_others` adds checks
+    of other processes.
     """
 
     def __init__(
@@ -53,22 +57,21 @@ class Monitor:
         services: CoreServices,
         probes: ProbeState,
         *,
-        speaks: bool,
-        others: Callable[[HealthStatus], Awaitable[HealthStatus]] | None = None,
+        in_application: bool,
+        check_others: Callable[[HealthStatus], Awaitable[HealthStatus]] | None = None,
     ) -> None:
         self.services = services
         self.probes = probes
         self.receivers = receivers(services.config)
-        self._speaks = self._in_application = speaks
-        self._others = others
-        self._holder = f"{services.config.seat}/{services.config.instance}"
-        self._told: dict[str, dict[str, AlertState]] | None = (
-            None  # by receiver; None: not read yet
-        )
-        self._unsent: dict[str, datetime] = {}  # receivers that alerts did not reach, since when
-        self._unconfirmed: Counter[str] = Counter()  # sends that may have arrived, by receiver
-        self._unkept = False
-        self._contacts_kept = services.clock()
+        self._in_application = in_application
+        self._check_others = check_others
+        self._lease_holder = f"{services.config.seat}/{services.config.instance}"
+        self._sends_alerts = in_application
+        self._states: AlertStates | None = None  # None until they are read from the database
+        self._has_unsaved_states = False
+        self._failing_since: dict[str, datetime] = {}  # by receiver that alerts did not reach
+        self._unconfirmed_sends: Counter[str] = Counter()  # by receiver; they may have arrived
+        self._contacts_saved_at = services.clock()
         self._task: asyncio.Task[None] | None = None
 
     def start(self) -> None:
@@ -80,9 +83,9 @@ class Monitor:
         self._task.cancel()
         await asyncio.gather(self._task, return_exceptions=True)
         try:
-            await self.services.database.write(leases.release, "watchman", self._holder)
+            await self.services.database.write(leases.release, LEASE_NAME, self._lease_holder)
         except Unavailable:
-            log.warning("lease_stays", name="watchman")
+            log.warning("lease_stays", name=LEASE_NAME)
 
     async def _run(self) -> None:
         while True:
@@ -95,12 +98,12 @@ class Monitor:
     async def run_once(self, now: datetime) -> None:
         """Runs one health check and sends the due alerts, if this monitor has the lease."""
         await self._acquire_lease(now)
-        if not self._speaks or not self.receivers:
+        if not self._sends_alerts or not self.receivers:
             return
-        seen = await check_health(self.services, self.probes, now)
-        if self._others:
-            seen = await self._others(seen)
-        await self.send_alerts(evaluate_alarms(seen, now), now)
+        status = await check_health(self.services, self.probes, now)
+        if self._check_others:
+            status = await self._check_others(status)
+        await self.send_alerts(evaluate_alarms(status, now), now)
 
     async def _acquire_lease(self, now: datetime) -> None:
         """Tries to take the lease that makes this monitor the one that sends alerts.
@@ -108,68 +111,89 @@ class Monitor:
         The write also tests the database for `/readyz`.
         """
         try:
-            has_lease = await self.services.database.write(self._beat, now)
+            has_lease = await self.services.database.write(self._write_heartbeat, now)
         except Unavailable:
             return  # nobody can take over either: the current sender continues
-        if has_lease and not self._speaks:
-            self._told = None  # another monitor may have sent alerts meanwhile
-        self._speaks = has_lease
+        if has_lease and not self._sends_alerts:
+            self._states = None  # another monitor may have sent alerts meanwhile
+        self._sends_alerts = has_lease
 
-    def _beat(self, conn: Connection, now: datetime) -> bool:
-        heartbeats.beat(conn, "watch", self.services.config.instance, now)
+    def _write_heartbeat(self, conn: Connection, now: datetime) -> bool:
+        """Stores what this process has observed, and returns whether it has the lease."""
+        config = self.services.config
+        heartbeats.beat(conn, "watch", config.instance, now)
         gate.record_clock(conn)
         if self._in_application:
             downtime.note_running(conn, now)
+        self._save_recorder_status(conn, now)
+        self._save_overload(conn)
+        self._save_peer_contacts(conn, now)
+        return leases.acquire(conn, LEASE_NAME, self._lease_holder, LEASE_SECONDS, config.seat)
+
+    def _save_recorder_status(self, conn: Connection, now: datetime) -> None:
         if seen := self.probes.recorder_seen:
             stored = key_values.get(conn, "recorder")
             if stored is None or not seen < stored[1] <= now:  # it may poll another process now
                 key_values.put(conn, "recorder", {"problem": self.probes.recorder_problem()}, seen)
-        if overloaded := self.probes.overloaded_at:
+
+    def _save_overload(self, conn: Connection) -> None:
+        if overloaded_at := self.probes.overloaded_at:
             stored = key_values.get(conn, "overloaded")
-            if stored is None or stored[1] < overloaded:
-                key_values.put(conn, "overloaded", {}, overloaded)
-        if now - self._contacts_kept >= CONTACTS_EVERY or now < self._contacts_kept:
+            if stored is None or stored[1] < overloaded_at:
+                key_values.put(conn, "overloaded", {}, overloaded_at)
+
+    def _save_peer_contacts(self, conn: Connection, now: datetime) -> None:
+        clock_went_back = now < self._contacts_saved_at
+        if clock_went_back or now - self._contacts_saved_at >= CONTACTS_EVERY:
             contacts = self.probes.peers_seen
             self.probes.peers_seen = {}
-            self._contacts_kept = now
+            self._contacts_saved_at = now
             health.record_contacts(conn, dict(contacts))
-        config = self.services.config
-        return leases.acquire(conn, "watchman", self._holder, LEASE, config.seat)
 
     async def send_alerts(self, alarms: list[Alarm], now: datetime) -> None:
-        """Sends the due alerts to each receiver. A failed one is retried in a later run.
-
-        One that may have arrived is repeated only a few times, and then counts as sent.
-        """
+        """Sends the due alerts to each receiver, and stores what each has been sent."""
         states = await self._load_states()
         for receiver in self.receivers:
             before = states.get(receiver.name, {})
-            due, after = due_notifications(before, alarms, now)
-            missed = self._unsent.get(receiver.name)
-            if due and await self._try_send(receiver, due, alarms):
-                self._unsent.pop(receiver.name, None)
-                del self._unconfirmed[receiver.name]
-            elif due:
-                self._unsent.setdefault(receiver.name, now)
-                if self._unconfirmed[receiver.name] < MAX_UNCONFIRMED:
-                    after = state_after_failed_send(before, after)
-                else:
-                    del self._unconfirmed[receiver.name]
-            if after != before or self._unsent.get(receiver.name) != missed:
+            failing_since = self._failing_since.get(receiver.name)
+            after = await self._alert_receiver(receiver, before, alarms, now)
+            if after != before or self._failing_since.get(receiver.name) != failing_since:
                 states[receiver.name] = after
-                self._unkept = True
-        if self._unkept:
+                self._has_unsaved_states = True
+        if self._has_unsaved_states:
             try:
                 await self.services.database.write(self._save_states, states, now)
-                self._unkept = False
+                self._has_unsaved_states = False
             except Unavailable:
                 log.warning("alarms_not_kept")  # remembered here until it can be written
 
-    def _save_states(
-        self, conn: Connection, states: dict[str, dict[str, AlertState]], now: datetime
-    ) -> None:
+    async def _alert_receiver(
+        self,
+        receiver: AlertReceiver,
+        before: dict[str, AlertState],
+        alarms: list[Alarm],
+        now: datetime,
+    ) -> dict[str, AlertState]:
+        """Sends one receiver its due alerts and returns its new states.
+
+        A failed alert is retried in a later run. One that may have arrived is repeated only a few
+        times, and then counts as sent.
+        """
+        due, after = due_notifications(before, alarms, now)
+        if not due:
+            return after
+        if await self._try_send(receiver, due, alarms):
+            self._failing_since.pop(receiver.name, None)
+        else:
+            self._failing_since.setdefault(receiver.name, now)
+            if self._unconfirmed_sends[receiver.name] < MAX_UNCONFIRMED:
+                return state_after_failed_send(before, after)
+        del self._unconfirmed_sends[receiver.name]
+        return after
+
+    def _save_states(self, conn: Connection, states: AlertStates, now: datetime) -> None:
         key_values.put(conn, "alarms", _as_json(states), now)
-        alert_receivers.record_failed_receivers(conn, self._unsent, now)
+        alert_receivers.record_failed_receivers(conn, self._failing_since, now)
 
     async def _try_send(
         self, receiver: AlertReceiver, alerts: list[AlertNotification], alarms: list[Alarm]
@@ -179,24 +203,26 @@ class Monitor:
         except Exception as error:
             log.warning("alarm_not_sent", receiver=receiver.kind, reason=str(error))
             if isinstance(error, Unconfirmed | httpx.ReadTimeout):
-                self._unconfirmed[receiver.name] += 1
+                self._unconfirmed_sends[receiver.name] += 1
             return False
         log.info("alarm_sent", receiver=receiver.kind, alarms=[alert.code for alert in alerts])
         return True
 
-    async def _load_states(self) -> dict[str, dict[str, AlertState]]:
-        if self._told is None:
+    async def _load_states(self) -> AlertStates:
+        if self._states is None:
             try:
                 stored = await self.services.database.read(key_values.get, "alarms")
-                self._unsent = await self.services.database.read(alert_receivers.failed_receivers)
+                self._failing_since = await self.services.database.read(
+                    alert_receivers.failed_receivers
+                )
             except Unavailable:
-                self._told = {}  # better to notify twice than not at all
-                return self._told
-            self._told = _from_json(stored[0]) if stored else {}
-        return self._told
+                self._states = {}  # better to notify twice than not at all
+                return self._states
+            self._states = _from_json(stored[0]) if stored else {}
+        return self._states
 
 
-def _as_json(states: dict[str, dict[str, AlertState]]) -> Any:
+def _as_json(states: AlertStates) -> Any:
     def text(value: Any) -> Any:
         return value.isoformat() if isinstance(value, datetime) else value
 
@@ -208,7 +234,7 @@ def _as_json(states: dict[str, dict[str, AlertState]]) -> Any:
     }
 
 
-def _from_json(stored: Any) -> dict[str, dict[str, AlertState]]:
+def _from_json(stored: Any) -> AlertStates:
     def time(text: str | None) -> datetime | None:
         return datetime.fromisoformat(text) if text else None
 

@@ -209,7 +209,7 @@ async def test_monitor_keeps_gate_open_as_time_passes(committee: Installation):
     await committee.stop()
     services = build_core(committee.config)
     with closing(services.database):
-        monitor = Monitor(services, ProbeState(), speaks=False)
+        monitor = Monitor(services, ProbeState(), in_application=False)
         for days, expected in ((0, []), (6, []), (12, []), (20, ["clock_unreviewed"])):
             with clock_moved(days):
                 await monitor.run_once(NIGHT)

@@ -267,7 +267,7 @@ async def test_full_disk_fails_readiness_and_sends_one_urgent_alarm(
 ) -> None:
     async with installation(small_disk / "data", CHIBO_ALARM_WEBHOOK=hook[0]) as site:
         assert (await readiness(site))[0] == 200
-        monitor = Monitor(site.services, site.services.probes, speaks=True)
+        monitor = Monitor(site.services, site.services.probes, in_application=True)
         with (small_disk / "filler").open("wb") as file:
             os.posix_fallocate(file.fileno(), 0, 100 * 1024**2)
         status, health = await readiness(site)
@@ -411,14 +411,14 @@ async def test_only_one_process_sends_alarm_notifications(
     tmp_path: Path, hook: tuple[str, list[Any]]
 ) -> None:
     async with installation(tmp_path, CHIBO_ALARM_WEBHOOK=hook[0]) as site:
-        app = Monitor(site.services, site.services.probes, speaks=True)
-        worker = Monitor(site.services, site.services.probes, speaks=False)
-        worker._holder = "another"
+        app = Monitor(site.services, site.services.probes, in_application=True)
+        worker = Monitor(site.services, site.services.probes, in_application=False)
+        worker._lease_holder = "another"
         for minutes in (0, 2):
             for monitor in (app, worker):
                 await monitor.run_once(site.clock() + dt.timedelta(minutes=minutes))
         assert len(hook[1]) == 1
-        assert not worker._speaks
+        assert not worker._sends_alerts
 
 
 async def test_alarm_email_is_retried_only_for_failed_recipients(tmp_path: Path) -> None:
@@ -431,7 +431,7 @@ async def test_alarm_email_is_retried_only_for_failed_recipients(tmp_path: Path)
     }
     with office.open():
         async with installation(tmp_path, **env) as site:
-            monitor = Monitor(site.services, site.services.probes, speaks=True)
+            monitor = Monitor(site.services, site.services.probes, in_application=True)
             alarms = [Alarm("worker_away")]
             for minutes in (0, 2):
                 await monitor.send_alerts(alarms, after(minutes=minutes))
@@ -458,7 +458,7 @@ async def test_alarm_email_unacknowledged_by_mail_server_is_sent_three_times(tmp
     }
     with office.open():
         async with installation(tmp_path, **env) as site:
-            monitor = Monitor(site.services, site.services.probes, speaks=True)
+            monitor = Monitor(site.services, site.services.probes, in_application=True)
             for minutes in range(8):
                 await monitor.send_alerts([Alarm("worker_away")], after(minutes=minutes))
             assert "alarm_unsent" in (await readiness(site))[1]["warnings"]
@@ -482,7 +482,7 @@ async def test_recorder_overload_warning_is_stored_and_lasts_overnight(tmp_path:
         status, health = await readiness(site)
         assert (status, "overloaded" in health["warnings"]) == (200, True)
         now = site.clock()
-        await Monitor(site.services, site.services.probes, speaks=True).run_once(now)
+        await Monitor(site.services, site.services.probes, in_application=True).run_once(now)
         seen = await check_health(site.services, ProbeState(), now)
         assert abs(now - seen.overloaded_at - dt.timedelta(minutes=10)).total_seconds() < 5
         for hours, active in ((12, True), (20, False)):

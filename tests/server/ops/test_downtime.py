@@ -11,10 +11,14 @@ async def test_long_gap_before_restart_is_recorded_as_downtime(tmp_path: Path) -
     site = Site(tmp_path)
     async with site.running():
         site.clock.forward(hours=3)
-        await Monitor(site.services, site.services.probes, speaks=True).run_once(site.clock())
+        await Monitor(site.services, site.services.probes, in_application=True).run_once(
+            site.clock()
+        )
         stopped = site.clock()
         site.clock.forward(minutes=5)  # the worker may run on, but it receives nothing
-        await Monitor(site.services, site.services.probes, speaks=False).run_once(site.clock())
+        await Monitor(site.services, site.services.probes, in_application=False).run_once(
+            site.clock()
+        )
     site.clock.forward(minutes=2)
     expected = [Downtime(stopped, site.clock())]
     for _ in range(2):  # the second start is a quick restart

@@ -175,5 +175,5 @@ async def test_recorder_that_moved_to_another_application_is_not_missed(site: Si
     now = site.clock()
     left = ProbeState(recorder_seen=now - timedelta(minutes=5))
     for probes in (ProbeState(recorder_seen=now), left):
-        await Monitor(site.services, probes, speaks=True).run_once(now)
+        await Monitor(site.services, probes, in_application=True).run_once(now)
     assert (await health_checks.check_health(site.services, left, now)).recorder == "ok"
