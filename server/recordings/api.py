@@ -31,6 +31,7 @@ from server.store import leases
 from server.store.archive import retention
 from server.store.database import Connection, Database
 from server.store.federation import restores
+from server.store.federation.verdict_models import Verdict
 from server.store.meeting import sessions
 from server.store.rows import Values
 
@@ -153,7 +154,7 @@ async def read_file(call: Call) -> Response:
     return response
 
 
-async def show_verdict(call: Call) -> models.Verdict:
+async def show_verdict(call: Call) -> Verdict:
     return await verify_stored_session(call.services, call.path["session_id"], call.now)
 
 

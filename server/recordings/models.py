@@ -1,17 +1,17 @@
-"""API models for the recorder, playback, access logs and verification results."""
+"""API models for the recorder, playback and access logs."""
 
 from datetime import datetime
-from typing import Any
 
 from server.accounts.access.audit_models import ReadingRecord
-from server.base.interface_text import Interface, InterfaceText, OutboxError
+from server.base.interface_text import InterfaceText, OutboxError
 from server.base.model import Model
 from server.session.law.checkpoint import RecordingGap
 from server.session.view.agenda_models import ShownPlace
-from server.verify.answers import Answers
 
 
 class RecorderJob(Model):
+    """A session that the recorder is to record, and how to join its room."""
+
     session_id: str
     room: str
     livekit_url: str
@@ -21,15 +21,17 @@ class RecorderJob(Model):
     checkpoint_nonce: str
     recipient: str  # age public key to which finished segments are encrypted; empty for none
     captions: bool = False  # captions are being read, so audio must reach the disk at once
-    large_cameras: list[str] | None = None  # of these people and of speakers; None: all
+    large_cameras: list[str] | None = None  # in full size, beside speakers'; None: all
 
 
 class RecorderJobs(Model):
     jobs: list[RecorderJob]
-    elsewhere: list[str]  # sessions that go on and that other recorders record
+    elsewhere: list[str]  # ids of running sessions that other recorders record
 
 
 class RecordingFinished(Model):
+    """The recorder's summary of a recording that it has ended."""
+
     session_id: str
     head: str
     segments: int
@@ -44,6 +46,8 @@ class SegmentListed(Model):
 
 
 class TrackListed(Model):
+    """One camera, microphone or shared screen, as the segments that the player fetches."""
+
     id: str
     person: str | None
     name: str
@@ -53,6 +57,8 @@ class TrackListed(Model):
 
 
 class TimelineMark(Model):
+    """An event or period of the session, placed on the player's timeline."""
+
     at_ms: int
     end_ms: int | None
     kind: str  # item, paper, vote, floor, speech, late, lost, reserved, incident, presence
@@ -63,7 +69,7 @@ class TimelineMark(Model):
 
 
 class PaperShowing(Model):
-    """An attachment was shown to everybody, at this place."""
+    """A period in which one place in an attachment was shown to everybody."""
 
     at_ms: int
     end_ms: int | None
@@ -74,7 +80,10 @@ class PaperShowing(Model):
 
 
 class PeerRecording(Model):
-    """What a cell tells its committee. Released committees refuse a field that they lack."""
+    """A recording as a cell describes it to its committee.
+
+    Add no field here: committees on earlier releases refuse unknown fields.
+    """
 
     session_id: str
     title: str
@@ -88,53 +97,31 @@ class PeerRecording(Model):
 
 
 class Recording(PeerRecording):
+    """A recording as the player gets it."""
+
     showings: tuple[PaperShowing, ...] = ()  # a committee takes them from its copy of the log
     late_speech_until: datetime | None = None  # after the close, if a drop can still be filled
 
 
 class HandedRecording(Recording):
-    """At the upper committee; `elsewhere`: of whom some pictures were not handed over and cannot be
-    had now."""
+    """A recording as the upper committee plays it, from the files that the cell sent."""
 
-    elsewhere: tuple[str, ...] = ()
+    elsewhere: tuple[str, ...] = ()  # names of people with segments that only the cell has
 
 
 class Handover(Model):
-    """A recording on its way to the upper committee; `at`: when it last went on."""
+    """The progress of a recording's transfer to the upper committee."""
 
     done: bool
     files_left: int
     bytes_left: int
-    at: datetime
+    at: datetime  # of the latest progress
     why: OutboxError  # why the transfer is stalled; empty if it is not
 
 
 class SessionAccess(Model):
-    """Of one recording: by the cell's leaders, and by the upper committee's officers as that
-    committee reports it; None while it does not answer."""
+    """Who has opened a session's recording."""
 
-    cell: ReadingRecord
-    committee: ReadingRecord | None
-    handover: Handover | None = None  # None: nobody has asked for it
-
-
-class CheckProgress(Model):
-    """How many of the recording's files are to be checked in the background, and how many are."""
-
-    files: int
-    files_checked: int
-
-
-class Verdict(Model):
-    """The overall result of a verification, and each check as a sentence."""
-
-    intact: bool
-    erased: bool = False  # nothing is wrong, but with content destroyed not all can be recomputed
-    unchecked: int = 0  # checks with missing or late evidence, which never count as passed
-    unsigned: bool = False  # required signed documents missed their deadline
-    notes: int
-    checks: Interface[list[dict[str, Any]]]  # {ok, level, sentence}; see `Finding`
-    checked_at: datetime
-    answers: Interface[Answers] | None = None
-    progress: CheckProgress | None = None  # null unless files are being checked
-    expires_at: datetime | None = None  # when a deadline passes that may change the result
+    cell: ReadingRecord  # the cell's leaders
+    committee: ReadingRecord | None  # officers; None without a committee or its answer
+    handover: Handover | None = None  # None if no transfer was requested, or for a non-leader

@@ -15,9 +15,9 @@ from pathlib import Path
 from typing import Any
 
 from server.oversight.verdict.stored import StoredVerdict
-from server.recordings.models import Verdict
 from server.store.database import Connection, Database
 from server.store.federation import peers, verdicts
+from server.store.federation.verdict_models import Verdict
 from tests.bench.audit_browser import time_dossier
 from tests.bench.processes import peak_megabytes, processor_seconds
 from tests.bench.results import ROOT, Row, spread

@@ -28,12 +28,13 @@ from server.oversight.portal import live_board
 from server.oversight.portal.live_board import current_board
 from server.oversight.verdict.stored import check_and_store, current_verdict
 from server.recordings.committee import handover
-from server.recordings.models import HandedRecording, Verdict
+from server.recordings.models import HandedRecording
 from server.recordings.playback import committee as playback_committee
 from server.recordings.timeline import THUMBNAIL
 from server.store.accounts.assignments import session_access
 from server.store.database import Connection
 from server.store.federation import peers as store
+from server.store.federation.verdict_models import Verdict
 
 NOTE_MIN = 5  # characters; a return without a reason helps nobody
 

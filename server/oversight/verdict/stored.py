@@ -23,7 +23,6 @@ from server.oversight.verdict.verdict import (
 )
 from server.recordings.committee.assessment import RecordingEvidence
 from server.recordings.committee.evidence import LONGEST_WAIT
-from server.recordings.models import CheckProgress, Verdict
 from server.recordings.queries import file_checks
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
@@ -31,6 +30,7 @@ from server.store.database import Connection
 from server.store.federation import peers
 from server.store.federation import verdicts as store
 from server.store.federation.peers import ReceivedReport
+from server.store.federation.verdict_models import CheckProgress, Verdict
 from server.store.meeting import sessions
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import CHECK_FAILED, Findings

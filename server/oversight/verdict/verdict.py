@@ -52,7 +52,6 @@ from server.recordings.committee.assessment import (
     trusted_segments,
 )
 from server.recordings.committee.evidence import LONGEST_WAIT, RECORDING_FINISH_DELAY
-from server.recordings.models import CheckProgress, Verdict
 from server.secret_ballots.queries import ballots
 from server.session.law.replay import replay_findings
 from server.store.blobs import BlobMissing
@@ -63,6 +62,7 @@ from server.store.federation import dispatch_envelopes, dispatches, peer_keys
 from server.store.federation import peers as store
 from server.store.federation.dispatch_models import Dispatch
 from server.store.federation.peers import ReceivedReport
+from server.store.federation.verdict_models import CheckProgress, Verdict
 from server.store.federation.verdicts import SAME_DAY
 from server.verify.answers import Answers, Outside
 from server.verify.catalogue import Text, row_of

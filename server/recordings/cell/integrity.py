@@ -13,7 +13,6 @@ from server.base.json_lines import json_lines
 from server.base.threads import in_long_task_pool
 from server.base.times import vietnam_day
 from server.http.services import Services
-from server.recordings.models import Verdict
 from server.recordings.statements import enrolled_key
 from server.recordings.storage import segments
 from server.recordings.storage.disk import load_manifest_index, recording_directory
@@ -22,6 +21,7 @@ from server.session.law.replay import replay_findings
 from server.session.log.chain import Entry
 from server.store.archive import retention
 from server.store.federation import peer_keys, restores
+from server.store.federation.verdict_models import Verdict
 from server.store.meeting import events, sessions
 from server.store.tables.recordings import CheckpointRow
 from server.verify.answers import Answers

@@ -4,8 +4,8 @@ from pyhanko.pdf_utils import generic
 
 from server.oversight.desk.indexing import Indexer
 from server.oversight.verdict.stored import check_and_store
-from server.recordings.models import Verdict
 from server.store.federation import peers
+from server.store.federation.verdict_models import Verdict
 from tests.server.documents.issuing.office import ISSUED, PASSWORD, Person, later
 from tests.support.installations import SESSION, officers_board
 
