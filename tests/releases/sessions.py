@@ -14,7 +14,7 @@ from pathlib import Path
 from server.documents.issuing.log_check import verify_dossier_document
 from server.documents.reports.bundle import LOG, unpack_report, verify_report_package
 from server.oversight.verdict import documents
-from server.oversight.verdict.verdict import verify_source
+from server.oversight.verdict.package_checks import verify_source
 from server.session.law.replay import replay_findings
 from server.verify.findings import Findings
 from server.verify.source import ZipSource

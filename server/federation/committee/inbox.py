@@ -176,11 +176,34 @@ def _extend(
     recorded: str | None,
     now: datetime,
 ) -> None:
-    """Checks received log headers against the stored ones and appends them. Raises Conflict."""
+    """Appends received log headers and device keys, and updates the board. Raises Conflict."""
     old = store.followed_row(conn, peer_id, body.session_id)
     if old is None:
         _require_own(conn, peer_id, body.session_id)
     seq = old.seq if old else 0
+    _require_continuation(conn, peer_id, body, seq)
+    new = [header for header in body.headers if header["seq"] > seq]
+    store.put_headers(conn, [_header_row(peer_id, body.session_id, header, now) for header in new])
+    rows = [key_event_row(peer_id, body.session_id, key, now) for key in keys if key.seq > seq]
+    if differs := directory.put_keys(conn, rows):
+        raise Conflict("history_differs", seq=differs)
+    if body.seq < seq:
+        return  # an old message, or one sent again: valid, but it must not revert the board
+    before = old.status if old else {}
+    was_opened = bool(before.get("opened"))
+    status = _board_status(before, body, {header["type"] for header in new}, recorded, now)
+    values = _followed_row(peer_id, body, status, now)
+    if old and was_opened:
+        values["starts_at"] = old.starts_at
+    store.put_followed(conn, {**values, "seq": body.seq, "head": body.head})
+    if status["opened"] and not (old and was_opened and old.stage == values["stage"]):
+        verdicts.mark_related_stale(conn, peer_id, values["cell_id"], values["starts_at"])
+    if "number" in before:  # the report is already here
+        verdicts.mark_stale(conn, peer_id, body.session_id)
+
+
+def _require_continuation(conn: Connection, peer_id: str, body: RunningBody, seq: int) -> None:
+    """Raises Conflict unless the headers fit the stored log, which ends at `seq`, without a gap."""
     first = body.headers[0]["seq"] if body.headers else body.seq + 1
     if first > seq + 1:
         raise Conflict("headers_missing", seq=seq)
@@ -195,37 +218,28 @@ def _extend(
     head = last["hash"] if last else known.get(body.seq)
     if (last and last["seq"] != body.seq) or head != body.head:
         raise Conflict("history_differs", seq=body.seq)
-    new = [header for header in body.headers if header["seq"] > seq]
-    store.put_headers(conn, [_header_row(peer_id, body.session_id, header, now) for header in new])
-    rows = [key_event_row(peer_id, body.session_id, key, now) for key in keys if key.seq > seq]
-    if differs := directory.put_keys(conn, rows):
-        raise Conflict("history_differs", seq=differs)
-    if body.seq < seq:
-        return  # an old message, or one sent again: valid, but it must not revert the board
+
+
+def _board_status(
+    before: dict[str, Any],
+    body: RunningBody,
+    new_types: set[str],
+    recorded: str | None,
+    now: datetime,
+) -> dict[str, Any]:
+    """Returns a running session's status after a message with new entries of these types."""
     fields = ("item", "present", "base", "needed", "results", "recorder")
     status = {name: getattr(body, name) for name in fields}
-    before = old.status if old else {}
-    lines = {header["type"] for header in new}
     # A session once opened stays opened, with that time, whatever is reported later.
-    status["opened"] = "opened" in lines or bool(before.get("opened")) or body.opened_at is not None
+    was_opened = bool(before.get("opened"))
+    status["opened"] = was_opened or "opened" in new_types or body.opened_at is not None
     if recorded is not None:
         status["recorded"] = {"head": recorded, "at": to_text(now)}
     # The first values are kept: the number of the report, the end of the recording.
-    carried_over = [
-        "number",
-        "recorded",
-        "in_round",
-        *(("results", "told") if "number" in before else ()),
-    ]
-    status |= {name: before[name] for name in carried_over if name in before}
-    values = _followed_row(peer_id, body, status, now)
-    if old and before.get("opened"):
-        values["starts_at"] = old.starts_at
-    store.put_followed(conn, {**values, "seq": body.seq, "head": body.head})
-    if status["opened"] and not (old and before.get("opened") and old.stage == values["stage"]):
-        verdicts.mark_related_stale(conn, peer_id, values["cell_id"], values["starts_at"])
-    if "number" in before:  # the report is already here
-        verdicts.mark_stale(conn, peer_id, body.session_id)
+    carried_over = ["number", "recorded", "in_round"]
+    if "number" in before:  # the report is already here, and its results are final
+        carried_over += ["results", "told"]
+    return status | {name: before[name] for name in carried_over if name in before}
 
 
 def _header_row(
@@ -263,20 +277,14 @@ async def store_report(
     if old is not None:
         if old.state != "returned":
             raise Conflict("report_differs")
-        await in_thread_pool(
-            require_correction, await load_received_package(services, old.blob), package
-        )
+        returned = await load_received_package(services, old.blob)
+        await in_thread_pool(require_correction, returned, package)
     blob = f"inbox/{peer_id}-{digest}"
     await services.blobs.put(blob, data)
+    corrects = None if old is None else old.sha256
     try:
         return await services.database.write(
-            _receive,
-            services,
-            peer_id,
-            package,
-            blob,
-            None if old is None else str(old.sha256),
-            to_millisecond(now),
+            _receive, services, peer_id, package, blob, corrects, to_millisecond(now)
         )
     except store.WriteConflict:
         raise Unavailable("peer_busy") from None  # the same report at once: the sender retries

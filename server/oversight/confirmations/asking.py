@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -92,7 +92,9 @@ def _left_out(
     state: State, members: Sequence[RegisteredMember]
 ) -> Iterator[tuple[str, tuple[str, MemberStatement]]]:
     """Yields a "not summoned" statement per registered member, if the whole cell was to meet."""
-    for member in () if state.convened.kind in PARTIAL else members:
+    if state.convened.kind in PARTIAL:
+        return
+    for member in members:
         if member.left_at is None or member.left_at > state.starts_at - SINCE_LAST_MONTH:
             yield member.person_id, ("", statement_of_outsider(state, member.name))
 
@@ -104,12 +106,12 @@ def _ask(
     statements: Statements,
     members: Sequence[RegisteredMember],
 ) -> None:
+    """Stores a request for each new or changed statement, sends the links and draws the sample."""
     now = services.clock()
     session_id = report.session_id
     before = queries.round_of(conn, session_id, lock=True)
     known = {row.person_id: row for row in queries.of_session(conn, session_id)}
     member_ids = {member.person_id: member.id for member in members}
-    queued = queries.messages_since(conn, report.peer_id, report.cell_id, now - timedelta(days=1))
     requests = []
     for person_id, (person, statement) in statements.items():
         old = known.get(person_id)
@@ -135,17 +137,31 @@ def _ask(
         if old:
             queries.put(conn, new)
     queries.add(conn, [row for row in requests if row.person_id not in known])
-    for new in requests:
-        _hold_devices(conn, new, now)
-        addresses = [*contact_of(conn, new).addresses(direct.channels(services.config)).values()]
-        if (addresses or new.person_id in known) and _within_limits(queued, addresses):
-            queued.update(addresses)
-            send_link(conn, services, new, now)
-    _draw(conn, services, report)
+    _send_links(conn, services, report, requests, known.keys(), now)
+    _draw_calls(conn, services, report)
     asked_at: datetime | None = (before and before.asked_at) or (now if statements else None)
     done = {"receipt_number": report.number, "with_register": bool(members), "asked_at": asked_at}
     queries.put_round(conn, session_id, done)
     verdicts.mark_stale(conn, report.peer_id, session_id)
+
+
+def _send_links(
+    conn: Connection,
+    services: CoreServices,
+    report: ReportToConfirm,
+    requests: Sequence[ConfirmationRow],
+    asked_before: Collection[str],
+    now: datetime,
+) -> None:
+    """Sends each request's link within the daily limits. `asked_before` are the cell's ids."""
+    queued = queries.messages_since(conn, report.peer_id, report.cell_id, now - timedelta(days=1))
+    channels = direct.channels(services.config)
+    for request in requests:
+        _hold_devices(conn, request, now)
+        addresses = list(contact_of(conn, request).addresses(channels).values())
+        if (addresses or request.person_id in asked_before) and _within_limits(queued, addresses):
+            queued.update(addresses)
+            send_link(conn, services, request, now)
 
 
 def _hold_devices(conn: Connection, request: ConfirmationRow, now: datetime) -> None:
@@ -162,7 +178,8 @@ def _within_limits(queued: Counter[str], addresses: Sequence[str]) -> bool:
     return room and all(queued[address] < DAILY_PER_ADDRESS for address in addresses)
 
 
-def _draw(conn: Connection, services: CoreServices, report: ReportToConfirm) -> None:
+def _draw_calls(conn: Connection, services: CoreServices, report: ReportToConfirm) -> None:
+    """Marks the members whom an officer is to telephone: a sample of those not reached safely."""
     channels = direct.channels(services.config)
     session_id = report.session_id
     independent = independent_devices(conn, report.peer_id, report.cell_id)

@@ -15,12 +15,8 @@ from server.http.web_bundle import Bundle
 from server.oversight.desk.indexing import RECEIPT_PRIORITY
 from server.oversight.verdict.own_records import check_own_records
 from server.oversight.verdict.recording import ASK_INTERVAL, Trigger, collect_recording
-from server.oversight.verdict.verdict import (
-    log_of_package,
-    valid_entries_of_package,
-    verdict_of,
-    verify_received_report,
-)
+from server.oversight.verdict.reported_logs import log_of_package, valid_entries_of_package
+from server.oversight.verdict.verdict import verdict_of, verify_received_report
 from server.recordings.committee.assessment import RecordingEvidence
 from server.recordings.committee.evidence import LONGEST_WAIT
 from server.recordings.queries import file_checks
@@ -85,7 +81,7 @@ async def check_and_store(
     data: bytes | None = None
     log: list[VerifiedEntry] = []
     recording = RecordingEvidence()
-    more = False
+    has_more_files = False
     steps = Findings()
     with attempting("report", steps):
         data = await _package(services, row)
@@ -95,7 +91,7 @@ async def check_and_store(
         entries = log
         if data and not log:  # the recording is evidence even if the log is faulty
             entries = await in_thread_pool(valid_entries_of_package, data)
-        recording, more = await collect_recording(services, row, entries, trigger)
+        recording, has_more_files = await collect_recording(services, row, entries, trigger)
     now = services.clock()
     retry = now + RETRY_DELAY
     before = await services.database.read(store.get, row)
@@ -111,7 +107,7 @@ async def check_and_store(
     except Exception as error:
         verdict = verdict_of(not_checked("report", error), now)
         text = _as_json(verdict)
-    due = now if more else _next_check(row.received_at, now)
+    due = now if has_more_files else _next_check(row.received_at, now)
     if _has_failed_check(text) and not (before and _has_failed_check(before.verdict)):
         due = min(due, retry)
     mac = _mac(services, row, data, pages, text)

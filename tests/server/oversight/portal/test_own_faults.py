@@ -31,20 +31,20 @@ VERIFIER = (
 STEPS = (
     *VERIFIER,
     f"{VERDICT}.stored.collect_recording",
-    f"{VERDICT}.verdict._earlier_logs",
-    f"{VERDICT}.verdict.check_boxes",
-    f"{VERDICT}.verdict.check_device_keys",
-    f"{VERDICT}.verdict.check_recording_evidence",
-    f"{VERDICT}.verdict.check_witness",
-    f"{VERDICT}.verdict.classify_arrivals",
-    f"{VERDICT}.verdict.examine_recording",
-    f"{VERDICT}.verdict.replay_findings",
+    f"{VERDICT}.evidence._earlier_logs",
+    f"{VERDICT}.package_checks.check_boxes",
+    f"{VERDICT}.package_checks.check_device_keys",
+    f"{VERDICT}.package_checks.check_recording_evidence",
+    f"{VERDICT}.package_checks.check_witness",
+    f"{VERDICT}.package_checks.classify_arrivals",
+    f"{VERDICT}.evidence.examine_recording",
+    f"{VERDICT}.package_checks.replay_findings",
     f"{VERDICT}.verdict.required_documents",
     f"{VERDICT}.outside.members_statements",
     f"{VERDICT}.outside.record_grounds",
     f"{VERDICT}.outside.register_grounds",
 )
-WHOLE = (f"{VERDICT}.stored._package", f"{VERDICT}.verdict.countersigned_hashes")
+WHOLE = (f"{VERDICT}.stored._package", f"{VERDICT}.evidence.countersigned_hashes")
 ERRORS = {
     "bug": KeyError("p01"),
     "disk": OSError(errno.EIO, "Input/output error"),
