@@ -131,7 +131,14 @@ class Worker:
         self, name: str, woken_by: Sequence[str], longest: float = 300, shortest: float = 1
     ) -> Job:
         outbox = self.outbox[name]
-        return Job(f"outbox_{name}", outbox.send_due, woken_by, longest, shortest, outbox.receivers)
+        return Job(
+            name=f"outbox_{name}",
+            run=outbox.send_due,
+            woken_by=woken_by,
+            max_interval=longest,
+            min_interval=shortest,
+            parts=outbox.receivers,
+        )
 
     async def __aenter__(self) -> "Worker":
         self._task = spawn(Leadership(self.services).run(self.scheduler.run))

@@ -252,7 +252,17 @@ def store_between_sessions(conn: Connection, cell_id: str, now: datetime, months
                 dues_queries.put_mark(conn, paid)
     cell = people.cell_by_id(conn, cell_id)
     assert cell is not None
-    notice = CellNoticeRow(new_id(), cell_id, "", cell.name, SECRETARY, *NOTICE, now)
+    title, text = NOTICE
+    notice = CellNoticeRow(
+        id=new_id(),
+        cell_id=cell_id,
+        peer_id="",
+        issuer=cell.name,
+        author=SECRETARY,
+        title=title,
+        text=text,
+        sent_at=now,
+    )
     readers = [member for member in members if member.name != SECRETARY]
     publish(conn, notice, [member.id for member in readers], now)
     for member in readers[::2]:

@@ -17,7 +17,14 @@ def jobs(services: CoreServices, reports: ReportPreparer, log_heads: LogHeadSend
     committees = partial(services.database.read, routing.committee_ids)
     return [
         Job("reports", reports.advance_all, ["session", "outbox", "peer", *TREE], 60, 0.2),
-        Job("witness", log_heads.send_due, ["session", "peer", *TREE], 60, 0.5, committees),
+        Job(
+            name="witness",
+            run=log_heads.send_due,
+            woken_by=["session", "peer", *TREE],
+            max_interval=60,
+            min_interval=0.5,
+            parts=committees,
+        ),
         Job("stale_chunks", partial(drop_stale_chunks, services), max_interval=3600),
         Job("old_nonces", partial(forget_old_nonces, services), max_interval=600),
     ]

@@ -119,7 +119,17 @@ class HttpEndpoint:
             if route.who in PEERS:
                 await require_signed_body(request)
             body = validate_body(route.body, await request.body()) if route.body else None
-            reply = await route.handler(Call(services, route, principal, path, body, now, request))
+            reply = await route.handler(
+                Call(
+                    services=services,
+                    route=route,
+                    principal=principal,
+                    path=path,
+                    body=body,
+                    now=now,
+                    request=request,
+                )
+            )
             return reply if isinstance(reply, Response) else await model_response(reply, request)
 
     async def caller(self, request: Request, now: datetime) -> Principal:
@@ -161,7 +171,18 @@ class SocketEndpoint:
             await socket.send_denial_response(problem_response(error, socket))
             return
         async with reporting_failure(socket, route.path):
-            await route.handler(Call(services, route, principal, path, None, now, socket), socket)
+            await route.handler(
+                Call(
+                    services=services,
+                    route=route,
+                    principal=principal,
+                    path=path,
+                    body=None,
+                    now=now,
+                    request=socket,
+                ),
+                socket,
+            )
 
 
 def _limited_socket(scope: Scope, receive: Receive, send: Send, limit: int) -> WebSocket:

@@ -135,7 +135,16 @@ def programs(plan: Plan) -> list[Program]:
         host, port = media.host, media.port
         url = f"{'https' if media.tls_cert else 'http'}://{reachable(host)}:{port}"
         listen, hangs = ((host, port), unresponsive_probe(url)) if port else (None, None)
-        children.append(Program(f"{kind}/media", ("media",), env, ready, listen, hangs))
+        children.append(
+            Program(
+                name=f"{kind}/media",
+                command=("media",),
+                env=env,
+                ready=ready,
+                port=listen,
+                hangs=hangs,
+            )
+        )
     if kind == "cell":
         # The recorder's links to the engine are inside this machine or network.
         internal = env | {"LIVEKIT_INTERNAL_URL": _socket_url(config.livekit_internal_url)}

@@ -138,6 +138,13 @@ class BoxJob:
 def jobs(services: CoreServices, client: PeerClient, app: AppClient) -> list[Job]:
     boxes = BoxJob(services, app, client)
     return [
-        Job("boxes", boxes.run, ["session", "box_secret"], 60, 0.1, boxes.parts),
+        Job(
+            name="boxes",
+            run=boxes.run,
+            woken_by=["session", "box_secret"],
+            max_interval=60,
+            min_interval=0.1,
+            parts=boxes.parts,
+        ),
         Job("abandoned_boxes", partial(erase_abandoned_parts, services), ["followed"], 600, 10),
     ]

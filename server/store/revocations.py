@@ -31,7 +31,9 @@ def record(
     conn: Connection, kind: RevocationKind, subject: str, now: datetime, **detail: str
 ) -> RevocationRow:
     """Logs a revocation of access. Call it in the transaction that withdraws the access."""
-    row = RevocationRow(f"{now:%Y-%m}", new_id(), kind, subject, detail, now)
+    row = RevocationRow(
+        month=f"{now:%Y-%m}", id=new_id(), kind=kind, subject=subject, detail=detail, at=now
+    )
     for piece in _split(row):
         add(conn, piece)
     return row

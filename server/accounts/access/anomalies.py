@@ -79,7 +79,16 @@ def _bulk_access(entries: Sequence[AccessEntry], limits: AccessThresholds) -> li
             first = before.first
             peak = max(peak, before.dossiers)
             sessions |= before.sessions
-        periods.append(UnusualAccess("many", access.name, first, access.at, peak, sessions))
+        periods.append(
+            UnusualAccess(
+                kind="many",
+                name=access.name,
+                first=first,
+                last=access.at,
+                dossiers=peak,
+                sessions=sessions,
+            )
+        )
     return periods
 
 
@@ -94,7 +103,14 @@ def _night_access(
     for night in nights.values():
         sessions = frozenset(entry.session_id for entry in night)
         first, last = night[0], night[-1]
-        yield UnusualAccess("night", last.name, first.at, last.at, len(sessions), sessions)
+        yield UnusualAccess(
+            kind="night",
+            name=last.name,
+            first=first.at,
+            last=last.at,
+            dossiers=len(sessions),
+            sessions=sessions,
+        )
 
 
 def _is_night(hour: int, limits: AccessThresholds) -> bool:

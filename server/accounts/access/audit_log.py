@@ -90,7 +90,14 @@ def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[st
         "act": act,
         **more,
     }
-    line = AccessLineRow(chain, seq, prev, "", canonical_bytes(record).decode(), call.now)
+    line = AccessLineRow(
+        session_id=chain,
+        seq=seq,
+        prev=prev,
+        hash="",
+        body=canonical_bytes(record).decode(),
+        at=call.now,
+    )
     queries.put(conn, replace(line, hash=_hash(line)))
 
 

@@ -31,7 +31,16 @@ def create_body(
     rules.require_below(name, level, parent.name, parent.level)
     if decision.document:
         rules.require_not_before(decision, parent.since, parent.name)
-    body = Body(actor.new_id(), level, name, code, max(decision.day, parent.since), None, "", "")
+    body = Body(
+        id=actor.new_id(),
+        level=level,
+        name=name,
+        code=code,
+        since=max(decision.day, parent.since),
+        until=None,
+        successor_id="",
+        peer_id="",
+    )
     store.create_body(conn, body, parent_id)
     subject = say("tree.created", name=name, parent=parent.name)
     rules.record(conn, actor, "created", decision, body.id, subject)

@@ -115,7 +115,14 @@ def record(
     who = actor.account_id
     now = actor.now
     change = queries.TreeChange(
-        kind, decision.day, decision.document, body_id, subject, who, now, **more
+        kind=kind,
+        day=decision.day,
+        document=decision.document,
+        body_id=body_id,
+        subject=subject,
+        entered_by=who,
+        entered_at=now,
+        **more,
     )
     queries.record(conn, change)
     actor.audit(conn, f"tree.{kind}", with_decision(subject, decision))

@@ -80,16 +80,31 @@ ENROLLING = "POST /api/sign-in/totp/confirm"
 PAIRING_ROOM = "POST /api/sessions/{session_id}/room-pairing"
 
 INVITATION = PrivilegeGrant(
-    "invitation", INVITING, MEMBER, "a link for the first password", LINKS, "link"
+    name="invitation",
+    route=INVITING,
+    to=MEMBER,
+    gives="a link for the first password",
+    ends=LINKS,
+    power="link",
 )
 CARD = PrivilegeGrant(
-    "card", "POST /api/members/{member_id}/card", MEMBER, "a second factor", (_cards,), "card"
+    name="card",
+    route="POST /api/members/{member_id}/card",
+    to=MEMBER,
+    gives="a second factor",
+    ends=(_cards,),
+    power="card",
 )
 ASKED = PrivilegeGrant(
     "asked", "POST /api/members/{member_id}/reset", MEMBER, "half of a reset", power="vouch"
 )
 RESET = PrivilegeGrant(
-    "reset", "POST /api/admin/resets/{reset_id}/approve", MEMBER, "a new link", ALL, "administer"
+    name="reset",
+    route="POST /api/admin/resets/{reset_id}/approve",
+    to=MEMBER,
+    gives="a new link",
+    ends=ALL,
+    power="administer",
 )
 RECOVERY_ASKED = PrivilegeGrant(
     "recovery_asked",
@@ -103,7 +118,12 @@ RECOVERY = PrivilegeGrant(
     "recovery", "POST /api/me/recoveries/{recovery_id}", MEMBER, "a new link", ALL_BUT_CARDS
 )
 NUMBER = PrivilegeGrant(
-    "number", "PUT /api/members/{member_id}", MEMBER, "a number to sign in with", LINKS, "contact"
+    name="number",
+    route="PUT /api/members/{member_id}",
+    to=MEMBER,
+    gives="a number to sign in with",
+    ends=LINKS,
+    power="contact",
 )
 RETURN = PrivilegeGrant(
     "return", "PUT /api/members/{member_id}", MEMBER, "their former cell's sessions"
@@ -135,12 +155,12 @@ RECOVERY_CODES = PrivilegeGrant(
     "recovery_codes", "POST /api/me/recovery-codes", SELF, "a second factor", power="own"
 )
 OUTSIDE_IDENTITY = PrivilegeGrant(
-    "outside_identity",
-    "POST /api/me/sso/callback",
-    SELF,
-    "single sign-on instead of the password",
-    (outside_identities.unlink,),  # a link to a former provider
-    "own",
+    name="outside_identity",
+    route="POST /api/me/sso/callback",
+    to=SELF,
+    gives="single sign-on instead of the password",
+    ends=(outside_identities.unlink,),  # a link to a former provider
+    power="own",
 )
 PAIRING = PrivilegeGrant("pairing", PAIRING_ROOM, ROOM, "picture and sound of a session")
 PEER_KEY = PrivilegeGrant("peer_key", "POST /api/admin/peers/{peer_id}/confirm", PEER, "trust")

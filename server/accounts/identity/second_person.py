@@ -115,7 +115,15 @@ def ask(
             approvals.settle(conn, earlier.id, "replaced", None, actor.now)
     by = actor.required_account_id
     row = ApprovalRow(
-        actor.new_id(), kind, account_id, cell_id, change, subject, by, actor.now, body_id=body_id
+        id=actor.new_id(),
+        kind=kind,
+        account_id=account_id,
+        cell_id=cell_id,
+        change=change,
+        subject=subject,
+        asked_by=by,
+        asked_at=actor.now,
+        body_id=body_id,
     )
     approvals.create(conn, row)
     words = {"by": accounts.name_of(conn, by), "subject": subject, "link": PAGE}

@@ -21,7 +21,9 @@ def publish(
 
 def enclose_received(conn: Connection, row: CellNoticeRow, sha256: str) -> None:
     """Adds a dispatch's PDF to its notice. The job `notice_files` renders it once for all cells."""
-    file = NoticeFileRow(f"n{sha256[:39]}", "", 0, 0, sha256, row.sent_at)
+    file = NoticeFileRow(
+        id=f"n{sha256[:39]}", name="", pages=0, size=0, sha256=sha256, uploaded_at=row.sent_at
+    )
     notices.add_file(conn, file)
     notices.enclose(conn, row.id, {file.id: row.title})
 

@@ -78,7 +78,15 @@ class MailServer:
         default_port = 465 if security == "tls" else 587 if user else 25
         name, address = _sender(sender or user)
         password = unquote(parts.password or "")
-        return cls(host, port or default_port, security, user, password, address, name)
+        return cls(
+            host=host,
+            port=port or default_port,
+            security=security,
+            user=user,
+            password=password,
+            sender=address,
+            sender_name=name,
+        )
 
 
 def _sender(text: str) -> tuple[str, str]:

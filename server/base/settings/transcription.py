@@ -92,7 +92,14 @@ class TranscriptionSettings:
             folder = fetched
         local = on and bool(folder or embedded_library())
         model = server("CHIBO_LLM_URL", "CHIBO_LLM_MODEL", "CHIBO_LLM_TOKEN")
-        return cls(local or (on and bool(remote)), local, folder, remote, model, on)
+        return cls(
+            recognises=local or (on and bool(remote)),
+            captions=local,
+            folder=folder,
+            recogniser=remote,
+            language_model=model,
+            enabled=on,
+        )
 
 
 def is_private_address(address: str) -> bool:

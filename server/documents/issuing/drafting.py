@@ -190,10 +190,15 @@ def sealed_document(name: str, history: SessionHistory) -> Document:
 def document_of(record: Record, history: SessionHistory) -> Document:
     if record.name in IN_SEALED_REPORT:
         return sealed_document(record.name, history)
-    at = record.issued_at
-    written = (record.texts, record.reason, record.set_apart)
     issue = VersionInput(
-        record.name, record.version, record.number, at, record.printed_signers, *written
+        name=record.name,
+        version=record.version,
+        number=record.number,
+        at=record.issued_at,
+        signers=record.printed_signers,
+        texts=record.texts,
+        reason=record.reason,
+        set_apart=record.set_apart,
     )
     return draft_document(history, issue)
 

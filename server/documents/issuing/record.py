@@ -116,12 +116,12 @@ class Record(Model):
             for signer in self.signers
         )
         return SignatureExpectations(
-            self.unsigned_size,
-            signers,
-            now,
-            trust_dir,
-            own,
-            revocation_cache,
+            unsigned_size=self.unsigned_size,
+            signers=signers,
+            now=now,
+            trust_dir=trust_dir,
+            authorities=own,
+            revocation_cache=revocation_cache,
             distinct_keys=bool(self.corrected_names),
         )
 

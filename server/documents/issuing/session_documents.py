@@ -164,7 +164,13 @@ def _folder(conn: Connection, history: SessionHistory) -> SessionDocuments:
     leaders = frozenset(person for person, account in people.items() if account in leading)
     drafts = issuing.drafts(conn, session_id)
     return SessionDocuments(
-        history, drafts, versions, people, leaders - former, impediments, former
+        history=history,
+        drafts=drafts,
+        versions=versions,
+        accounts=people,
+        leaders=leaders - former,
+        impediments=impediments,
+        former=former,
     )
 
 

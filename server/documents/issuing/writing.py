@@ -137,7 +137,15 @@ def next_version_input(
     texts = _stored_texts(folder, name)
     version = len(folder.versions[name]) + 1
     at = now.replace(microsecond=0)
-    return VersionInput(name, version, number, at, signers, texts, reason if version > 1 else "")
+    return VersionInput(
+        name=name,
+        version=version,
+        number=number,
+        at=at,
+        signers=signers,
+        texts=texts,
+        reason=reason if version > 1 else "",
+    )
 
 
 async def freeze_version(

@@ -123,13 +123,13 @@ async def _cleaned(
         cleaned = await _step("clean", flat, CLEANING_LIMITS)
         omitted = sorted({*recognised.omitted, *cleaned.omitted})
         yield _Cleaned(
-            program,
-            file_format.kind,
-            flat,
-            cleaned.text,
-            cleaned.listing,
-            omitted,
-            recognised.loses_equations,
+            program=program,
+            kind=file_format.kind,
+            path=flat,
+            text=cleaned.text,
+            listing=cleaned.listing,
+            omitted=omitted,
+            loses_equations=recognised.loses_equations,
         )
 
 

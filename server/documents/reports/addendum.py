@@ -44,14 +44,14 @@ class CorrectionFacts:
 def correction_facts(state: State) -> tuple[CorrectionFacts, ...]:
     return tuple(
         CorrectionFacts(
-            c.version,
-            c.corrects,
-            c.reason,
-            TypedText(c.text, Origin.ADDED_LATER),
-            state.name(c.person),
-            c.at,
-            c.seq,
-            c.head,
+            version=c.version,
+            corrects=c.corrects,
+            reason=c.reason,
+            text=TypedText(c.text, Origin.ADDED_LATER),
+            by=state.name(c.person),
+            at=c.at,
+            seq=c.seq,
+            head=c.head,
         )
         for c in state.corrections
     )

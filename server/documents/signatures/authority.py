@@ -71,7 +71,17 @@ class CertificateAuthority:
         purpose: x509.ExtensionType,
     ) -> bytes:
         root = key is self._key
-        usage = x509.KeyUsage(not root, not root, False, False, False, root, root, False, False)
+        usage = x509.KeyUsage(
+            digital_signature=not root,
+            content_commitment=not root,
+            key_encipherment=False,
+            data_encipherment=False,
+            key_agreement=False,
+            key_cert_sign=root,
+            crl_sign=root,
+            encipher_only=False,
+            decipher_only=False,
+        )
         return (
             x509.CertificateBuilder()
             .issuer_name(self._name)

@@ -59,7 +59,16 @@ async def try_timestamps(
     faults = set()
     client = TimestampClient(url)
     cache = NO_CACHE if fetch else None  # root must leave nothing in the service's own cache
-    trust = TrustStore(SignatureExpectations(0, (), now, trust_dir, (), cache))
+    trust = TrustStore(
+        SignatureExpectations(
+            unsigned_size=0,
+            signers=(),
+            now=now,
+            trust_dir=trust_dir,
+            authorities=(),
+            revocation_cache=cache,
+        )
+    )
     for _ in range(TRIAL_STAMPS):
         try:
             token = await client.async_timestamp(secrets.token_bytes(32), "sha256")

@@ -206,7 +206,13 @@ def accept_dispatch(conn: Connection, keys: Keyring, envelope: Envelope, now: da
     if message.kind == "permit" and message.until:
         day = message.signed_on or message.at.astimezone(VIETNAM).date()
         permit = AuthorisationRow(
-            message.id, message.cell_id, message.issuer, message.number, day, message.until, now
+            id=message.id,
+            cell_id=message.cell_id,
+            issuer=message.issuer,
+            number=message.number,
+            date=day,
+            valid_until=message.until,
+            created_at=now,
         )
         people.create_authorisation(conn, permit)
     if message.is_for_members():

@@ -209,12 +209,12 @@ class ReportPreparer:
             await self.app.append_event(
                 session_id,
                 ReportReceived(
-                    receipt.committee,
-                    receipt.number,
-                    to_text(receipt.received_at),
-                    receipt.sha256,
-                    receipt.key_id,
-                    receipt.signature,
+                    committee=receipt.committee,
+                    number=receipt.number,
+                    received_at=to_text(receipt.received_at),
+                    sha256=receipt.sha256,
+                    key_id=receipt.key_id,
+                    signature=receipt.signature,
                 ),
             )
         await self.services.database.write(outbox.finish, message.id)

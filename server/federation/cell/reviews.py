@@ -154,7 +154,12 @@ async def _log_review(link: Link, row: SentReport, status: ReportStatus) -> bool
         log.error("review_not_signed", session=row.session_id)
         return False
     event = ReportReviewed(
-        status.sha256, status.state, status.note, to_text(at), key.key_id, status.signature
+        sha256=status.sha256,
+        state=status.state,
+        note=status.note,
+        reviewed_at=to_text(at),
+        key_id=key.key_id,
+        signature=status.signature,
     )
     await link.append_event(row.session_id, event)
     return True

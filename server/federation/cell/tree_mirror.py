@@ -192,7 +192,16 @@ class TreeMirror:
             level, peer_id = self._routed(remote, parent_id)
             code = remote.code if self._is_free(remote.code) else ""
             since = self._day(remote.since)
-            new = Body(self.actor.new_id(), level, remote.name, code, since, None, "", peer_id)
+            new = Body(
+                id=self.actor.new_id(),
+                level=level,
+                name=remote.name,
+                code=code,
+                since=since,
+                until=None,
+                successor_id="",
+                peer_id=peer_id,
+            )
             store.create_body(self.conn, new, parent_id)
             self.ours[remote_id] = new.id
             self.joined[new.id] = remote_id

@@ -126,7 +126,14 @@ def enter_roster(
     _note_forgotten(conn, entry, steps, sent.after)
     since = cell.registered_at if cell else now
     cell = RegisteredCell(
-        peer_id, roster.cell_id, entry.body_id, roster.name, roster.digest, entry.n, since, now
+        peer_id=peer_id,
+        cell_id=roster.cell_id,
+        body_id=entry.body_id,
+        name=roster.name,
+        digest=roster.digest,
+        entries=entry.n,
+        registered_at=since,
+        changed_at=now,
     )
     register.put_cell(conn, cell)
     _update_members(conn, services, cell, history.read_steps([*rows, row]))

@@ -33,8 +33,22 @@ _OURS = {
         Codec(102, EVENTS, 48000, fmtp="0-15"),
     ),
     "video": (
-        Codec(97, "h264", 90000, 1, _H264.format("42e0", _LEVEL, 1), _FEEDBACK),
-        Codec(98, "h264", 90000, 1, _H264.format("42e0", _LEVEL, 0), _FEEDBACK),
+        Codec(
+            payload_type=97,
+            name="h264",
+            clock=90000,
+            channels=1,
+            fmtp=_H264.format("42e0", _LEVEL, 1),
+            feedback=_FEEDBACK,
+        ),
+        Codec(
+            payload_type=98,
+            name="h264",
+            clock=90000,
+            channels=1,
+            fmtp=_H264.format("42e0", _LEVEL, 0),
+            feedback=_FEEDBACK,
+        ),
     ),
 }
 _STATIC = {codec.payload_type: codec for codec in _OURS["audio"] if codec.payload_type < 96}

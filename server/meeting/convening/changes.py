@@ -83,13 +83,13 @@ async def move_session(call: Call, body: RescheduleBody) -> SessionDetail:
             require_revision(len(before.moves), len(state.moves))
         rules = prepared.rules if prepared.rules.version != state.rules.version else None
         return Rescheduled(
-            to_text(body.starts_at),
-            place,
-            reason,
-            authorisation_line(prepared.authorisation),
-            eligibility_sum(prepared),
-            rules.version if rules else "",
-            rules.to_data() if rules else None,
+            starts_at=to_text(body.starts_at),
+            place=place,
+            reason=reason,
+            authorisation=authorisation_line(prepared.authorisation),
+            eligibility=eligibility_sum(prepared),
+            rule_version=rules.version if rules else "",
+            rules=rules.to_data() if rules else None,
             month=None if month == implied else month,
             title=None if title == state.convened.title else title,
         )

@@ -128,4 +128,15 @@ def _roles_after(
         return roles
     others = [row for row in roles if (row.account_id, row.cell_id) != (account, cell)]
     leading = [role for role in wanted if role in LEADERS]
-    return others + [RoleRow("new", account, role, cell, now, None, None) for role in leading]
+    return others + [
+        RoleRow(
+            id="new",
+            account_id=account,
+            role=role,
+            cell_id=cell,
+            granted_at=now,
+            ended_at=None,
+            body_id=None,
+        )
+        for role in leading
+    ]

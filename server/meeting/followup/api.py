@@ -87,13 +87,13 @@ def _calendar_session(row: CalendarEntry) -> CalendarSession:
     roll = Roll.model_validate(stored_roll) if stored_roll else None
     kind, part = (roll.kind, roll.round) if roll else (row.kind, row.part)
     return CalendarSession(
-        row.title,
-        kind,
-        row.meets_at,
-        row.stage,
-        row.received,
-        roll,
-        row.session_id,
-        row.for_month,
-        part,
+        title=row.title,
+        kind=kind,
+        meets_at=row.meets_at,
+        stage=row.stage,
+        received=row.received,
+        roll=roll,
+        id=row.session_id,
+        for_month=row.for_month,
+        part=part,
     )

@@ -343,13 +343,13 @@ class SessionHub:
                 age = timedelta(seconds=now - heartbeat.at)
                 leases.append(
                     presence.Lease(
-                        session_id,
-                        person,
-                        device,
-                        heartbeat.line,
-                        heartbeat.microphone,
-                        heartbeat.camera,
-                        age,
+                        session=session_id,
+                        person=person,
+                        device=device,
+                        line=heartbeat.line,
+                        microphone=heartbeat.microphone,
+                        camera=heartbeat.camera,
+                        age=age,
                     )
                 )
         if leases:

@@ -81,7 +81,12 @@ class SessionService:
         self.hub = SessionHub(database, keys, config.instance, clock)
         self.log = self.hub.log
         self.media = MediaReconciler(
-            config, database, self.log, clock, self.hub.notify_one_or_all, self.hub.wait_while_idle
+            config=config,
+            database=database,
+            log=self.log,
+            clock=clock,
+            changed=self.hub.notify_one_or_all,
+            wait_while_idle=self.hub.wait_while_idle,
         )
         self.screens = ViewThrottle(self.hub.version, self._edition, self._crowded)
         self.hub.unwatched = self._unwatched
@@ -290,7 +295,14 @@ class SessionService:
             factor_at = None if caller.factor_at is None else to_text(caller.factor_at)
             spki = to_base64url(key.spki)
             by: Literal["factor", "vouch"] = "vouch" if vouched else "factor"
-            event = events.DeviceCertified(person, key.key_id, spki, body.label, by, factor_at)
+            event = events.DeviceCertified(
+                person=person,
+                key_id=key.key_id,
+                spki=spki,
+                label=body.label,
+                by=by,
+                factor_at=factor_at,
+            )
             return [with_sign_in(context, event)]
 
         await self.record_recoveries(session_id, now)

@@ -130,7 +130,11 @@ class SessionLog:
         """
         hot = self._find(session_id)
         answer: asyncio.Future[AppendResult] = asyncio.get_running_loop().create_future()
-        hot.waiting.append(_PendingCommand(actor, command, now, decide, beside, answer))
+        hot.waiting.append(
+            _PendingCommand(
+                actor=actor, command=command, now=now, decide=decide, beside=beside, answer=answer
+            )
+        )
         if hot.writing is None:
             # Not in the caller's task: others' commands must not end when this caller is cancelled.
             hot.writing = spawn(self._write_waiting(hot))

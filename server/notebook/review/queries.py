@@ -63,7 +63,9 @@ def assessment(conn: Connection, member_id: str, year: int) -> SelfAssessmentRow
     """Returns a member's self-assessment for a year, or an empty one."""
     query = select(self_assessment).filter_by(member_id=member_id, year=year)
     row = fetch_first(conn, SelfAssessmentRow, query)
-    return row or SelfAssessmentRow(member_id, year, {}, {}, None, False)
+    return row or SelfAssessmentRow(
+        member_id=member_id, year=year, draft={}, handed={}, handed_at=None, on_paper=False
+    )
 
 
 def put_assessment(conn: Connection, row: SelfAssessmentRow) -> None:

@@ -165,7 +165,14 @@ class _Import:
             ]
         proposals = Proposals(_earlier_proposals(conn, actor), actor, outcome, writes)
         managed = {cell.id for cell in known.cells if bodies.manages(bodies.of_cell(cell.id))}
-        plan = MemberPlan(Directory(known), managed.__contains__, actor, outcome, writes, proposals)
+        plan = MemberPlan(
+            directory=Directory(known),
+            manages_cell=managed.__contains__,
+            actor=actor,
+            outcome=outcome,
+            writes=writes,
+            proposals=proposals,
+        )
         plan.plan(
             [Line(row, cells[row.place]) for row in self._listed.people if row.place in cells]
         )

@@ -67,7 +67,14 @@ class Proposals:
             asker = actor.required_account_id
             self._writes.proposals.append(
                 ApprovalRow(
-                    actor.new_id(), "listed", account_id, cell.id, stored, subject, asker, actor.now
+                    id=actor.new_id(),
+                    kind="listed",
+                    account_id=account_id,
+                    cell_id=cell.id,
+                    change=stored,
+                    subject=subject,
+                    asked_by=asker,
+                    asked_at=actor.now,
                 )
             )
             self.to_decide.update(deciders)

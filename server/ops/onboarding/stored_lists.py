@@ -38,7 +38,12 @@ def handle_list(database: Database, keys: Keyring, list_id: str, now: datetime) 
         return
     data = keys.decrypt(sealed, f"list/{due.id}")
     file = ListFile(
-        due.file_name, data, KINDS.get(due.kind), due.offices, due.cell_name, due.cell_id
+        name=due.file_name,
+        data=data,
+        kind=KINDS.get(due.kind),
+        offices=due.offices,
+        cell_name=due.cell_name,
+        cell_id=due.cell_id,
     )
     actor = Actor(due.account_id, now, new_id, stepped_up_at=now)
 

@@ -187,7 +187,12 @@ def _paper(conn: Connection, lost: RevocationRow, _now: datetime) -> None:
     row = convening.document_by_id(conn, session_id, lost.subject)
     if row and not conn.scalar(select(session.c.opened_at).filter_by(id=session_id)):
         convening.delete_document(conn, row.id)
-        notices.add_file(conn, NoticeFileRow(row.id, "", 0, row.size, row.sha256, lost.at))
+        notices.add_file(
+            conn,
+            NoticeFileRow(
+                id=row.id, name="", pages=0, size=row.size, sha256=row.sha256, uploaded_at=lost.at
+            ),
+        )
 
 
 def _card_code(conn: Connection, lost: RevocationRow, _now: datetime) -> None:

@@ -149,7 +149,14 @@ async def run_echo_test(config: Config, url: str) -> JoinResponse:
     Returns the server's answer to the join.
     """
     room = f"chibo-check-{secrets.token_hex(8)}"
-    sound = Asset("audio", CLOCK, FRAMES * FRAME, 0, 0, tuple(_noise()))
+    sound = Asset(
+        kind="audio",
+        clock_rate=CLOCK,
+        duration=FRAMES * FRAME,
+        width=0,
+        height=0,
+        frames=tuple(_noise()),
+    )
     receiver = _EchoReceiver({frame.data for frame in sound.frames})
     speaker = Connection(
         QuietHandler(),

@@ -109,7 +109,16 @@ def load_hearing(conn: Connection, session_id: str) -> Hearing:
     seen = {row.id for row in issued} - by_card - never_trusted
     round_ = queries.round_of(conn, session_id)
     doubted = doubted_devices(conn, *cell) if cell else set()
-    return Hearing(round_, members, holds, renamed, bool(issued), seen, enrolled - renamed, doubted)
+    return Hearing(
+        round=round_,
+        members=members,
+        holds=holds,
+        renamed=renamed,
+        anybody_enrolled=bool(issued),
+        seen=seen,
+        with_device=enrolled - renamed,
+        doubted=doubted,
+    )
 
 
 async def members_statements(services: CoreServices, report: ReceivedReport) -> Outside:

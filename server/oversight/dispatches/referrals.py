@@ -103,7 +103,19 @@ def receive_petition(conn: Connection, sent: Dispatch, now: datetime) -> None:
     steps = [step.model_dump(mode="json") | {"body_id": ""} for step in sent.steps]
     id_ = referral_id(sender.id, sent.id)
     queries.create(
-        conn, ReferralRow(id_, sender.id, "", "", sent.id, sent.title, sent.text, steps, above, now)
+        conn,
+        ReferralRow(
+            id=id_,
+            peer_id=sender.id,
+            cell_id="",
+            session_id="",
+            about=sent.id,
+            cell_name=sent.title,
+            text=sent.text,
+            steps=steps,
+            body_id=above,
+            passed_at=now,
+        ),
     )
 
 

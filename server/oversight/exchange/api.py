@@ -106,8 +106,19 @@ async def refer_petition(call: Call[models.ReferralBody]) -> Done:
             raise Conflict("referral_gone")
         name = referrals.referral_id(session_id, petition_id)
         body_id = scope.placements.body_of(cell)
-        origin = *cell, session_id, petition_id
-        row = ReferralRow(name, *origin, session.cell_name, text, [], body_id, call.now)
+        peer_id, cell_id = cell
+        row = ReferralRow(
+            id=name,
+            peer_id=peer_id,
+            cell_id=cell_id,
+            session_id=session_id,
+            about=petition_id,
+            cell_name=session.cell_name,
+            text=text,
+            steps=[],
+            body_id=body_id,
+            passed_at=call.now,
+        )
         if not dispatches_queries.create(conn, row):
             raise Conflict("referral_gone")
         tree = tree_on(conn, today)

@@ -73,7 +73,12 @@ def expectations(
     settings = services.config.signing
     signers = (signer_of(content),)
     return SignatureExpectations(
-        size, signers, now, settings.trust_dir, (authority,), settings.revocation_cache
+        unsigned_size=size,
+        signers=signers,
+        now=now,
+        trust_dir=settings.trust_dir,
+        authorities=(authority,),
+        revocation_cache=settings.revocation_cache,
     )
 
 

@@ -149,7 +149,14 @@ def load_months(
         else:
             sums = trend_counts(*frame, queries.meetings(conn, span))
         summaries = [summary for summary in signed if summary.month == period]
-        return LoadedMonth(period, trees[period], local, sums, summaries, frozenset(remote))
+        return LoadedMonth(
+            month=period,
+            tree=trees[period],
+            local=local,
+            sums=sums,
+            summaries=summaries,
+            remote=frozenset(remote),
+        )
 
     with queries.joining_by_key(conn):
         return [load(period) for period in wanted]

@@ -97,7 +97,14 @@ def _installations(conn: Connection, scope: AccessScope) -> list[CellInstallatio
     spread = {peer_id for peer_id, _ in placed}
     serving = {cell[0] for cell in placed if scope.in_own_body(cell)}
     return [
-        CellInstallation(row.id, row.name, row.contact, row.phone, row.spki, row.id in spread)
+        CellInstallation(
+            peer_id=row.id,
+            name=row.name,
+            contact=row.contact,
+            phone=row.phone,
+            spki=row.spki,
+            spread=row.id in spread,
+        )
         for row in store.peers(conn)
         if row.kind == "cell" and row.confirmed_at is not None
         if row.id in serving or scope.in_own_body((row.id, ""))

@@ -154,7 +154,15 @@ def _coverage(directory: Path, entries: Sequence[Entry], written_ms: int, now_ms
     pieces = load_supplement(directory).pieces
     turns = speaking_times([entry for entry in log if entry.type != "muted"])
     disconnected = _disconnections(log, now_ms)
-    return Coverage(rule, by_person, pieces, written_ms, now_ms, disconnected, turns)
+    return Coverage(
+        rule=rule,
+        records=by_person,
+        pieces=pieces,
+        written_ms=written_ms,
+        now_ms=now_ms,
+        disconnected=disconnected,
+        turns=turns,
+    )
 
 
 def _disconnections(log: Sequence[VerifiedEntry], now_ms: int) -> dict[str, list[Span]]:
@@ -174,7 +182,15 @@ def _disconnections(log: Sequence[VerifiedEntry], now_ms: int) -> dict[str, list
 def _parsed(row: Entry) -> VerifiedEntry:
     data = json.loads(row.body)["data"] if row.body else None
     time = from_text(row.time)
-    return VerifiedEntry(row.seq, row.type, time, row.actor, row.hash, row.session, data)
+    return VerifiedEntry(
+        seq=row.seq,
+        type=row.type,
+        time=time,
+        actor=row.actor,
+        hash=row.hash,
+        session=row.session,
+        data=data,
+    )
 
 
 async def accept_piece(

@@ -136,7 +136,15 @@ class CellTrustee:
         digest = belenios.digest(tally)
         signature = seal.sign(at.share_statement(digest, share, CELL_TRUSTEE, seal.key_id))
         await self._log(
-            BoxShare(at.motion, at.box, CELL_TRUSTEE, seal.key_id, digest, share, signature)
+            BoxShare(
+                motion=at.motion,
+                box=at.box,
+                trustee=CELL_TRUSTEE,
+                device=seal.key_id,
+                tally=digest,
+                share=share,
+                signature=signature,
+            )
         )
         await secrets.erase(self.services.database, at.box)
 
@@ -156,7 +164,13 @@ class CellTrustee:
         result = await in_thread_pool(self._result, tally, answer)
         await self._log(
             BoxShare(
-                at.motion, at.box, trustee, answer.device, digest, answer.share, answer.signature
+                motion=at.motion,
+                box=at.box,
+                trustee=trustee,
+                device=answer.device,
+                tally=digest,
+                share=answer.share,
+                signature=answer.signature,
             )
         )
         await self.app.append_event(at.session, result)

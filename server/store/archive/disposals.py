@@ -17,7 +17,16 @@ from server.store.tables.recordings import kept_recording
 def get_disposal(conn: Connection, session_id: str, kind: DisposalKind) -> DisposalRow:
     """Returns the hold and destruction state of a session's files of this kind; blank if none."""
     query = select(disposal).filter_by(session_id=session_id, kind=kind)
-    blank = DisposalRow(session_id, kind, None, None, None, None, "", None)
+    blank = DisposalRow(
+        session_id=session_id,
+        kind=kind,
+        hold=None,
+        asked=None,
+        approved=None,
+        destroyed=None,
+        waits="",
+        wiped_at=None,
+    )
     return fetch_first(conn, DisposalRow, query) or blank
 
 

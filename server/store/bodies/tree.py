@@ -92,7 +92,16 @@ def lock_tree(conn: Connection) -> None:
 
 
 def create_root(conn: Connection, installation_id: str, name: str) -> None:
-    root = Body(installation_id, "commune", name, "", ALWAYS, None, "", "")
+    root = Body(
+        id=installation_id,
+        level="commune",
+        name=name,
+        code="",
+        since=ALWAYS,
+        until=None,
+        successor_id="",
+        peer_id="",
+    )
     insert_if_absent(conn, body, asdict(root))
 
 

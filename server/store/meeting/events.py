@@ -60,16 +60,16 @@ def _entries_query(session_id: str, seq: int) -> Any:
 
 def _entry(row: Row[Any]) -> Entry:
     return Entry(
-        row.session_id,
-        row.seq,
-        row.prev,
-        row.type,
-        row.time,
-        row.actor,
-        row.payload_hash,
-        row.hash,
-        row.salt or "",
-        row.body or "",
+        session=row.session_id,
+        seq=row.seq,
+        prev=row.prev,
+        type=row.type,
+        time=row.time,
+        actor=row.actor,
+        payload_hash=row.payload_hash,
+        hash=row.hash,
+        salt=row.salt or "",
+        body=row.body or "",
     )
 
 

@@ -126,7 +126,15 @@ def resume(conn: Connection) -> dict[str, timedelta]:
     for row, age in zip(rows, ages, strict=True):
         unheard[row.session_id] = min(age, unheard.get(row.session_id, age))
     extended = (
-        Lease(r.session_id, r.person, r.device, r.line, r.microphone, r.camera, age - LEASE)
+        Lease(
+            session=r.session_id,
+            person=r.person,
+            device=r.device,
+            line=r.line,
+            microphone=r.microphone,
+            camera=r.camera,
+            age=age - LEASE,
+        )
         for r, age in zip(rows, ages, strict=True)
         if unheard[r.session_id] < LEASE
     )

@@ -268,8 +268,17 @@ class _Reading:
         office: Office = next((name for name in relevant if name in offices), "")
         if "unclear" in offices and office != "secretary" and not has_left:
             office = self._answered(one_line(written), source)
-        contact = member.name, member.phone, member.email or ""
-        listing.people.append(Person(source, place, *contact, office, has_left, details))
+        person = Person(
+            source=source,
+            place=place,
+            name=member.name,
+            phone=member.phone,
+            email=member.email or "",
+            office=office,
+            has_left=has_left,
+            details=details,
+        )
+        listing.people.append(person)
 
     def _answered(self, title: str, source: Source) -> Office:
         """Returns the importer's answer for an unclear title; without one, records the question."""

@@ -309,7 +309,15 @@ class TableReader:
         if dates is None:
             self._undated.append(shown["name"])
         member = MemberBody.model_validate(stated | (dates or {}))
-        return ParsedLine(row.line, shown, (), member, tuple(notes), tuple(hints), shares_with)
+        return ParsedLine(
+            line=row.line,
+            cells=shown,
+            errors=(),
+            member=member,
+            notes=tuple(notes),
+            told=tuple(hints),
+            shares_with=shares_with,
+        )
 
     def _tells(self, field: str, cells: Mapping[str, str]) -> bool:
         """Returns whether the list gives a value for the field, even as an empty cell."""

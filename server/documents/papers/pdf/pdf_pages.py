@@ -280,8 +280,19 @@ def _characters(
             if "0" <= char <= "9"
             else 0
         )
-        place = left, left + width, baseline - rise, style.scale * (0.65 if rise else 1)
-        yield Word(char, *place, style.bold, paragraph, heading, style.font, not spaced), guessed
+        word = Word(
+            text=char,
+            left=left,
+            right=left + width,
+            baseline=baseline - rise,
+            size=style.scale * (0.65 if rise else 1),
+            bold=style.bold,
+            paragraph=paragraph,
+            heading=heading,
+            font=style.font,
+            attached=not spaced,
+        )
+        yield word, guessed
         spaced = guessed = False
 
 

@@ -193,7 +193,14 @@ class _Reader:
         framed = source.find("pPr/framePr") is not None
         aside = framed and is_stamp("".join(text for text, _ in pieces))
         for runs in filter(None, map(tidy, [pieces] if heading else _lines(pieces))):
-            yield Paragraph(runs, label, depth + 1, heading, centred, aside)
+            yield Paragraph(
+                runs=runs,
+                label=label,
+                depth=depth + 1,
+                heading=heading,
+                centred=centred,
+                aside=aside,
+            )
             label = ""
         if any(map(str.isalnum, label)):  # such as a cell that holds only its automatic number
             yield Paragraph([], label, depth + 1)

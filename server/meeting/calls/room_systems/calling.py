@@ -76,7 +76,15 @@ def _call(conn: Connection, call: Call, state: State, person: str) -> None:
     call.actor.audit(conn, "room_system.call", row.name)
     new_id = call.services.new_id
     if system.holder(now) is None:
-        device = RoomDeviceRow(new_id(), state.session, NO_CODE, now, now, person, None)
+        device = RoomDeviceRow(
+            id=new_id(),
+            session_id=state.session,
+            code_hash=NO_CODE,
+            expires_at=now,
+            paired_at=now,
+            person=person,
+            ended_at=None,
+        )
         queries.pair(conn, row, device, now)
         queries.change(conn, row.id, {"muted": False, "mute_seq": state.seq})
     if status != "waiting":

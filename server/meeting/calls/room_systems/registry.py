@@ -129,7 +129,14 @@ async def register_system(call: Call[NewRoomSystem]) -> RoomSystemCredentials:
             if same_name or (address and other.address.lower() == address.lower()):
                 raise Conflict("room_system_exists", name=other.name)
         row = RoomSystemRow(
-            system_id, name, body_id, address, user, digest, call.now, fingerprint=fingerprint
+            id=system_id,
+            name=name,
+            body_id=body_id,
+            address=address,
+            sip_user=user,
+            password_digest=digest,
+            call_at=call.now,
+            fingerprint=fingerprint,
         )
         queries.add(conn, row)
         subject = filter(None, (name, tree.bodies[body_id].name, address, fingerprint))

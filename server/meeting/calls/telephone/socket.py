@@ -117,7 +117,15 @@ async def _arrive(call: Call, row: TelephoneCodeRow) -> TelephoneCodeRow | None:
 
     def bind(conn: Connection, _state: State) -> None:
         queries.update_call(conn, row.code_hash, {"device": device, "unmuted_seq": 0})
-        lease = presence.Lease(row.session_id, person, device, "none", False, False, timedelta())
+        lease = presence.Lease(
+            session=row.session_id,
+            person=person,
+            device=device,
+            line="none",
+            microphone=False,
+            camera=False,
+            age=timedelta(),
+        )
         presence.renew(conn, services.config.instance, [lease])
         member = people.member_by_id(conn, row.member_id)
         caller = call.acting_as(member.account_id if member else None)

@@ -69,7 +69,16 @@ def add_item(conn: Connection, prepared: Preparation, new_id: Callable[[], str])
     title = say("draft_item.title")
     motion = say("draft_item.motion")
     item = AgendaItemRow(
-        new_id(), session.id, 0, "vote", title, MINUTES, motion, "resolution", [], None
+        id=new_id(),
+        session_id=session.id,
+        number=0,
+        kind="vote",
+        title=title,
+        minutes=MINUTES,
+        motion=motion,
+        decision="resolution",
+        contents=[],
+        presenter_id=None,
     )
     items.insert(at, item)
     rows = [asdict(replace(row, number=number)) for number, row in enumerate(items, 1)]
