@@ -58,7 +58,6 @@ help:
 	echo '  make check      linters, type checkers and checks of the docs'
 	echo '  make test-all   both, and databases, PostgreSQL, browsers, LiveKit, proxies, S3 and faults'
 	echo '  make docs       generate the tables of commands, settings and log entries'
-	echo '  make site       build the manual with search, into build/site'
 	echo
 	echo 'Longer tests:'
 	echo '  make long       wide matrices and real-time waits; SLICE=n runs one of $(words $(SLICES)) slices'
@@ -75,6 +74,7 @@ help:
 	echo '  make words      transcription with real models and without a network'
 	echo
 	echo 'Manual and pictures:'
+	echo '  make site       build the manual with search, into build/site'
 	echo '  make guide      take the pictures of the guide again'
 	echo '  make picture    take the pictures of the READMEs again'
 	echo '  make routes     print every route with its permission'
