@@ -7,6 +7,7 @@ import pytest
 from recording.app_client import Signer
 from recording.disk import SessionDisk
 from server.session.log import events as log_events
+from server.store.caller import Principal
 from server.store.meeting import events, sessions
 from server.store.tables import people as people_tables
 from server.store.tables.meeting import session
@@ -37,6 +38,7 @@ def held() -> Meeting:
 @pytest.fixture
 async def recorded(desk: Desk, held: Meeting, media: dict[str, bytes]) -> Recorded:
     """The recording of the `held` session on disk, with its log stored in the database."""
+    desk.principal = Principal("account", account_id="secretary", stepped_up_at=desk.now)
     config = desk.services.config
     signer = Signer.load(config.recorder_spki_file.with_suffix(".pem"))
     object.__setattr__(desk.services, "session", StateOf(held.state))
