@@ -1,6 +1,7 @@
 """Routes for running sessions."""
 
 from itertools import starmap
+from typing import Any
 
 from server.http.rate_limits import BALLOT_RATE, COMMAND_RATE, HEAVY_RATE
 from server.http.routing import Route, Who
@@ -10,7 +11,7 @@ from server.session.law.commands import LAWS
 from server.session.law.context import Law
 
 
-def command_route(name: str, law: Law) -> Route:
+def command_route(name: str, law: Law[Any]) -> Route:
     """Builds the POST route of a session command; the command itself checks the caller's role."""
     return Route(
         "POST",

@@ -29,8 +29,8 @@ def may_explain(context: CommandContext) -> bool:
     return context.state.convened.under_law(4)
 
 
-def explain_absence(context: CommandContext) -> Events:
-    body: ExplainAbsence = context.body
+def explain_absence(context: CommandContext[ExplainAbsence]) -> Events:
+    body = context.body
     member = member_of(context.state, body.person)
     absences = all_absences(context.state, member, context.now) if may_explain(context) else ()
     logged = (away.cause for away in absences if away.period.start == body.since)

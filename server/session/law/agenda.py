@@ -47,8 +47,8 @@ def ready_to_start_item(context: CommandContext) -> None:
         )
 
 
-def start_item(context: CommandContext) -> Events:
-    body: ItemCommand = context.body
+def start_item(context: CommandContext[ItemCommand]) -> Events:
+    body = context.body
     state = context.state
     item = item_of(state, body.item)
     number = item.label
@@ -84,8 +84,8 @@ def proposal(
     )
 
 
-def finish_item(context: CommandContext) -> Events:
-    body: FinishItem = context.body
+def finish_item(context: CommandContext[FinishItem]) -> Events:
+    body = context.body
     state = context.state
     item = _current(state, body.item)
     require_no_pending_vote(state)
@@ -105,8 +105,8 @@ def _current(state: State, item: str) -> Item:
     return agenda_item
 
 
-def postpone_item(context: CommandContext) -> Events:
-    body: PostponeItem = context.body
+def postpone_item(context: CommandContext[PostponeItem]) -> Events:
+    body = context.body
     state = context.state
     item = item_of(state, body.item)
     number = item.label
@@ -151,9 +151,9 @@ def withdraw_floor(context: CommandContext) -> Events:
     return [events.FloorWithdrawn(context.actor)]
 
 
-def lower_hand(context: CommandContext) -> Events:
+def lower_hand(context: CommandContext[PersonCommand]) -> Events:
     """Removes a member from the speakers' queue. The minutes say so if the member is present."""
-    body: PersonCommand = context.body
+    body = context.body
     member = (
         None if has_voice(context.state, body.person) else member_of(context.state, body.person)
     )
@@ -170,8 +170,8 @@ def ready_to_give_floor(context: CommandContext) -> None:
         raise Unlawful("vote_still_open", number=context.state.items[motion.item].label)
 
 
-def give_floor(context: CommandContext) -> Events:
-    body: PersonCommand = context.body
+def give_floor(context: CommandContext[PersonCommand]) -> Events:
+    body = context.body
     state = context.state
     if has_voice(state, body.person):
         if not state.can_speak(body.person):
@@ -198,9 +198,9 @@ def leave_floor(context: CommandContext) -> Events:
     return end_turn(context.state) if floor is not None and floor.person == context.actor else []
 
 
-def mute(context: CommandContext) -> Events:
+def mute(context: CommandContext[MutePerson]) -> Events:
     """Mutes a member or the hall device, even if disconnected: a frozen picture may remain."""
-    body: MutePerson = context.body
+    body = context.body
     if body.person != ROOM and not has_voice(context.state, body.person):
         member_of(context.state, body.person)
     return [events.Muted(body.person, body.source)]
@@ -215,8 +215,8 @@ def mute_all(context: CommandContext) -> Events:
     return [events.AllMuted(tuple(sorted(spared)))]
 
 
-def remove(context: CommandContext) -> Events:
-    body: RemovePerson = context.body
+def remove(context: CommandContext[RemovePerson]) -> Events:
+    body = context.body
     member = member_of(context.state, body.person)
     if body.person == context.state.chair:
         raise Unlawful("chair_not_removable")
@@ -227,8 +227,8 @@ def remove(context: CommandContext) -> Events:
     return [events.Removed(body.person, body.reason.strip())]
 
 
-def add_note(context: CommandContext) -> Events:
-    body: AddNote = context.body
+def add_note(context: CommandContext[AddNote]) -> Events:
+    body = context.body
     state = context.state
     if not body.text.strip():
         raise Unlawful("text_missing")
@@ -251,8 +251,8 @@ def _note(
     return events.NoteAdded(f"n{number}", item, person, text.strip(), kind)
 
 
-def reserve_opinion(context: CommandContext) -> Events:
-    body: ReserveOpinion = context.body
+def reserve_opinion(context: CommandContext[ReserveOpinion]) -> Events:
+    body = context.body
     present_member(context.state, context.actor)
     if not body.text.strip():
         raise Unlawful("text_missing")
@@ -265,13 +265,13 @@ def reserve_opinion(context: CommandContext) -> Events:
     ]
 
 
-def allow_chat(context: CommandContext) -> Events:
-    body: AllowChat = context.body
+def allow_chat(context: CommandContext[AllowChat]) -> Events:
+    body = context.body
     return [] if body.allowed == context.state.chat_allowed else [events.ChatAllowed(body.allowed)]
 
 
-def say_message(context: CommandContext) -> Events:
-    body: Say = context.body
+def say_message(context: CommandContext[Say]) -> Events:
+    body = context.body
     if not context.state.chat_allowed:
         raise Unlawful("chat_not_allowed")
     present_member(context.state, context.actor)

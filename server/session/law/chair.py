@@ -108,8 +108,8 @@ def take_chair(context: CommandContext) -> Events:
     return [ChairTaken(context.actor, int((context.now - absent_since).total_seconds()))]
 
 
-def hand_chair(context: CommandContext) -> Events:
-    body: PersonCommand = context.body
+def hand_chair(context: CommandContext[PersonCommand]) -> Events:
+    body = context.body
     state = context.state
     member = member_of(state, body.person)
     name = member.line.name

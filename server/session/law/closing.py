@@ -40,9 +40,8 @@ def ready_to_conclude(context: CommandContext) -> None:
         )
 
 
-def conclude(context: CommandContext) -> Events:
-    body: Conclude = context.body
-    return [*end_turn(context.state), events.Concluded(body.text.strip())]
+def conclude(context: CommandContext[Conclude]) -> Events:
+    return [*end_turn(context.state), events.Concluded(context.body.text.strip())]
 
 
 def ready_to_read_minutes(context: CommandContext) -> None:
@@ -67,8 +66,8 @@ def ready_to_agree_minutes(context: CommandContext) -> None:
         raise Unlawful("minutes_changed")
 
 
-def agree_minutes(context: CommandContext) -> Events:
-    body: AgreeMinutes = context.body
+def agree_minutes(context: CommandContext[AgreeMinutes]) -> Events:
+    body = context.body
     if body.minutes_hash != context.state.minutes_hash:
         raise Unlawful("minutes_differ")
     return [] if context.state.minutes_agreed else [events.MinutesAgreed(body.minutes_hash)]
@@ -100,17 +99,16 @@ def closing_events(state: State, leaderless_since: str | None = None) -> Events:
     return [*end_turn(state), closed]
 
 
-def adjourn(context: CommandContext) -> Events:
-    body: Adjourn = context.body
+def adjourn(context: CommandContext[Adjourn]) -> Events:
+    body = context.body
     require_no_pending_vote(context.state)
     if body.until.tzinfo is None or body.until <= context.now:
         raise Unlawful("adjourned_to_the_past")
     return [*end_turn(context.state), events.Adjourned(body.reason.strip(), to_text(body.until))]
 
 
-def abandon(context: CommandContext) -> Events:
-    body: Reason = context.body
-    reason = body.reason.strip()
+def abandon(context: CommandContext[Reason]) -> Events:
+    reason = context.body.reason.strip()
     return [
         *void_pending_vote(context.state, reason),
         *end_turn(context.state),

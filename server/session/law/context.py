@@ -8,7 +8,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum, auto
-from typing import Any
+from typing import Any, Generic, cast
+
+from typing_extensions import TypeVar
 
 from server.base.texts import say
 from server.session.law.refusal import Unlawful
@@ -35,6 +37,9 @@ class RequiredRole(Enum):
     DEPUTY = "deputy"  # or whoever the convening named as chair
     DEPUTY_OR_SECRETARY = "deputy_or_secretary"
 
+
+Request = TypeVar("Request", bound=Command)
+Body_co = TypeVar("Body_co", covariant=True, default=object)
 
 ROOM = "room"  # stands for the member where the meeting room's own device sends
 
@@ -89,14 +94,24 @@ class ExternalFacts:
 
 
 @dataclass(frozen=True, slots=True)
-class CommandContext:
-    """A session command with all that is needed to validate it: state, sender, time and facts."""
+class CommandContext(Generic[Body_co]):
+    """A session command with all that is needed to validate it: state, sender, time and facts.
+
+    A function that reads the request names its type, as in `CommandContext[Say]`. One that takes a
+    plain `CommandContext` suits every command, and views, which have no request.
+    """
 
     state: State
-    body: Any  # the request, of the type `Law.carries`
+    body: Body_co  # the request, of the type `Law.carries`; None in a view
     actor: str
     now: datetime
     facts: ExternalFacts = field(default_factory=ExternalFacts)
+
+    def with_body(self, body: Request) -> "CommandContext[Request]":
+        """Returns the same situation with another request."""
+        return CommandContext(
+            state=self.state, body=body, actor=self.actor, now=self.now, facts=self.facts
+        )
 
 
 Events = list[Event]
@@ -129,7 +144,7 @@ class Needs(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Law:
+class Law(Generic[Request]):
     """The definition of one command: its role, stages, preconditions and resulting events.
 
     `ready` checks the conditions that do not depend on the request, so views can call it alone.
@@ -138,12 +153,10 @@ class Law:
 
     role: RequiredRole
     stages: frozenset[Stage]
-    carries: type[Command]
-    decide: Callable[[CommandContext], Events]
+    carries: type[Request]
+    decide: Callable[[CommandContext[Request]], Events]
     ready: Callable[[CommandContext], None] | None = None
-    useful: Callable[[CommandContext], bool] | None = (
-        None  # screens offer it only then; None: always
-    )
+    useful: Callable[[CommandContext], bool] | None = None  # screens offer it only then
     undo: str | Undo = field(kw_only=True)  # the command that corrects a mistaken use
     needs: Needs = field(default=Needs.NOBODY, kw_only=True)
     asks: frozenset[Lookup] = frozenset()
@@ -152,12 +165,22 @@ class Law:
     most_bytes: int = 64 * 1024  # size limit of the request
 
 
-Laws = Mapping[str, Law]
+Laws = Mapping[str, Law[Any]]
+
+
+def law_table(rows: Mapping[str, object]) -> Laws:
+    """Returns a table of laws in which mypy has checked each row's `decide` against its `carries`.
+
+    In a literal that is annotated as `Laws`, mypy would take every request for Any and pass it.
+    """
+    return cast(Laws, rows)
+
+
 _QUORATE_EARLIER = (RollCallFinished, AgendaApproved, ItemAdded)  # all that did before law 4
 _NOT_PRESENT = (Attendance.LEFT, Attendance.ABSENT_REASON, Attendance.ABSENT)
 
 
-def check_preconditions(law: Law, context: CommandContext) -> None:
+def check_preconditions(law: Law[Any], context: CommandContext) -> None:
     """Raises Unlawful unless the sender's role, the stage and `law.ready` permit the command."""
     check_role(law.role, context)
     state = context.state

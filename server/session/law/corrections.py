@@ -43,8 +43,8 @@ def any_removed(context: CommandContext) -> bool:
     return any(member.attendance is Attendance.REMOVED for member in context.state.members.values())
 
 
-def readmit(context: CommandContext) -> Events:
-    body: PersonCommand = context.body
+def readmit(context: CommandContext[PersonCommand]) -> Events:
+    body = context.body
     member = member_of(context.state, body.person)
     require_may_attend(member)
     return [events.Readmitted(body.person)] if member.attendance is Attendance.REMOVED else []
@@ -64,8 +64,8 @@ def ready_to_reopen_item(context: CommandContext) -> None:
     require_no_pending_vote(context.state)
 
 
-def reopen_item(context: CommandContext) -> Events:
-    body: ItemCommand = context.body
+def reopen_item(context: CommandContext[ItemCommand]) -> Events:
+    body = context.body
     item = item_of(context.state, body.item)
     if item.stage is ItemStage.CURRENT:
         return []
@@ -78,8 +78,8 @@ def reopen_item(context: CommandContext) -> Events:
     ]
 
 
-def add_item(context: CommandContext) -> Events:
-    body: AddItem = context.body
+def add_item(context: CommandContext[AddItem]) -> Events:
+    body = context.body
     items = context.state.items
     title = body.title.strip()
     if not title:

@@ -24,9 +24,9 @@ def require_below_key_limit(known: Collection[Certificate]) -> None:
         raise Unlawful("device_keys_too_many", most=MAX_DEVICE_KEYS)
 
 
-def revoke_device(context: CommandContext) -> Events:
+def revoke_device(context: CommandContext[RevokeDevice]) -> Events:
     """Revokes the key of the actor's own lost or lent device. Idempotent."""
-    body: RevokeDevice = context.body
+    body = context.body
     if context.state.members[context.actor].certificate(body.key_id) is None:
         raise Unlawful("device_not_certified")
     return revocations(context.state, context.actor, {body.key_id}, "member")

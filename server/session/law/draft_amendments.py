@@ -43,8 +43,8 @@ MAX_PROPOSED = 20  # likewise, including those no longer open
 MAX_IN_SESSION = 200  # the minutes quote each
 
 
-def propose_amendment(context: CommandContext) -> Events:
-    body: ProposeAmendment = context.body
+def propose_amendment(context: CommandContext[ProposeAmendment]) -> Events:
+    body = context.body
     state = context.state
     person = body.person or context.actor
     if person != context.actor:
@@ -131,11 +131,10 @@ def _content(amendment: DraftAmendment) -> tuple[object, ...]:
     return replaced, amendment.after, new and (new.text, new.parent)
 
 
-def withdraw_amendment(context: CommandContext) -> Events:
+def withdraw_amendment(context: CommandContext[AmendmentCommand]) -> Events:
     """Withdraws an amendment. Only its proposer may, or whoever entered it for them."""
-    body: AmendmentCommand = context.body
     state = context.state
-    draft, amendment = amendment_of(state, body.amendment)
+    draft, amendment = amendment_of(state, context.body.amendment)
     if context.actor != amendment.person:
         if context.actor != amendment.entered_by:
             raise Unlawful("amendment_of_another", name=state.name(amendment.person))
@@ -147,9 +146,8 @@ def withdraw_amendment(context: CommandContext) -> Events:
     return [AmendmentWithdrawn(amendment.id, amendment.person)]
 
 
-def take_amendment(context: CommandContext) -> Events:
-    body: AmendmentCommand = context.body
-    draft, amendment = amendment_of(context.state, body.amendment)
+def take_amendment(context: CommandContext[AmendmentCommand]) -> Events:
+    draft, amendment = amendment_of(context.state, context.body.amendment)
     if draft.contains(amendment):
         return []
     changeable_draft(context.state, draft.item)
@@ -167,9 +165,8 @@ def require_applicable(draft: Draft, amendment: DraftAmendment) -> None:
     require_fit_text(draft.amended(amendment))
 
 
-def set_aside_amendment(context: CommandContext) -> Events:
-    body: AmendmentCommand = context.body
-    draft, amendment = amendment_of(context.state, body.amendment)
+def set_aside_amendment(context: CommandContext[AmendmentCommand]) -> Events:
+    draft, amendment = amendment_of(context.state, context.body.amendment)
     if amendment.fate == "set_aside":
         return []
     changeable_draft(context.state, draft.item)
@@ -188,9 +185,9 @@ def _taken_out(state: State, draft: Draft, amendment: DraftAmendment) -> Events:
     return [AmendmentSetAside(amendment.id), *restoring]
 
 
-def restore_part(context: CommandContext) -> Events:
+def restore_part(context: CommandContext[RestorePart]) -> Events:
     """Undoes the last change to a draft's paragraph, and sets aside the amendment behind it."""
-    body: RestorePart = context.body
+    body = context.body
     draft = changeable_draft(context.state, body.item)
     require_version(context.state, draft, body.version)
     if (origin := draft.origin(body.part)) is None:
@@ -213,8 +210,8 @@ def _restoring(state: State, draft: Draft, part: str, version: int) -> Events:
     return [replace(checked_revision(state, draft.item, text, "restored"), part=part)]
 
 
-def answer_comment(context: CommandContext) -> Events:
-    body: AnswerComment = context.body
+def answer_comment(context: CommandContext[AnswerComment]) -> Events:
+    body = context.body
     fate = _answerable_fate(changeable_draft(context.state, body.item), body.comment)
     return [] if fate == body.answer else [CommentAnswered(body.item, body.comment, body.answer)]
 

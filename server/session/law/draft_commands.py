@@ -12,11 +12,12 @@ from server.session.law.context import (
     CommandContext,
     Events,
     Law,
-    Laws,
     Lookup,
     Needs,
+    Request,
     RequiredRole,
     Undo,
+    law_table,
 )
 from server.session.law.drafts import circulate
 from server.session.law.refusal import Unlawful
@@ -35,7 +36,9 @@ _BOTH = RequiredRole.CHAIR_OR_SECRETARY
 _ANY = RequiredRole.PARTICIPANT
 
 
-def _put(carries: type[draft_requests.Put], decide: Callable[[CommandContext], Events]) -> Law:
+def _put(
+    carries: type[Request], decide: Callable[[CommandContext[Request]], Events]
+) -> Law[Request]:
     return Law(
         _CHAIR,
         _ITEMS,
@@ -48,81 +51,83 @@ def _put(carries: type[draft_requests.Put], decide: Callable[[CommandContext], E
     )
 
 
-DRAFT_LAWS: Laws = {
-    "edit-draft": Law(
-        _BOTH,
-        _EDITING,
-        draft_requests.EditDraft,
-        drafts.edit_draft,
-        useful=drafts.any_draftable,
-        most_bytes=draft_requests.MAX_BODY_BYTES,
-        undo="edit-draft",
-    ),
-    "withdraw-draft": Law(
-        _CHAIR,
-        _EDITING,
-        ItemCommand,
-        drafts.withdraw_draft,
-        useful=drafts.any_changeable,
-        makes=log_events.DraftWithdrawn,
-        undo="edit-draft",
-    ),
-    "restore-part": Law(
-        _BOTH,
-        _EDITING,
-        draft_requests.RestorePart,
-        amendments.restore_part,
-        useful=drafts.any_changeable,
-        undo="edit-draft",
-    ),
-    "propose-amendment": Law(
-        _ANY,
-        _ITEMS,
-        draft_requests.ProposeAmendment,
-        amendments.propose_amendment,
-        useful=amendments.may_amend,
-        asks=frozenset({Lookup.COMMENTS}),
-        makes=log_events.AmendmentProposed,
-        undo=Undo.PERSONAL,
-    ),
-    "withdraw-amendment": Law(
-        _ANY,
-        _ITEMS,
-        draft_requests.AmendmentCommand,
-        amendments.withdraw_amendment,
-        useful=amendments.any_of_mine,
-        makes=log_events.AmendmentWithdrawn,
-        undo=Undo.PERSONAL,
-    ),
-    "take-amendment": Law(
-        _BOTH,
-        _EDITING,
-        draft_requests.AmendmentCommand,
-        amendments.take_amendment,
-        useful=amendments.any_amendment,
-        undo="restore-part",
-    ),
-    "set-aside-amendment": Law(
-        _BOTH,
-        _EDITING,
-        draft_requests.AmendmentCommand,
-        amendments.set_aside_amendment,
-        useful=amendments.any_amendment,
-        undo="edit-draft",
-    ),
-    "answer-comment": Law(
-        _BOTH,
-        _ITEMS,
-        draft_requests.AnswerComment,
-        amendments.answer_comment,
-        useful=amendments.any_comment,
-        makes=log_events.CommentAnswered,
-        undo="answer-comment",
-    ),
-    "put-amendment": _put(draft_requests.PutAmendment, draft_votes.put_amendment),
-    "put-point": _put(draft_requests.PutPoint, draft_votes.put_point),
-    "put-draft": _put(draft_requests.PutDraft, draft_votes.put_draft),
-}
+DRAFT_LAWS = law_table(
+    {
+        "edit-draft": Law(
+            _BOTH,
+            _EDITING,
+            draft_requests.EditDraft,
+            drafts.edit_draft,
+            useful=drafts.any_draftable,
+            most_bytes=draft_requests.MAX_BODY_BYTES,
+            undo="edit-draft",
+        ),
+        "withdraw-draft": Law(
+            _CHAIR,
+            _EDITING,
+            ItemCommand,
+            drafts.withdraw_draft,
+            useful=drafts.any_changeable,
+            makes=log_events.DraftWithdrawn,
+            undo="edit-draft",
+        ),
+        "restore-part": Law(
+            _BOTH,
+            _EDITING,
+            draft_requests.RestorePart,
+            amendments.restore_part,
+            useful=drafts.any_changeable,
+            undo="edit-draft",
+        ),
+        "propose-amendment": Law(
+            _ANY,
+            _ITEMS,
+            draft_requests.ProposeAmendment,
+            amendments.propose_amendment,
+            useful=amendments.may_amend,
+            asks=frozenset({Lookup.COMMENTS}),
+            makes=log_events.AmendmentProposed,
+            undo=Undo.PERSONAL,
+        ),
+        "withdraw-amendment": Law(
+            _ANY,
+            _ITEMS,
+            draft_requests.AmendmentCommand,
+            amendments.withdraw_amendment,
+            useful=amendments.any_of_mine,
+            makes=log_events.AmendmentWithdrawn,
+            undo=Undo.PERSONAL,
+        ),
+        "take-amendment": Law(
+            _BOTH,
+            _EDITING,
+            draft_requests.AmendmentCommand,
+            amendments.take_amendment,
+            useful=amendments.any_amendment,
+            undo="restore-part",
+        ),
+        "set-aside-amendment": Law(
+            _BOTH,
+            _EDITING,
+            draft_requests.AmendmentCommand,
+            amendments.set_aside_amendment,
+            useful=amendments.any_amendment,
+            undo="edit-draft",
+        ),
+        "answer-comment": Law(
+            _BOTH,
+            _ITEMS,
+            draft_requests.AnswerComment,
+            amendments.answer_comment,
+            useful=amendments.any_comment,
+            makes=log_events.CommentAnswered,
+            undo="answer-comment",
+        ),
+        "put-amendment": _put(draft_requests.PutAmendment, draft_votes.put_amendment),
+        "put-point": _put(draft_requests.PutPoint, draft_votes.put_point),
+        "put-draft": _put(draft_requests.PutDraft, draft_votes.put_draft),
+    }
+)
 
 
 def about_drafts(

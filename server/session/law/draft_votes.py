@@ -33,8 +33,8 @@ from voting.decision import DecisionKind
 from voting.translatable import join
 
 
-def put_draft(context: CommandContext) -> Events:
-    body: PutDraft = context.body
+def put_draft(context: CommandContext[PutDraft]) -> Events:
+    body = context.body
     draft = _draft_at_hand(context.state, body.item)
     require_version(context.state, draft, body.version)
     return _put(context, _whole_proposal(context.state, draft))
@@ -47,9 +47,9 @@ def _whole_proposal(state: State, draft: Draft) -> MotionProposed:
     return _proposal(state, draft, text)
 
 
-def put_point(context: CommandContext) -> Events:
+def put_point(context: CommandContext[PutPoint]) -> Events:
     """Puts one part of the draft to a separate vote; it is deleted if it fails."""
-    body: PutPoint = context.body
+    body = context.body
     draft = _draft_at_hand(context.state, body.item)
     require_version(context.state, draft, body.version)
     text = draft.current.text
@@ -63,10 +63,9 @@ def put_point(context: CommandContext) -> Events:
     return _put(context, _proposal(context.state, draft, question, part=part.id))
 
 
-def put_amendment(context: CommandContext) -> Events:
+def put_amendment(context: CommandContext[PutAmendment]) -> Events:
     """Puts an amendment to the vote. If it was already accepted and fails, it is reverted."""
-    body: PutAmendment = context.body
-    holder, amendment = amendment_of(context.state, body.amendment)
+    holder, amendment = amendment_of(context.state, context.body.amendment)
     draft = _draft_at_hand(context.state, holder.item)
     return _put(context, _amendment_proposal(context.state, draft, amendment))
 
@@ -113,11 +112,10 @@ def _proposal(
     return replace(event, hash=digest, draft=question)
 
 
-def _put(context: CommandContext, proposed: MotionProposed) -> Events:
+def _put(context: CommandContext[Put], proposed: MotionProposed) -> Events:
     """Proposes a motion and opens its vote if asked, unless secret: that needs counters first."""
-    body: Put = context.body
     motion = proposed_motion(context.state, proposed)
-    if not body.open or motion.slip is not None:
+    if not context.body.open or motion.slip is not None:
         require_askable(context.state, motion, context.now)
         return [proposed]
     votes.require_openable(context, motion)

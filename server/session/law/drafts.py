@@ -51,8 +51,8 @@ def _in_form_of_law(state: State, draft: Draft | None, text: ResolutionText) -> 
     return nested(text, draft.current.text if draft else EMPTY)
 
 
-def edit_draft(context: CommandContext) -> Events:
-    body: EditDraft = context.body
+def edit_draft(context: CommandContext[EditDraft]) -> Events:
+    body = context.body
     state = context.state
     require_draftable(state, body.item)
     draft = state.draft_of(body.item)
@@ -74,9 +74,8 @@ def edit_draft(context: CommandContext) -> Events:
     return [replace(event, asked_by=asked_by or None, reason=body.reason, amendment=body.amendment)]
 
 
-def withdraw_draft(context: CommandContext) -> Events:
-    body: ItemCommand = context.body
-    return [events.DraftWithdrawn(changeable_draft(context.state, body.item).item)]
+def withdraw_draft(context: CommandContext[ItemCommand]) -> Events:
+    return [events.DraftWithdrawn(changeable_draft(context.state, context.body.item).item)]
 
 
 def require_draftable(state: State, item: str) -> None:

@@ -139,8 +139,8 @@ def any_guest_there(context: CommandContext) -> bool:
     return any(map(is_there, context.state.guests.values()))
 
 
-def answer_guest(context: CommandContext) -> Events:
-    body: AnswerGuest = context.body
+def answer_guest(context: CommandContext[AnswerGuest]) -> Events:
+    body = context.body
     state = context.state
     guest = context.state.guests.get(body.guest)
     if guest is None or not is_there(guest):

@@ -96,12 +96,11 @@ def ready_to_end_leaderless(context: CommandContext) -> None:
     require_here(state, context.actor)
 
 
-def end_leaderless(context: CommandContext) -> Events:
+def end_leaderless(context: CommandContext[Reason]) -> Events:
     """Lets the session secretary end a session that has nobody to chair it."""
-    body: Reason = context.body
     since = leaderless_since(context.state)
     assert since is not None  # `ready` holds
-    return _end(context.state, body.reason.strip(), since)
+    return _end(context.state, context.body.reason.strip(), since)
 
 
 def leaderless_timeout_events(state: State, reachable_since: datetime, now: datetime) -> Events:

@@ -66,8 +66,8 @@ class ProposeMatter(ItemCommand):
     of: str | None = None
 
 
-def propose_matter(context: CommandContext) -> Events:
-    body: ProposeMatter = context.body
+def propose_matter(context: CommandContext[ProposeMatter]) -> Events:
+    body = context.body
     state = context.state
     purpose = body.purpose
     if state.current != body.item:

@@ -94,8 +94,8 @@ def open_session(context: CommandContext) -> Events:
     return [*arrived, confirmed]
 
 
-def name_secretary(context: CommandContext) -> Events:
-    body: NameSecretary = context.body
+def name_secretary(context: CommandContext[NameSecretary]) -> Events:
+    body = context.body
     member = member_of(context.state, body.person)
     name = member.line.name
     if body.person == context.state.chair:
@@ -126,8 +126,8 @@ def require_may_attend(member: Member) -> None:
         raise Unlawful("may_not_attend", name=member.line.name, why=member.barred.text_vi)
 
 
-def check_in(context: CommandContext) -> Events:
-    body: CheckIn = context.body
+def check_in(context: CommandContext[CheckIn]) -> Events:
+    body = context.body
     member = member_of(context.state, context.actor)
     counted = member.present and not member.checked_in_by_telephone
     if counted and not _goes_remote(member, body.statement):
@@ -200,8 +200,8 @@ def ready_with_room(context: CommandContext) -> None:
         raise Unlawful("no_meeting_room")
 
 
-def check_in_by_code(context: CommandContext) -> Events:
-    _body: CheckInByCode = context.body
+def check_in_by_code(context: CommandContext[CheckInByCode]) -> Events:
+    _body = context.body
     member = member_of(context.state, context.actor)
     if member.present and member.place is Place.IN_ROOM:
         return []
@@ -211,8 +211,8 @@ def check_in_by_code(context: CommandContext) -> Events:
     return [with_sign_in(context, events.CheckedIn(context.actor, "in_room", "code"))]
 
 
-def mark_in_room(context: CommandContext) -> Events:
-    body: MarkInRoom = context.body
+def mark_in_room(context: CommandContext[MarkInRoom]) -> Events:
+    body = context.body
     member = member_of(context.state, body.person)
     require_may_attend(member)
     if member.attendance is Attendance.REMOVED:
@@ -227,8 +227,8 @@ def mark_in_room(context: CommandContext) -> Events:
     return [events.CheckedIn(body.person, "in_room", "secretary", all_along=body.all_along)]
 
 
-def mark_absent(context: CommandContext) -> Events:
-    body: MarkAbsent = context.body
+def mark_absent(context: CommandContext[MarkAbsent]) -> Events:
+    body = context.body
     member = member_of(context.state, body.person)
     name = member.line.name
     if body.person == context.state.chair:
@@ -249,9 +249,9 @@ def mark_absent(context: CommandContext) -> Events:
             return [events.MarkedAbsent(body.person, body.with_reason, body.reason.strip())]
 
 
-def strike_check_in(context: CommandContext) -> Events:
+def strike_check_in(context: CommandContext[PersonCommand]) -> Events:
     """Undoes a mistaken check-in of a member who is not in the meeting room."""
-    body: PersonCommand = context.body
+    body = context.body
     state = context.state
     member = member_of(state, body.person)
     if member.unmarked is None or not member.present:
@@ -302,8 +302,8 @@ def _require_idle_since(state: State, member: Member) -> None:
         raise Unlawful("entered_and_spoke", name=member.line.name)
 
 
-def vouch(context: CommandContext) -> Events:
-    body: PersonCommand = context.body
+def vouch(context: CommandContext[PersonCommand]) -> Events:
+    body = context.body
     state = context.state
     member = member_of(state, body.person)
     require_may_attend(member)

@@ -101,7 +101,7 @@ def may_count(context: CommandContext) -> bool:
     return context.actor in board and context.actor in in_room(context.state)
 
 
-def _counted(context: CommandContext) -> tuple[Motion, Slip]:
+def _counted(context: CommandContext[MotionCommand]) -> tuple[Motion, Slip]:
     """Returns the motion and ballot that the actor is counting on paper. Raises Unlawful."""
     motion = motion_of(context.state, context.body.motion)
     if motion.slip is None or motion.box or motion.stage is not MotionStage.CLOSED:
@@ -111,18 +111,17 @@ def _counted(context: CommandContext) -> tuple[Motion, Slip]:
     return motion, motion.slip
 
 
-def enter_count(context: CommandContext) -> Events:
-    body: EnterCount = context.body
+def enter_count(context: CommandContext[EnterCount]) -> Events:
     motion, slip = _counted(context)
-    sheet = body.sheet.counted()
+    sheet = context.body.sheet.counted()
     if wrong := next(mismatches(slip, sheet, len(motion.counting.voters)), None):
         name = "" if wrong.row is None else context.state.name(slip.names[wrong.row])
         raise Unlawful(f"count_{wrong.code}", found=wrong.found, limit=wrong.limit, name=name)
     return [] if sheet == motion.counting.sheet else [events.CountEntered(motion.id, sheet)]
 
 
-def photograph_sheet(context: CommandContext) -> Events:
-    body: PhotographSheet = context.body
+def photograph_sheet(context: CommandContext[PhotographSheet]) -> Events:
+    body = context.body
     motion, _ = _counted(context)
     digest = hashlib.sha256(_picture(body.jpeg)).hexdigest()
     if digest == motion.counting.photo:
@@ -153,8 +152,8 @@ def _picture(text: str) -> bytes:
     return data
 
 
-def confirm_count(context: CommandContext) -> Events:
-    body: ConfirmCount = context.body
+def confirm_count(context: CommandContext[ConfirmCount]) -> Events:
+    body = context.body
     state = context.state
     statement = body.statement
     motion, slip = _counted(context)

@@ -25,7 +25,7 @@ from server.session.law.convened import amend_summons, require_convenable, requi
 from server.session.law.draft_commands import about_drafts, unlawful_circulation
 from server.session.law.draft_comments import logged_comments
 from server.session.law.refusal import Unlawful
-from server.session.law.requests import minimum_lengths
+from server.session.law.requests import Command, minimum_lengths
 from server.session.law.secrets import secret_item_of
 from server.session.log import events as log_events
 from server.session.log.decided import board_of
@@ -168,12 +168,19 @@ def _breach(state: State, entries: Sequence[LoggedEvent]) -> str:
         return "" if allowed else phrase("law_replay.no_command")
     try:
         name, values = _command(state, first.actor, first.time, events)
+        carries: type[Command] = LAWS[name].carries
         if not state.convened.under_law(4):  # spaces could make a text long enough
-            for field, least in minimum_lengths(LAWS[name].carries).items():
+            for field, least in minimum_lengths(carries).items():
                 if isinstance(values.get(field), str):
                     values[field] = values[field].ljust(least)
-        body = LAWS[name].carries.model_validate({"command_id": "00000000", **values})
-        context = CommandContext(state, body, first.actor, first.time, _facts(first.time, events))
+        body = carries.model_validate({"command_id": "00000000", **values})
+        context = CommandContext(
+            state=state,
+            body=body,
+            actor=first.actor,
+            now=first.time,
+            facts=_facts(first.time, events),
+        )
         expected = decide(name, context)
         for version in state.convened.accepted_wordings[1:]:
             if name == "read-minutes" and expected != events:

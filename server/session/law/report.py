@@ -35,9 +35,9 @@ def ready_to_correct(context: CommandContext) -> None:
         raise Unlawful("report_not_returned")
 
 
-def correct_report(context: CommandContext) -> Events:
+def correct_report(context: CommandContext[CorrectReport]) -> Events:
     """Logs an addendum to a report that the committee sent back; the worker then reissues it."""
-    body: CorrectReport = context.body
+    body = context.body
     review = open_return(context.state)
     text = body.text.strip()
     if review is None:

@@ -110,8 +110,8 @@ def score_revision(state: State) -> str:
     return revision_of(score and dict(score.points))
 
 
-def claim_score(context: CommandContext) -> Events:
-    body: ClaimScore = context.body
+def claim_score(context: CommandContext[ClaimScore]) -> Events:
+    body = context.body
     lines = score_sheet(context.state, context.now, body.points)
     judged = [line for line in lines if not line.whole]
     if body.points.keys() - {line.key for line in judged}:
@@ -146,8 +146,8 @@ def score_outdated(context: CommandContext) -> bool:
     return bool(changed - {"length"} if context.state.work.score_agreed else changed)
 
 
-def agree_score(context: CommandContext) -> Events:
-    body: AgreeScore = context.body
+def agree_score(context: CommandContext[AgreeScore]) -> Events:
+    body = context.body
     work = context.state.work
     if work.score is None or work.score.total != body.total:
         raise Unlawful("score_changed")

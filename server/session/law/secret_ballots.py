@@ -73,8 +73,8 @@ def trustees_of_board(state: State, motion: Motion) -> tuple[str, ...]:
     return tuple(person for person in board_of(state) if person in free)
 
 
-def request_box(context: CommandContext) -> Events:
-    body: RequestBox = context.body
+def request_box(context: CommandContext[RequestBox]) -> Events:
+    body = context.body
     motion = motion_of(context.state, body.motion)
     require_requestable(context.state, motion)
     return [request(context.state, motion, body.without)]
@@ -228,10 +228,9 @@ def is_marking(context: CommandContext) -> bool:
     return box is not None and context.actor in box.marking
 
 
-def show_slip(context: CommandContext) -> Events:
+def show_slip(context: CommandContext[MotionCommand]) -> Events:
     """Logs that a voter's screen is showing the secret ballot. Ignored after the vote closes."""
-    body: MotionCommand = context.body
-    motion = motion_of(context.state, body.motion)
+    motion = motion_of(context.state, context.body.motion)
     if motion.box is None or motion.base is None:
         raise Unlawful("vote_not_open")
     if motion.stage is not MotionStage.OPEN or context.actor in motion.box.marking:
@@ -242,9 +241,8 @@ def show_slip(context: CommandContext) -> Events:
     return [SlipShown(motion.id, context.actor)]
 
 
-def hide_slip(context: CommandContext) -> Events:
-    body: MotionCommand = context.body
-    motion = motion_of(context.state, body.motion)
+def hide_slip(context: CommandContext[MotionCommand]) -> Events:
+    motion = motion_of(context.state, context.body.motion)
     shown = motion.box is not None and context.actor in motion.box.marking
     return [SlipHidden(motion.id, context.actor)] if shown else []
 

@@ -4,10 +4,8 @@ The log records only that the item was held, by whom, and the count. The text go
 the cell's own book, on paper (Law 117/2025/QH15).
 """
 
-from dataclasses import replace
-
 from server.base.texts import say
-from server.session.law.context import CommandContext
+from server.session.law.context import CommandContext, Request
 from server.session.law.refusal import Unlawful
 from server.session.log.events import AgendaLine
 from server.session.log.state import State
@@ -23,7 +21,7 @@ def secret_item_of(state: State, item: str | None) -> AgendaLine | None:
     return next((entry.line for entry in about if entry and entry.line.secret), None)
 
 
-def redact_secret_text(command: str, context: CommandContext) -> CommandContext:
+def redact_secret_text(command: str, context: CommandContext[Request]) -> CommandContext[Request]:
     """The command with its text about a secret item redacted.
 
     Raises Unlawful for commands that would be meaningless without the text.
@@ -34,4 +32,4 @@ def redact_secret_text(command: str, context: CommandContext) -> CommandContext:
         return context
     if command not in _RIGHTS:
         raise Unlawful("secret_words", number=secret.number)
-    return replace(context, body=body.model_copy(update={"text": say("course.secret.words")}))
+    return context.with_body(body.model_copy(update={"text": say("course.secret.words")}))

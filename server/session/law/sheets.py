@@ -5,7 +5,6 @@ is refused, nothing is written.
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import Any
 
 from pydantic import Field
@@ -41,21 +40,21 @@ def ready_for_sheet(context: CommandContext) -> None:
         raise Unlawful("sheet_before_law")
 
 
-def mark_all_in_room(context: CommandContext) -> Events:
+def mark_all_in_room(context: CommandContext[MarkAllInRoom]) -> Events:
     """Checks in several members in the meeting room, skipping those already present."""
-    body: MarkAllInRoom = context.body
+    body = context.body
     _require_distinct(context, body.people)
     events: Events = []
     for person in body.people:
         if not member_of(context.state, person).present:
             single = MarkInRoom(command_id=body.command_id, person=person)
-            events += opening.mark_in_room(replace(context, body=single))
+            events += opening.mark_in_room(context.with_body(single))
     return events
 
 
-def enter_hands(context: CommandContext) -> Events:
+def enter_hands(context: CommandContext[EnterHands]) -> Events:
     """Records a show of hands for several members, skipping those who voted on a device."""
-    body: EnterHands = context.body
+    body = context.body
     motion = motion_of(context.state, body.motion)
     if motion.stage is not MotionStage.OPEN:
         raise Unlawful("hand_motion_closed")
@@ -68,7 +67,7 @@ def enter_hands(context: CommandContext) -> Events:
             single = EnterHand(
                 command_id=body.command_id, motion=motion.id, person=line.person, choice=line.choice
             )
-            events += votes.enter_hand(replace(context, body=single))
+            events += votes.enter_hand(context.with_body(single))
         elif line.person in motion.hands:
             events.append(HandStruck(motion.id, line.person))
     return events

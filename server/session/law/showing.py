@@ -32,8 +32,8 @@ def is_showing(context: CommandContext) -> bool:
     return context.state.shown is not None
 
 
-def show_paper(context: CommandContext) -> Events:
-    body: ShowPaper = context.body
+def show_paper(context: CommandContext[ShowPaper]) -> Events:
+    body = context.body
     state = context.state
     paper = state.document(body.document)
     if paper is None:

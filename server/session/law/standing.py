@@ -19,8 +19,8 @@ def ready_to_note_standing(context: CommandContext) -> None:
         raise Unlawful("standing_during_vote", number=context.state.items[motion.item].label)
 
 
-def note_standing(context: CommandContext) -> Events:
-    body: NoteStanding = context.body
+def note_standing(context: CommandContext[NoteStanding]) -> Events:
+    body = context.body
     member = member_of(context.state, body.person)
     if body.person == context.state.chair:
         raise Unlawful("standing_of_chair", name=member.line.name)

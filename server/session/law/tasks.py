@@ -62,8 +62,8 @@ class CorrectNote(Command, Edit):
     text: Paragraphs = Field(max_length=4000)
 
 
-def give_task(context: CommandContext) -> Events:
-    body: GiveTask = context.body
+def give_task(context: CommandContext[GiveTask]) -> Events:
+    body = context.body
     state = context.state
     work = context.state.work
     require_may_attend(member_of(state, body.person))
@@ -101,8 +101,8 @@ def _deadline(context: CommandContext, due: date) -> str:
     return due.isoformat()
 
 
-def withdraw_task(context: CommandContext) -> Events:
-    body: TaskCommand = context.body
+def withdraw_task(context: CommandContext[TaskCommand]) -> Events:
+    body = context.body
     if body.task not in context.state.work.tasks:
         raise Unlawful("entry_unknown")
     motion = context.state.work.tasks[body.task].motion
@@ -120,8 +120,8 @@ def may_show_task(context: CommandContext) -> bool:
     return context.state.convened.under_law(4) and bool(context.state.convened.tasks)
 
 
-def show_task(context: CommandContext) -> Events:
-    body: TaskCommand = context.body
+def show_task(context: CommandContext[TaskCommand]) -> Events:
+    body = context.body
     if not may_show_task(context) or all(
         line.id != body.task for line in context.state.convened.tasks
     ):
@@ -130,8 +130,8 @@ def show_task(context: CommandContext) -> Events:
     return [] if context.state.history.steps[-1].event == shown else [shown]
 
 
-def review_task(context: CommandContext) -> Events:
-    body: ReviewTask = context.body
+def review_task(context: CommandContext[ReviewTask]) -> Events:
+    body = context.body
     if all(line.id != body.task for line in context.state.convened.tasks):
         raise Unlawful("entry_unknown")
     if body.outcome == "dropped" and not body.result.strip():
@@ -144,8 +144,8 @@ def review_task(context: CommandContext) -> Events:
     return [review]
 
 
-def make_petition(context: CommandContext) -> Events:
-    body: MakePetition = context.body
+def make_petition(context: CommandContext[MakePetition]) -> Events:
+    body = context.body
     work = context.state.work
     if body.person is not None:
         member_of(context.state, body.person)
@@ -155,15 +155,15 @@ def make_petition(context: CommandContext) -> Events:
     return [events.PetitionMade(f"k{work.petitions_made + 1}", body.person, text)]
 
 
-def withdraw_petition(context: CommandContext) -> Events:
-    body: PetitionCommand = context.body
+def withdraw_petition(context: CommandContext[PetitionCommand]) -> Events:
+    body = context.body
     if body.petition not in context.state.work.petitions:
         raise Unlawful("entry_unknown")
     return [events.PetitionWithdrawn(body.petition)]
 
 
-def begin_step(context: CommandContext) -> Events:
-    body: BeginStep = context.body
+def begin_step(context: CommandContext[BeginStep]) -> Events:
+    body = context.body
     state = context.state
     if state.current != body.item:
         raise Unlawful("item_not_current", number=item_of(state, body.item).label)
@@ -177,8 +177,8 @@ def note_revision(note: Note) -> str:
     return revision_of(note.text)
 
 
-def correct_note(context: CommandContext) -> Events:
-    body: CorrectNote = context.body
+def correct_note(context: CommandContext[CorrectNote]) -> Events:
+    body = context.body
     state = context.state
     text = body.text.strip()
     note = next((note for note in state.notes if note.id == body.note), None)

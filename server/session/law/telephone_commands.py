@@ -1,7 +1,7 @@
 """Commands with which chair and secretary admit, identify, hold and end telephone calls."""
 
 from server.session.law import opening, telephone
-from server.session.law.context import CommandContext, Events, Law, Laws, RequiredRole, Undo
+from server.session.law.context import CommandContext, Events, Law, RequiredRole, Undo, law_table
 from server.session.law.refusal import Unlawful
 from server.session.law.requests import Command, PersonCommand
 from server.session.log import events
@@ -43,15 +43,15 @@ def _require_no_office(context: CommandContext, person: str) -> None:
         raise Unlawful("caller_holds_office", name=context.state.name(person))
 
 
-def admit_call(context: CommandContext) -> Events:
-    body: CallCommand = context.body
+def admit_call(context: CommandContext[CallCommand]) -> Events:
+    body = context.body
     call = telephone.require_call(context.state, body.person, body.call)
     _require_no_office(context, body.person)
     return [] if call.admitted else [events.CallAdmitted(body.person, call.id)]
 
 
-def vouch(context: CommandContext) -> Events:
-    body: Vouch = context.body
+def vouch(context: CommandContext[Vouch]) -> Events:
+    body = context.body
     if body.call is None:
         return opening.vouch(context)
     state = context.state
@@ -72,14 +72,14 @@ def vouch(context: CommandContext) -> Events:
     return [vouched, events.CheckedIn(person, "remote", "telephone")]
 
 
-def end_call(context: CommandContext) -> Events:
-    body: CallCommand = context.body
+def end_call(context: CommandContext[CallCommand]) -> Events:
+    body = context.body
     telephone.require_call(context.state, body.person, body.call)
     return [events.CallEnded(body.person, body.call)]
 
 
-def hold_telephones(context: CommandContext) -> Events:
-    body: HoldTelephones = context.body
+def hold_telephones(context: CommandContext[HoldTelephones]) -> Events:
+    body = context.body
     state = context.state
     motion = context.state.pending
     if not telephone.allowed(state):
@@ -95,33 +95,35 @@ def hold_telephones(context: CommandContext) -> Events:
     return [events.TelephonesHeld(body.held)]
 
 
-TELEPHONE_LAWS: Laws = {
-    "admit-call": Law(
-        RequiredRole.CHAIR,
-        COUNTED,
-        CallCommand,
-        admit_call,
-        _ready_to_admit,
-        useful=lambda context: any(not call.admitted for call in context.state.calls.values()),
-        makes=events.CallAdmitted,
-        undo="end-call",
-    ),
-    "end-call": Law(
-        RequiredRole.CHAIR,
-        RUNNING | GATHERING,
-        CallCommand,
-        end_call,
-        useful=lambda context: bool(context.state.calls),
-        makes=events.CallEnded,
-        undo=Undo.NEEDLESS,  # the member can call again
-    ),
-    "hold-telephones": Law(
-        RequiredRole.CHAIR,
-        COUNTED,
-        HoldTelephones,
-        hold_telephones,
-        useful=lambda context: bool(context.state.calls) or context.state.telephones_held,
-        makes=events.TelephonesHeld,
-        undo="hold-telephones",
-    ),
-}
+TELEPHONE_LAWS = law_table(
+    {
+        "admit-call": Law(
+            RequiredRole.CHAIR,
+            COUNTED,
+            CallCommand,
+            admit_call,
+            _ready_to_admit,
+            useful=lambda context: any(not call.admitted for call in context.state.calls.values()),
+            makes=events.CallAdmitted,
+            undo="end-call",
+        ),
+        "end-call": Law(
+            RequiredRole.CHAIR,
+            RUNNING | GATHERING,
+            CallCommand,
+            end_call,
+            useful=lambda context: bool(context.state.calls),
+            makes=events.CallEnded,
+            undo=Undo.NEEDLESS,  # the member can call again
+        ),
+        "hold-telephones": Law(
+            RequiredRole.CHAIR,
+            COUNTED,
+            HoldTelephones,
+            hold_telephones,
+            useful=lambda context: bool(context.state.calls) or context.state.telephones_held,
+            makes=events.TelephonesHeld,
+            undo="hold-telephones",
+        ),
+    }
+)

@@ -52,8 +52,8 @@ from voting.signing import PublicKey
 from voting.threshold import Threshold
 
 
-def propose_motion(context: CommandContext) -> Events:
-    body: ProposeMotion = context.body
+def propose_motion(context: CommandContext[ProposeMotion]) -> Events:
+    body = context.body
     state = context.state
     item = item_of(state, body.item)
     if state.current != body.item:
@@ -83,9 +83,8 @@ def unexplained_wording_warning(state: State, motion: Motion) -> Unlawful | None
     return motions.wording_warning(state, motion.item, motion.text, motion.kind)
 
 
-def open_vote(context: CommandContext) -> Events:
-    body: OpenVote = context.body
-    motion = motion_of(context.state, body.motion)
+def open_vote(context: CommandContext[OpenVote]) -> Events:
+    motion = motion_of(context.state, context.body.motion)
     if motion.stage is not MotionStage.PROPOSED:
         raise Unlawful("motion_not_proposed")
     if motion.repeated_by:
@@ -99,17 +98,16 @@ def open_vote(context: CommandContext) -> Events:
     return [opening(context, motion, motion.id)]
 
 
-def _on_devices(context: CommandContext, motion: Motion) -> bool:
-    body: OpenVote = context.body
+def _on_devices(context: CommandContext[OpenVote], motion: Motion) -> bool:
+    body = context.body
     if body.on_devices is not None:
         return body.on_devices
     return motion.slip is not None and secret_ballots.method_for(context.state, motion) == "devices"
 
 
-def _require_seen_without_device(context: CommandContext, motion: Motion) -> None:
-    body: OpenVote = context.body
+def _require_seen_without_device(context: CommandContext[OpenVote], motion: Motion) -> None:
     names = ", ".join(map(context.state.name, secret_ballots.without_device(context.state, motion)))
-    if names and not body.despite_without_device:
+    if names and not context.body.despite_without_device:
         raise Unlawful("box_without_device", names=names)
 
 
@@ -182,8 +180,10 @@ def _too_few(motion: Motion, count: Quorum) -> Unlawful:
     return Unlawful(code, missing=missing, present=count.present, base=count.base, needed=needed)
 
 
-def opening(context: CommandContext, motion: Motion, motion_id: str) -> events.VoteOpened:
-    body: VoteOpening = context.body
+def opening(
+    context: CommandContext[VoteOpening], motion: Motion, motion_id: str
+) -> events.VoteOpened:
+    body = context.body
     # No client that knows drafts is too old to give a reason.
     why_ordinary = (body.why_ordinary or "") if motion.draft else body.why_ordinary
     base = base_now(context.state, motion.rule.base)
@@ -208,8 +208,8 @@ def opening(context: CommandContext, motion: Motion, motion_id: str) -> events.V
     )
 
 
-def repeat_vote(context: CommandContext) -> Events:
-    body: OpenVote = context.body
+def repeat_vote(context: CommandContext[OpenVote]) -> Events:
+    body = context.body
     state = context.state
     void = motion_of(state, body.motion)
     if void.stage is not MotionStage.VOID or void.repeated_by is not None:
@@ -228,8 +228,8 @@ def repeat_vote(context: CommandContext) -> Events:
     return [again, replace(secret_ballots.request(state, fresh), opens=order)]
 
 
-def extend_vote(context: CommandContext) -> Events:
-    body: ExtendVote = context.body
+def extend_vote(context: CommandContext[ExtendVote]) -> Events:
+    body = context.body
     motion = _open(context.state, body.motion)
     until = max(context.now, motion.closes_at or context.now) + timedelta(seconds=body.seconds)
     return [events.VoteExtended(motion.id, to_text(until))]
@@ -289,8 +289,8 @@ def read_ballot(
     return SignedBallot(ballot, signature), motion, key
 
 
-def cast_ballot(context: CommandContext) -> Events:
-    body: CastBallot = context.body
+def cast_ballot(context: CommandContext[CastBallot]) -> Events:
+    body = context.body
     state = context.state
     signed, motion, key = read_ballot(
         state, context.actor, body.ballot.model_dump(), body.signature
@@ -309,8 +309,8 @@ def cast_ballot(context: CommandContext) -> Events:
             raise Unlawful(f"ballot_{verdict.code.value}")
 
 
-def enter_hand(context: CommandContext) -> Events:
-    body: EnterHand = context.body
+def enter_hand(context: CommandContext[EnterHand]) -> Events:
+    body = context.body
     state = context.state
     motion = motion_of(state, body.motion)
     present_member(state, body.person)
@@ -327,8 +327,8 @@ def enter_hand(context: CommandContext) -> Events:
     return [events.HandEntered(motion.id, body.person, body.choice)]
 
 
-def close_vote(context: CommandContext) -> Events:
-    body: CloseVote = context.body
+def close_vote(context: CommandContext[CloseVote]) -> Events:
+    body = context.body
     motion = _open(context.state, body.motion)
     if box := motion.box:
         secret_ballots.require_closable(context.state, motion, box)
@@ -340,8 +340,8 @@ def close_vote(context: CommandContext) -> Events:
     return [closed, events.BoxClosed(motion.id, box.id, box.counted)] if box else [closed]
 
 
-def object_to_vote(context: CommandContext) -> Events:
-    body: Objection = context.body
+def object_to_vote(context: CommandContext[Objection]) -> Events:
+    body = context.body
     motion = motion_of(context.state, body.motion)
     present_member(context.state, context.actor)
     if not motion.pending:
@@ -351,9 +351,8 @@ def object_to_vote(context: CommandContext) -> Events:
     return [events.ObjectionRaised(motion.id, context.actor, body.text.strip())]
 
 
-def announce(context: CommandContext) -> Events:
-    body: MotionCommand = context.body
-    motion = motion_of(context.state, body.motion)
+def announce(context: CommandContext[MotionCommand]) -> Events:
+    motion = motion_of(context.state, context.body.motion)
     require_announceable(context, motion)
     if motion.slip is not None:
         counted = paper_ballots.announcement(context.state, motion)
@@ -389,8 +388,8 @@ def require_announceable(context: CommandContext, motion: Motion) -> None:
     recording.require_recording(context)
 
 
-def void_vote(context: CommandContext) -> Events:
-    body: VoidVote = context.body
+def void_vote(context: CommandContext[VoidVote]) -> Events:
+    body = context.body
     motion = motion_of(context.state, body.motion)
     if motion.stage is MotionStage.ANNOUNCED:
         raise Unlawful("vote_already_announced")
