@@ -1,6 +1,19 @@
-"""Verifies a signed document against the session log: its signers and its text."""
+"""Verifies a signed document against the session log: its signers and its text.
 
-from collections.abc import Iterator, Sequence
+The document is drafted again from the log and compared with what the PDF shows. Suppose that a
+session voted "Each member gives two days of labour", and the signed resolution prints:
+
+    those words, and the rest as drafted       ok          issuing.verbatim
+    a respelling that the record declares      note        issuing.corrected
+    "three days", declared as a correction     broken      issuing.not_form
+    "three days", not declared                 broken      issuing.altered
+    those words, and further unmarked words    broken      issuing.inserted
+    those words, among reworded sentences      unchecked   issuing.not_drafted
+
+A difference counts as broken only if no other release could have produced it.
+"""
+
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
@@ -32,6 +45,7 @@ from server.documents.issuing.kinds import (
 from server.documents.issuing.later_text import changes_in_words
 from server.documents.issuing.record import Record, of_document
 from server.documents.issuing.text_check import (
+    Cells,
     altered_table_row,
     first_difference,
     lacks_words,
@@ -86,47 +100,62 @@ def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "
 
 
 def _compare(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: str) -> Finding:
-    name = record.name
-    if record.seq > len(entries) or entries[record.seq - 1].hash != record.head:
+    """Checks, in this order, that the log has such a document, its signers, and its text."""
+    if not _was_drafted_from(record, entries):
         return finding("issuing.other_log")
-    if name in ("summons", "addendum"):
+    if record.name in ("summons", "addendum"):  # later entries would change these
         entries = entries[: record.seq]
     history = fold_history(entries)
-    numbered = dict(history.state.numbers).get(name, record.number)
-    if name not in issuable_names(history) or numbered != record.number:
+    if not _is_issuable(record, history):
         return finding("issuing.other_log")
-    printed = record.printed_signers
-    named_rightly = printed == signers_of(history, name, [signer.person for signer in printed])
-    if not named_rightly or not _passed_lawfully(record, history):
+    if not (_names_due_signers(record, history) and _passed_lawfully(record, history)):
         return finding("issuing.other_signers")
     check = _check_text(record, file, entries, history, as_sealed)
     return _extended(check, *_substitute_notes(record, history))
 
 
+def _was_drafted_from(record: Record, entries: Sequence[Entry]) -> bool:
+    """Whether the log has the entry that the record cites as the last one it was drafted from."""
+    return record.seq <= len(entries) and entries[record.seq - 1].hash == record.head
+
+
+def _is_issuable(record: Record, history: SessionHistory) -> bool:
+    """Whether the session gives rise to this document, under the logged number if there is one."""
+    number = dict(history.state.numbers).get(record.name, record.number)
+    return record.name in issuable_names(history) and number == record.number
+
+
+def _names_due_signers(record: Record, history: SessionHistory) -> bool:
+    printed = record.printed_signers
+    return printed == signers_of(history, record.name, [signer.person for signer in printed])
+
+
 def _passed_lawfully(record: Record, history: SessionHistory) -> bool:
     """Whether every change of a document's signers was allowed.
 
-    The minute-taker's signature may only be waived; the other may only pass to a full member.
+    The minute-taker's signature, on the left, may only be waived. The one on the right may only
+    pass to a full member.
     """
-    sides = {passed.signer.left for passed in record.passed}
-    expected = [signer for signer in record.printed_signers if signer.left not in sides]
-    if False in sides:
-        person = record.signers[-1].person
-        state = history.state
-        if person not in state.members or not state.members[person].line.official:
+    passed_sides = {passed.signer.left for passed in record.passed}
+    expected = [signer for signer in record.printed_signers if signer.left not in passed_sides]
+    if any(not passed.signer.left for passed in record.passed):
+        substitute = record.signers[-1].person
+        member = history.state.members.get(substitute)
+        if member is None or not member.line.official:
             return False
-        expected.append(replace(record.printed_signers[-1], person=person, name=state.name(person)))
+        name = history.state.name(substitute)
+        expected.append(replace(record.printed_signers[-1], person=substitute, name=name))
     return list(record.signers) == expected
 
 
 def _substitute_notes(record: Record, history: SessionHistory) -> list[str]:
-    last = record.signers[-1]
-    if (
-        last == record.printed_signers[-1]
-        or history.state.members[last.person].line.title in OFFICES
-    ):
+    """Returns a note if somebody signed instead whom the log does not list as a cell leader."""
+    signer = record.signers[-1]
+    if signer == record.printed_signers[-1]:
         return []
-    return [phrase("issuing.new_leader", name=last.name)]
+    if history.state.members[signer.person].line.title in OFFICES:
+        return []
+    return [phrase("issuing.new_leader", name=signer.name)]
 
 
 def _check_text(
@@ -160,29 +189,53 @@ def pdf_matches_log(name: str, file: bytes, log: bytes) -> bool:
 def _check_wording(
     record: Record, entries: Sequence[Entry], history: SessionHistory, printed: VisibleText
 ) -> Finding:
-    own, *others = history.state.convened.accepted_wordings
-    with in_wording(own):
+    """Compares the PDF's text with the document that the log gives."""
+    own_wording, *other_wordings = history.state.convened.accepted_wordings
+    with in_wording(own_wording):
         document = document_of(record, history)
-        passage = first_difference(document, printed)
+        difference = first_difference(document, printed)
     if excess := excess_correction(record, history):
         return excess
-    if passage is None or any(_has_wording(other, record, entries, printed) for other in others):
-        if record.name in IN_SEALED_REPORT:
-            return finding("issuing.worded")
-        return declared_changes(record, history)
-    if sets_apart(history, record) and (
-        altered := alteration(history, record, document, printed, passage)
+    if difference is not None and not any(
+        _has_wording(wording, record, entries, printed) for wording in other_wordings
     ):
-        return altered
-    # Another version may word the rest otherwise; what was voted, every version quotes.
-    corrected = declared_corrections(record, history)
-    quotes_votes = kind_of(record.name) in ("resolution", "decision") and not corrected
-    for vote in history.ended.votes if quotes_votes else ():
-        with in_wording(own):
-            lacking = lacks_words(document, printed, vote.text.raw)
-        if lacking:
+        return _judge_difference(record, history, document, printed, difference)
+    if record.name in IN_SEALED_REPORT:
+        return finding("issuing.worded")
+    return declared_changes(record, history)
+
+
+def _judge_difference(
+    record: Record,
+    history: SessionHistory,
+    document: Document,
+    printed: VisibleText,
+    difference: str,
+) -> Finding:
+    """Returns "broken" if the PDF certainly misstates the session, and otherwise "unchecked"."""
+    if sets_apart(history, record):
+        altered = alteration(history, record, document, printed, difference)
+        if altered:
+            return altered
+    if misquoted := _misquoted_vote(history, record, document, printed):
+        return misquoted
+    where = phrase("issuing.from", words=quoted(difference))
+    return _extended(finding("issuing.not_drafted"), where)
+
+
+def _misquoted_vote(
+    history: SessionHistory, record: Record, document: Document, printed: VisibleText
+) -> Finding | None:
+    """Returns a finding if the PDF lacks a voted text, which every release quotes alike."""
+    is_corrected = bool(declared_corrections(record, history))
+    if is_corrected or kind_of(record.name) not in ("resolution", "decision"):
+        return None
+    for vote in history.ended.votes:
+        with in_wording(history.state.convened.wording):
+            is_missing = lacks_words(document, printed, vote.text.raw)
+        if is_missing:
             return finding("issuing.not_voted", words=quoted(vote.text.raw))
-    return _extended(finding("issuing.not_drafted"), phrase("issuing.from", words=quoted(passage)))
+    return None
 
 
 def _has_wording(
@@ -193,11 +246,14 @@ def _has_wording(
 
 
 def _extended(check: Finding, *more: str) -> Finding:
-    sentence = join((check.sentence, *more))
-    return finding(f"issuing.{check.level}", sentence=sentence) if more else check
+    """Returns a finding of the same level with further sentences appended."""
+    if not more:
+        return check
+    return finding(f"issuing.{check.level}", sentence=join((check.sentence, *more)))
 
 
 def declared_corrections(record: Record, history: SessionHistory) -> list[Correction]:
+    """Returns the changes of decided text that the record itself declares."""
     if not (record.corrects and sets_apart(history, record)):
         return []
     return list(corrections_of(decided_passages(history, record.name), record.texts))
@@ -206,9 +262,8 @@ def declared_corrections(record: Record, history: SessionHistory) -> list[Correc
 def excess_correction(record: Record, history: SessionHistory) -> Finding | None:
     """Returns a finding if the record has a correction that the server should have refused."""
     for correction in declared_corrections(record, history):
-        excess = correction.excess or (
-            None if record.version > 1 and record.reason else "no_reason"
-        )
+        is_explained = record.version > 1 and bool(record.reason)
+        excess = correction.excess or (None if is_explained else "no_reason")
         if excess:
             why = phrase(f"issuing.excess_{excess}")
             return finding("issuing.not_form", why=why, **_described(correction))
@@ -221,17 +276,17 @@ def declared_changes(record: Record, history: SessionHistory) -> Finding:
     added = _added(record, history)
     if not corrections:
         return _extended(finding(f"issuing.{_agreement(record, history)}"), *added)
-    listed = (
-        phrase(
-            "issuing.weighty" if correction.weighty else "issuing.respelled",
-            **_described(correction),
-        )
-        for correction in corrections
-    )
+    listed = map(_correction_sentence, corrections)
     return _extended(finding("issuing.corrected", reason=record.reason), *listed, *added)
 
 
+def _correction_sentence(correction: Correction) -> str:
+    key = "issuing.weighty" if correction.weighty else "issuing.respelled"
+    return phrase(key, **_described(correction))
+
+
 def _agreement(record: Record, history: SessionHistory) -> str:
+    """Returns the key of the sentence that says how much of a matching document the log proves."""
     if not sets_apart(history, record):
         return "drafted"
     if later_texts(history, record.name, record.texts):
@@ -245,40 +300,52 @@ def alteration(
 ) -> Finding | None:
     """Returns a finding if the PDF alters decided text; `row` is the first differing line."""
     passages = decided_passages(history, record.name)
-    convened = history.state.convened
     for passage in passages:
         if any(lacks_words(document, printed, line) for line in _lines(passage, record)):
             return _altered(passage)
-    if len(convened.accepted_wordings) > 1 or convened.wording > events.WORDING:
-        return None  # the sentences around them are not known for certain
+    if not _wording_is_certain(history.state.convened):
+        return None
     if cells := altered_table_row(document, printed, row):
-        task = (
-            passage
-            for passage in passages
-            if cells[:2] == (passage.label, passage.marked(record.texts))
-        )
-        name = next((passage.name for passage in task), phrase("issuing.table"))
-        words = quoted(" | ".join(filter(None, cells)))
-        return finding("issuing.altered", name=name, words=words)
-    lacking, surplus = letter_balance(document, printed)
-    at = next(_printed_in(row, passages, record), None)
-    if at and lacking:
-        return _altered(at)
-    if surplus and not lacking:
-        return finding("issuing.inserted", place=at.name if at else f"“{quoted(row)}”")
+        return _altered_row(cells, passages, record)
+    missing_letters, extra_letters = letter_balance(document, printed)
+    differing = _passage_printed_as(row, passages, record)
+    if differing and missing_letters:
+        return _altered(differing)
+    if extra_letters and not missing_letters:
+        place = differing.name if differing else f"“{quoted(row)}”"
+        return finding("issuing.inserted", place=place)
     return None
+
+
+def _wording_is_certain(convened: events.Convened) -> bool:
+    """Whether this release knows exactly which sentences surround the decided text."""
+    return len(convened.accepted_wordings) == 1 and convened.wording <= events.WORDING
+
+
+def _altered_row(cells: Cells, passages: Sequence[Passage], record: Record) -> Finding:
+    """Reports a table's row, by the name of the task in it if there is one."""
+    names = (
+        passage.name
+        for passage in passages
+        if cells[:2] == (passage.label, passage.marked(record.texts))
+    )
+    name = next(names, phrase("issuing.table"))
+    words = quoted(" | ".join(filter(None, cells)))
+    return finding("issuing.altered", name=name, words=words)
 
 
 def _lines(passage: Passage, record: Record) -> list[str]:
     return list(filter(None, passage.marked(record.texts).splitlines()))
 
 
-def _printed_in(row: str, passages: Sequence[Passage], record: Record) -> Iterator[Passage]:
+def _passage_printed_as(row: str, passages: Sequence[Passage], record: Record) -> Passage | None:
+    """Returns the first passage of which `row` is the whole or a line, with or without label."""
     for passage in passages:
         words = passage.marked(record.texts)
         forms = (words, *_lines(passage, record))
         if any(row in (form, f"{passage.label} {form}") for form in forms):
-            yield passage
+            return passage
+    return None
 
 
 def _altered(passage: Passage) -> Finding:
@@ -295,16 +362,11 @@ def _added(record: Record, history: SessionHistory) -> list[str]:
 
     The recipients are quoted at greater length, as the page does not mark them as added.
     """
-    written = (
-        (field.key, " ".join(record.texts[field.key].split()))
-        for field in editable_texts(history, record.name)
-        if record.texts.get(field.key, field.proposed) != field.proposed
-    )
-    return [
-        phrase(
-            "issuing.added",
-            words=shorten(words, MAX_RECIPIENTS if key == "recipients" else MAX_QUOTED),
-        )
-        for key, words in written
-        if words
-    ]
+    sentences: list[str] = []
+    for field in editable_texts(history, record.name):
+        written = record.texts.get(field.key, field.proposed)
+        words = " ".join(written.split())
+        if words and written != field.proposed:
+            longest = MAX_RECIPIENTS if field.key == "recipients" else MAX_QUOTED
+            sentences.append(phrase("issuing.added", words=shorten(words, longest)))
+    return sentences

@@ -1,6 +1,14 @@
-"""The guests of a log. From law 4 on they may speak, and they are in no count."""
+"""The guests of a log. From law 4 on they may speak, and they are in no count.
+
+The log knows a guest by a pseudonym. One visit reads like this:
+
+    guest-invited    g1, name Lan       g1 is introduced; `guest-asked` does the same
+    guest-answered   g1, admitted       g1 is inside and may be given the floor
+    guest-left       g1                 g1 is outside; a refusal or `guest-uninvited` does the same
+"""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any
 
 from server.verify.chain import VerifiedEntry
@@ -13,37 +21,65 @@ SPEECH_ENTRY_TYPES = (
 
 
 def is_guest(person: str) -> bool:
+    """Whether this is a guest's pseudonym, such as g1, and not a member's, such as p01."""
     return person.startswith("g")
 
 
 def seats_guest_in_room(entry: VerifiedEntry) -> bool:
+    """Whether the entry invites a guest into the meeting room."""
     return entry.type == "guest-invited" and (entry.data or {}).get("place") == "in_room"
+
+
+@dataclass(frozen=True, slots=True)
+class _GuestEntry:
+    """What an entry says about a guest."""
+
+    guest: str
+    name: str | None  # only an entry that introduces the guest has one
+    admits: bool
+
+
+def _read_guest_entry(entry: VerifiedEntry) -> _GuestEntry | None:
+    """Returns None if the entry is about something else, or its content was destroyed."""
+    if not entry.type.startswith("guest-") or not entry.data:
+        return None
+    return _GuestEntry(
+        guest=str(entry.data.get("guest")),
+        name=str(entry.data["name"]) if "name" in entry.data else None,
+        admits=bool(entry.data.get("admitted")),
+    )
 
 
 class GuestList:
     """Follows whom the chair admitted. The law's replay checks which parts were open to them."""
 
-    def __init__(self, first: Mapping[str, Any]) -> None:
-        self.may_speak = first.get("law", 0) >= 4
-        self._named: dict[str, str] = {}
-        self.came: dict[str, str] = {}  # names by pseudonym
+    def __init__(self, summons: Mapping[str, Any]) -> None:
+        self.may_speak = summons.get("law", 0) >= 4  # before that, the list stays empty
+        self._introduced: dict[str, str] = {}  # names by pseudonym, as first given
+        self.ever_admitted: dict[str, str] = {}  # names by pseudonym
         self.inside: set[str] = set()
 
     def follow(self, entry: VerifiedEntry) -> None:
-        if not (self.may_speak and entry.data and entry.type.startswith("guest-")):
+        """Takes the log's next entry into account."""
+        said = _read_guest_entry(entry) if self.may_speak else None
+        if said is None:
             return
-        guest = str(entry.data.get("guest"))
-        if "name" in entry.data:
-            self._named.setdefault(guest, str(entry.data["name"]))
-        elif entry.data.get("admitted") and guest in self._named and is_guest(guest):
-            self.came[guest] = self._named[guest]
-            self.inside.add(guest)
+        if said.name is not None:
+            self._introduced.setdefault(said.guest, said.name)
+        elif said.admits and self._can_be_admitted(said.guest):
+            self.ever_admitted[said.guest] = self._introduced[said.guest]
+            self.inside.add(said.guest)
         else:
-            self.inside.discard(guest)
+            self.inside.discard(said.guest)
+
+    def _can_be_admitted(self, guest: str) -> bool:
+        """A forged log must not pass off an unnamed person, or a member, as a guest."""
+        return guest in self._introduced and is_guest(guest)
 
 
 def guest_names(log: Sequence[VerifiedEntry]) -> dict[str, str]:
+    """Returns the name of every guest who was admitted, by pseudonym."""
     guests = GuestList(log[0].data or {})
     for entry in log:
         guests.follow(entry)
-    return guests.came
+    return guests.ever_admitted

@@ -213,7 +213,7 @@ class ProcedureChecker:
         person = str(data.get("person", ""))
         room = entry.type == "muted" and person == "room"  # the meeting room's own device
         named = data.get("person") is not None  # a note may be of nobody
-        guest = entry.type in SPEECH_ENTRY_TYPES and person in self.guests.came
+        guest = entry.type in SPEECH_ENTRY_TYPES and person in self.guests.ever_admitted
         if named and person not in self.roll.people and not (room or guest):
             return _STRANGER
         if entry.type in tasks.WORK_ENTRY_TYPES:
