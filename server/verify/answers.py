@@ -210,13 +210,13 @@ class Outside:
 
     def __or__(self, other: "Outside") -> "Outside":
         return Outside(
-            {**self.presence, **other.presence},
-            {**self.statements, **other.statements},
-            self.asked or other.asked,
-            (*self.other_disputes, *other.other_disputes),
-            (*self.grounds, *other.grounds),
-            (*self.facts, *other.facts),
-            other.awaited if self.awaited is None else self.awaited,
+            presence={**self.presence, **other.presence},
+            statements={**self.statements, **other.statements},
+            asked=self.asked or other.asked,
+            other_disputes=(*self.other_disputes, *other.other_disputes),
+            grounds=(*self.grounds, *other.grounds),
+            facts=(*self.facts, *other.facts),
+            awaited=other.awaited if self.awaited is None else self.awaited,
         )
 
 

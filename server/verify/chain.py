@@ -130,7 +130,13 @@ def _verify_entry(raw: bytes, before: Sequence[VerifiedEntry]) -> VerifiedEntry:
         raise Unreadable(phrase("chain.content_differs"))
     time = parse_log_time(row["time"])
     return VerifiedEntry(
-        row["seq"], row["type"], time, row["actor"], row["hash"], row["session"], data
+        seq=row["seq"],
+        type=row["type"],
+        time=time,
+        actor=row["actor"],
+        hash=row["hash"],
+        session=row["session"],
+        data=data,
     )
 
 

@@ -43,7 +43,14 @@ def finding(key: str, moment: Moment = None, /, **params: object) -> Finding:
     row = row_of(key)
     sentence = phrase(key, **params)
     level = row.level or WEIGHTS[row.weight][0]
-    return Finding(level, sentence, row.question, row.weight == "doubt", row.code, moment)
+    return Finding(
+        level=level,
+        sentence=sentence,
+        topic=row.question,
+        doubt=row.weight == "doubt",
+        code=row.code,
+        moment=moment,
+    )
 
 
 @dataclass(slots=True)

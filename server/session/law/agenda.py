@@ -74,13 +74,13 @@ def proposal(
     """Builds a MotionProposed event with the next id and the text hash that ballots sign."""
     require_competent(state, decision)
     return events.MotionProposed(
-        next_motion_id(state),
-        item,
-        text,
-        hashlib.sha256(text.encode()).hexdigest(),
-        decision,
-        attempt,
-        repeats,
+        motion=next_motion_id(state),
+        item=item,
+        text=text,
+        hash=hashlib.sha256(text.encode()).hexdigest(),
+        decision=decision,
+        attempt=attempt,
+        repeats=repeats,
     )
 
 
@@ -248,7 +248,7 @@ def _note(
     state: State, item: str | None, person: str | None, text: str, kind: events.NoteKind
 ) -> events.NoteAdded:
     number = len(state.notes) + state.work.notes_struck + 1
-    return events.NoteAdded(f"n{number}", item, person, text.strip(), kind)
+    return events.NoteAdded(id=f"n{number}", item=item, person=person, text=text.strip(), kind=kind)
 
 
 def reserve_opinion(context: CommandContext[ReserveOpinion]) -> Events:

@@ -113,7 +113,15 @@ def ballot_events(
     if person in box.ballots and box.ballots[person].number >= MAX_BALLOTS_EACH:
         raise Unlawful("box_ballots_too_many", most=MAX_BALLOTS_EACH)
     fields = signed.ballot.to_statement()
-    return [events.BoxBallot(motion.id, fields, signature, verdict.ballot_hash, credential)]
+    return [
+        events.BoxBallot(
+            motion=motion.id,
+            ballot=fields,
+            signature=signature,
+            hash=verdict.ballot_hash,
+            credential=credential,
+        )
+    ]
 
 
 def share_events(state: State, event: events.BoxShare) -> Events:

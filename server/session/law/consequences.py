@@ -24,7 +24,15 @@ def require_no_warning(context: CommandContext, events: Events) -> None:
     before = after = context.state
     for event in events:
         after = apply(
-            after, LoggedEvent(after.seq + 1, context.now, context.actor, event, None, "")
+            after,
+            LoggedEvent(
+                seq=after.seq + 1,
+                time=context.now,
+                actor=context.actor,
+                event=event,
+                command=None,
+                hash="",
+            ),
         )
     if after.stage in ENDED or after.members == before.members:
         return

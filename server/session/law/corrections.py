@@ -95,7 +95,14 @@ def add_item(context: CommandContext[AddItem]) -> Events:
         if following.stage is not ItemStage.WAITING:
             raise Unlawful("item_begun", number=following.label)
     number = max((item.line.number for item in items.values()), default=0) + 1
-    added = events.ItemAdded(f"added-{number}", number, title, body.minutes, body.before, True)
+    added = events.ItemAdded(
+        item=f"added-{number}",
+        number=number,
+        title=title,
+        minutes=body.minutes,
+        before=body.before,
+        agreed=True,
+    )
     return [replace(added, contents=_declared(context.state, body.contents or []))]
 
 

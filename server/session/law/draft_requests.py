@@ -37,7 +37,9 @@ class PartBody(Model):
 
     def to_part(self) -> Part:
         if not self.rows:
-            return Part(self.id, self.kind, self.text, self.parent, self.label)
+            return Part(
+                id=self.id, kind=self.kind, text=self.text, parent=self.parent, label=self.label
+            )
         rows = (tuple(resolution.DraftCell(**dict(cell)) for cell in row) for row in self.rows)
         return resolution.table_part(self.id, tuple(rows), self.parent)
 

@@ -73,12 +73,13 @@ def propose_matter(context: CommandContext[ProposeMatter]) -> Events:
     if state.current != body.item:
         raise Unlawful("item_not_current", number=item_of(state, body.item).label)
     require_no_pending_vote(state)
+    seats = body.seats if purpose in SEVERAL_SEATS else int(purpose in LEADERS)
     matter = Matter(
-        purpose,
-        tuple(dict.fromkeys(body.names)),
-        body.seats if purpose in SEVERAL_SEATS else int(purpose in LEADERS),
-        body.from_above and purpose in OWN_POWERS,
-        body.of if purpose in PROCEDURE else None,
+        purpose=purpose,
+        names=tuple(dict.fromkeys(body.names)),
+        seats=seats,
+        from_above=body.from_above and purpose in OWN_POWERS,
+        of=body.of if purpose in PROCEDURE else None,
     )
     require_lawful(state, matter)
     before = _replaced_proposal(state, matter)

@@ -135,7 +135,13 @@ def check_in(context: CommandContext[CheckIn]) -> Events:
     require_factor(context, member)
     _check_statement(context, member, body.statement, body.signature)
     statement = body.statement.model_dump()
-    event = events.CheckedIn(context.actor, "remote", "device", statement, body.signature)
+    event = events.CheckedIn(
+        person=context.actor,
+        place="remote",
+        how="device",
+        statement=statement,
+        signature=body.signature,
+    )
     return [with_sign_in(context, event)]
 
 

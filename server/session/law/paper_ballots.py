@@ -38,7 +38,13 @@ class CountSheet(Model):
 
     def counted(self) -> Sheet:
         marks = tuple(map(tuple, self.marks))
-        return Sheet(self.issued, self.returned, self.valid, self.invalid, marks)
+        return Sheet(
+            issued=self.issued,
+            returned=self.returned,
+            valid=self.valid,
+            invalid=self.invalid,
+            marks=marks,
+        )
 
 
 class EnterCount(MotionCommand):
@@ -203,5 +209,10 @@ def announcement(state: State, motion: Motion) -> events.CountAnnounced:
     result = paper_result(state, motion)
     assert result is not None
     return events.CountAnnounced(
-        motion.id, result.base, result.needed, result.verdicts, result.passed, result.sentence_vi
+        motion=motion.id,
+        base=result.base,
+        needed=result.needed,
+        verdicts=result.verdicts,
+        passed=result.passed,
+        sentence=result.sentence_vi,
     )

@@ -117,7 +117,15 @@ def request(state: State, motion: Motion, without: list[str] | None = None) -> B
     attempt = motion.boxes_requested + 1
     name = belenios.box_id(state.convened.installation, state.session, motion.id, attempt)
     threshold = belenios.threshold(len(board))
-    return BoxRequested(motion.id, name, attempt, belenios.FORMAT, motion.slip, board, threshold)
+    return BoxRequested(
+        motion=motion.id,
+        box=name,
+        attempt=attempt,
+        format=belenios.FORMAT,
+        slip=motion.slip,
+        board=board,
+        threshold=threshold,
+    )
 
 
 def require_enough_devices(state: State, motion: Motion) -> None:

@@ -79,7 +79,15 @@ def give_task(context: CommandContext[GiveTask]) -> Events:
             raise Unlawful("secret_words", number=item.label)
     if any((t.person, t.text, t.due) == (body.person, text, due) for t in work.tasks.values()):
         return []  # chair and secretary both entered it
-    return [events.TaskGiven(f"t{work.tasks_given + 1}", body.person, text, due, body.motion)]
+    return [
+        events.TaskGiven(
+            id=f"t{work.tasks_given + 1}",
+            person=body.person,
+            text=text,
+            due=due,
+            motion=body.motion,
+        )
+    ]
 
 
 def _words(text: str, entered: int) -> str:

@@ -102,7 +102,7 @@ TELEPHONE_LAWS = law_table(
             COUNTED,
             CallCommand,
             admit_call,
-            _ready_to_admit,
+            ready=_ready_to_admit,
             useful=lambda context: any(not call.admitted for call in context.state.calls.values()),
             makes=events.CallAdmitted,
             undo="end-call",

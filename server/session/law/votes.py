@@ -188,23 +188,27 @@ def opening(
     why_ordinary = (body.why_ordinary or "") if motion.draft else body.why_ordinary
     base = base_now(context.state, motion.rule.base)
     board = paper_ballots.counters(context.state, motion) if motion.on_paper else ()
+    excluded = tuple((person, why.value) for person, why in base.excluded)
+    voters = voters_now(context.state, motion)
+    closes_at = context.now + timedelta(seconds=body.seconds)
+    wording_warning = unexplained_wording_warning(context.state, motion)
+    wording_reason = motions.wording_override_reason(wording_warning, why_ordinary)
+    queue_reason = motions.queue_override_reason(context.state, body.why_unheard)
     return events.VoteOpened(
-        motion_id,
-        motion.rule.rule_version,
-        motion.rule.threshold.value,
-        base.members,
-        tuple((person, why.value) for person, why in base.excluded),
-        motion.rule.threshold.needed(base.size),
-        len(voters_now(context.state, motion)),
-        to_text(context.now + timedelta(seconds=body.seconds)),
-        base.if_voting,
-        motion.slip,
-        motion.box.board if motion.box else board,
-        motions.wording_override_reason(
-            unexplained_wording_warning(context.state, motion), why_ordinary
-        ),
-        motions.queue_override_reason(context.state, body.why_unheard),
-        motion.box.id if motion.box else None,
+        motion=motion_id,
+        rule_version=motion.rule.rule_version,
+        threshold=motion.rule.threshold.value,
+        base=base.members,
+        excluded=excluded,
+        needed=motion.rule.threshold.needed(base.size),
+        present=len(voters),
+        closes_at=to_text(closes_at),
+        if_voting=base.if_voting,
+        slip=motion.slip,
+        board=motion.box.board if motion.box else board,
+        why_ordinary=wording_reason,
+        why_unheard=queue_reason,
+        box=motion.box.id if motion.box else None,
     )
 
 
@@ -249,16 +253,16 @@ def as_opened(state: State, motion: Motion) -> OpenedMotion:
     if motion.on_paper:
         raise Unlawful("vote_on_paper")
     return OpenedMotion(
-        state.convened.installation,
-        state.session,
-        motion.id,
-        motion.hash,
-        motion.rule.rule_version,
-        motion.kind,
-        motion.rule.threshold,
-        motion.base,
-        motion.opened_seq,
-        motion.stage is MotionStage.OPEN,
+        installation=state.convened.installation,
+        session=state.session,
+        motion=motion.id,
+        motion_hash=motion.hash,
+        rule_version=motion.rule.rule_version,
+        kind=motion.kind,
+        threshold=motion.rule.threshold,
+        base=motion.base,
+        opened_seq=motion.opened_seq,
+        is_open=motion.stage is MotionStage.OPEN,
     )
 
 
@@ -360,15 +364,15 @@ def announce(context: CommandContext[MotionCommand]) -> Events:
     count = tally_of(motion)
     return [
         events.VoteAnnounced(
-            motion.id,
-            count.approve,
-            count.disapprove,
-            count.abstain,
-            count.not_voted,
-            count.base,
-            count.needed,
-            count.passed,
-            count.sentence_vi,
+            motion=motion.id,
+            approve=count.approve,
+            disapprove=count.disapprove,
+            abstain=count.abstain,
+            not_voted=count.not_voted,
+            base=count.base,
+            needed=count.needed,
+            passed=count.passed,
+            sentence=count.sentence_vi,
         ),
         *(matters.consequence_events(context.state, motion) if count.passed else ()),
         *drafts.result_events(context.state, motion, count.passed),

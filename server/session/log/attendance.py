@@ -93,11 +93,11 @@ def tally_of(motion: Motion) -> Tally:
         Vote(person, cast.choice, Origin.HAND, cast.seq) for person, cast in motion.hands.items()
     ] + [
         Vote(
-            person,
-            cast.choice,
-            Origin.TELEPHONE if cast.by_telephone else Origin.DEVICE,
-            cast.seq,
-            cast.ballot_hash,
+            member=person,
+            choice=cast.choice,
+            origin=Origin.TELEPHONE if cast.by_telephone else Origin.DEVICE,
+            order=cast.seq,
+            ballot_hash=cast.ballot_hash,
         )
         for person, cast in motion.ballots.items()
     ]

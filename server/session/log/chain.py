@@ -45,12 +45,12 @@ class Entry:
     def logged(self) -> LoggedEvent:
         payload = json.loads(self.body)
         return LoggedEvent(
-            self.seq,
-            from_text(self.time),
-            self.actor,
-            from_data(self.type, payload["data"]),
-            payload["command"],
-            self.hash,
+            seq=self.seq,
+            time=from_text(self.time),
+            actor=self.actor,
+            event=from_data(self.type, payload["data"]),
+            command=payload["command"],
+            hash=self.hash,
         )
 
 
@@ -72,5 +72,16 @@ def make_entry(
     """The log entry of an event. `salt` is 32 random bytes, so a hash reveals no short text."""
     body = canonical_bytes({"command": command, "data": to_data(event)}).decode()
     payload_hash = hash_payload(salt.hex(), body)
-    entry = Entry(session, seq, prev, event.TYPE, time, actor, payload_hash, "", salt.hex(), body)
+    entry = Entry(
+        session=session,
+        seq=seq,
+        prev=prev,
+        type=event.TYPE,
+        time=time,
+        actor=actor,
+        payload_hash=payload_hash,
+        hash="",
+        salt=salt.hex(),
+        body=body,
+    )
     return replace(entry, hash=statement_hash(entry.header()))

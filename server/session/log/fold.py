@@ -251,7 +251,11 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
             return replace(state, added=(*state.added, document))
         case events.DocumentWithdrawn(document, reason, replaced_by):
             withdrawal = AttachmentWithdrawal(
-                document, logged.actor, reason, replaced_by, logged.time
+                document=document,
+                by=logged.actor,
+                reason=reason,
+                replaced_by=replaced_by,
+                at=logged.time,
             )
             return replace(state, withdrawn=(*state.withdrawn, withdrawal))
         case events.Rescheduled() as to:
@@ -260,7 +264,9 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
             return amended(state, amendment, logged.actor, logged.time)
         case events.NoteAdded(note_id, item, person, text, kind):
             own = kind == "reserved" and person == logged.actor
-            note = Note(note_id, item, person, text, logged.time, kind, own)
+            note = Note(
+                id=note_id, item=item, person=person, text=text, at=logged.time, kind=kind, own=own
+            )
             return replace(state, notes=(*state.notes, note), minutes_stale=True)
         case events.ChatAllowed(allowed):
             return replace(state, chat_allowed=allowed)
@@ -297,14 +303,14 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
             return replace(state, review=event)
         case events.ReportCorrected(version, corrects, text):
             correction = Correction(
-                version,
-                corrects,
-                state.review.note if state.review else "",
-                text,
-                logged.actor,
-                logged.time,
-                logged.seq,
-                logged.hash,
+                version=version,
+                corrects=corrects,
+                reason=state.review.note if state.review else "",
+                text=text,
+                person=logged.actor,
+                at=logged.time,
+                seq=logged.seq,
+                head=logged.hash,
             )
             return replace(state, corrections=(*state.corrections, correction))
         case _:
@@ -314,12 +320,12 @@ def _record(state: State, logged: LoggedEvent) -> State | None:
 def _moved(state: State, to: events.Rescheduled, logged: LoggedEvent) -> State:
     version = to.rule_version
     moved = ScheduleChange(
-        state.starts_at,
-        state.place,
-        logged.actor,
-        to.reason,
-        logged.time,
-        version,
+        starts_at=state.starts_at,
+        place=state.place,
+        by=logged.actor,
+        reason=to.reason,
+        at=logged.time,
+        rule_version=version,
         time_changed=from_text(to.starts_at) != state.starts_at,
         place_changed=to.place != state.place,
     )

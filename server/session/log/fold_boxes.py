@@ -15,8 +15,18 @@ def apply_box_event(state: State, logged: LoggedEvent) -> State | None:
     """Applies a ballot box event to the state; returns None for any other event."""
     match logged.event:
         case events.BoxRequested(motion, name, attempt, _, slip, board, threshold, opens):
-            request = (logged.seq, logged.time, logged.actor)
-            box = Box(name, attempt, slip, board, threshold, *request, board_of(state), opens)
+            box = Box(
+                id=name,
+                attempt=attempt,
+                slip=slip,
+                board=board,
+                threshold=threshold,
+                requested_seq=logged.seq,
+                requested_at=logged.time,
+                requested_by=logged.actor,
+                elected_board=board_of(state),
+                opens=opens,
+            )
             return _motion(state, motion, box=box, boxes_requested=attempt)
         case events.BoxKeyed(motion, _, election, trustees):
             key = {"election": election, "trustees": trustees, "keyed_seq": logged.seq}
@@ -53,7 +63,13 @@ def _cast_encrypted(state: State, event: events.BoxBallot, logged: LoggedEvent) 
     ballots = dict(box.ballots)
     before = ballots.pop(person, None)
     number = before.number + 1 if before else 1
-    ballots[person] = CastInBox(ballot.choice, ballot.ballot_hash, logged.seq, logged.time, number)
+    ballots[person] = CastInBox(
+        ballot=ballot.choice,
+        statement=ballot.ballot_hash,
+        seq=logged.seq,
+        at=logged.time,
+        number=number,
+    )
     box = replace(box, ballots=ballots, credentials={event.credential: person, **box.credentials})
     counting = state.motions[event.motion].counting
     counting = replace(counting, voters=counting.voters | {person})

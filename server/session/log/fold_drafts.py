@@ -99,16 +99,16 @@ def _revised(before: Draft | None, event: events.DraftRevised, logged: LoggedEve
     text = revised_text(old, event)
     was, now = ({(part.id, part.wording) for part in own.parts} for own in (old, text))
     version = DraftVersion(
-        event.version,
-        event.hash,
-        text,
-        frozenset(name for name, _ in was ^ now),
-        event.cause,
-        logged.actor,
-        logged.time,
-        event.asked_by,
-        event.reason,
-        event.amendment,
+        number=event.version,
+        hash=event.hash,
+        text=text,
+        touched=frozenset(name for name, _ in was ^ now),
+        cause=event.cause,
+        by=logged.actor,
+        at=logged.time,
+        asked_by=event.asked_by,
+        reason=event.reason,
+        amendment=event.amendment,
     )
     if before is None:
         return Draft(event.item, (version,), circulated=1)
@@ -125,18 +125,43 @@ def _revised(before: Draft | None, event: events.DraftRevised, logged: LoggedEve
 def proposed_amendment(
     draft: Draft, event: events.AmendmentProposed, actor: str, at: datetime
 ) -> DraftAmendment:
-    who = (event.id, event.person, actor, at, len(draft.versions), event.action)
     text = draft.current.text
+    old: Part | None = None
+    new: Part | None = None
+    after: str | None = None
+    removes: tuple[Part, ...] = ()
     if event.action == "add":
-        name = f"added-{event.id}"
-        text = with_addition(text, Part(name, "point", event.text), event.part, bool(event.inside))
-        position = positions(text.parts)[name]
-        return DraftAmendment(*who, name, event.part, None, text.part(name), position, text)
-    old = {part.id: part for part in text.parts}[event.part or ""]
-    target = (old.id, None, old)
-    position = positions(text.parts)[old.id]
-    if event.action == "delete":
-        rest = without_branch(text, old.id)
-        return DraftAmendment(*who, *target, None, position, rest, branch(text, old.id))
-    new = with_cell(old, event.cell, event.text) if event.cell else replace(old, text=event.text)
-    return DraftAmendment(*who, *target, new, position, with_part(text, new))
+        part = f"added-{event.id}"
+        after = event.part
+        proposed = with_addition(text, Part(part, "point", event.text), after, bool(event.inside))
+        position = positions(proposed.parts)[part]
+        new = proposed.part(part)
+    else:
+        old = {own.id: own for own in text.parts}[event.part or ""]
+        part = old.id
+        position = positions(text.parts)[part]
+        if event.action == "delete":
+            proposed = without_branch(text, part)
+            removes = branch(text, part)
+        else:
+            new = _reworded(old, event)
+            proposed = with_part(text, new)
+    return DraftAmendment(
+        id=event.id,
+        person=event.person,
+        entered_by=actor,
+        at=at,
+        version=len(draft.versions),
+        action=event.action,
+        part=part,
+        after=after,
+        old=old,
+        new=new,
+        position=position,
+        proposed=proposed,
+        removes=removes,
+    )
+
+
+def _reworded(part: Part, event: events.AmendmentProposed) -> Part:
+    return with_cell(part, event.cell, event.text) if event.cell else replace(part, text=event.text)

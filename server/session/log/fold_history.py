@@ -43,7 +43,13 @@ def with_statuses(before: State, after: State, now: datetime) -> Mapping[str, Me
 
 def _new_status(member: Member, now: datetime) -> Status | None:
     held = member.attendance is Attendance.DROPPED and bool(member.call and member.call.held)
-    status = Status(now, member.attendance, member.reason, held, member.barred is not None)
+    status = Status(
+        at=now,
+        attendance=member.attendance,
+        reason=member.reason,
+        on_hold=held,
+        barred=member.barred is not None,
+    )
     same = member.statuses and replace(member.statuses[-1], at=now) == status
     return None if same else status
 
@@ -74,8 +80,16 @@ def history_after(before: State, after: State, logged: LoggedEvent) -> History:
     if isinstance(event, _NO_STEP):
         return history
     last = history.counts[-1] if history.counts else None
-    offices = after.chair, after.secretary
-    step = Step(logged.seq, now, logged.actor, event, after.current, *offices, last)
+    step = Step(
+        seq=logged.seq,
+        at=now,
+        actor=logged.actor,
+        event=event,
+        item=after.current,
+        chair=after.chair,
+        secretary=after.secretary,
+        count=last,
+    )
     return replace(history, steps=(*history.steps, step))
 
 

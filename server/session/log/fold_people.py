@@ -39,7 +39,9 @@ def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
                 chair_away_since=absent_since,
             )
         case events.DeviceCertified(person, key_id, spki, label):
-            certificate = Certificate(key_id, from_base64url(spki), now, logged.seq, label)
+            certificate = Certificate(
+                key_id=key_id, spki=from_base64url(spki), at=now, seq=logged.seq, label=label
+            )
             member = state.members[person]
             others = tuple(c for c in member.certificates if c.key_id != key_id)
             return _with(state, person, replace(member, certificates=(*others, certificate)))
@@ -245,7 +247,9 @@ def amended(state: State, event: events.SummonsAmended, actor: str, at: datetime
         cell_members=event.cell_members,
         tasks=tuple(replace(row, name=names.get(row.member_id, row.name)) for row in before.tasks),
     )
-    amendment = Amendment(event, before.roster, before.chair, actor, at)
+    amendment = Amendment(
+        event=event, roster_before=before.roster, chair_before=before.chair, by=actor, at=at
+    )
     after = replace(
         state,
         convened=convened,

@@ -38,7 +38,14 @@ def apply_telephone_event(state: State, logged: LoggedEvent) -> State | None:
         case events.TelephoneBallot(person, _, motion_id, choice):
             motion = state.motions[motion_id]
             changed = motion.cast_of(person) is not None
-            cast = CastChoice(Choice(choice), now, logged.seq, None, changed, by_telephone=True)
+            cast = CastChoice(
+                choice=Choice(choice),
+                at=now,
+                seq=logged.seq,
+                ballot_hash=None,
+                changed=changed,
+                by_telephone=True,
+            )
             motion = replace(motion, ballots={**motion.ballots, person: cast})
             return replace(state, motions={**state.motions, motion_id: motion})
         case _:

@@ -33,7 +33,12 @@ def apply_vote_event(state: State, logged: LoggedEvent) -> State | None:
             old = state.motions[motion].hands.get(person)
             by_chair = logged.actor == state.chair
             hand = CastChoice(
-                Choice(choice), logged.time, logged.seq, None, old is not None, by_chair
+                choice=Choice(choice),
+                at=logged.time,
+                seq=logged.seq,
+                ballot_hash=None,
+                changed=old is not None,
+                by_chair=by_chair,
             )
             return _motion(state, motion, hands={**state.motions[motion].hands, person: hand})
         case events.HandStruck(motion, person):
@@ -127,7 +132,14 @@ def _motion(state: State, motion: str, **change: Any) -> State:
 
 def proposed_motion(state: State, event: events.MotionProposed) -> Motion:
     rule = decision_rule(DecisionKind(event.decision), state.rules)
-    motion = Motion(event.motion, event.item, event.text, event.hash, rule, event.attempt)
+    motion = Motion(
+        id=event.motion,
+        item=event.item,
+        text=event.text,
+        hash=event.hash,
+        rule=rule,
+        attempt=event.attempt,
+    )
     # A text that the cell wanted secret stays so when it is put again.
     wanted = any(old.slip and _same_question(old, event) for old in state.motions_on(event.item))
     slip = None
@@ -182,7 +194,13 @@ def _asking_recorder(state: State, logged: LoggedEvent) -> State:
 def _cast(state: State, ballot: Ballot, logged: LoggedEvent) -> State:
     motion = state.motions[ballot.motion]
     changed = motion.cast_of(ballot.member) is not None
-    cast = CastChoice(Choice(ballot.choice), logged.time, logged.seq, ballot.ballot_hash, changed)
+    cast = CastChoice(
+        choice=Choice(ballot.choice),
+        at=logged.time,
+        seq=logged.seq,
+        ballot_hash=ballot.ballot_hash,
+        changed=changed,
+    )
     motion = replace(motion, ballots={**motion.ballots, ballot.member: cast})
     motions = {**state.motions, motion.id: motion}
     return replace(state, motions=motions, ledger=state.ledger.with_ballot(ballot))

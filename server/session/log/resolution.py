@@ -67,7 +67,9 @@ class Part:
 
 
 def table_part(part_id: str, rows: Rows, parent: str | None = None) -> Part:
-    return Part(part_id, "paragraph", table_text(rows), parent, "", rows)
+    return Part(
+        id=part_id, kind="paragraph", text=table_text(rows), parent=parent, label="", rows=rows
+    )
 
 
 def with_cell(table: Part, at: tuple[int, int], words: str) -> Part:

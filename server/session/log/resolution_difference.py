@@ -66,12 +66,16 @@ def _rows(old: Sequence[Row], new: Sequence[Row]) -> Iterator[RowChange[Row]]:
     def deleted_after(place: int) -> Iterator[RowChange[Row]]:
         for later in takewhile(lambda n: n not in unmoved, range(place + 1, len(old))):
             if (row := old[later]).id not in ids:
-                yield RowChange(row, row, "deleted", False, word_runs(row.text, ""))
+                yield RowChange(
+                    row=row, old=row, change="deleted", moved=False, runs=word_runs(row.text, "")
+                )
 
     yield from deleted_after(-1)
     for row in new:
         if (place := places.get(row.id)) is None:
-            yield RowChange(row, None, "inserted", False, word_runs("", row.text))
+            yield RowChange(
+                row=row, old=None, change="inserted", moved=False, runs=word_runs("", row.text)
+            )
             continue
         was = old[place]
         same = was == row
@@ -80,7 +84,11 @@ def _rows(old: Sequence[Row], new: Sequence[Row]) -> Iterator[RowChange[Row]]:
             same = was.wording == row.wording
             moved = moved or was.parent != row.parent
         yield RowChange(
-            row, was, "kept" if same else "changed", moved, word_runs(was.text, row.text)
+            row=row,
+            old=was,
+            change="kept" if same else "changed",
+            moved=moved,
+            runs=word_runs(was.text, row.text),
         )
         if place in unmoved:
             yield from deleted_after(place)

@@ -102,7 +102,11 @@ def readings(label: str) -> tuple[Label, ...]:
     before, outer, numeral, after = match.groups()
     case = "upper" if numeral.isupper() else "title" if numeral[0].isupper() else "lower"
     found = (
-        Label(Style(system, before, after, case, outer.count(".")), number, outer)
+        Label(
+            Style(system=system, before=before, after=after, case=case, depth=outer.count(".")),
+            number,
+            outer,
+        )
         for system, numerals in NUMERALS.items()
         if numeral.lower() in numerals and (number := numerals.index(numeral.lower()) + 1)
     )

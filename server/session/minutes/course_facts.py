@@ -106,7 +106,7 @@ def _task(state: State, task: events.TaskGiven) -> TaskFacts:
     words = (
         TypedText(task.text, Origin.VOTED) if adopted else noted(state, "task", task.id, task.text)
     )
-    return TaskFacts(task.id, state.name(task.person), words, task.due, item)
+    return TaskFacts(id=task.id, name=state.name(task.person), text=words, due=task.due, item=item)
 
 
 def _petition(state: State, petition: events.PetitionMade) -> PetitionFacts:

@@ -375,7 +375,13 @@ def _before(state: State, holders: Sequence[str], current: str | None) -> tuple[
 
 def _standing(state: State, note: events.StandingNoted, at: datetime) -> StandingFacts:
     document = noted(state, "standing", (note.person, at), note.document).brief()
-    return StandingFacts(state.name(note.person), note.standing, note.since, document, at)
+    return StandingFacts(
+        name=state.name(note.person),
+        standing=note.standing,
+        since=note.since,
+        document=document,
+        at=at,
+    )
 
 
 def _absence(state: State, member: Member, with_reason: bool) -> Absence:

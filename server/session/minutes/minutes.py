@@ -34,24 +34,24 @@ class Passages:
 
 
 _CURRENT = Passages(
-    report.session_blocks,
-    report.introduction,
-    annex.attendance_list,
-    votes.result_blocks,
-    votes.each_vote,
-    work.review_table,
-    work.task_blocks,
-    work.score_blocks,
+    session=report.session_blocks,
+    introduction=report.introduction,
+    attendance=annex.attendance_list,
+    results=votes.result_blocks,
+    each_vote=votes.each_vote,
+    reviews=work.review_table,
+    tasks=work.task_blocks,
+    score=work.score_blocks,
 )
 _EARLIER = Passages(
-    earlier_report.session_blocks,
-    earlier_issued.introduction,
-    earlier_issued.attendance_list,
-    earlier_report.vote_blocks,
-    earlier_issued.each_vote,
-    earlier_course.review_table,
-    earlier_issued.task_blocks,
-    earlier_course.score_blocks,
+    session=earlier_report.session_blocks,
+    introduction=earlier_issued.introduction,
+    attendance=earlier_issued.attendance_list,
+    results=earlier_report.vote_blocks,
+    each_vote=earlier_issued.each_vote,
+    reviews=earlier_course.review_table,
+    tasks=earlier_issued.task_blocks,
+    score=earlier_course.score_blocks,
 )
 
 

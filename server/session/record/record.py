@@ -240,7 +240,16 @@ class SessionRecord:
         period = Period(opening.at, later[0].at if later else self.state.time)
         joined = len(set(base) - first - set(away))
         present = len(first.intersection(base))
-        return Vote(motion, period, present, joined, away, not_cast, len(base), at_close)
+        return Vote(
+            motion=motion,
+            period=period,
+            present=present,
+            joined=joined,
+            away=away,
+            not_cast=not_cast,
+            base=len(base),
+            at_close=at_close,
+        )
 
     def votes_during(self, period: Period) -> list[Vote]:
         return [vote for vote in self.votes.values() if vote.period.overlaps(period)]

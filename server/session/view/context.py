@@ -70,12 +70,12 @@ class ViewContext:
 
     def facts(self, factor_at: datetime | None = None) -> ExternalFacts:
         return ExternalFacts(
-            factor_at,
-            False,
-            self.recorder,
-            self.switched_on,
-            self.changed,
-            self.permit_revoked,
+            factor_at=factor_at,
+            code_good=False,
+            recorder=self.recorder,
+            switched_on=self.switched_on,
+            changed=self.changed,
+            permit_revoked=self.permit_revoked,
             without_part=self.without_part,
         )
 

@@ -37,7 +37,13 @@ def view_of(parts: SharedViewParts, viewer: Viewer) -> models.SessionView:
     presides = me is not None and me in (state.chair, state.secretary)
     text = _minutes(parts, presides)
     named = parts.named if state.convened.under_law(4) else state
-    context = CommandContext(named, None, me or "", parts.now, view_context.facts(viewer.factor_at))
+    context = CommandContext(
+        state=named,
+        body=None,
+        actor=me or "",
+        now=parts.now,
+        facts=view_context.facts(viewer.factor_at),
+    )
     shown = [
         with_own_ballot(context, motion, parts.motion(motion, visibility_for(motion, me, presides)))
         for motion in state.motions.values()

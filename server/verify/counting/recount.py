@@ -115,7 +115,14 @@ def recount(
             photo = base64.b64decode(announced_vote.get("jpeg", ""))
             text = str(announced_vote["text"])
             stated = logged_text("result", str(data["sentence"]))
-            result = RecountResult(entry.seq, text, stated, agrees, sentences, photo)
+            result = RecountResult(
+                seq=entry.seq,
+                text=text,
+                announced=stated,
+                agrees=agrees,
+                told=sentences,
+                photo=photo,
+            )
             if announced_vote.get("box"):
                 result = _with_box(result, log, boxes[data["motion"]], pile, ballots)
             yield result

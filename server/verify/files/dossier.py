@@ -214,7 +214,9 @@ def _contents(
     _made_for(seal["record"], evidence, findings)
     absent = {row["part"]: row for row in seal["record"]["absent"]}
     made_at = min(datetime.fromisoformat(seal["record"]["made_at"]), means.now)
-    enclosed = EnclosureChecker(data, evidence, absent, made_at, findings)
+    enclosed = EnclosureChecker(
+        data=data, evidence=evidence, absent=absent, made=made_at, findings=findings
+    )
     with checking("documents", findings):
         enclosed.check(means.signatures or skip_signatures)
     emptied = any(entry.data is None for entry in evidence.log)

@@ -86,7 +86,13 @@ def check_export(
     with checking("secret_votes", findings):
         beside = BoxEvidence(ballots_in(source), cell, committees, destructions)
         check_boxes(log, beside, findings)
-    return Evidence(log, account, cell, committees, manifest.records if manifest else ())
+    return Evidence(
+        log=log,
+        account=account,
+        cell=cell,
+        committee=committees,
+        manifest=manifest.records if manifest else (),
+    )
 
 
 def answers_of(evidence: Evidence | None, findings: Iterable[Finding]) -> Answers:

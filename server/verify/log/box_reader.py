@@ -103,7 +103,14 @@ def logged_boxes(log: Sequence[VerifiedEntry]) -> list[LoggedBox]:
         elif entry.type == "box-requested":
             installation = (log[0].data or {})["installation"]
             put = proposals[data["motion"]]
-            box = LoggedBox(installation, entry.session, put["hash"], data, entry.seq, put["text"])
+            box = LoggedBox(
+                installation=installation,
+                session=entry.session,
+                motion_hash=put["hash"],
+                request=data,
+                seq=entry.seq,
+                title=put["text"],
+            )
             boxes.append(box)
             newest[box.motion] = box
         elif entry.type.startswith("box-"):

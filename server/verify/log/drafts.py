@@ -233,7 +233,11 @@ class DraftChecker:
             change = self.amendments[question["amendment"]]
             part = f"added-{change['id']}" if change["action"] == "add" else change["part"]
             self.result = _PartResult(
-                item, part, change["text"] or None, passed, change.get("cell")
+                item=item,
+                part=part,
+                words=change["text"] or None,
+                has_them=passed,
+                cell=change.get("cell"),
             )
         elif question["part"] is not None:
             self.result = _PartResult(item, question["part"], None, has_them=not passed)

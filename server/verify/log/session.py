@@ -377,15 +377,16 @@ class SessionChecker:
             findings.gap("log.recorder_stopped", count=self.gaps)
         if self.end is None:
             findings.gap("log.not_ended")
+        results = {name: put.result for name, put in count.motions.items() if put.result}
         return RecomputedSession(
-            self.log[0].session,
-            roll.installation,
-            str(first["seal_key"]),
-            self.end,
-            self._counts(),
-            {name: put.result for name, put in count.motions.items() if put.result},
-            self.minutes_hash,
-            self.erased[0] if self.erased else 0,
+            session=self.log[0].session,
+            installation=roll.installation,
+            seal_key=str(first["seal_key"]),
+            end=self.end,
+            counts=self._counts(),
+            sentences=results,
+            minutes_hash=self.minutes_hash,
+            erased=self.erased[0] if self.erased else 0,
         )
 
 

@@ -228,7 +228,14 @@ def read_history(log: Sequence[VerifiedEntry]) -> History:
                 base = Base(tuple(data["base"]), (), tuple(data.get("if_voting", ())))
                 rule = Threshold(data["threshold"])
                 secret = bool(data.get("slip"))
-                vote = HeldVote(proposals[data["motion"]], entry, base, rule, secret, entry)
+                vote = HeldVote(
+                    proposal=proposals[data["motion"]],
+                    opening=entry,
+                    base=base,
+                    threshold=rule,
+                    secret=secret,
+                    last=entry,
+                )
                 vote.here_at_opening = frozenset(history.roll.present)
                 vote.callers = history.roll.callers
                 vote.callers_kept_out = _kept_out(history)

@@ -186,15 +186,15 @@ class VoteChecker:
         elif bars_in(self.mode, kind, (), self.rules) or (secret and not data.get("slip")):
             self.faults.append(finding("ballots.not_online", entry.seq, seq=entry.seq))
         put.opened = Motion(
-            self.roll.installation,
-            self.session,
-            data["motion"],
-            put.text_hash,
-            data["rule_version"],
-            kind,
-            rule.threshold,
-            logged_base,
-            entry.seq,
+            installation=self.roll.installation,
+            session=self.session,
+            motion=data["motion"],
+            motion_hash=put.text_hash,
+            rule_version=data["rule_version"],
+            kind=kind,
+            threshold=rule.threshold,
+            base=logged_base,
+            opened_seq=entry.seq,
         )
         put.box = put.box if data.get("box") else None
         if data.get("box"):
@@ -203,7 +203,13 @@ class VoteChecker:
                 put.box.opened = put.opened
         elif slip := data.get("slip"):
             method = PaperBallot(slip_of(slip), self.rules)
-            put.paper = PaperVoteChecker(method, put.opened, data["board"], roll, self.ledger.heads)
+            put.paper = PaperVoteChecker(
+                method=method,
+                motion=put.opened,
+                board=data["board"],
+                roll=roll,
+                heads=self.ledger.heads,
+            )
             put.paper.note_voters_in_room()
             if len(put.paper.voters) < needed:
                 self.faults.append(finding("ballots.no_quorum_in_room", entry.seq, seq=entry.seq))

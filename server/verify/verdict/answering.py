@@ -182,7 +182,13 @@ def _intact(found: Sequence[Ground]) -> Answer:
         headline = "destroyed"
         sentence = phrase("answers.rest_unchanged")
     facts = tuple(_part_fact(part, grounds, tone) for part in get_args(Part) if part)
-    return Answer(tone, phrase(f"answers.{headline}"), sentence, grounds, facts)
+    return Answer(
+        tone=tone,
+        headline=phrase(f"answers.{headline}"),
+        sentence=sentence,
+        grounds=grounds,
+        facts=facts,
+    )
 
 
 def _extent_checked(grounds: Sequence[Ground]) -> str:

@@ -74,7 +74,9 @@ def weigh_vote(
 ) -> WeighedVote:
     """Assesses a result by its `direct` witnesses. `earlier`: an earlier release asked them."""
     support = _Support(history, vote, direct, earlier)
-    ballots = _Ballots(history, vote, recorded, set(direct), support.vouched)
+    ballots = _Ballots(
+        history=history, vote=vote, recorded=recorded, direct=set(direct), vouched=support.vouched
+    )
     # Where nobody is shown their choice, members can still confirm that they themselves voted.
     hides_choices = vote.secret or STATE_SECRET in support.contents
     confirmed = set(direct) if hides_choices else support.vouched
@@ -113,7 +115,9 @@ def weigh_vote(
         label=phrase(f"vote_witnesses.label_{label}", missing=missing),
     )
     wanted = support.wanted(support.vouched)
-    return WeighedVote(figures, grounds, vote, len(support.carriers), wanted)
+    return WeighedVote(
+        figures=figures, grounds=grounds, vote=vote, carriers=len(support.carriers), wanted=wanted
+    )
 
 
 def _about(vote: HeldVote, name: str, seq: int = 0, **params: object) -> Ground:

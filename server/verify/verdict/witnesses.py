@@ -121,7 +121,9 @@ def witnesses_answer(
         Fact(_words("fact_silent"), _silent(history, direct)),
         Fact(_words("fact_disputes"), _disputed(outside, keys) or _words("none")),
     )
-    return Answer(tone, headline, sentence, grounds, facts), votes
+    return Answer(
+        tone=tone, headline=headline, sentence=sentence, grounds=grounds, facts=facts
+    ), votes
 
 
 def _missing(history: History, votes: Sequence[VoteWitnesses], direct: Collection[str]) -> int:

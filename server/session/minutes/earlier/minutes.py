@@ -272,13 +272,13 @@ def own_attendance(facts: SessionFacts) -> AttendanceFigures:
     if not wording_before(1):
         return facts.own
     return AttendanceFigures(
-        facts.members,
-        facts.official,
-        facts.probationary,
-        facts.exempt,
-        facts.attended,
-        len(facts.absent_with_reason),
-        len(facts.absent_without),
+        members=facts.members,
+        official=facts.official,
+        probationary=facts.probationary,
+        exempt=facts.exempt,
+        attended=facts.attended,
+        absent_with_reason=len(facts.absent_with_reason),
+        absent=len(facts.absent_without),
     )
 
 
