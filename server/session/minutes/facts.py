@@ -271,10 +271,10 @@ def fold_ended_entries(session: str, entries: tuple[Entry, ...]) -> FoldedLog:
     return fold_ended_log(session, [entry.logged() for entry in entries])
 
 
-def extend_folded_log(folded: FoldedLog, later: Iterable[LoggedEvent]) -> FoldedLog:
+def extend_folded_log(history: FoldedLog, later: Iterable[LoggedEvent]) -> FoldedLog:
     """Applies newer log entries to an already computed state, to avoid a full replay."""
-    state = reduce(apply, later, folded.whole)
-    return FoldedLog(replace(folded.ended, numbers=state.numbers), folded.read, state)
+    state = reduce(apply, later, history.whole)
+    return FoldedLog(replace(history.ended, numbers=state.numbers), history.read, state)
 
 
 def session_facts(
