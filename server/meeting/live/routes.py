@@ -9,6 +9,7 @@ from server.meeting.live import api, guest_invitations, guest_signalling, media_
 from server.meeting.live.api import MAX_BALLOT_BODY
 from server.session.law.commands import LAWS
 from server.session.law.context import Law
+from server.session.log.stages import Stage
 
 
 def command_route(name: str, law: Law[Any]) -> Route:
@@ -23,7 +24,13 @@ def command_route(name: str, law: Law[Any]) -> Route:
         max_body=law.most_bytes,
         rate=BALLOT_RATE if law.vital else COMMAND_RATE,
         rehearsed=True,
+        summary=_command_summary(name, law),
     )
+
+
+def _command_summary(name: str, law: Law[Any]) -> str:
+    stages = ", ".join(stage.value for stage in Stage if stage in law.stages)
+    return f"session command: {name.replace('-', ' ')}. Allowed in the stages: {stages}."
 
 
 ROUTES = [
