@@ -18,6 +18,7 @@ from server.recordings.committee.assessment import (
     ManifestCopy,
     ManifestFetchResult,
     RecordingEvidence,
+    Replica,
 )
 from server.recordings.queries import file_checks, received_files
 from server.recordings.queries import received as queries
@@ -175,7 +176,7 @@ async def load_recording_evidence(
         files,
         head,
         head_received_at,
-        held={file.name: (file.sha256, file.kept_at) for file in handed if file.kept_at},
+        held={file.name: Replica(file.sha256, file.kept_at) for file in handed if file.kept_at},
         destroyed=await services.database.read(retention.certificates, session_id),
         restores=await services.database.read(declared_restores, peer_id),
         seals=services.keys.public_keys,
