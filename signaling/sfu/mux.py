@@ -179,8 +179,8 @@ class Mux:
         self.polling.set_lag(lag, many_rooms)
         # Only native code knows when a datagram came: senders would take a pause for jitter.
         if self._native is not None:
-            self.polling.count(self._native.media.sent + self._received, now)
-        self._batching = self._native is None or self.polling.batching
+            self.polling.update_rate(self._native.media.sent + self._received, now)
+        self._batching = self._native is None or self.polling.should_batch
 
     def behind(self, now: float) -> float:
         """Returns the age of the unread datagrams or, failing that, the duration of the backlog."""
